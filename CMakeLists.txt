@@ -23,7 +23,7 @@ set(cafnode_folders
   runtime/net
   runtime/host
   runtime/consensus runtime/cluster
-  actors/egress actors/session actors/pool
+  actors/egress actors/session actors/pool trading
   control gateway web
   apps sim chaos bench
   tests)

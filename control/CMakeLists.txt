@@ -13,8 +13,8 @@ cafnode_module(control PRECOMPILED caf
           push/config_messages.hpp push/config_news.hpp push/config_plan.hpp push/config_startup.hpp
           push/push_course.hpp push/tree_change.hpp pools/pool_metrics.hpp pools/pool_orders.hpp pools/pool_summary.hpp
           pools/hedge_summary.hpp pools/forecast_summary.hpp pools/topology_survey.hpp pools/order_wait.hpp
-    orders/order_refusal.hpp service/cancel_all.hpp record_shelf.hpp request_reader.hpp request_text.hpp
-          telemetry/board_metrics.hpp telemetry/event_counts.hpp telemetry/order_counts.hpp telemetry/severity.hpp
+    orders/order_refusal.hpp record_shelf.hpp request_reader.hpp request_text.hpp
+          telemetry/board_metrics.hpp telemetry/event_counts.hpp telemetry/severity.hpp
           telemetry/telemetry.hpp telemetry/to_event.hpp telemetry/tree_metrics.hpp tree/actor_sight.hpp
           tree/restart_answer.hpp tree/tree_history.hpp tree/tree_json.hpp tree/tree_node.hpp tree/tree_row.hpp
           tree/tree_store.hpp tree/tree_view.hpp view_json.hpp
@@ -36,7 +36,7 @@ cafnode_module(control PRECOMPILED caf
           push/config_keeper_store.cpp push/config_plan.cpp push/config_routes.cpp push/config_startup.cpp
           push/push_course.cpp push/tree_change.cpp record_shelf.cpp request_reader.cpp request_text.cpp
           telemetry/board_metrics.cpp telemetry/event_counts.cpp
-          telemetry/order_counts.cpp telemetry/severity.cpp telemetry/telemetry.cpp telemetry/to_event.cpp
+          telemetry/severity.cpp telemetry/telemetry.cpp telemetry/to_event.cpp
           telemetry/tree_metrics.cpp
           tree/actor_sight.cpp tree/restart_answer.cpp tree/tree_changes.cpp tree/tree_history.cpp tree/tree_json.cpp
           tree/tree_node.cpp tree/tree_routes.cpp tree/tree_store.cpp tree/tree_view.cpp
@@ -52,7 +52,7 @@ cafnode_module(control PRECOMPILED caf
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
-    cafnode::pool_plan cafnode::pool_topology cafnode::pool cafnode::egress_core
+    cafnode::pool_plan cafnode::pool_topology cafnode::pool cafnode::egress_core cafnode::trading
   PRIVATE_DEPS fmt::fmt)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
@@ -64,4 +64,3 @@ add_custom_command(OUTPUT routes.cpp
 target_sources(cafnode_control PRIVATE routes.cpp)
 
 add_subdirectory(rollout)
-add_subdirectory(service)

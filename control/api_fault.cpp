@@ -35,6 +35,26 @@ api_fault fault_of(action_fault fault) {
 
 } // namespace
 
+action_failure action_failure_of(const session::order_outcome& failed) {
+  const auto as = [&failed](action_fault fault) {
+    return action_failure{fault, failed.text, std::string{failed.hint}};
+  };
+  switch (failed.end) {
+  case session::request_end::not_found:
+    return as(action_fault::not_found);
+  case session::request_end::unavailable:
+    return as(action_fault::unavailable);
+  case session::request_end::unknown:
+    return as(action_fault::timed_out);
+  case session::request_end::busy:
+    return as(action_fault::busy);
+  case session::request_end::answered:
+  case session::request_end::declined:
+    break;
+  }
+  return as(action_fault::refused);
+}
+
 api_fault to_fault(const action_failure& failed) {
   auto fault = fault_of(failed.fault);
   fault.message = failed.text;

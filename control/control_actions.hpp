@@ -1,9 +1,7 @@
 #pragma once
 
-#include "actors/risk/rule_command.hpp"
 #include "actors/session/order_messages.hpp"
 #include "control/push/config_messages.hpp"
-#include "control/service/cancel_all.hpp"
 #include "runtime/base/result.hpp"
 #include "runtime/cluster/master/log_watch.hpp"
 #include "runtime/cluster/members/member.hpp"
@@ -14,8 +12,14 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
+
+namespace cafnode::trading {
+class order_service;
+class strategy_service;
+} // namespace cafnode::trading
 
 namespace cafnode::control {
 
@@ -31,10 +35,12 @@ enum class action_fault : std::uint8_t {
 
 struct action_failure {
   action_fault fault = action_fault::not_found;
-  std::string text;                                               // a sentence for the one who asked
-  std::string hint{};                                             // what to do about it; empty: what fits the fault
-  session::refusal_reason reason = session::refusal_reason::none; // of a request for an order
+  std::string text;   // a sentence for the one who asked
+  std::string hint{}; // what to do about it; empty: what fits the fault
 };
+
+/// How the control API tells of an outcome that is not done.
+[[nodiscard]] action_failure action_failure_of(const session::order_outcome& failed);
 
 struct done {};
 
@@ -81,16 +87,8 @@ struct control_actions {
   /// What somebody wants of the configuration. One that is not answered in time goes on all the same.
   std::function<void(config_wish, milliseconds deadline, completion<config_answer>)> config;
 
-  // Orders of one connection, through its gate.
-  std::function<void(const std::string& connection, session::place_order, milliseconds deadline,
-                     completion<session::order_outcome>)>
-      place_order;
-  std::function<void(const std::string& connection, session::edit_order, milliseconds deadline,
-                     completion<session::order_outcome>)>
-      edit_order;
-  std::function<void(const std::string& connection, session::cancel_order, milliseconds deadline,
-                     completion<session::order_outcome>)>
-      cancel_order;
+  std::shared_ptr<trading::order_service> orders;        // null: the node takes no orders here
+  std::shared_ptr<trading::strategy_service> strategies; // null: it has no keys, limits or halts
 
   // The cluster; empty where the node is in none.
   std::function<void(cluster::member_wish, milliseconds deadline, completion<done>)> change_member;
@@ -106,14 +104,9 @@ struct control_actions {
                      completion<std::string>)>
       move_connection;
 
-  /// Cancels many orders, on all nodes. Completes when none is left, or with those that are.
-  std::function<void(cancel_all_request, milliseconds deadline, completion<cancel_all_report>)> cancel_all;
-
   /// Ends this process as a crash would, once the caller has had time to read its answer.
   std::function<void()> kill_node;
 
-  /// Changes keys, limits or halts.
-  std::function<void(risk::command::any, milliseconds deadline, completion<done>)> change_rules;
   /// Has the gateway answer a request about itself or about market data; empty: the node has none.
   net::http_handler ask_gateway;
 

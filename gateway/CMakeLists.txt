@@ -16,7 +16,7 @@ cafnode_module(gateway PRECOMPILED caf
     market/exchange_connection.hpp market/exchange_dialer.hpp market/feed_item.hpp market/feed_publisher.hpp
     market/handover.hpp market/overlap_filter.hpp market/read_queue.hpp market/silence_watch.hpp market/source_spec.hpp
     market/exchange_route.hpp market/feed_clock.hpp market/feed_watch.hpp market/topic_health.hpp
-    backlog_table.hpp early_orders.hpp native/status_reader.hpp refused_logins.hpp status_board.hpp
+    backlog_table.hpp early_orders.hpp native/status_reader.hpp refused_logins.hpp status_board.hpp wait_table.hpp
   SOURCES
     client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
@@ -29,9 +29,9 @@ cafnode_module(gateway PRECOMPILED caf
     market/exchange_connection.cpp market/exchange_dialer.cpp market/feed_item.cpp market/feed_publisher.cpp
     market/handover.cpp market/overlap_filter.cpp market/read_queue.cpp market/exchange_route.cpp
     market/feed_clock.cpp
-    backlog_table.cpp early_orders.cpp refused_logins.cpp status_board.cpp
+    backlog_table.cpp early_orders.cpp refused_logins.cpp status_board.cpp wait_table.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
   POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/position_notices.cpp
     native/status_reader.cpp
-  DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::service cafnode::session Boost::json
+  DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::trading cafnode::session Boost::json
   PRIVATE_DEPS fmt::fmt)

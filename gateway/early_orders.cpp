@@ -33,6 +33,7 @@ void early_orders::take(const orders::order_view& order, base::time_point now) {
   ++known.states;
   order_ids_[orders::keyed_id(known.order.id, known.order.key)] = order.order_id;
   taken_.emplace_back(now, order.order_id);
+  changed_(order);
 }
 
 void early_orders::forget_old(base::time_point now) {

@@ -15,7 +15,9 @@ public:
   static constexpr std::size_t kept_max = 16'384;     // states
   static constexpr std::chrono::seconds kept_for{30}; // by then the log has an order, also after a sweep
 
-  explicit early_orders(std::shared_ptr<orders::early_stream> stream) : stream_{std::move(stream)} {}
+  /// `changed` hears of each state that is taken.
+  early_orders(std::shared_ptr<orders::early_stream> stream, std::function<void(const orders::order_view&)> changed)
+      : stream_{std::move(stream)}, changed_{std::move(changed)} {}
 
   /// Takes the events since the last call. The first call only begins to listen, so that a node without such clients
   /// makes no events.
@@ -44,6 +46,7 @@ private:
   void forget_old(base::time_point now);
 
   std::shared_ptr<orders::early_stream> stream_;
+  std::function<void(const orders::order_view&)> changed_;
   std::optional<orders::early_stream::cursor> cursor_;
   std::map<std::string, entry, std::less<>> entries_;         // by order_id
   std::map<std::string, std::string, std::less<>> order_ids_; // by keyed ID

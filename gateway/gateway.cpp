@@ -1,13 +1,13 @@
 #include "gateway/gateway.hpp"
 
 #include "actors/orders/early_stream.hpp"
-#include "control/service/strategy_service.hpp"
 #include "gateway/native/native_call.hpp"
 #include "gateway/native/native_socket.hpp"
 #include "gateway/operator_routes.hpp"
 #include "gateway/shadow/shadow_api.hpp"
 #include "runtime/net/http_error.hpp"
 #include "runtime/net/ws_request.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -50,6 +50,7 @@ gateway::~gateway() {
   if (stream_)
     stream_->on_change({});
   context_->orders.stop();
+  context_->waits.clear();
   context_->market.stop();
 }
 
@@ -149,13 +150,31 @@ void gateway::close_all(close_code code, const std::string& reason, bool only_lo
       socket->close(code, reason);
 }
 
+void gateway::note_changed_orders() {
+  if (!stream_)
+    return;
+  auto& waits = context_->waits;
+  const auto before = std::exchange(orders_noted_, stream_->last({}));
+  if (waits.is_empty())
+    return;
+  context_->early.refresh(context_->loop.now());
+  const auto events = stream_->after({}, before, orders::order_stream::events_kept);
+  if (!events)
+    return waits.check_all();
+  for (const auto& each : *events)
+    waits.note_order(each->order.id, each->order.key);
+}
+
 /// The rules or the orders have changed.
 void gateway::take_news() {
   if (auto stream = context_->stream(); stream != stream_) {
     stream_ = std::move(stream);
     stream_->on_change(waker(context_->loop.post_behind));
   }
-  context_->orders.check_waiters();
+  note_changed_orders();
+  if (context_->rules()->version() != rules_version_)
+    context_->waits.note_change(wait_table::rules);
+  context_->waits.check_changed();
   context_->ring_order_followers();
   context_->hub->flush();
   if (const auto version = context_->rules()->version(); std::exchange(rules_version_, version) != version)
@@ -183,11 +202,13 @@ void gateway::tick() {
   context.ring_order_followers();
   if (context.loop.make_link)
     context.market.tick();
-  context.orders.check_waiters();
+  context.orders.tick();
+  context.waits.check_all();
   tick_sockets();
   context.backlogs.recount();
   note_if_full();
-  const bool is_idle = context.sockets.empty() && context.market.is_idle() && context.orders.is_idle();
+  const bool is_idle =
+      context.sockets.empty() && context.market.is_idle() && context.orders.is_idle() && context.waits.is_empty();
   // One more quick turn: what was asked for a moment ago may not have begun yet.
   const bool was_busy = std::exchange(is_busy_, !is_idle);
   context.loop.post_after(is_idle && !was_busy ? quiet_tick : busy_tick, [this, turn = ++tick_turn_] {

@@ -37,6 +37,7 @@ private:
   void answer_readiness(const net::http_request& request, net::http_reply& reply);
   /// Has `take_news` run soon, by way of `post`. It is for any thread.
   [[nodiscard]] std::function<void()> waker(std::function<void(std::function<void()>)> post);
+  void note_changed_orders();
   void take_news();
   void tick();
   void tick_sockets();
@@ -48,6 +49,7 @@ private:
   std::string url_;
   std::shared_ptr<orders::order_stream> stream_;
   std::uint64_t rules_version_ = 0;
+  std::uint64_t orders_noted_ = 0; // the number of an event in `stream_`
   std::uint64_t tick_turn_ = 0;
   bool is_busy_ = false;
   bool was_current_ = false;

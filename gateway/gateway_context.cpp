@@ -1,6 +1,6 @@
 #include "gateway/gateway_context.hpp"
 
-#include "control/service/strategy_service.hpp"
+#include "trading/strategy_service.hpp"
 
 namespace cafnode::gateway {
 
@@ -24,9 +24,9 @@ gateway_context::gateway_context(gateway_inputs given, relay_finder find_relay)
              inputs.proxies,
              std::move(find_relay),
              [this] { hub->flush(); }},
-      early{risk->early()},
-      orders{loop, inputs.actions, inputs.strategies},
-      status{{loop, names, inputs.names, *risk, inputs.node, inputs.actions.ask_node}},
+      early{risk->early(), [this](const orders::order_view& order) { waits.note_order(order.id, order.key); }},
+      orders{loop, inputs.orders, inputs.strategies},
+      status{{loop, names, inputs.names, *risk, inputs.node, inputs.ask_node}},
       backlogs{*loop.clock} {}
 
 void gateway_context::report(const login_fault& fault) {

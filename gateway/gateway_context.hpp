@@ -10,6 +10,7 @@
 #include "gateway/order_entry.hpp"
 #include "gateway/refused_logins.hpp"
 #include "gateway/status_board.hpp"
+#include "gateway/wait_table.hpp"
 
 #include <memory>
 #include <string>
@@ -26,8 +27,9 @@ struct gateway_inputs {
   conf::gateway_config config;
   event_loop loop;
   directory_inputs names;
-  control::control_actions actions; // those on orders, and in a cluster `ask_node`
-  std::shared_ptr<control::strategy_service> strategies;
+  std::shared_ptr<trading::order_service> orders;
+  std::shared_ptr<trading::strategy_service> strategies;
+  decltype(control::control_actions::ask_node) ask_node{}; // empty: it is in no cluster
   std::function<std::vector<std::string>()> other_nodes{}; // that this one hears; empty: it is in no cluster
   std::shared_ptr<egress::board> proxies{};                // null: exchanges are dialed directly
   /// Whether the node could trade, through this pool unless that is empty. Empty: it always could.
@@ -60,6 +62,7 @@ struct gateway_context {
   market_service market;
   early_orders early;
   order_entry orders;
+  wait_table waits{loop};
   status_board status;
   backlog_table backlogs;
   refused_logins refused;

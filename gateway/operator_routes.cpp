@@ -38,8 +38,9 @@ void answer_market(gateway_context& context, const net::http_request& request,
         control::to_response({is_busy ? 503 : 404, is_busy ? "busy" : "not_found", wanted.fault().text, {}}));
   }
   const auto& source = wanted.value();
-  context.orders.wait_until(
-      [source] { return source->is_live() || source->is_unknown(); }, context.loop.now() + data_patience,
+  context.waits.add(
+      wait_table::next_tick, [source] { return source->is_live() || source->is_unknown(); },
+      context.loop.now() + data_patience,
       [&context, source, reply, depth = depth.value()](bool) {
         if (source->is_unknown())
           return reply->send(
@@ -101,7 +102,7 @@ void answer_operator(gateway_context& context, const std::string& url, const net
 
 relay_finder make_relay_finder(const gateway_inputs& inputs) {
   const auto trust = std::make_shared<net::tls_source>(net::tls_client_options{inputs.config.tls_ca_file, true});
-  return [other_nodes = inputs.other_nodes, ask_node = inputs.actions.ask_node, post = inputs.loop.post,
+  return [other_nodes = inputs.other_nodes, ask_node = inputs.ask_node, post = inputs.loop.post,
           trust](const std::string&, std::size_t turn, std::function<void(std::optional<relay_peer>)> found) {
     const auto nodes = other_nodes && ask_node ? other_nodes() : std::vector<std::string>{};
     if (nodes.empty())

@@ -1,6 +1,6 @@
 #include "gateway/order_entry.hpp"
 
-#include "control/service/strategy_service.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <algorithm>
 
@@ -20,40 +20,29 @@ bool matches(const orders::order_filter& filter, const session::place_order& ord
   return filter.matches(like);
 }
 
-session::order_outcome outcome_of(const control::action_failure& failed) {
-  const bool is_unknown = failed.fault == control::action_fault::timed_out;
-  auto outcome = session::refusal_of(failed.reason, failed.text);
-  if (failed.reason == refusal_reason::none)
-    outcome.reason = is_unknown ? refusal_reason::no_answer : refusal_reason::not_permitted;
-  if (is_unknown) {
-    outcome.outcome = session::outcome::in_doubt;
-    outcome.sent = session::was_sent::maybe;
-  }
-  return outcome;
+session::order_outcome refusal_without_lease(const session::order_outcome& failed) {
+  return session::refusal_of(failed.reason == refusal_reason::none ? refusal_reason::not_permitted : failed.reason,
+                             "there is no lease: " + failed.text);
 }
 
 } // namespace
 
-order_entry::order_entry(const event_loop& loop, control::control_actions orders,
-                         std::shared_ptr<control::strategy_service> strategies)
+order_entry::order_entry(const event_loop& loop, std::shared_ptr<trading::order_service> orders,
+                         std::shared_ptr<trading::strategy_service> strategies)
     : loop_{loop},
       orders_{std::move(orders)},
       strategies_{std::move(strategies)},
       id_prefix_{"g" + loop.random_hex(id_prefix_bytes) + "-"} {}
 
-control::completion<session::order_outcome> order_entry::on_loop(on_outcome done) const {
-  return [dispatch = loop_.dispatch,
-          done = std::move(done)](base::result<session::order_outcome, control::action_failure> answer) mutable {
-    dispatch([done = std::move(done), outcome = answer ? std::move(answer).value() : outcome_of(answer.fault())] {
-      done(outcome);
-    });
+on_outcome order_entry::on_loop(on_outcome done) const {
+  return [dispatch = loop_.dispatch, done = std::move(done)](const session::order_outcome& outcome) mutable {
+    dispatch([done = std::move(done), outcome] { done(outcome); });
   };
 }
 
 bool order_entry::must_wait(const session::place_order& order, std::uint64_t last_cancel) const {
-  return std::any_of(cancels_.begin(), cancels_.upper_bound(last_cancel), [&](const auto& each) {
-    return loop_.now() < each.second.until && matches(each.second.filter, order);
-  });
+  return std::any_of(cancels_.begin(), cancels_.upper_bound(last_cancel),
+                     [&order](const auto& each) { return matches(each.second.filter, order); });
 }
 
 void order_entry::release(const std::function<bool(const session::place_order&)>& wanted) {
@@ -62,46 +51,44 @@ void order_entry::release(const std::function<bool(const session::place_order&)>
       ++at;
       continue;
     }
-    orders_.place_order(at->pool, std::move(at->order), at->timeout, on_loop(std::move(at->done)));
+    orders_->place(at->pool, std::move(at->order), at->timeout, on_loop(std::move(at->done)));
     at = held_.erase(at);
   }
 }
 
 void order_entry::place(const std::string& pool, session::place_order order, milliseconds timeout, on_outcome done) {
-  release();
+  tick();
   if (must_wait(order, last_cancel_))
     held_.push_back({pool, std::move(order), timeout, std::move(done), last_cancel_});
   else
-    orders_.place_order(pool, std::move(order), timeout, on_loop(std::move(done)));
+    orders_->place(pool, std::move(order), timeout, on_loop(std::move(done)));
 }
 
 void order_entry::edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done) {
   release([&order](const auto& held) { return held.id == order.name; });
   order.waits_at_most = session::order_wait_max;
-  orders_.edit_order(pool, std::move(order), timeout, on_loop(std::move(done)));
+  orders_->edit(pool, std::move(order), timeout, on_loop(std::move(done)));
 }
 
 void order_entry::cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done,
                          bool is_early) {
   release([&name](const auto& held) { return held.id == name; });
-  orders_.cancel_order(pool, {std::move(name), session::order_wait_max, is_early}, timeout, on_loop(std::move(done)));
+  orders_->cancel(pool, {std::move(name), session::order_wait_max, is_early}, timeout, on_loop(std::move(done)));
 }
 
-void order_entry::cancel_all(control::cancel_all_request wanted, milliseconds timeout, on_cancelled done) {
+void order_entry::cancel_all(trading::cancel_all_request wanted, milliseconds timeout, on_cancelled done) {
   release([&wanted](const auto& held) { return matches(wanted.filter, held); });
   const auto number = ++last_cancel_;
   cancels_.emplace(number, open_cancel{wanted.filter, loop_.now() + cancel_spread});
-  const auto finish = [this, number, done = std::move(done)](
-                          const base::result<control::cancel_all_report, control::action_failure>& answer) {
+  const auto finish = [this, number, done = std::move(done)](const trading::cancel_all_result& answer) {
     cancels_.erase(number);
     release();
-    answer ? done(answer.value()) : done(base::failure{outcome_of(answer.fault())});
+    done(answer);
   };
-  orders_.cancel_all(
-      std::move(wanted), timeout,
-      [dispatch = loop_.dispatch, finish](base::result<control::cancel_all_report, control::action_failure> answer) {
-        dispatch([finish, answer = std::move(answer)] { finish(answer); });
-      });
+  orders_->cancel_all(std::move(wanted), timeout,
+                      [dispatch = loop_.dispatch, finish](const trading::cancel_all_result& answer) {
+                        dispatch([finish, answer] { finish(answer); });
+                      });
 }
 
 void order_entry::with_lease(const std::string& key, const std::string& session, milliseconds timeout, on_lease done) {
@@ -112,44 +99,28 @@ void order_entry::with_lease(const std::string& key, const std::string& session,
   waiting.push_back(std::move(done));
   if (waiting.size() > 1)
     return;
-  const auto finish = [this, which](const base::result<std::uint64_t, control::action_failure>& held) {
+  const auto finish = [this, which](const base::result<std::uint64_t, session::order_outcome>& held) {
     auto callers = holding_.extract(which);
     for (const auto& each : callers ? std::move(callers.mapped()) : std::vector<on_lease>{})
       if (held)
         each(held.value());
       else // whatever becomes of the lease, no order was sent
-        each(base::failure{
-            session::refusal_of(outcome_of(held.fault()).reason, "there is no lease: " + held.fault().text)});
+        each(base::failure{refusal_without_lease(held.fault())});
   };
-  strategies_->hold(key, session, timeout, hold_patience,
-                    [dispatch = loop_.dispatch, finish](base::result<std::uint64_t, control::action_failure> held) {
-                      dispatch([finish, held = std::move(held)] { finish(held); });
-                    });
+  strategies_->hold(key, session, timeout, hold_patience, [dispatch = loop_.dispatch, finish](const auto& held) {
+    dispatch([finish, held] { finish(held); });
+  });
 }
 
-void order_entry::wait_until(std::function<bool()> holds, base::time_point until, std::function<void(bool)> then) {
-  if (holds())
-    return then(true);
-  waiters_.push_back({std::move(holds), until, std::move(then)});
-}
-
-void order_entry::check_waiters() {
-  release();
-  const auto now = loop_.now();
-  auto looked_at = std::exchange(waiters_, {});
-  while (!looked_at.empty()) {
-    const bool holds = looked_at.front().holds();
-    if (!holds && now < looked_at.front().until) {
-      waiters_.splice(waiters_.end(), looked_at, looked_at.begin());
-      continue;
-    }
-    looked_at.front().then(holds);
-    looked_at.pop_front();
-  }
+void order_entry::tick() {
+  const auto before = cancels_.size();
+  while (!cancels_.empty() && cancels_.begin()->second.until <= loop_.now())
+    cancels_.erase(cancels_.begin());
+  if (cancels_.size() != before)
+    release();
 }
 
 void order_entry::stop() {
-  waiters_.clear();
   held_.clear();
   holding_.clear();
 }

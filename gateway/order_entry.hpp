@@ -1,7 +1,7 @@
 #pragma once
 
-#include "control/control_actions.hpp"
 #include "gateway/event_loop.hpp"
+#include "trading/cancel_all.hpp"
 
 #include <functional>
 #include <list>
@@ -9,33 +9,32 @@
 #include <memory>
 #include <string>
 
-namespace cafnode::control {
+namespace cafnode::trading {
+class order_service;
 class strategy_service;
-} // namespace cafnode::control
+} // namespace cafnode::trading
 
 namespace cafnode::gateway {
 
+using session::on_outcome;
 using session::refusal_reason;
-using on_outcome = std::function<void(const session::order_outcome&)>;
 
-/// The gateway's way to the order service and to leases. Every failure becomes an outcome, and every completion runs on
-/// the gateway's thread.
+/// The gateway's way to the order service and to leases. Every completion runs on the gateway's thread.
 class order_entry {
 public:
   using milliseconds = std::chrono::milliseconds;
   using on_lease = std::function<void(const base::result<std::uint64_t, session::order_outcome>&)>;
-  using on_cancelled = std::function<void(const base::result<control::cancel_all_report, session::order_outcome>&)>;
+  using on_cancelled = trading::on_cancelled;
 
-  /// Of `orders` it needs the four actions on orders.
-  order_entry(const event_loop& loop, control::control_actions orders,
-              std::shared_ptr<control::strategy_service> strategies);
+  order_entry(const event_loop& loop, std::shared_ptr<trading::order_service> orders,
+              std::shared_ptr<trading::strategy_service> strategies);
 
   /// In a cluster, a cancel of all orders also takes those that reach a node before the cancel has. So an order waits
   /// for the answer to one that would match it, for a second at most, or until a later request concerns it.
   void place(const std::string& pool, session::place_order order, milliseconds timeout, on_outcome done);
   void edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done);
   void cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done, bool is_early = false);
-  void cancel_all(control::cancel_all_request wanted, milliseconds timeout, on_cancelled done);
+  void cancel_all(trading::cancel_all_request wanted, milliseconds timeout, on_cancelled done);
 
   /// Renews the session's lease, and takes it up or starts one if this node does not hold it. Callers are answered in
   /// their order.
@@ -45,12 +44,10 @@ public:
     return holding_.contains({key, session});
   }
 
-  /// Calls `then(true)` once `holds` does, perhaps at once; `then(false)` at `until`. Each caller bounds its waits.
-  void wait_until(std::function<bool()> holds, base::time_point until, std::function<void(bool)> then);
-  /// Orders or rules have changed, or time has passed.
-  void check_waiters();
+  /// Passes on the orders that have waited long enough for a cancel of all orders.
+  void tick();
 
-  [[nodiscard]] bool is_idle() const noexcept { return waiters_.empty() && held_.empty(); }
+  [[nodiscard]] bool is_idle() const noexcept { return held_.empty(); }
 
   void stop();
 
@@ -58,12 +55,6 @@ public:
   [[nodiscard]] std::string new_id();
 
 private:
-  struct waiter {
-    std::function<bool()> holds;
-    base::time_point until;
-    std::function<void(bool)> then;
-  };
-
   struct open_cancel {
     orders::order_filter filter;
     base::time_point until;
@@ -77,16 +68,15 @@ private:
     std::uint64_t last_cancel = 0; // it waits for none that came later
   };
 
-  [[nodiscard]] control::completion<session::order_outcome> on_loop(on_outcome done) const;
+  [[nodiscard]] on_outcome on_loop(on_outcome done) const;
   [[nodiscard]] bool must_wait(const session::place_order& order, std::uint64_t last_cancel) const;
   /// Passes on the held orders that need not wait any more, and those that are `wanted`.
   void release(const std::function<bool(const session::place_order&)>& wanted = {});
 
   const event_loop& loop_;
-  control::control_actions orders_;
-  std::shared_ptr<control::strategy_service> strategies_;
+  std::shared_ptr<trading::order_service> orders_;
+  std::shared_ptr<trading::strategy_service> strategies_;
   std::map<std::pair<std::string, std::string>, std::vector<on_lease>> holding_; // by key and session
-  std::list<waiter> waiters_;
   std::map<std::uint64_t, open_cancel> cancels_; // by their number; clients' limits on open requests bound both
   std::list<held_order> held_;
   std::uint64_t last_cancel_ = 0;

@@ -16,7 +16,7 @@ target_compile_definitions(cafnode_test_main PRIVATE CAFNODE_SOURCE_DIR="${PROJE
 foreach(folder IN ITEMS
     runtime/base runtime/terminal runtime/observe runtime/store conf actors/venues actors/orders runtime/process
     runtime/virtual supervisors runtime/faults runtime/identity runtime/cluster runtime/net runtime/host actors/session
-    runtime/consensus actors/egress actors/risk actors/pool control control/config control/rollout control/service
+    runtime/consensus actors/egress actors/risk actors/pool trading control control/config control/rollout
     apps sim chaos bench e2e package
     compat gateway api)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")

@@ -41,7 +41,7 @@ void old_fields(Archive& all, pool::routed_wish& of) {
 
 template<class Archive>
 void old_fields(Archive& all, pool::routed_answer& of) {
-  auto& what = of.answer.what;
+  auto& what = of.answer;
   auto reason = static_cast<std::uint8_t>(what.reason); // one that is not known reads as "other"
   all(of.seen, of.answer.end, what.outcome, what.order, what.code, what.text, what.id);
   if (all.has_tail(true)) // nodes of format 1 neither write nor read these

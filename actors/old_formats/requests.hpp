@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/pool/order_parcels.hpp"
+#include "trading/pools/order_parcels.hpp"
 
 // Requests for orders between nodes, and their answers, as nodes up to level 6 read them: see codec.hpp.
 namespace cafnode::old_formats {

@@ -18,12 +18,12 @@ constexpr std::chrono::minutes wait_max{1};
 } // namespace
 
 berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
-             std::shared_ptr<session::rate_budget> budget)
+             std::shared_ptr<session::rate_budget> budget, std::function<void()> wake)
     : at_{context},
       offer_{offer},
       pool_{context.tables().pools.at(offer.spec.name).spec},
       lease_{std::make_shared<base::lease_cell>(*context.inputs.lease_clock)},
-      journal_{std::make_shared<tenure_journal>([post = context.post] { post({}); })},
+      journal_{std::make_shared<tenure_journal>(std::move(wake))},
       block_{context, name, *tenure_} {
   const auto& row = at_.tables().connections.at(name);
   had_other_ids_ = row.has_other_ids;

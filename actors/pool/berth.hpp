@@ -13,9 +13,9 @@ namespace cafnode::pool {
 /// One connection of a pool under one epoch, on the node that has it: between its session and the log.
 class berth {
 public:
-  /// Goes on from the ledger as the log has it now.
+  /// Goes on from the ledger as the log has it now. `wake` is called from any thread when its gate has records.
   berth(keeper_context& context, std::string name, const pool_offer& offer,
-        std::shared_ptr<session::rate_budget> budget);
+        std::shared_ptr<session::rate_budget> budget, std::function<void()> wake);
 
   /// No order leaves any more.
   ~berth() { lease_->hold({}); }
@@ -54,6 +54,10 @@ public:
   /// Its records go to the log, and what that has done to its session.
   void exchange_records();
   void kept(const kept_record& what, std::uint64_t entry);
+
+  /// Whether the log has records of it that no second region has confirmed.
+  [[nodiscard]] bool awaits_witness() const noexcept { return !kept_.empty(); }
+
   /// The log has cancelled these orders: the session has to send the cancels.
   void cancel(const std::vector<std::uint64_t>& intents) const;
   /// A user cancels this order. A later gate of this session then needs no commit to send that cancel.

@@ -20,14 +20,15 @@ struct keeper_context {
   const pool_inputs& inputs;
   std::uint64_t run;
   pool_picture& picture; // changed under the board's lock
-  /// Has the keeper do this, which may be empty, and then all that follows from it; nothing once it has ended. A copy
-  /// can be called from any thread.
+  /// Has the keeper do this, which may be empty, and then get on with the requests that can; nothing once it has ended.
+  /// A copy can be called from any thread.
   std::function<void(std::function<void()>)> post;
   outbox out{inputs.node, run}; // its times are of the lease clock
   queue_gauge queue{};
   queue_copies copies{};
   std::set<std::string> reported_live{};          // connections, since this run enrolled
   bool is_queue_full = false;                     // it has refused a write, and taken none since
+  bool needs_review = false;                      // more than orders has changed: the keeper looks at all that it has
   bool knows_master = true;                       // as of the last tick
   base::time_point lease_end{};                   // by the lease clock
   std::vector<pool_offer> offers = inputs.offers; // as they are now

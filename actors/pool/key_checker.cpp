@@ -53,7 +53,8 @@ void key_checker::log_in(check& one) {
   }
   one.process = session::start_login_check(
       at_.self.system(), at_.inputs.depot.seats(offer.spec.name + "-login"), offer.each, offer.client_id,
-      [this, &one, post = at_.post, market = conf::market_of(*offer.each.exchange)](session::login_outcome outcome) {
+      [this, &one, post = controller_.post,
+       market = conf::market_of(*offer.each.exchange)](session::login_outcome outcome) {
         outcome.account = in_market(std::move(outcome.account), market);
         post([this, &one, outcome = std::move(outcome)] { judge(one, outcome); });
       },
@@ -72,7 +73,7 @@ void key_checker::judge(check& one, const session::login_outcome& outcome) {
     return std::exchange(one.done, nullptr)(answer_of(request_end::answered, std::move(refusal)));
   const auto* known = row_of(at_.tables().accounts, pool.identity);
   if (!outcome.account.empty() && (known == nullptr || *known != outcome.account) && at_.why_no_live_change().empty())
-    one.proof = at_.out.push(command::key_proof{pool.identity, outcome.account});
+    one.proof = controller_.keeper.write(command::key_proof{pool.identity, outcome.account});
   one.proven_by = at_.now() + proof_within;
   if (!one.left.empty())
     log_in(one);
@@ -90,7 +91,7 @@ bool key_checker::is_over(check& one) {
   else if (!one.unreached.empty())
     done(answer_of(request_end::unavailable, one.unreached));
   else
-    done(answer_of(request_end::answered, {}, session::outcome::done));
+    done(as_done());
   return true;
 }
 
@@ -111,12 +112,12 @@ void key_checker::tick() {
       continue;
     const auto note = [this, identity, market = conf::market_of(one.exchange())](const std::string& account) {
       if (!at_.tables().accounts.contains(identity) && at_.why_no_live_change().empty())
-        at_.out.push(command::key_proof{identity, in_market(account, market)});
+        controller_.keeper.write(command::key_proof{identity, in_market(account, market)});
     };
-    process::tell(at_.self, one.record->client(),
-                  session::account_request{query, [note, post = at_.post](std::string account) {
-                                             post([note, account = std::move(account)] { note(account); });
-                                           }});
+    process::tell_anonymous(one.record->client(),
+                            session::account_request{query, [note, post = controller_.post](std::string account) {
+                                                       post([note, account = std::move(account)] { note(account); });
+                                                     }});
   }
   ask_pause_ =
       asked.empty() ? base::duration{} : std::clamp<base::duration>(2 * ask_pause_, ask_pause_min, ask_pause_max);

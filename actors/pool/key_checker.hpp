@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/pool/controller_context.hpp"
 #include "actors/pool/offer_messages.hpp"
 #include "actors/pool/tenancy.hpp"
 #include "actors/session/login_check.hpp"
@@ -14,7 +15,8 @@ class key_checker {
 public:
   static constexpr std::size_t checks_max = 32;
 
-  key_checker(keeper_context& context, tenancy& sessions) : at_{context}, sessions_{sessions} {}
+  explicit key_checker(const controller_context& context)
+      : controller_{context}, at_{context.keeper.at}, sessions_{context.keeper.sessions} {}
 
   /// Whoever waits is answered.
   ~key_checker();
@@ -38,8 +40,9 @@ private:
   void judge(check& one, const session::login_outcome& outcome);
   [[nodiscard]] bool is_over(check& one);
 
-  keeper_context& at_;
-  tenancy& sessions_;
+  const controller_context& controller_;
+  const keeper_context& at_;
+  const tenancy& sessions_;
   std::list<check> checks_;
   base::time_point ask_due_{};
   base::duration ask_pause_{};

@@ -25,7 +25,7 @@ key_rotation::~key_rotation() {
     one.done(answer_of(request_end::unknown, "the pools of this node have stopped: rotate again"));
 }
 
-std::optional<pool_answer> key_rotation::why_not(const rotate_request& wanted) const {
+std::optional<order_outcome> key_rotation::why_not(const rotate_request& wanted) const {
   const auto* pool = row_of(at_.tables().pools, wanted.pool);
   if (!at_.has_lease())
     return answer_of(request_end::unavailable, "this node does not reach a master");
@@ -48,9 +48,10 @@ std::optional<pool_answer> key_rotation::why_not(const rotate_request& wanted) c
 void key_rotation::ask(const rotate_request& wanted, on_answer done) {
   if (auto answer = why_not(wanted))
     return done(std::move(*answer));
-  const auto ticket = at_.run + ++asked_;
+  // The place that the command gets in the outbox, which outlives a controller.
+  const auto ticket = at_.run + at_.out.committed() + at_.out.backlog() + 1;
   requests_.emplace(ticket, request{wanted, std::move(done)});
-  at_.out.push(command::rotate{wanted.pool, ticket});
+  controller_.keeper.write(command::rotate{wanted.pool, ticket});
 }
 
 void key_rotation::on_applied(const batch& entry) {
@@ -68,28 +69,31 @@ void key_rotation::begin_part(const command::rotate& what) {
   if (offer == nullptr)
     return;
   if (!parts_.try_emplace(what.pool, part{{what.ticket}, at_.now() + part_within}).second) {
-    at_.out.push(command::rotated{what.ticket, 0, "another rotation of this pool is under way"});
+    controller_.keeper.write(command::rotated{what.ticket, 0, "another rotation of this pool is under way"});
     return;
   }
   const auto fresh = with_current_id(*offer);
-  keys_.ask({{fresh}}, [this, fresh, post = at_.post](pool_answer verdict) {
+  keys_.ask({{fresh}}, [this, fresh, post = controller_.post](order_outcome verdict) {
     post([this, fresh, verdict = std::move(verdict)] { on_checked(fresh, verdict); });
   });
 }
 
-void key_rotation::on_checked(const pool_offer& offer, const pool_answer& verdict) {
-  auto& one = parts_.at(offer.spec.name);
-  one.is_checked = true;
-  if (verdict.what.outcome != session::outcome::done)
-    one.result.failure = verdict.what.text + " (its sessions go on as they are)";
-  else if (!offers_.use_client_id(offer))
-    one.result.failure = "its configuration has changed meanwhile";
-  else
-    one.result.renewed = sessions_.renew(offer.spec.name);
+void key_rotation::on_checked(const pool_offer& offer, const order_outcome& verdict) {
+  const auto finish = [this, pool = offer.spec.name](std::uint32_t renewed, std::string failure) {
+    auto& one = parts_.at(pool);
+    one.is_checked = true;
+    one.result.renewed = renewed;
+    one.result.failure = std::move(failure);
+  };
+  if (!verdict.is_done())
+    return finish(0, verdict.text + " (its sessions go on as they are)");
+  controller_.keeper.use_key(offer, [finish, post = controller_.post](std::optional<std::uint32_t> renewed) {
+    post([finish, renewed] { finish(renewed.value_or(0), renewed ? "" : "its configuration has changed meanwhile"); });
+  });
 }
 
 /// None: it is under way.
-std::optional<pool_answer> key_rotation::outcome_of(const request& one) const {
+std::optional<order_outcome> key_rotation::outcome_of(const request& one) const {
   std::vector<std::string> lines;
   bool has_failed = false;
   std::string awaited;
@@ -112,9 +116,10 @@ std::optional<pool_answer> key_rotation::outcome_of(const request& one) const {
     return std::nullopt;
   if (!awaited.empty())
     lines.push_back(awaited + "; the rotation goes on");
-  return answer_of(awaited.empty() ? request_end::answered : request_end::unknown,
-                   fmt::format("{}", fmt::join(lines, "; ")),
-                   has_failed || !awaited.empty() ? session::outcome::refused : session::outcome::done);
+  auto text = fmt::format("{}", fmt::join(lines, "; "));
+  if (!awaited.empty())
+    return answer_of(request_end::unknown, std::move(text));
+  return has_failed ? answer_of(request_end::answered, std::move(text)) : as_done(std::move(text));
 }
 
 bool key_rotation::has_ended(part& one) const {
@@ -128,7 +133,7 @@ bool key_rotation::has_ended(part& one) const {
 void key_rotation::settle() {
   for (auto next = parts_.begin(); next != parts_.end();)
     if (const auto one = next++; has_ended(one->second))
-      at_.out.push(parts_.extract(one).mapped().result);
+      controller_.keeper.write(parts_.extract(one).mapped().result);
   std::erase_if(requests_, [this](const auto& each) {
     auto answer = outcome_of(each.second);
     if (answer)

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "actors/pool/key_checker.hpp"
-#include "actors/pool/offer_follower.hpp"
 
 #include <map>
 
@@ -13,8 +12,8 @@ class key_rotation {
 public:
   static constexpr std::size_t requests_max = 8;
 
-  key_rotation(keeper_context& context, tenancy& sessions, key_checker& keys, offer_follower& offers)
-      : at_{context}, sessions_{sessions}, keys_{keys}, offers_{offers} {}
+  key_rotation(const controller_context& context, key_checker& keys)
+      : controller_{context}, at_{context.keeper.at}, sessions_{context.keeper.sessions}, keys_{keys} {}
 
   /// Whoever waits is answered.
   ~key_rotation();
@@ -40,19 +39,18 @@ private:
     bool is_checked = false;
   };
 
-  [[nodiscard]] std::optional<pool_answer> why_not(const rotate_request& wanted) const;
-  [[nodiscard]] std::optional<pool_answer> outcome_of(const request& one) const;
+  [[nodiscard]] std::optional<order_outcome> why_not(const rotate_request& wanted) const;
+  [[nodiscard]] std::optional<order_outcome> outcome_of(const request& one) const;
   void begin_part(const command::rotate& what);
   [[nodiscard]] bool has_ended(part& one) const;
-  void on_checked(const pool_offer& offer, const pool_answer& verdict);
+  void on_checked(const pool_offer& offer, const order_outcome& verdict);
 
-  keeper_context& at_;
-  tenancy& sessions_;
+  const controller_context& controller_;
+  const keeper_context& at_;
+  const tenancy& sessions_;
   key_checker& keys_;
-  offer_follower& offers_;
   std::map<std::uint64_t, request> requests_; // by ticket
   by_name<part> parts_;                       // by pool
-  std::uint64_t asked_ = 0;
 };
 
 } // namespace cafnode::pool

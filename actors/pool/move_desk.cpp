@@ -18,7 +18,7 @@ std::string unfinished_move_text(const move_request& wanted, const connection_ro
 
 } // namespace
 
-std::optional<pool_answer> move_desk::why_not(move_request& wanted) const {
+std::optional<order_outcome> move_desk::why_not(move_request& wanted) const {
   const auto& name = wanted.connection;
   const auto* row = row_of(at_.tables().connections, name);
   if (!at_.has_lease())
@@ -28,7 +28,7 @@ std::optional<pool_answer> move_desk::why_not(move_request& wanted) const {
   if (row->node.empty() || !row->heir.empty() || open_.contains(name))
     return answer_of(request_end::unavailable, name + " is between two nodes");
   if (row->node == wanted.node)
-    return answer_of(request_end::answered, name + " is there already", session::outcome::done);
+    return as_done(name + " is there already");
   node_selector nodes{at_.tables(), at_.picture.seen, at_.tables().spec_of(*row)};
   nodes.add(row->node, -1);
   const auto* heir = wanted.node.empty() ? nodes.best(row->node) : nodes.find(wanted.node);
@@ -50,7 +50,7 @@ void move_desk::ask(move_request wanted, on_answer done) {
     return done(std::move(*answer));
   const auto name = wanted.connection;
   const auto epoch = at_.tables().connections.at(name).epoch;
-  at_.out.push(command::assign{name, epoch, wanted.node, move_cause::asked, "a person asked for it", true});
+  keeper_.write(command::assign{name, epoch, wanted.node, move_cause::asked, "a person asked for it", true});
   open_.emplace(name, open_move{std::move(wanted), std::move(done), epoch, at_.now()});
 }
 
@@ -66,11 +66,9 @@ void move_desk::settle() {
     else if (row.node != one.wanted.node)
       one.done(answer_of(request_end::answered, fmt::format("{} has gone to {} instead: {}", name, row.node, row.why)));
     else
-      one.done(answer_of(request_end::answered,
-                         fmt::format("{} is live on {} after {} ms; orders: {}", name, row.node,
-                                     (at_.now() - one.asked) / std::chrono::milliseconds{1},
-                                     at_.picture.state.ledger(name)->live_count()),
-                         session::outcome::done));
+      one.done(as_done(fmt::format("{} is live on {} after {} ms; orders: {}", name, row.node,
+                                   (at_.now() - one.asked) / std::chrono::milliseconds{1},
+                                   at_.picture.state.ledger(name)->live_count())));
     return true;
   });
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/pool/keeper_context.hpp"
+#include "actors/pool/controller_context.hpp"
 #include "actors/pool/pool_messages.hpp"
 
 namespace cafnode::pool {
@@ -8,7 +8,7 @@ namespace cafnode::pool {
 /// Moves that a person asks for: says before what speaks against one, and afterwards what came of it.
 class move_desk {
 public:
-  explicit move_desk(keeper_context& context) : at_{context} {}
+  explicit move_desk(const controller_context& context) : keeper_{context.keeper}, at_{keeper_.at} {}
 
   void ask(move_request wanted, on_answer done);
   void settle();
@@ -21,9 +21,10 @@ private:
     base::time_point asked;
   };
 
-  [[nodiscard]] std::optional<pool_answer> why_not(move_request& wanted) const;
+  [[nodiscard]] std::optional<order_outcome> why_not(move_request& wanted) const;
 
-  keeper_context& at_;
+  const keeper_view& keeper_;
+  const keeper_context& at_;
   by_name<open_move> open_; // by connection
 };
 

@@ -7,11 +7,12 @@
 
 namespace cafnode::pool {
 
-/// The offer_board has a new generation. To the pools of its node.
+/// The offer_board has a new generation. To the keeper of its node.
 struct offers_changed {};
 
-/// Logs in once for each of these offers, and judges its key; no running session is touched. Answered with a
-/// pool_answer: done; refused, if a key is wrong or could hide live orders; `unavailable`, if the exchange was not
+/// Asked of a controller.
+/// Logs in once for each of these offers, and judges its key; no running session is touched. Answered with an
+/// order_outcome: done; refused, if a key is wrong or could hide live orders; `unavailable`, if the exchange was not
 /// reached and no order depends on the answer.
 struct login_request {
   std::vector<pool_offer> offers;

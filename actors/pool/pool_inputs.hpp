@@ -39,8 +39,4 @@ struct pool_inputs {
   std::shared_ptr<orders::order_records> notes{}; // of the node's own journal; null: nothing outlives a keeper
 };
 
-/// The child `pools` of the tree `cluster`: a supervisor of the sessions, and the keeper, pinned to `where`. The end of
-/// either is a loss of all that this node has of pools, and is mended as one.
-[[nodiscard]] supervision::child_spec pools_child(process::home& where, pool_inputs inputs);
-
 } // namespace cafnode::pool

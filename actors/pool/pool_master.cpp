@@ -86,13 +86,15 @@ void pool_master::decree(std::vector<command::any> commands) {
 }
 
 void pool_master::write(consensus::command what) {
-  at_.inputs.log->ask(
-      {consensus::act::write, {}, std::move(what)}, [this, post = at_.post](const consensus::wish_answer& answer) {
-        if (answer.was == consensus::fate::unavailable)
-          post([this] { waits_until_ = {}; });
-        else if (answer.was == consensus::fate::refused) // or its epoch is over: a new entry follows then
-          post([this] { at_.is_queue_full = true; });
-      });
+  at_.inputs.log->ask({consensus::act::write, {}, std::move(what)},
+                      [this, post = controller_.post,
+                       note_full_queue = controller_.keeper.note_full_queue](const consensus::wish_answer& answer) {
+                        if (answer.was == consensus::fate::unavailable)
+                          post([this] { waits_until_ = {}; });
+                        else if (answer.was ==
+                                 consensus::fate::refused) // or its epoch is over: a new entry follows then
+                          note_full_queue();
+                      });
 }
 
 void pool_master::saw(const batch& entry) {

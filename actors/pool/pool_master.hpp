@@ -1,18 +1,18 @@
 #pragma once
 
-#include "actors/pool/keeper_context.hpp"
+#include "actors/pool/controller_context.hpp"
 #include "actors/pool/plan/coordinator.hpp"
 #include "actors/pool/state/queue_rescue.hpp"
 
 namespace cafnode::pool {
 
-/// What a keeper does while its node is master: it has the coordinator decide, and keeps the queue short. All of it is
-/// written under the master's epoch, so that the log refuses what comes late.
+/// What a controller does while its node is master: it has the coordinator decide, and keeps the queue short. All of it
+/// is written under the master's epoch, so that the log refuses what comes late.
 class pool_master {
 public:
-  explicit pool_master(keeper_context& context) : at_{context} {}
+  explicit pool_master(const controller_context& context) : controller_{context}, at_{context.keeper.at} {}
 
-  /// The lookout has just looked.
+  /// The lookout has looked at the tables as they are.
   void act(bool is_second);
   void saw(const batch& entry);
 
@@ -23,7 +23,8 @@ private:
   [[nodiscard]] bool make_room(bool is_due);
   void go_on_with_checkpoint();
 
-  keeper_context& at_;
+  const controller_context& controller_;
+  const keeper_context& at_;
   std::uint64_t epoch_ = 0;
   std::optional<coordinator> coordinator_;
   std::optional<queue_rescue> rescue_;

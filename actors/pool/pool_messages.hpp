@@ -10,6 +10,8 @@ namespace cafnode::pool {
 
 /// What the keeper of the pools is called on each node.
 inline constexpr std::string_view keeper_name = "cluster/pools/keeper";
+/// Likewise the process that places connections and rotates keys.
+inline constexpr std::string_view controller_name = "cluster/pools/placement/controller";
 
 struct reconcile_wish {};
 
@@ -24,14 +26,14 @@ using order_wish =
   return order != nullptr && order->reduce_only;
 }
 
-/// Asked of any node's keeper; answered with a pool_answer by `until`.
+/// Asked of any node's keeper; answered with an order_outcome by `until`.
 struct pool_request {
   std::string target; // a pool or one of its connections; empty: whichever has the order
   order_wish wish;
   base::time_point until{};
 };
 
-/// Likewise. The sentence is in `what.text`.
+/// Likewise, of a controller. The sentence is in `text`.
 struct move_request {
   std::string connection;
   std::string node; // empty: the fittest
@@ -39,7 +41,7 @@ struct move_request {
   base::time_point until{};
 };
 
-/// Likewise: cancels the matching orders of these connections, whoever has them.
+/// Of a keeper: cancels the matching orders of these connections, whoever has them.
 struct bulk_cancel_request {
   std::vector<std::string> connections;
   orders::order_filter filter;
@@ -52,40 +54,32 @@ struct rule_request {
   base::time_point until{};
 };
 
-/// Likewise: every node reads the pool's key again, checks it at the exchange and renews its connections.
+/// Of a controller: every node reads the pool's key again, checks it at the exchange and renews its connections.
 struct rotate_request {
   std::string pool;
   bool by_force = false;
   base::time_point until{};
 };
 
-enum class request_end : std::uint8_t {
-  answered,
-  not_found,
-  unavailable, // nothing was done
-  unknown      // it may have been done, or still be
-};
+using session::as_done;
+using session::order_outcome;
+using session::request_end;
 
-struct pool_answer {
-  request_end end = request_end::answered;
-  session::order_outcome what{}; // unless it was answered, only its text and its reason
-};
-
-[[nodiscard]] inline pool_answer answer_of(request_end end, std::string text,
-                                           session::outcome as = session::outcome::refused) {
-  return {end, {as, {}, 0, std::move(text)}};
+[[nodiscard]] inline order_outcome answer_of(request_end end, session::refusal_reason reason, std::string text) {
+  return end == request_end::answered ? session::refusal_of(reason, std::move(text))
+                                      : session::failure_of(end, reason, std::move(text));
 }
 
-[[nodiscard]] inline pool_answer answer_of(request_end end, session::refusal_reason reason, std::string text) {
-  return {end, session::refusal_of(reason, std::move(text))};
+[[nodiscard]] inline order_outcome answer_of(request_end end, std::string text) {
+  return answer_of(end, session::refusal_reason::none, std::move(text));
 }
 
-[[nodiscard]] inline pool_answer superseded_edit() {
+[[nodiscard]] inline order_outcome superseded_edit() {
   return answer_of(request_end::answered, session::refusal_reason::superseded,
                    "a newer edit of this order has replaced it: nothing was sent");
 }
 
-using on_answer = std::function<void(pool_answer)>;
+using on_answer = std::function<void(order_outcome)>;
 
 } // namespace cafnode::pool
 
@@ -94,4 +88,3 @@ CAFNODE_LOCAL_MESSAGE(cafnode::pool::move_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::bulk_cancel_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::rule_request)
 CAFNODE_LOCAL_MESSAGE(cafnode::pool::rotate_request)
-CAFNODE_LOCAL_MESSAGE(cafnode::pool::pool_answer)

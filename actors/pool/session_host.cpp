@@ -90,6 +90,7 @@ void session_host::stop(const std::string& name, std::function<void()> stopped) 
       [this, name, stopped = std::move(stopped)](const supervision::management_report&) {
         forget(name);
         stopped();
+        at_.needs_review = true;
         at_.post({});
       },
       [this](const caf::error& why) { at_.self.stop(why); });

@@ -57,13 +57,37 @@ void tenancy::follow() {
         at_.out.push(command::release{name, row.epoch});
     }
   for (auto& [name, one] : berths_) {
-    one.exchange_records();
+    exchange_records(name, one);
     if (!one.is_stopping && (!one.is_current() || (may_hand_over && !at_.tables().connections.at(name).heir.empty() &&
                                                    !has_unshared_refusal(at_, name, one))))
       give_up(name, one);
   }
   if (needs_review_)
     review();
+}
+
+void tenancy::follow_orders() {
+  for (const auto& name : with_news_->take())
+    if (auto* one = row_of(berths_, name))
+      exchange_records(name, *one);
+}
+
+void tenancy::exchange_records(const std::string& name, berth& one) {
+  one.exchange_records();
+  if (one.awaits_witness())
+    awaiting_witness_.insert(name);
+}
+
+void tenancy::kept(const kept_record& what) {
+  if (auto* here = find(what.connection, what.epoch)) {
+    here->kept(what, at_.tables().applied);
+    with_news_->add(what.connection);
+  }
+}
+
+void tenancy::witnessed() {
+  for (const auto& name : std::exchange(awaiting_witness_, {}))
+    with_news_->add(name);
 }
 
 void tenancy::follow_offers() {
@@ -170,7 +194,12 @@ std::uint32_t tenancy::renew(std::string_view pool) {
 }
 
 void tenancy::take_up(const std::string& name, const pool_offer& offer) {
-  auto& made = berths_.try_emplace(name, at_, name, offer, at_.picture.budgets.at(offer.spec.account)).first->second;
+  const auto wake = [name, with_news = with_news_, post = at_.post] {
+    with_news->add(name);
+    post({});
+  };
+  auto& made =
+      berths_.try_emplace(name, at_, name, offer, at_.picture.budgets.at(offer.spec.account), wake).first->second;
   auto wanted = offer.each;
   wanted.revision += rotations_;
   wanted.identity = made.epoch();

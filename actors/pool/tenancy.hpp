@@ -18,6 +18,13 @@ public:
 
   /// Does what the log says now, and gives it what the sessions have for it.
   void follow();
+  /// The same for the sessions that have new records, or whose records the log has taken. That is all that is needed
+  /// while only orders change.
+  void follow_orders();
+  /// The log has taken this record of this node's in the latest entry.
+  void kept(const kept_record& what);
+  /// Another node has written an entry, and so confirmed earlier ones.
+  void witnessed();
   void report(bool is_due);
 
   void tend_spares() { spares_.tick(); }
@@ -65,6 +72,25 @@ public:
   }
 
 private:
+  /// The names of sessions that have something for the log, or from it. Any thread.
+  class news_list {
+  public:
+    void add(const std::string& name) {
+      const std::lock_guard guard{mutex_};
+      names_.insert(name);
+    }
+
+    [[nodiscard]] std::set<std::string> take() {
+      const std::lock_guard guard{mutex_};
+      return std::exchange(names_, {});
+    }
+
+  private:
+    std::mutex mutex_;
+    std::set<std::string> names_;
+  };
+
+  void exchange_records(const std::string& name, berth& one);
   void hold_shares();
   void follow_limits();
   void review();
@@ -82,6 +108,8 @@ private:
   by_name<std::uint64_t> limits_from_; // by account: the version of the pool whose limits its budget has
   by_name<pool_offer> last_offers_;    // also of removed pools, while they have orders
   by_name<berth> berths_;
+  std::shared_ptr<news_list> with_news_ = std::make_shared<news_list>();
+  std::set<std::string> awaiting_witness_;
   by_name<std::uint64_t> last_epochs_; // under which each was taken up
   std::uint64_t rotations_ = 0;
   bool needs_review_ = false;

@@ -8,9 +8,11 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 namespace cafnode::orders {
@@ -106,7 +108,22 @@ enum class outcome : std::uint8_t {
   in_doubt = 2, // no answer came: it may have happened, and is being found out
 };
 
+/// How far a request has come. Crosses nodes: append, never move.
+enum class request_end : std::uint8_t {
+  answered,    // by the exchange, a gate or the log: the outcome is theirs
+  not_found,   // nothing has this name
+  unavailable, // nothing was done, and a later request may succeed
+  unknown,     // it may have been done, or still be
+  busy,        // nothing was done: too many requests wait at the node that was asked
+  declined,    // by a node's own connection that is down
+};
+
+/// What has become of a request, from the gate to the client. Changes of rules, moves and key rotations have one too.
 struct order_outcome {
+  [[nodiscard]] bool is_answered() const noexcept { return end == request_end::answered; }
+
+  [[nodiscard]] bool is_done() const noexcept { return outcome == session::outcome::done; }
+
   session::outcome outcome = outcome::refused;
   venues::order_report order;  // what is known of it; empty: nothing was ever sent
   int code = 0;                // the exchange's error code; 0 when the gate itself refused
@@ -120,7 +137,11 @@ struct order_outcome {
   // For a request that `is_early`:
   std::shared_ptr<const orders::order_view> view{}; // the order as its gate has it; null: it is not told
   bool needs_no_log = false;                        // a new owner would find at the exchange what this says
+  request_end end = request_end::answered;
+  std::string_view hint{}; // what an operator can do about it; a literal. Empty: what fits `end`
 };
+
+using on_outcome = std::function<void(const order_outcome&)>;
 
 /// Why the edit of an order is refused that a lost home may have edited too.
 inline constexpr std::string_view unknown_edit_text =
@@ -133,6 +154,28 @@ inline constexpr std::string_view unknown_edit_text =
   refused.reason = reason;
   refused.text = std::move(text);
   return refused;
+}
+
+/// The outcome of a request that has not been answered. Without a `reason` it has the one that fits `end`.
+[[nodiscard]] inline order_outcome failure_of(request_end end, refusal_reason reason, std::string text,
+                                              std::string_view hint = {}) {
+  auto failed = refusal_of(reason, std::move(text));
+  failed.end = end;
+  failed.hint = hint;
+  if (reason == refusal_reason::none)
+    failed.reason = end == request_end::not_found ? refusal_reason::not_found
+                    : end == request_end::unknown ? refusal_reason::no_answer
+                                                  : refusal_reason::not_live;
+  if (end == request_end::unknown) {
+    failed.outcome = outcome::in_doubt;
+    failed.sent = was_sent::maybe;
+  }
+  return failed;
+}
+
+/// The outcome of a request that is about no order, and has succeeded.
+[[nodiscard]] inline order_outcome as_done(std::string text = {}) {
+  return {outcome::done, {}, 0, std::move(text)};
 }
 
 } // namespace cafnode::session

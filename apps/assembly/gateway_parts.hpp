@@ -5,10 +5,6 @@
 #include "runtime/observe/event.hpp"
 #include "runtime/process/home.hpp"
 
-namespace cafnode::observe {
-class registry;
-}
-
 namespace cafnode::node {
 
 /// What a node's gateway gets from the machine.
@@ -18,7 +14,6 @@ struct gateway_parts {
   process::home* home = nullptr;                              // the loop's thread
   std::function<void(std::function<void()>)> run_and_wait;    // on that thread
   decltype(control::control_actions::ask_node) ask_node{};    // empty: no other node relays market data
-  observe::registry* metrics = nullptr;                       // null: requests are not counted
   std::function<bool(std::string_view pool)> is_node_ready{}; // as in gateway_inputs
   std::shared_ptr<std::atomic<bool>> is_full{};               // likewise
   std::function<void(observe::event)> publish{};              // likewise

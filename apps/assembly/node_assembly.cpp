@@ -1,19 +1,18 @@
 #include "apps/assembly/node_assembly.hpp"
 
 #include "actors/egress/board.hpp"
-#include "actors/pool/pool_inputs.hpp"
 #include "actors/pool/pool_progress.hpp"
 #include "actors/session/wanted.hpp"
 #include "apps/assembly/cluster_events.hpp"
 #include "apps/assembly/gateway_parts.hpp"
 #include "control/cluster/log_settings.hpp"
 #include "control/rollout/service.hpp"
-#include "control/telemetry/order_counts.hpp"
 #include "gateway/gateway.hpp"
 #include "runtime/cluster/agent_tree.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
 #include "supervisors/supervisor.hpp"
+#include "trading/pools/pool_tree.hpp"
 
 namespace cafnode::node {
 
@@ -124,9 +123,10 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
       first_config_{parts.start.read.config},
       depot_{completed(std::move(parts.sessions), first_config_, parts.boards)},
       aside_{parts.aside},
+      metrics_{parts.metrics},
       boards_{std::move(parts.boards)} {
   const auto& name = first_config_.name;
-  const auto own = std::make_shared<control::own_rules>(control::own_rules_inputs{
+  const auto own = std::make_shared<trading::own_rules>(trading::own_rules_inputs{
       name, depot_.clock, depot_.board, depot_.risk, depot_.records, boards_.pools != nullptr, std::move(parts.tell)});
   if (boards_.pools)
     depot_.risk->on_change("own connections", [known = std::weak_ptr{own}] {
@@ -134,15 +134,15 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
         rules->follow();
     });
   sessions_ = std::make_shared<session::depot>(depot_);
-  egress_ = std::make_shared<control::egress_part>(
-      system, control::egress_part_inputs{depot_, sessions_, boards_.pools, aside_, name, std::move(parts.tell_egress)},
+  egress_ = std::make_shared<egress_part>(
+      system, egress_part_inputs{depot_, sessions_, boards_.pools, aside_, name, std::move(parts.tell_egress)},
       first_config_);
   sessions_->want(session::wanted_of(first_config_), 1);
-  orders_ = std::make_shared<control::order_service>(
-      system, control::service_inputs{name, depot_.board, boards_.pools, boards_.nodes});
-  strategies_ = std::make_shared<control::strategy_service>(own, orders_, depot_.risk, boards_.pools, *depot_.clock);
-  parts.config.want_egress = std::bind_front(&control::egress_part::want, egress_);
-  parts.config.egress_trouble = std::bind_front(&control::egress_part::why_unwell, egress_);
+  orders_ = std::make_shared<trading::order_service>(
+      system, trading::service_inputs{name, depot_.board, boards_.pools, boards_.nodes, nullptr, metrics_});
+  strategies_ = std::make_shared<trading::strategy_service>(own, orders_, depot_.risk, boards_.pools, *depot_.clock);
+  parts.config.want_egress = std::bind_front(&egress_part::want, egress_);
+  parts.config.egress_trouble = std::bind_front(&egress_part::why_unwell, egress_);
   parts.config.pools = boards_.pools;
   parts.config.depot = sessions_;
   parts.config.board = depot_.board;
@@ -155,20 +155,16 @@ assembled_node::~assembled_node() = default;
 gateway::gateway& assembled_node::open_gateway(gateway_parts parts) {
   const auto& config = first_config_;
   // A service of its own routes on the gateway's thread, which spares each order a change of threads.
-  gateway_orders_ = std::make_shared<control::order_service>(
-      system_, control::service_inputs{config.name, depot_.board, boards_.pools, boards_.nodes, parts.home});
-  control::control_actions actions;
-  control::serve_orders(actions, gateway_orders_);
-  actions.ask_node = std::move(parts.ask_node);
-  if (parts.metrics != nullptr)
-    actions = control::count_orders(std::move(actions), *parts.metrics, depot_.board);
+  gateway_orders_ = std::make_shared<trading::order_service>(
+      system_, trading::service_inputs{config.name, depot_.board, boards_.pools, boards_.nodes, parts.home, metrics_});
   gateway::gateway_inputs inputs{config.name,
                                  std::move(parts.version),
                                  config.gateway,
                                  std::move(parts.loop),
                                  {depot_.clock, sessions_, depot_.board, boards_.pools, config.exchanges},
-                                 std::move(actions),
+                                 gateway_orders_,
                                  strategies_};
+  inputs.ask_node = std::move(parts.ask_node);
   inputs.proxies = depot_.egress;
   inputs.is_node_ready = std::move(parts.is_node_ready);
   inputs.is_full = std::move(parts.is_full);

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "actors/session/depot.hpp"
+#include "apps/assembly/egress_part.hpp"
 #include "control/push/config_keeper.hpp"
-#include "control/service/egress_part.hpp"
-#include "control/service/order_service.hpp"
-#include "control/service/strategy_service.hpp"
+#include "trading/order_service.hpp"
+#include "trading/strategy_service.hpp"
 
 namespace cafnode::cluster {
 class master_board;
@@ -37,6 +37,7 @@ struct node_parts {
   cluster_boards boards{};
   std::function<void(observe::event)> tell{}; // of keys, halts and leases outside a cluster; may be empty
   std::function<void(observe::event, bool is_alert)> tell_egress{}; // of proxies; may be empty
+  observe::registry* metrics = nullptr;                             // null: order requests are not counted
 };
 
 /// A node: its sessions, configuration, order service, gateway, cluster and pools. Sockets, threads, disks and clocks
@@ -71,23 +72,24 @@ public:
   /// Null after `stop`.
   [[nodiscard]] const caf::actor& config() const noexcept { return config_; }
 
-  [[nodiscard]] const std::shared_ptr<control::order_service>& orders() const noexcept { return orders_; }
+  [[nodiscard]] const std::shared_ptr<trading::order_service>& orders() const noexcept { return orders_; }
 
-  [[nodiscard]] const std::shared_ptr<control::strategy_service>& strategies() const noexcept { return strategies_; }
+  [[nodiscard]] const std::shared_ptr<trading::strategy_service>& strategies() const noexcept { return strategies_; }
 
 private:
   caf::actor_system& system_;
   conf::node_config first_config_; // that it began with
   session::depot_inputs depot_;
   process::home* aside_;
+  observe::registry* metrics_;
   cluster_boards boards_;
   std::shared_ptr<session::depot> sessions_;
-  std::shared_ptr<control::egress_part> egress_;
+  std::shared_ptr<egress_part> egress_;
   caf::actor config_;
-  std::shared_ptr<control::order_service> orders_;
-  std::shared_ptr<control::strategy_service> strategies_;
+  std::shared_ptr<trading::order_service> orders_;
+  std::shared_ptr<trading::strategy_service> strategies_;
   caf::actor cluster_root_;
-  std::shared_ptr<control::order_service> gateway_orders_;
+  std::shared_ptr<trading::order_service> gateway_orders_;
   std::function<void(std::function<void()>)> run_on_gateway_;
   std::unique_ptr<gateway::gateway> gateway_;
 };

@@ -8,7 +8,7 @@ cafnode_module(node PRECOMPILED caf
   SOURCES actions.cpp control.cpp file_plan.cpp health_port.cpp listeners.cpp node_faults.cpp pool_actions.cpp
           rehearsal.cpp
   DEPS cafnode::base cafnode::conf cafnode::control cafnode::faults cafnode::host cafnode::session cafnode::supervision
-       cafnode::service
+       cafnode::trading
   PRIVATE_DEPS cafnode::tcp_links cafnode::venues cafnode::net cafnode::observe fmt::fmt)
 
 # All of the daemon but its command line.

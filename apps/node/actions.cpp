@@ -144,7 +144,7 @@ void add_config(control::control_actions& actions, caf::actor_system& system, ca
 control::control_actions make_actions(caf::actor_system& system, process::services& services,
                                       std::shared_ptr<session::board> board,
                                       std::shared_ptr<const control::tree_view> tree,
-                                      const std::shared_ptr<control::order_service>& orders) {
+                                      const std::shared_ptr<trading::order_service>& orders) {
   const node_access node{&system, &services, board, std::move(tree)};
   control::control_actions actions;
   actions.kill = [node](const std::string& path, control::kill_how how) { return node.kill(path, how); };
@@ -158,8 +158,8 @@ control::control_actions make_actions(caf::actor_system& system, process::servic
   actions.reconcile = [board](const std::string& connection, milliseconds, completion<control::done> finish) {
     look_at_orders(*board, connection, finish);
   };
-  control::serve_orders(
-      actions, orders ? orders : std::make_shared<control::order_service>(system, control::service_inputs{{}, board}));
+  actions.orders =
+      orders ? orders : std::make_shared<trading::order_service>(system, trading::service_inputs{{}, board});
   return actions;
 }
 

@@ -4,11 +4,11 @@
 #include "actors/session/depot.hpp"
 #include "control/control_actions.hpp"
 #include "control/node_views.hpp"
-#include "control/service/order_service.hpp"
 #include "control/telemetry/telemetry.hpp"
 #include "control/tree/tree_view.hpp"
 #include "runtime/faults/fault_desk.hpp"
 #include "runtime/process/services.hpp"
+#include "trading/order_service.hpp"
 
 #include <caf/actor_system.hpp>
 
@@ -26,7 +26,7 @@ namespace cafnode::node {
 [[nodiscard]] control::control_actions make_actions(caf::actor_system& system, process::services& services,
                                                     std::shared_ptr<session::board> board,
                                                     std::shared_ptr<const control::tree_view> tree,
-                                                    const std::shared_ptr<control::order_service>& orders = nullptr);
+                                                    const std::shared_ptr<trading::order_service>& orders = nullptr);
 
 /// Has moves, closes and reconciliations of a pool's connections go to the keeper of the pools. `views` outlives the
 /// actions.

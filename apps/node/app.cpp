@@ -12,7 +12,6 @@
 #include "apps/node/order_archive.hpp"
 #include "apps/node/own_machine.hpp"
 #include "apps/node/service_loop.hpp"
-#include "control/telemetry/order_counts.hpp"
 #include "runtime/host/actor_host.hpp"
 #include "runtime/host/signals.hpp"
 #include "runtime/observe/log.hpp"
@@ -174,7 +173,8 @@ bool running_node::assemble() {
                  &host_->aside(),
                  {nodes_, master_, sight_->pools},
                  [told = sight_->told](observe::event happened) { tell_rule_news(*told, std::move(happened)); },
-                 egress_publisher(sight_->told)});
+                 egress_publisher(sight_->told),
+                 &sight_->metrics});
   tell_left_behind(*records_, base::to_unix_ms(clock_.now().wall));
   return true;
 }
@@ -205,7 +205,7 @@ std::optional<exit_code> running_node::join() {
 }
 
 std::optional<exit_code> running_node::listen_for_strategies(control::control_actions& actions) {
-  actions.change_rules = std::bind_front(&control::strategy_service::change, core_->strategies());
+  actions.strategies = core_->strategies();
   if (!config_.gateway.enabled)
     return std::nullopt;
   auto opened = open_gateway({host_.get(), &config_, sight_.get(), &*core_, actions.ask_node});
@@ -228,7 +228,6 @@ std::optional<exit_code> running_node::listen_for_control() {
     add_cluster(actions, host_->system(), cluster_); // it answers only once the node has joined
     add_pools(actions, host_->system(), sight_->views);
   }
-  actions = control::count_orders(std::move(actions), sight_->metrics, sight_->board);
   if (const auto refused = listen_for_strategies(actions))
     return refused;
   backup_source saved{config_.name, config_.region, CAFNODE_VERSION, &clock_, records_, {}};

@@ -62,13 +62,13 @@ public:
       : config_{*inputs.config},
         unit_{inputs.host->system(), inputs.host->clock(), "gateway"},
         core_{*inputs.core},
-        gateway_{&core_.open_gateway(
-            {CAFNODE_VERSION, event_loop_of(*inputs.host), &unit_, std::bind_front(&gateway_thread::run_and_wait, this),
-             inputs.ask_node, &inputs.sight->metrics,
-             [views = inputs.sight->views](std::string_view pool) {
-               return control::readiness_of(views, pool).is_ready();
-             },
-             inputs.sight->views.is_gateway_full, std::bind_front(publish_warning, inputs.sight->told)})} {
+        gateway_{&core_.open_gateway({CAFNODE_VERSION, event_loop_of(*inputs.host), &unit_,
+                                      std::bind_front(&gateway_thread::run_and_wait, this), inputs.ask_node,
+                                      [views = inputs.sight->views](std::string_view pool) {
+                                        return control::readiness_of(views, pool).is_ready();
+                                      },
+                                      inputs.sight->views.is_gateway_full,
+                                      std::bind_front(publish_warning, inputs.sight->told)})} {
     unit_.use_escape_hook([](std::string_view text) {
       gateway_log.error("an exception left a callback of the gateway", {observe::kv("err", text)});
     });

@@ -1,4 +1,4 @@
-// What the control API wants of pools goes to their keeper, whichever node has the connection.
+// What the control API wants of pools goes to this node's keeper or controller, whichever node has the connection.
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/pool_messages.hpp"
 #include "apps/node/actions.hpp"
@@ -11,31 +11,29 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// `read` makes the outcome of what was answered.
+/// Asks the keeper or the controller. `read` makes the result of what was done.
 template<class Value, class Request, class Read>
-void ask_keeper(caf::actor_system& system, Request wanted, milliseconds deadline, control::completion<Value> finish,
-                Read read) {
+void ask_pools(caf::actor_system& system, std::string_view whom, Request wanted, milliseconds deadline,
+               control::completion<Value> finish, Read read) {
   using control::action_fault;
   const auto fail = [finish](action_fault fault, const std::string& text) {
     finish(base::failure{control::action_failure{
         fault, text, fault == action_fault::timed_out ? "" : "`cafctl pool ls` and `order ls` show how things are"}});
   };
-  const auto keeper = process::services_of(system).names().whereis(pool::keeper_name);
-  if (!keeper)
+  const auto found = process::services_of(system).names().whereis(whom);
+  if (!found)
     return fail(action_fault::unavailable, "the pools of this node do not run now: this request has sent nothing");
   wanted.until =
       base::clock::now() + deadline - std::min(deadline / 4, milliseconds{100}); // it says why better than a timeout
-  ask_once<pool::pool_answer>(system, keeper->holder, "the keeper of the pools", std::move(wanted), deadline,
-                              [finish, fail, read](base::result<pool::pool_answer, control::action_failure> said) {
-                                constexpr std::array faults{action_fault::refused, action_fault::not_found,
-                                                            action_fault::unavailable, action_fault::timed_out};
-                                if (!said) // one that was killed says nothing in its last moment
-                                  return fail(action_fault::timed_out, "the keeper of the pools did not answer");
-                                const auto& [end, what] = said.value();
-                                if (end != pool::request_end::answered || what.outcome == session::outcome::refused)
-                                  return fail(faults.at(static_cast<std::size_t>(end)), what.text);
-                                finish(read(what));
-                              });
+  ask_once<session::order_outcome>(
+      system, found->holder, std::string{whom}, std::move(wanted), deadline,
+      [finish, fail, read](const base::result<session::order_outcome, control::action_failure>& said) {
+        if (!said) // one that was killed says nothing in its last moment
+          return fail(action_fault::timed_out, "the pools of this node did not answer");
+        if (!said.value().is_done())
+          return fail(control::action_failure_of(said.value()).fault, said.value().text);
+        finish(read(said.value()));
+      });
 }
 
 } // namespace
@@ -46,20 +44,20 @@ void add_pools(control::control_actions& actions, caf::actor_system& system, con
                                                               auto finish) {
       if (views.board->find(name))
         return own(name, deadline, std::move(finish));
-      ask_keeper(system, pool::pool_request{name, wish}, deadline, std::move(finish),
-                 [](const auto&) { return control::done{}; });
+      ask_pools(system, pool::keeper_name, pool::pool_request{name, wish}, deadline, std::move(finish),
+                [](const auto&) { return control::done{}; });
     };
   };
   for_sessions(actions.reconcile, pool::reconcile_wish{});
   for_sessions(actions.close_connection, pool::close_wish{});
   actions.rotate_pool_key = [&system](const std::string& name, bool by_force, milliseconds deadline, auto finish) {
-    ask_keeper(system, pool::rotate_request{name, by_force}, deadline, std::move(finish),
-               [](const auto& what) { return what.text; });
+    ask_pools(system, pool::controller_name, pool::rotate_request{name, by_force}, deadline, std::move(finish),
+              [](const auto& what) { return what.text; });
   };
   actions.move_connection = [&system](const std::string& name, std::string node, bool by_force, milliseconds deadline,
                                       auto finish) {
-    ask_keeper(system, pool::move_request{name, std::move(node), by_force}, deadline, std::move(finish),
-               [](const auto& what) { return what.text; });
+    ask_pools(system, pool::controller_name, pool::move_request{name, std::move(node), by_force}, deadline,
+              std::move(finish), [](const auto& what) { return what.text; });
   };
 }
 

@@ -7,7 +7,7 @@
 #include "chaos/run/observer.hpp"
 #include "chaos/run/prices.hpp"
 #include "conf/loader.hpp"
-#include "control/service/strategy_service.hpp"
+#include "trading/strategy_service.hpp"
 
 namespace cafnode::chaos {
 
@@ -40,8 +40,7 @@ std::string executor(world& where) {
 }
 
 void change_rules(
-    world& where, const risk::command::any& what,
-    const control::completion<control::done>& finish = [](const auto&) {}) {
+    world& where, const risk::command::any& what, const session::on_outcome& finish = [](const auto&) {}) {
   for (const auto& each : where.computers())
     if (picture_at(where, *each) != nullptr)
       return each->node()->strategies().change(what, 3s, finish);
@@ -121,7 +120,7 @@ bool hedge_load::set_limits() {
     return false;
   const auto in_time = [&where = world_, until = world_.time().now() + limits_within - 500ms,
                         has = has_limits_](const auto& answer) {
-    *has = answer.has_value() && where.time().now() < until; // the other nodes have to read them too
+    *has = answer.is_done() && where.time().now() < until; // the other nodes have to read them too
   };
   change_rules(world_,
                risk::command::set_limits{

@@ -13,8 +13,6 @@ namespace cafnode::chaos {
 
 namespace {
 
-using order_answer = base::result<session::order_outcome, control::action_failure>;
-
 // How long a user waits for an answer.
 constexpr std::chrono::seconds own_patience{5};
 constexpr std::chrono::seconds pool_patience{3};
@@ -59,10 +57,11 @@ session::place_order placing(const world_plan& plan, traded_kind kind, const use
   return asked;
 }
 
-/// What a user heard of it, beside when.
+/// What a user heard of it, beside when. It has no outcome where it is not known what became of the request.
 told_answer heard(told_answer asked, const session::order_outcome& outcome) {
   constexpr std::array words{"done", "refused", "in_doubt"};
-  asked.outcome = words.at(static_cast<std::size_t>(outcome.outcome));
+  if (outcome.end != session::request_end::unknown)
+    asked.outcome = words.at(static_cast<std::size_t>(outcome.outcome));
   if (!outcome.order.label.empty())
     asked.label = outcome.order.label;
   asked.order_id = outcome.order.order_id;
@@ -71,27 +70,18 @@ told_answer heard(told_answer asked, const session::order_outcome& outcome) {
   return asked;
 }
 
-/// Without an outcome where it is not known what became of the request.
-told_answer heard(told_answer asked, const control::action_failure& failed) {
-  asked.outcome = failed.fault == control::action_fault::timed_out ? "" : "refused";
-  asked.text = failed.text;
-  asked.reason = venues::to_string(failed.reason);
-  return asked;
-}
-
 /// Every fourth user does not wait for a cancel to leave.
 session::cancel_order cancelling(std::size_t index, const std::string& label) {
   return {label, index % 4 == 0 ? std::chrono::milliseconds{1} : session::order_wait_max};
 }
 
-last_word heard_of(const order_answer& answer) {
+last_word heard_of(const session::order_outcome& answer) {
   constexpr std::array outcomes{last_word::done, last_word::refused, last_word::promised};
-  if (answer)
-    return outcomes.at(static_cast<std::size_t>(answer.value().outcome));
-  const auto fault = answer.fault().fault;
-  return fault == control::action_fault::timed_out   ? last_word::unknown
-         : fault == control::action_fault::not_found ? last_word::no_such
-                                                     : last_word::unavailable;
+  if (answer.is_answered())
+    return outcomes.at(static_cast<std::size_t>(answer.outcome));
+  return answer.end == session::request_end::unknown     ? last_word::unknown
+         : answer.end == session::request_end::not_found ? last_word::no_such
+                                                         : last_word::unavailable;
 }
 
 session::edit_order edit_of(const pool_order& order, bool edits_back) {
@@ -124,14 +114,15 @@ told_answer request_to(const computer& at, std::string connection, std::size_t o
 /// Asks a node that runs, and records request and answer. `done` is not called if the process ends first.
 template<class Question>
 void send(computer& at, told_answer asked, Question question, std::chrono::milliseconds patience,
-          std::function<void(const order_answer&)> done) {
+          session::on_outcome done) {
   if constexpr (std::is_same_v<Question, session::edit_order>) {
     asked.amount = question.amount.value_or(asked.amount);
     asked.price = question.price.value_or(asked.price);
   }
   auto& told = at.told();
-  const auto on_answer = [&told, number = told.ask(asked), asked, done = std::move(done)](const order_answer& said) {
-    if (told.answer(number, said ? heard(asked, said.value()) : heard(asked, said.fault())))
+  const auto on_answer = [&told, number = told.ask(asked), asked,
+                          done = std::move(done)](const session::order_outcome& said) {
+    if (told.answer(number, heard(asked, said)))
       done(said);
   };
   auto& service = at.node()->orders();
@@ -198,9 +189,9 @@ bool workload::ask_owner(std::size_t index, const user_operation& wanted, Questi
     return false;
   auto asked = request_to(at, name, index, wanted.act);
   asked.label = std::move(label);
-  send(at, std::move(asked), std::move(question), own_patience, [this, wanted](const order_answer& said) {
-    if (wanted.act == user_act::place && said && said.value().outcome != session::outcome::refused)
-      orders_[wanted.connection].push_back({said.value().order.label, wanted});
+  send(at, std::move(asked), std::move(question), own_patience, [this, wanted](const session::order_outcome& said) {
+    if (wanted.act == user_act::place && said.is_answered() && said.outcome != session::outcome::refused)
+      orders_[wanted.connection].push_back({said.order.label, wanted});
   });
   return true;
 }
@@ -221,8 +212,8 @@ void workload::call_pool(const pool_call& what) {
   const std::chrono::milliseconds patience = what.is_impatient ? short_patience : pool_patience;
   world_.time().agenda().at(world_.time().now() + patience + std::chrono::milliseconds{200},
                             [hear] { hear(last_word::unknown, "no answer"); });
-  const auto done = [hear, &at](const order_answer& answer) {
-    hear(heard_of(answer), "via " + at.name() + ": " + (answer ? answer.value().text : answer.fault().text));
+  const auto done = [hear, &at](const session::order_outcome& answer) {
+    hear(heard_of(answer), "via " + at.name() + ": " + answer.text);
   };
   const auto& order = pool_users_->orders()[what.order];
   auto asked = request_to(at, order.target, what.order, what.act);

@@ -76,8 +76,8 @@ layout layout_of(const script_stage& stage) {
   layout there;
   there.nodes = node_names(plan_of(stage, 1));
   there.proxies = proxy_names(stage);
-  there.actors =
-      stage.pool ? std::vector<std::string>{"cluster/pools/keeper"} : std::vector<std::string>{"tokyo", exchange_path};
+  there.actors = stage.pool ? std::vector<std::string>{"cluster/pools/keeper", "cluster/pools/placement/controller"}
+                            : std::vector<std::string>{"tokyo", exchange_path};
   for (std::size_t i = 0; i < stage.connections; ++i) {
     there.connections.push_back(stage.pool ? pool_connection(i) : connection_name(i));
     const auto path =

@@ -146,7 +146,7 @@ inline constexpr std::array mutants{
         "bybit"),
     mutant{"ban_knocked_at", "actors/egress/address_table.cpp", "goes on asking from a banned address", "ban_knocked"}
         .on("bybit"),
-    mutant{"ban_forgotten_at_restart", "control/service/egress_part.cpp", "does not read the bans that it has saved",
+    mutant{"ban_forgotten_at_restart", "apps/assembly/egress_part.cpp", "does not read the bans that it has saved",
            "ban_knocked"}
         .on("bybit"),
     mutant{"ban_not_shared", "actors/egress/share_agent.cpp", "does not read the bans of other nodes", "ban_knocked", 3}

@@ -73,20 +73,19 @@ void rule_operator::tick() {
       return;
     auto& asked = history_.changes[place];
     history_.lines.emplace(world_.age_us(), fmt::format("operator via {}: {}: {}", at.name(), change_text(asked.what),
-                                                        answer ? "done" : answer.fault().text));
-    const auto fault = answer ? control::action_fault::refused : answer.fault().fault;
-    if (answer)
+                                                        answer.is_done() ? "done" : answer.text));
+    if (answer.is_done())
       asked.done_us = world_.age_us();
-    else if (fault != control::action_fault::timed_out)
+    else if (answer.end != session::request_end::unknown)
       asked.asked_us = never_us; // nothing was changed
     if (which != tries_)
       return;
     waits_until_ = {};
-    const bool is_crossed = !answer && answer.fault().text.ends_with(risk::crossed_note);
+    const bool is_crossed = !answer.is_done() && answer.text.ends_with(risk::crossed_note);
     if (asked.what.kind == change_kind::set_position)
-      ++history_.teeth[answer ? "position_set" : "position_set_refused"];
+      ++history_.teeth[answer.is_done() ? "position_set" : "position_set_refused"];
     history_.teeth["change_crossed"] += is_crossed ? 1 : 0;
-    if ((fault == control::action_fault::refused && !is_crossed) || asked.what.kind == change_kind::set_position)
+    if ((answer.is_answered() && !is_crossed) || asked.what.kind == change_kind::set_position)
       queue_.pop_front();
   };
   auto command = command_of(queue_.front(), market_of(world_.plan()).instrument, world_.age_us());

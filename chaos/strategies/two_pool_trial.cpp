@@ -4,7 +4,7 @@
 #include "chaos/plan/chance.hpp"
 #include "chaos/run/prices.hpp"
 #include "chaos/strategies/gateway_client.hpp"
-#include "control/service/strategy_service.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
 
@@ -104,7 +104,7 @@ private:
   bool change(risk::command::any what) {
     const auto answer = std::make_shared<std::optional<bool>>();
     world_.computers().front()->node()->strategies().change(std::move(what), 3s,
-                                                            [answer](const auto& said) { *answer = said.has_value(); });
+                                                            [answer](const auto& said) { *answer = said.is_done(); });
     pass_until([&answer] { return answer->has_value(); });
     return answer->value_or(false);
   }

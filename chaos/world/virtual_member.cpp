@@ -214,7 +214,7 @@ void virtual_member::drain(bool is_drained) {
 }
 
 void virtual_member::move(const std::string& connection) {
-  process::tell_anonymous(cluster::find_here(parts_->world.system(), pool::keeper_name),
+  process::tell_anonymous(cluster::find_here(parts_->world.system(), pool::controller_name),
                           pool::move_request{connection, {}});
 }
 

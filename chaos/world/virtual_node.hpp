@@ -51,9 +51,9 @@ public:
 
   [[nodiscard]] session::board& board() noexcept { return *board_; }
 
-  [[nodiscard]] control::order_service& orders() noexcept { return *core_->orders(); }
+  [[nodiscard]] trading::order_service& orders() noexcept { return *core_->orders(); }
 
-  [[nodiscard]] control::strategy_service& strategies() noexcept { return *core_->strategies(); }
+  [[nodiscard]] trading::strategy_service& strategies() noexcept { return *core_->strategies(); }
 
   [[nodiscard]] node::assembled_node& assembly() noexcept { return *core_; }
 

@@ -7,6 +7,7 @@
 #include "control/orders/order_refusal.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "runtime/base/spelling.hpp"
+#include "trading/order_service.hpp"
 
 #include <fmt/format.h>
 
@@ -15,6 +16,9 @@
 namespace cafnode::control {
 
 namespace {
+
+using trading::cancel_all_report;
+using trading::cancel_all_request;
 
 reading<cancel_all_request> read_cancel_all(const api_call& call) {
   const auto pool = read_text(call.request, "pool", text_kind::connection);
@@ -112,7 +116,7 @@ std::string report_json(const cancel_all_report& report) {
 }
 
 void ask_cancel_all(api_call& call, bool only_waits) {
-  if (!call.actions.cancel_all)
+  if (!call.actions.orders)
     return call.fail({501, "not_implemented", "this node takes no orders here", {}});
   const auto deadline = read_deadline(call.request);
   auto wanted = read_cancel_all(call);
@@ -121,17 +125,18 @@ void ask_cancel_all(api_call& call, bool only_waits) {
   wanted.value().only_waits = only_waits;
   auto warnings = deserted_warnings(call.views, wanted.value());
   auto typo = only_waits ? std::string{} : typo_warning(call.views, wanted.value().filter.instrument);
-  call.actions.cancel_all(std::move(wanted).value(), deadline.value(),
-                          [reply = call.reply, warnings = std::move(warnings),
-                           typo = std::move(typo)](base::result<cancel_all_report, action_failure> outcome) {
-                            if (!outcome)
-                              return reply->send(to_response(order_refusal(outcome.fault())));
-                            auto& report = outcome.value();
-                            report.warnings.insert(report.warnings.end(), warnings.begin(), warnings.end());
-                            if (report.matched == 0 && !typo.empty())
-                              report.warnings.push_back(typo);
-                            reply->send({report.is_complete() ? 200 : 202, "application/json", report_json(report)});
-                          });
+  call.actions.orders->cancel_all(
+      std::move(wanted).value(), deadline.value(),
+      [reply = call.reply, warnings = std::move(warnings),
+       typo = std::move(typo)](const trading::cancel_all_result& outcome) {
+        if (!outcome)
+          return reply->send(to_response(order_refusal(outcome.fault())));
+        auto report = outcome.value();
+        report.warnings.insert(report.warnings.end(), warnings.begin(), warnings.end());
+        if (report.matched == 0 && !typo.empty())
+          report.warnings.push_back(typo);
+        reply->send({report.is_complete() ? 200 : 202, "application/json", report_json(report)});
+      });
 }
 
 } // namespace

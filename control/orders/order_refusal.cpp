@@ -31,20 +31,14 @@ std::string_view word_of(session::was_sent sent) noexcept {
 }
 
 api_fault order_refusal(const session::order_outcome& refused) {
+  if (!refused.is_answered()) {
+    auto fault = to_fault(action_failure_of(refused));
+    fault.details = refusal_details(refused);
+    return fault;
+  }
   constexpr int unprocessable = 422;
   auto hint = refused.code == 0 ? std::string{} : fmt::format("exchange code {}", refused.code);
   return {unprocessable, "order_refused", refused.text, std::move(hint), {}, refusal_details(refused)};
-}
-
-api_fault order_refusal(const action_failure& failed) {
-  auto as = session::refusal_of(failed.reason, {});
-  if (failed.fault == action_fault::timed_out) {
-    as.sent = session::was_sent::maybe;
-    as.reason = failed.reason == session::refusal_reason::none ? session::refusal_reason::no_answer : failed.reason;
-  }
-  auto fault = to_fault(failed);
-  fault.details = refusal_details(as);
-  return fault;
 }
 
 api_fault order_refusal(api_fault fault) {

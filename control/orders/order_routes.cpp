@@ -5,6 +5,7 @@
 #include "control/orders/order_refusal.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
+#include "trading/order_service.hpp"
 
 #include <fmt/format.h>
 
@@ -27,29 +28,26 @@ int status_of(session::outcome outcome) {
 }
 
 /// Sends what became of an order. What the exchange or the gate refused is an error whose text is theirs.
-completion<session::order_outcome> answer_with(std::shared_ptr<net::http_reply> reply, std::string connection) {
-  return [reply = std::move(reply),
-          connection = std::move(connection)](base::result<session::order_outcome, action_failure> outcome) {
-    if (!outcome)
-      return reply->send(to_response(order_refusal(outcome.fault())));
-    const session::order_outcome& result = outcome.value();
-    if (result.outcome == session::outcome::refused)
+session::on_outcome answer_with(std::shared_ptr<net::http_reply> reply, std::string connection) {
+  return [reply = std::move(reply), connection = std::move(connection)](const session::order_outcome& result) {
+    if (!result.is_answered() || result.outcome == session::outcome::refused)
       return reply->send(to_response(order_refusal(result)));
     reply->send({status_of(result.outcome), "application/json", order_outcome_json(connection, result)});
   };
 }
 
-/// Hands an order to its action, once its connection and deadline are known to be right.
-template<class Action, class Order>
-void forward(api_call& call, const Action& action, const std::string& connection, Order order) {
-  if (!action)
+/// Hands an order to the order service, once its connection and deadline are known to be right.
+template<class Method, class Order>
+void forward(api_call& call, Method method, const std::string& connection, Order order) {
+  if (!call.actions.orders)
     return call.fail(no_orders);
   const auto deadline = read_deadline(call.request);
   if (!deadline)
     return call.fail(order_refusal(deadline.fault()));
   if (!connection.empty() && call.views.board->find(connection) == nullptr && !is_pooled(call.views, connection))
     return call.fail(order_refusal(no_such_connection(connection)));
-  action(connection, std::move(order), deadline.value(), answer_with(call.reply, connection));
+  std::invoke(method, *call.actions.orders, connection, std::move(order), deadline.value(),
+              answer_with(call.reply, connection));
 }
 
 /// The connection that has an order. Empty: it is for the pools to say, which may know more than this node has read.
@@ -85,7 +83,7 @@ void post_orders(api_call& call) {
         api_fault{409, "conflict",
                   name + " is a connection of this node, and a pool of the cluster or one of its: nothing was sent",
                   "ask another node for the pool, and rename this node's connection"}));
-  forward(call, call.actions.place_order, asked.value().connection, std::move(asked.value().order));
+  forward(call, &trading::order_service::place, asked.value().connection, std::move(asked.value().order));
 }
 
 void patch_orders(api_call& call) {
@@ -100,7 +98,7 @@ void patch_orders(api_call& call) {
       return call.fail(order_refusal(found.fault()));
     asked.connection = found.value();
   }
-  forward(call, call.actions.edit_order, asked.connection,
+  forward(call, &trading::order_service::edit, asked.connection,
           session::edit_order{asked.name, asked.amount, asked.price, session::order_wait_max});
 }
 
@@ -131,7 +129,7 @@ void delete_orders(api_call& call) {
   session::cancel_order order;
   order.name = name;
   order.waits_at_most = session::order_wait_max;
-  forward(call, call.actions.cancel_order, connection.value(), std::move(order));
+  forward(call, &trading::order_service::cancel, connection.value(), std::move(order));
 }
 
 } // namespace cafnode::control

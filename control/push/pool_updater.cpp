@@ -16,8 +16,8 @@ namespace {
 
 constexpr std::chrono::minutes logins_within{20}; // each check has a deadline of its own, which is sooner
 
-caf::actor pools_of(const process::process_base& self) {
-  const auto found = process::services_of(self.system()).names().whereis(pool::keeper_name);
+caf::actor find_named(const process::process_base& self, std::string_view name) {
+  const auto found = process::services_of(self.system()).names().whereis(name);
   return found ? found->holder : caf::actor{};
 }
 
@@ -121,13 +121,13 @@ void pool_updater::check_logins(const config_plan& plan, const offers& wanted, c
 void pool_updater::ask_logins(offers wanted, bool needs_answers, std::function<void(std::string refusal)> done) {
   if (wanted.empty())
     return done({});
-  const auto pools = pools_of(self_);
+  const auto pools = find_named(self_, pool::controller_name);
   if (!pools)
     return done("the pools of this node do not run now");
   process::ask(
       self_, pools, logins_within, pool::login_request{std::move(wanted)},
-      [done, needs_answers](const pool::pool_answer& answer) {
-        done(!needs_answers && answer.end == pool::request_end::unavailable ? "" : answer.what.text);
+      [done, needs_answers](const session::order_outcome& answer) {
+        done(!needs_answers && answer.end == pool::request_end::unavailable ? "" : answer.text);
       },
       [done](const caf::error&) { done("the pools of this node did not answer"); });
 }
@@ -150,7 +150,7 @@ void pool_updater::undo() {
 /// A key may have been rotated since the offers were made.
 void pool_updater::hand_over(offers wanted) {
   board_->offers().want(pool::with_ids_of(std::move(wanted), board_->offers().wanted()->offers));
-  if (const auto pools = pools_of(self_))
+  if (const auto pools = find_named(self_, pool::keeper_name))
     process::tell(self_, pools, pool::offers_changed{});
 }
 

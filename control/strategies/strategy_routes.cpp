@@ -8,6 +8,7 @@
 #include "control/strategies/rule_requests.hpp"
 #include "control/strategies/strategy_json.hpp"
 #include "runtime/net/signing.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -102,14 +103,14 @@ void change_rules(const api_call& call, risk::command::any what, json_writer fie
   fields.field("durable", views.pools || (views.records && views.records->is_durable()));
   node_views shown_views;
   shown_views.risk = views.risk;
-  call.actions.change_rules(
+  call.actions.strategies->change(
       std::move(what), deadline.value(),
-      [reply = call.reply, fields, shown_views](const base::result<done, action_failure>& outcome) mutable {
-        if (!outcome && outcome.fault().fault == action_fault::refused)
-          return reply->send(to_response({409, "conflict", outcome.fault().text, {}}));
-        if (!outcome) {
-          auto fault = to_fault(outcome.fault());
-          if (outcome.fault().fault == action_fault::unavailable)
+      [reply = call.reply, fields, shown_views](const session::order_outcome& outcome) mutable {
+        if (!outcome.is_done() && outcome.is_answered())
+          return reply->send(to_response({409, "conflict", outcome.text, {}}));
+        if (!outcome.is_done()) {
+          auto fault = to_fault(action_failure_of(outcome));
+          if (outcome.end == session::request_end::unavailable)
             fault.hint = "`cafctl node ls` shows the nodes and the master";
           return reply->send(to_response(fault));
         }
@@ -121,9 +122,9 @@ void change_rules(const api_call& call, risk::command::any what, json_writer fie
 /// Gives the command unless the call has been answered with a fault.
 template<class Command>
 std::optional<Command> scoped(const api_call& call, reading<Command> read) {
-  const auto fault = !call.actions.change_rules ? no_rules_here()
-                     : !read                    ? read.fault()
-                                                : why_no_scope(call.views, read.value().scope);
+  const auto fault = !call.actions.strategies ? no_rules_here()
+                     : !read                  ? read.fault()
+                                              : why_no_scope(call.views, read.value().scope);
   if (fault)
     call.fail(*fault);
   return fault ? std::nullopt : std::optional{std::move(read).value()};
@@ -243,7 +244,7 @@ void get_strategies(api_call& call) {
 
 void post_key(api_call& call) {
   auto read = read_new_key(call.request.body);
-  if (!read || !call.actions.change_rules)
+  if (!read || !call.actions.strategies)
     return call.fail(read ? no_rules_here() : read.fault());
   auto& key = read.value().key;
   for (const auto& each : key.pools)
@@ -265,7 +266,7 @@ void post_key(api_call& call) {
 
 void delete_key(api_call& call) {
   if (const auto fault =
-          call.actions.change_rules ? why_no_scope(call.views, risk::key_scope(shown(call.name))) : no_rules_here())
+          call.actions.strategies ? why_no_scope(call.views, risk::key_scope(shown(call.name))) : no_rules_here())
     return call.fail(*fault);
   change_rules(call, risk::command::revoke_key{call.name});
 }
@@ -303,7 +304,7 @@ void post_resume(api_call& call) {
 
 void post_position(api_call& call) {
   auto read = read_position(call.request.body);
-  if (!read || !call.actions.change_rules)
+  if (!read || !call.actions.strategies)
     return call.fail(read ? no_rules_here() : read.fault());
   auto& what = read.value().what;
   if (const auto fault = why_no_position(call.views, what))

@@ -130,8 +130,8 @@ void list_instruments(native_call& call) {
       known && (name ? known->find(*name) == nullptr : context.loop.now() - known->read_at() > whole_list_good_for))
     context.names.doubt_instruments(exchange.value()->name);
   constexpr std::chrono::seconds list_patience{4}; // the node may just have started
-  context.orders.wait_until(
-      [table] { return table() != nullptr; }, context.loop.now() + list_patience,
+  context.waits.add(
+      wait_table::next_tick, [table] { return table() != nullptr; }, context.loop.now() + list_patience,
       [table, name, kind, respond = call.respond](bool is_read) {
         const auto listed = is_read ? table() : nullptr;
         if (!listed)

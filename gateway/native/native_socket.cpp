@@ -1,7 +1,7 @@
 #include "gateway/native/native_socket.hpp"
 
-#include "control/service/strategy_service.hpp"
 #include "gateway/native/native_call.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
 

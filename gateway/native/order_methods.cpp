@@ -1,8 +1,8 @@
 #include "actors/orders/instrument_table.hpp"
-#include "control/service/strategy_service.hpp"
 #include "gateway/native/native_call.hpp"
 #include "gateway/native/position_notices.hpp"
 #include "runtime/base/points.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -141,8 +141,9 @@ void refuse_late_request(const native_call& call, milliseconds timeout) {
   const auto has_ended = [&context, lease = call.state->lease] {
     return !context.rules()->leases().contains(lease) || CAFNODE_MUTANT(lease_end_told_early);
   };
-  context.orders.wait_until(
-      has_ended, context.loop.now() + std::min(timeout, lease_end_patience), [respond = call.respond](bool is_over) {
+  context.waits.add(
+      wait_table::rules, has_ended, context.loop.now() + std::min(timeout, lease_end_patience),
+      [respond = call.respond](bool is_over) {
         respond(base::failure{
             is_over
                 ? native_refusal(refusal_reason::lease_ended, "the lease has ended, and its orders are being "
@@ -236,7 +237,7 @@ void cancel(native_call& call) {
 }
 
 void cancel_all(native_call& call) {
-  control::cancel_all_request wanted;
+  trading::cancel_all_request wanted;
   wanted.filter = {call.in.text("instrument", text_kind::instrument).value_or(""), read_side(call.in), call.key().name};
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
@@ -394,7 +395,7 @@ void subscribe_orders(native_call& call) {
                                                   "this node has not read the cluster's log that far: go to another")});
     begin_stream(*socket, resume_point{id, number}, is_early, respond);
   };
-  context.orders.wait_until(has_read, context.loop.now() + resume_patience, resume);
+  context.waits.add(orders::keyed_id({}, call.key().name), has_read, context.loop.now() + resume_patience, resume);
 }
 
 void list_fills(native_call& call) {

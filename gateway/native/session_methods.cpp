@@ -1,7 +1,7 @@
-#include "control/service/strategy_service.hpp"
 #include "control/strategies/rule_requests.hpp"
 #include "gateway/native/native_call.hpp"
 #include "gateway/rpc/credentials.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
 
@@ -111,10 +111,10 @@ void login(native_call& call) {
   const auto is_known = [&context, key = asked.proof.key] {
     return !context.inputs.other_nodes || context.rules()->find_key(key) != nullptr;
   };
-  context.orders.wait_until(is_known, context.loop.now() + new_key_patience,
-                            [socket = call.socket, state = call.state, asked, respond = call.respond](bool) {
-                              complete_login(socket, state, asked, respond);
-                            });
+  context.waits.add(wait_table::rules, is_known, context.loop.now() + new_key_patience,
+                    [socket = call.socket, state = call.state, asked, respond = call.respond](bool) {
+                      complete_login(socket, state, asked, respond);
+                    });
 }
 
 void renew_lease(native_call& call) {

@@ -1,9 +1,9 @@
 #include "gateway/shadow/shadow_api.hpp"
 
-#include "control/service/strategy_service.hpp"
 #include "gateway/rpc/credentials.hpp"
 #include "gateway/shadow/http_input.hpp"
 #include "gateway/shadow/shadow_call.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
 

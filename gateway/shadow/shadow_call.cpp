@@ -1,7 +1,7 @@
 #include "gateway/shadow/shadow_call.hpp"
 
 #include "actors/venues/deribit/rules.hpp"
-#include "control/service/strategy_service.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <algorithm>
 #include <set>

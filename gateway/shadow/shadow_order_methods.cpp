@@ -74,7 +74,8 @@ struct order_response {
   /// Calls `then` with the order once it is as `holds` wants it, or with what is known when the time is up.
   void await(std::function<bool(const order_view&)> holds, base::duration patience,
              std::function<void(const order_response&, const std::optional<order_view>&)> then) const {
-    context->orders.wait_until(
+    context->waits.add(
+        keyed_id,
         [self = *this, holds = std::move(holds)] {
           const auto view = self.order();
           return view && holds(*view);
@@ -352,8 +353,8 @@ public:
       }
       return known.empty();
     };
-    context.orders.wait_until(
-        are_over, response_.asked + response_.patience(),
+    context.waits.add(
+        orders::keyed_id({}, response_.key), are_over, response_.asked + response_.patience(),
         [response = response_, count = count_, is_complete = is_complete_ || !known_.empty()](bool is_over) {
           (is_over && is_complete) ? response.respond(std::to_string(count))
                                    : response.fail_unknown("the cancels are sent as soon as they can be");

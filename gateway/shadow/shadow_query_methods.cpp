@@ -1,5 +1,5 @@
-#include "control/service/strategy_service.hpp"
 #include "gateway/shadow/shadow_call.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <algorithm>
 #include <array>

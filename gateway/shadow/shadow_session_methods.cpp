@@ -1,7 +1,7 @@
-#include "control/service/strategy_service.hpp"
 #include "control/strategies/rule_requests.hpp"
 #include "gateway/rpc/credentials.hpp"
 #include "gateway/shadow/shadow_call.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
 

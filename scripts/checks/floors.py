@@ -31,6 +31,7 @@ HOST = "runtime/host"
 EGRESS = "actors/egress"
 SESSION = "actors/session"
 POOL = "actors/pool"
+TRADING = "trading"
 CONTROL = "control"
 WEB = "web"
 GATEWAY = "gateway"
@@ -74,14 +75,18 @@ EDGES = {
     SESSION: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, PROCESS, SUPERVISORS, NET, HOST, EGRESS},
     POOL: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION,
            EGRESS},
+    TRADING: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION, POOL,
+              EGRESS},
     CONTROL: {BASE, OBSERVE, CONF, VENUES, ORDERS, PROCESS, SUPERVISORS, FAULTS, NET, HOST, SESSION, CONFIG_STORE,
-              CONSENSUS, CLUSTER, POOL, RISK, EGRESS},
-    GATEWAY: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, NET, SESSION, POOL, CLUSTER, CONTROL, EGRESS},
+              CONSENSUS, CLUSTER, POOL, RISK, EGRESS, TRADING},
+    GATEWAY: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, NET, SESSION, POOL, CLUSTER, CONTROL, EGRESS, TRADING},
     WEB: {CONTROL},
     # No host: sockets, threads, disks and clocks are given to it, so that it runs in virtual time as well.
-    ASSEMBLY: {BASE, OBSERVE, CONF, PROCESS, SUPERVISORS, CLUSTER, EGRESS, SESSION, POOL, CONTROL, GATEWAY},
+    ASSEMBLY: {BASE, OBSERVE, CONF, ORDERS, PROCESS, SUPERVISORS, CLUSTER, EGRESS, SESSION, POOL, TRADING, CONTROL,
+               GATEWAY},
     "apps": {BASE, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS, IDENTITY, NET,
-             CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY, EGRESS, ASSEMBLY},
+             CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY, EGRESS, ASSEMBLY,
+             TRADING},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
     # The simulator writes its own encoders: it would prove nothing if it shared the node's. What an exchange does and
@@ -99,7 +104,7 @@ EDGES = {
     # A node and an exchange in one virtual time: what is real in each, and nothing of the programs around them.
     "chaos": {BASE, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
               NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, *SIMULATED, VIRTUAL_SIM, SHIM, WAYS,
-              POOL, RISK, EGRESS, GATEWAY, ASSEMBLY, "apps"},
+              POOL, RISK, EGRESS, GATEWAY, ASSEMBLY, TRADING, "apps"},
     # What a network does to what it carries, and the same for real sockets.
     WAYS: {BASE},
     SHIM: {BASE, CLUSTER, WAYS},
@@ -109,7 +114,7 @@ EDGES = {
 }
 # The old formats share one folder, and each of its files is a part of the module whose records it reads.
 PARTS = {"actors/old_formats/codec.": ORDERS, "actors/old_formats/orders.": ORDERS, "actors/old_formats/risk.": RISK,
-         "actors/old_formats/pool.": POOL, "actors/old_formats/requests.": POOL}
+         "actors/old_formats/pool.": POOL, "actors/old_formats/requests.": TRADING}
 ANYTHING = "tests"
 ALONE = {EXAMPLES}  # projects of their own: they include their own headers as they lie beside each other
 
@@ -120,7 +125,7 @@ WALLS = {
     "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", *(SIMULATED - {LINE, ENGINE}), VIRTUAL_SIM, "sim",
                                    "chaos", "bench", GATEWAY, CLUSTER}),
     "CAF": (r"caf/", {PROCESS, VIRTUAL, SUPERVISORS, FAULTS, CLUSTER, HOST, SESSION, CONTROL, EXAMPLES, "apps", "chaos",
-                      POOL, "bench", GATEWAY, EGRESS, ASSEMBLY}),
+                      POOL, "bench", GATEWAY, EGRESS, ASSEMBLY, TRADING}),
     "yaml-cpp": (r"yaml-cpp/", {CONF}),
     "spdlog": (r"spdlog/", {OBSERVE}),
     "prometheus-cpp": (r"prometheus/", {OBSERVE}),

@@ -6,7 +6,7 @@ cafnode_test(control_tests PRECOMPILED caf
           push/config_drift_test.cpp push/config_plan_test.cpp push/config_routes_test.cpp
           push/config_startup_test.cpp push/push_course_test.cpp record_shelf_test.cpp request_reader_test.cpp
           request_text_test.cpp telemetry/board_metrics_test.cpp telemetry/event_counts_test.cpp
-          telemetry/order_counts_test.cpp telemetry/severity_test.cpp telemetry/telemetry_test.cpp
+          telemetry/severity_test.cpp telemetry/telemetry_test.cpp
           telemetry/to_event_test.cpp tree/tree_facts_test.cpp tree/tree_processes_test.cpp tree/tree_routes_test.cpp
           tree/tree_scale_test.cpp tree/tree_view_test.cpp view_json_test.cpp orders/cancel_all_routes_test.cpp
           dashboard/page_logins_test.cpp dashboard/stream_test.cpp dashboard/views_test.cpp

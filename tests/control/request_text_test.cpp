@@ -1,6 +1,6 @@
 #include "control/json_keys.hpp"
 #include "control/request_text.hpp"
-#include "tests/control/api_rig.hpp"
+#include "tests/control/orders/gate_rig.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -23,17 +23,17 @@ std::string order_with(const std::string& field, const std::string& value) {
   return out + "}";
 }
 
-struct watched_rig : api_rig {
+struct watched_rig : test::gate_rig {
   watched_rig() {
-    connection("alpha", session::phase::live);
-    actions.place_order = [this](const auto&, const auto&, auto, const auto&) { ++reached; };
-    actions.edit_order = [this](const auto&, const auto&, auto, const auto&) { ++reached; };
-    actions.cancel_order = [this](const auto&, const auto&, auto, const auto&) { ++reached; };
-    actions.kill = [this](const auto&, auto) { return ++reached > 0; };
-    actions.close_connection = [this](const auto&, auto, const auto&) { ++reached; };
+    answer = session::as_done();
+    open_with_gate("alpha");
+    actions.kill = [this](const auto&, auto) { return ++acted > 0; };
+    actions.close_connection = [this](const auto&, auto, const auto&) { ++acted; };
   }
 
-  int reached = 0;
+  [[nodiscard]] int reached() const { return acted + (heard.empty() ? 0 : 1); }
+
+  int acted = 0;
 };
 
 } // namespace
@@ -72,7 +72,7 @@ SCENARIO("a text that can name nothing goes no further, however long or strange 
     CHECK(is_refused("POST", "/api/v1/connections/" + bad + "/close"));
   }
   CHECK(rig.ask("POST", "/api/v1/tree/kill", "{\"path\":\"" + long_text + "\"}")->response.status == 400);
-  CHECK(rig.reached == 0);
+  CHECK(rig.reached() == 0);
 }
 
 SCENARIO("the names that venues use pass") {
@@ -95,7 +95,7 @@ SCENARIO("a parameter that is there twice is refused, and so is an unknown one o
   CHECK(unknown->at("/error/message") == "there is no parameter 'timeout' here");
   CHECK(unknown->at("/error/hint") == "what there is: timeout_ms ");
   CHECK(rig.ask("DELETE", "/api/v1/orders?id=a&connection id=1")->response.status == 400);
-  CHECK(rig.reached == 0);
+  CHECK(rig.reached() == 0);
 }
 
 SCENARIO("a cancel that names a key does not reach another owner's order") {
@@ -103,9 +103,9 @@ SCENARIO("a cancel that names a key does not reach another owner's order") {
   for (const std::string id : {"a", "a@taker"})
     CHECK(rig.ask("DELETE", "/api/v1/orders?connection=alpha&key=maker&id=" + id)->at("/error/message") ==
           id + " names no order of the key maker");
-  CHECK(rig.reached == 0);
+  CHECK(rig.reached() == 0);
   static_cast<void>(rig.ask("DELETE", "/api/v1/orders?connection=alpha&key=maker&id=a@maker"));
-  CHECK(rig.reached == 1);
+  CHECK(rig.reached() == 1);
 }
 
 SCENARIO("a read is answered as if its empty and unknown parameters were not there") {
@@ -127,7 +127,7 @@ SCENARIO("an empty parameter of a change is refused, and a flag that is neither 
   CHECK(rig.ask("DELETE", "/api/v1/orders?all=true&instrument=")->at("/error/message") ==
         "the parameter instrument is empty");
   CHECK(rig.ask("DELETE", "/api/v1/orders?connection=alpha&id=a&timeout_ms=")->response.status == 400);
-  CHECK(rig.reached == 0);
+  CHECK(rig.reached() == 0);
   for (const auto* target : {"/api/v1/events?follow=2", "/api/v1/events?follow=yes", "/readyz?verbose=on"})
     CHECK(rig.ask("GET", target)->at("/error/message").find("none of 1, true, 0, false") != std::string::npos);
   for (const auto* target : {"/readyz?verbose", "/readyz?verbose=1", "/readyz?verbose=true", "/readyz?verbose=True"})
@@ -144,7 +144,7 @@ SCENARIO("a field that is there twice is refused, however it is spelt") {
     CHECK(answer->response.status == 400);
     CHECK(answer->at("/error/message") == "the body has a field twice");
   }
-  CHECK(rig.reached == 0);
+  CHECK(rig.reached() == 0);
 }
 
 SCENARIO("members are counted in the outermost object only, and not within strings") {

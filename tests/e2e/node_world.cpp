@@ -44,27 +44,24 @@ conf::node_config config_for(const bench::simulator& exchange, const node_world:
   return config;
 }
 
-/// Waits for the one answer of a control action.
-template<class Answer>
+/// Waits for the outcome of one request.
 class waited {
 public:
-  control::completion<Answer> completion() {
-    return [promise = promise_](base::result<Answer, control::action_failure> outcome) {
-      promise->set_value(std::move(outcome));
-    };
+  session::on_outcome completion() {
+    return [promise = promise_](const session::order_outcome& outcome) { promise->set_value(outcome); };
   }
 
-  Answer get() {
+  session::order_outcome get() {
     auto future = promise_->get_future();
     REQUIRE(future.wait_for(20s) == std::future_status::ready);
     auto outcome = future.get();
-    REQUIRE_MESSAGE(outcome.has_value(), (outcome ? "" : outcome.fault().text));
-    return std::move(outcome).value();
+    REQUIRE_MESSAGE(outcome.is_answered(), outcome.text);
+    return outcome;
   }
 
 private:
-  std::shared_ptr<std::promise<base::result<Answer, control::action_failure>>> promise_ =
-      std::make_shared<std::promise<base::result<Answer, control::action_failure>>>();
+  std::shared_ptr<std::promise<session::order_outcome>> promise_ =
+      std::make_shared<std::promise<session::order_outcome>>();
 };
 
 } // namespace
@@ -132,20 +129,20 @@ void node_world::fault(const std::string& json) const {
 }
 
 session::order_outcome node_world::place(session::place_order order) const {
-  waited<session::order_outcome> answer;
-  actions.place_order("alpha", std::move(order), 10s, answer.completion());
+  waited answer;
+  actions.orders->place("alpha", std::move(order), 10s, answer.completion());
   return answer.get();
 }
 
 session::order_outcome node_world::edit(session::edit_order change) const {
-  waited<session::order_outcome> answer;
-  actions.edit_order("alpha", std::move(change), 10s, answer.completion());
+  waited answer;
+  actions.orders->edit("alpha", std::move(change), 10s, answer.completion());
   return answer.get();
 }
 
 session::order_outcome node_world::cancel(const std::string& name) const {
-  waited<session::order_outcome> answer;
-  actions.cancel_order("alpha", {name}, 10s, answer.completion());
+  waited answer;
+  actions.orders->cancel("alpha", {name}, 10s, answer.completion());
   return answer.get();
 }
 

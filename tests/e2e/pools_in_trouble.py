@@ -54,6 +54,24 @@ def stuck_keeper_of_the_master(binaries, _):
         says(one, master, "conn ls", "quotes-probe")
 
 
+def orders_pass_a_stuck_controller(binaries, _):
+    with healthy(binaries) as one:
+        one.place(TOKYO, "a", "quotes-1")
+        owners, book = one.where(TOKYO), one.book()
+        for name in ALL:
+            freeze(one, name, "placement/controller")
+        one.place(TOKYO, "b", "quotes-1")
+        says(one, TOKYO, "order cancel b", "cancelled")
+        for name in ALL:
+            ends_with(one, name, "chaos heal", 0)
+            kill = {"run": "test", "type": "kill_actor", "target": "cluster/pools/placement/controller"}
+            expect(one.call(name, "POST", "/api/v1/chaos/faults", kill)[0] < 300, "the controller is killed")
+        other = next(name for name in ALL if name != owners["quotes-2"])
+        wait_for("the next controller moves a connection",
+                 lambda: one.ask(TOKYO, "conn", "move", "quotes-2", other)[0] == 0)
+        expect(one.where(TOKYO)["quotes-1"] == owners["quotes-1"] and one.book() == book, "the order has not moved")
+
+
 def stuck_gate(binaries, _):
     with healthy(binaries) as one:
         one.place(TOKYO, "a", "quotes-1")
@@ -242,4 +260,4 @@ if __name__ == "__main__":
                                files_that_do_not_fit, more_than_a_list_holds, names_and_clocks_that_mislead,
                                an_order_that_left_ahead, forgotten_fills_are_not_told_again,
                                waits_for_credits_are_no_latency, halt_with_one_region_left, halt_outlasts_its_gate,
-                               move_names_its_obstacle])
+                               move_names_its_obstacle, orders_pass_a_stuck_controller])

@@ -20,7 +20,7 @@ orders::order_view early_view(std::string name, order_status status, std::uint64
 
 struct early_rig {
   std::shared_ptr<orders::early_stream> stream = std::make_shared<orders::early_stream>();
-  early_orders early{stream};
+  early_orders early{stream, [](const orders::order_view&) {}};
   base::time_point now{};
 };
 

@@ -7,7 +7,7 @@ namespace cafnode::pool {
 std::vector<responder> responders(const pool_tables& tables, const lookout& seen, const pool_spec& pool,
                                   const by_name<std::uint32_t>& in_flight, std::string_view incumbent) {
   std::vector<responder> all;
-  for (const auto& [name, row] : tables.connections) {
+  for (const auto& [name, row] : tables.connections_like(pool.name)) {
     const auto* node = row_of(seen.nodes, row.node);
     if (row.pool != pool.name || row.number > pool.count || !row.takes_orders() || node == nullptr ||
         !node->link.is_heard)

@@ -245,7 +245,7 @@ valuation value_cover(const cover_row& cover, const venues::instrument_rules& to
 
 const by_name<connection_row>::value_type* open_connection(const pool_tables& tables, std::string_view pool,
                                                            std::string_view node) {
-  for (const auto& each : tables.connections)
+  for (const auto& each : tables.connections_like(pool))
     if (const auto& row = each.second; row.pool == pool && row.takes_orders() &&
                                        row.number <= tables.spec_of(row).count && (node.empty() || row.node == node))
       return &each;

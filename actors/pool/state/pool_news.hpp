@@ -48,6 +48,8 @@ struct cancelled_orders {
 /// What one batch has done.
 struct pool_news {
   bool is_taken = false;
+  /// It has changed orders and their IDs at most: no node, connection, share, block or rule is another than before.
+  bool has_only_orders = true;
   std::vector<kept_record> kept;
   std::vector<cancelled_orders> cancelled;
   std::vector<std::pair<std::string, std::uint64_t>> unwanted; // connection and intent: it rested until now

@@ -33,6 +33,12 @@ void widen(session::label_block& block, const session::label_block& by) {
       block.keys.push_back(each);
 }
 
+bool is_about_orders(const command::any& what) {
+  return std::holds_alternative<command::record>(what) || std::holds_alternative<command::sign>(what) ||
+         std::holds_alternative<command::bar>(what) || std::holds_alternative<command::split>(what) ||
+         std::holds_alternative<command::unwanted>(what) || std::holds_alternative<command::takeover_edit>(what);
+}
+
 } // namespace
 
 pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
@@ -43,6 +49,7 @@ pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
 pool_news pool_state::apply(const batch& what) {
   ++is_.applied;
   sender_ = what.node;
+  news_.has_only_orders = what.number > 1 && std::ranges::all_of(what.commands, is_about_orders);
   if (const auto before = std::exchange(is_.revision, what.revision);
       what.revision >= before + consensus::revision_leap)
     give_up_orders(what.revision >= before + consensus::restore_leap && is_.level() >= 2);
@@ -252,7 +259,9 @@ void pool_state::take(const command::define& what) {
 void pool_state::shelve(const std::string& connection, orders::ledger book) {
   const auto& made =
       shelf_->ledgers.try_emplace(connection, connection, std::move(book), *shelf_->records).first->second;
-  positions(is_.spec_named(connection)->account)->join(made);
+  const auto& pool = *is_.spec_named(connection);
+  positions(pool.account)->join(made);
+  shelf_->live_orders[pool.name] += made.live_count();
 }
 
 void pool_state::take(const command::grade& what) {
@@ -311,6 +320,7 @@ void pool_state::take(const command::release& what) {
 }
 
 void pool_state::hand_over(const std::string& name, connection_row& row, std::string node, bool is_released) {
+  news_.has_only_orders = false;
   if (!is_released && !row.said.block.keys.empty())
     inherit_block(name, row);
   if (!is_released)
@@ -380,7 +390,7 @@ orders::exposure pool_state::exposure_of(std::string_view pool, std::string_view
   orders::exposure sum;
   const bool is_netted = !key.empty() && (is_.agreed_level < orders::features::pool_positions.level ||
                                           CAFNODE_MUTANT(position_over_pools));
-  for (const auto& [name, row] : is_.connections)
+  for (const auto& [name, row] : is_netted ? connection_range{is_.connections} : is_.connections_like(pool))
     if (is_netted || row.pool == pool)
       sum += shelf_->ledgers.at(name).book().exposure_of(key, instrument);
   return sum;
@@ -399,8 +409,12 @@ std::optional<base::numeric> pool_state::forgotten_part(const std::string& pool,
 
 std::size_t pool_state::live_orders(std::string_view pool) const {
   std::size_t count = 0;
-  for (const auto& [name, row] : is_.connections)
-    count += pool.empty() || row.pool == pool ? shelf_->ledgers.at(name).live_count() : 0;
+  if (!pool.empty()) {
+    const auto* known = row_of(shelf_->live_orders, pool);
+    return known != nullptr ? *known : 0;
+  }
+  for (const auto& [name, of_pool] : shelf_->live_orders)
+    count += of_pool;
   return count;
 }
 

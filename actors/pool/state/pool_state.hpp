@@ -63,6 +63,7 @@ private:
   struct shelf {
     std::shared_ptr<orders::order_records> records;
     by_name<orders::kept_ledger> ledgers;
+    by_name<std::size_t> live_orders; // by pool
   };
 
   // pool_state.cpp

@@ -110,9 +110,12 @@ orders::applied pool_state::change(const std::string& connection, const orders::
     if (const auto* one = row_of(kept.book().live(), mark->intent);
         one != nullptr && one->is_wanted && one->latest().is_known() && orders::may_live(*one))
       news_.unwanted.emplace_back(connection, mark->intent);
-  if (const auto& row = is_.connections.at(connection); is_.agreed_level >= orders::features::early_events.level)
+  const auto& row = is_.connections.at(connection);
+  if (is_.agreed_level >= orders::features::early_events.level)
     stream()->use_version({row.epoch, row.records});
+  const auto live_before = kept.book().live().size();
   auto done = kept.apply(what);
+  shelf_->live_orders.at(row.pool) += kept.book().live().size() - live_before;
   stream()->use_version({});
   static_cast<void>(kept.take_touched());
   return done;
@@ -353,6 +356,7 @@ void pool_state::take(const command::takeover_edit& what) {
 /// Entries before this one may be lost, and with them any cancel, fill or later attempt: what looks wanted may not be.
 /// After a restore the orders that rest are adopted, unless their fills would have to be covered.
 void pool_state::give_up_orders(bool is_restored) {
+  news_.has_only_orders = false;
   const auto adopts = [this, is_restored](const pool_spec& spec) {
     return is_restored && spec.rules.cover == conf::pool_cover::none && hedge_rules_of(is_.hedges, spec.name).empty();
   };
@@ -395,6 +399,7 @@ void pool_state::give_up_orders(bool is_restored) {
 
 /// The exchange shows orders of this connection that the log never had: all of the log is an old copy.
 void pool_state::take_rollback(connection_row& row, std::uint64_t given_up) {
+  news_.has_only_orders = false;
   if (row.given_up == 0 || row.given_up < row.planned) // else it is known
     tell(happened::orders_given_up, row.pool,
          with_unknown_orders(

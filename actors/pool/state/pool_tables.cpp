@@ -52,6 +52,13 @@ std::string part_id(std::string_view parent, std::size_t part) {
   return fmt::format("{}{}{}", parent, own_id_sign, part + 1);
 }
 
+connection_range pool_tables::connections_like(std::string_view pool) const {
+  auto bound = std::string{pool} + '-';
+  const auto first = connections.lower_bound(bound);
+  ++bound.back();
+  return {first, connections.lower_bound(bound)};
+}
+
 const pool_spec* pool_tables::spec_named(std::string_view name) const {
   const auto* connection = row_of(connections, name);
   const auto* pool = row_of(pools, connection != nullptr ? connection->pool : name);

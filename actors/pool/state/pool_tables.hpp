@@ -136,6 +136,22 @@ struct pool_extension {
   [[nodiscard]] bool is_empty() const noexcept { return edits.empty(); }
 };
 
+/// Some neighbouring rows of the connections.
+struct connection_range {
+  using iterator = by_name<connection_row>::const_iterator;
+
+  explicit connection_range(const by_name<connection_row>& all) : first{all.begin()}, last{all.end()} {}
+
+  connection_range(iterator from, iterator until) : first{from}, last{until} {}
+
+  [[nodiscard]] iterator begin() const noexcept { return first; }
+
+  [[nodiscard]] iterator end() const noexcept { return last; }
+
+  iterator first;
+  iterator last;
+};
+
 /// All that the entries of the queue add up to, but for the ledgers.
 struct pool_tables {
   std::uint64_t applied = 0;
@@ -167,6 +183,8 @@ struct pool_tables {
 
   [[nodiscard]] const pool_spec& spec_of(const connection_row& row) const { return pools.at(row.pool).spec; }
 
+  /// The connections whose names begin like those of this pool. Those of "a" include those of the pool "a-b".
+  [[nodiscard]] connection_range connections_like(std::string_view pool) const;
   /// Of a pool, or of one of its connections; null: there is neither.
   [[nodiscard]] const pool_spec* spec_named(std::string_view name) const;
   [[nodiscard]] const claim_row* claim_of(const std::string& pool, const std::string& id) const;

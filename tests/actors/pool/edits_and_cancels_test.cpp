@@ -1,7 +1,7 @@
-#include "actors/pool/edit_guard.hpp"
-#include "actors/pool/edit_retry.hpp"
-#include "actors/pool/order_parcels.hpp"
 #include "tests/actors/pool/pool_rig.hpp"
+#include "trading/pools/edit_guard.hpp"
+#include "trading/pools/edit_retry.hpp"
+#include "trading/pools/order_parcels.hpp"
 
 #include <doctest/doctest.h>
 
@@ -156,11 +156,11 @@ SCENARIO("a lasting refusal of a repeated edit is final if no try before it has 
 SCENARIO("an answer crosses nodes with its reason, and is read without one from a node of format 1") {
   routed_answer answer{superseded_edit(), 3, 4};
   auto parcel = parcel_of(answer, 1);
-  CHECK(answer_in(parcel)->answer.what.reason == session::refusal_reason::superseded);
+  CHECK(answer_in(parcel)->answer.reason == session::refusal_reason::superseded);
   CHECK(answer_in(parcel)->ticket == 4);
   parcel.bytes.resize(parcel.bytes.size() - 3);
-  CHECK(answer_in(parcel)->answer.what.text == answer.answer.what.text);
-  CHECK(answer_in(parcel)->answer.what.reason == session::refusal_reason::none);
+  CHECK(answer_in(parcel)->answer.text == answer.answer.text);
+  CHECK(answer_in(parcel)->answer.reason == session::refusal_reason::none);
 }
 
 } // namespace cafnode::pool

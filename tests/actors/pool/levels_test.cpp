@@ -1,9 +1,9 @@
 // What is written while the nodes of a cluster are of different levels.
 #include "actors/orders/written.hpp"
-#include "actors/pool/order_parcels.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "tests/actors/pool/hedge_rig.hpp"
 #include "tests/actors/pool/stored_records.hpp"
+#include "trading/pools/order_parcels.hpp"
 
 #include <doctest/doctest.h>
 
@@ -132,9 +132,9 @@ SCENARIO("an order's purpose comes from its ID in format 6 only") {
 
 SCENARIO("an answer to a node of level 6 has numbers that it can read") {
   routed_answer answer;
-  answer.answer.what.order.average_price = number("0.000000016");
-  CHECK(answer_in(parcel_of(answer, 1)).value().answer.what.order.average_price == number("0.00000002"));
-  CHECK(answer_in(parcel_of(answer, 2)).value().answer.what.order.average_price == number("0.000000016"));
+  answer.answer.order.average_price = number("0.000000016");
+  CHECK(answer_in(parcel_of(answer, 1)).value().answer.order.average_price == number("0.00000002"));
+  CHECK(answer_in(parcel_of(answer, 2)).value().answer.order.average_price == number("0.000000016"));
 }
 
 SCENARIO("a hedge of a cheap coin is owed once every node knows wide numbers") {

@@ -1,4 +1,4 @@
-#include "tests/control/orders/ledger_rig.hpp"
+#include "tests/control/orders/gate_rig.hpp"
 
 #include <doctest/doctest.h>
 
@@ -6,7 +6,6 @@ using namespace cafnode;
 using session::order_outcome;
 using session::outcome;
 using test::api_rig;
-using test::ledger_rig;
 
 namespace {
 
@@ -25,30 +24,11 @@ venues::order_report open_order() {
 }
 
 /// A rig with a connection whose gate answers every order with `answer`.
-struct order_rig : ledger_rig {
-  explicit order_rig(order_outcome answer) {
-    connection("alpha", session::phase::live);
-    actions.place_order = [this, answer](const std::string& name, const session::place_order& placed, auto deadline,
-                                         const control::completion<order_outcome>& finish) {
-      heard = name + " " + placed.instrument + " " + placed.price.to_string() + " " + std::to_string(deadline.count());
-      heard_order = placed;
-      finish(answer);
-    };
-    actions.edit_order = [this, answer](const std::string& name, const session::edit_order& edit, auto,
-                                        const control::completion<order_outcome>& finish) {
-      heard = name + " " + edit.name + " " + (edit.amount ? edit.amount->to_string() : "-") + " " +
-              (edit.price ? edit.price->to_string() : "-");
-      finish(answer);
-    };
-    actions.cancel_order = [this, answer](const std::string& name, const session::cancel_order& cancel, auto,
-                                          const control::completion<order_outcome>& finish) {
-      heard = name + " " + cancel.name;
-      finish(answer);
-    };
+struct order_rig : test::gate_rig {
+  explicit order_rig(order_outcome given) {
+    answer = std::move(given);
+    open_with_gate("alpha");
   }
-
-  std::string heard;
-  session::place_order heard_order;
 };
 
 } // namespace
@@ -56,7 +36,8 @@ struct order_rig : ledger_rig {
 SCENARIO("an order that the exchange took is answered as it stands") {
   order_rig rig{{outcome::done, open_order(), 0, "", "hedge-7"}};
   const auto answer = rig.ask("POST", "/api/v1/orders?timeout_ms=300", order);
-  CHECK(rig.heard == "alpha BTC-PERPETUAL 50000.5 300");
+  CHECK(rig.heard == "alpha BTC-PERPETUAL 50000.5");
+  CHECK(rig.heard_order.waits_at_most == std::chrono::milliseconds{150});
   CHECK(answer->response.status == 200);
   CHECK(answer->at("/outcome") == "done");
   CHECK(answer->at("/id") == "hedge-7");
@@ -116,7 +97,7 @@ SCENARIO("orders are edited and cancelled by what they are called") {
 
 SCENARIO("whoever names an order need not say which connection has it, nor repeat what does not change") {
   order_rig rig{{outcome::done, open_order(), 0, ""}};
-  rig.place(*rig.open("bravo", session::phase::closed), "hedge-7");
+  rig.place(*rig.open_with_gate("bravo"), "hedge-7");
   CHECK(rig.ask("PATCH", "/api/v1/orders", R"({"id":"hedge-7","price":"3.5"})")->response.status == 200);
   CHECK(rig.heard == "bravo hedge-7 - 3.5");
   CHECK(rig.ask("PATCH", "/api/v1/orders", R"({"id":"hedge-7","amount":"4"})")->response.status == 200);

@@ -1,0 +1,56 @@
+#include "actors/orders/order_records.hpp"
+#include "actors/risk/risk_board.hpp"
+#include "actors/session/board.hpp"
+#include "trading/own_rules.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::trading {
+
+namespace {
+
+struct stopped_clock final : base::clock_source {
+  [[nodiscard]] base::moment now() const override { return {}; }
+};
+
+} // namespace
+
+SCENARIO("a node whose stored rules cannot be read starts halted, unless a later version may have written them") {
+  const stopped_clock clock;
+  const own_rules_inputs inputs{"a", &clock, std::make_shared<session::board>(), std::make_shared<risk::risk_board>(),
+                                std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>())};
+  inputs.records->write_note("risk rules", "?");
+  GIVEN("a journal of this level") {
+    const own_rules rules{inputs};
+    CHECK(inputs.risk->rules()->halts().at("all").keeps_orders);
+    CHECK(inputs.records->note("set aside risk rules") == "?");
+  }
+  GIVEN("a journal of a later level") {
+    inputs.records->write_note("level", std::to_string(orders::newest_level + 1));
+    CHECK_THROWS(own_rules{inputs});
+    CHECK(inputs.records->note("risk rules") == "?");
+  }
+}
+
+SCENARIO("a halt that the log does not have is still to be written after a restart, and one that it has is not") {
+  const stopped_clock clock;
+  own_rules_inputs inputs{"a",
+                          &clock,
+                          std::make_shared<session::board>(),
+                          std::make_shared<risk::risk_board>(),
+                          std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>()),
+                          true};
+  own_rules before{inputs};
+  risk::rule_book logged;
+  logged.apply(risk::command::halt{"pool:q"}, "b");
+  inputs.risk->publish(logged);
+  inputs.risk->halt_here("all", {});
+  before.follow();
+  inputs.risk = std::make_shared<risk::risk_board>();
+  const own_rules after{inputs};
+  CHECK(inputs.risk->rules()->halts().size() == 2);
+  CHECK(inputs.risk->local_halts().size() == 1);
+  CHECK(inputs.risk->local_halts().contains("all"));
+}
+
+} // namespace cafnode::trading

@@ -1,0 +1,85 @@
+#pragma once
+
+#include "runtime/process/process_base.hpp"
+#include "trading/answer_once.hpp"
+#include "trading/order_service.hpp"
+
+#include <map>
+
+namespace cafnode::trading {
+
+/// What the dispatcher of each node is called.
+inline constexpr std::string_view dispatcher_name = "orders/service";
+
+template<class Order>
+struct order_call {
+  std::string target;
+  Order order;
+  base::moment asked;
+  std::chrono::milliseconds deadline;
+  std::shared_ptr<outcome_answer> answer;
+};
+
+struct dispatcher_work {
+  std::function<void(order_dispatcher&)> what;
+  bool is_last = false; // it ends when this is answered
+};
+
+/// The process behind the order service: it asks gates, the pools and other nodes, and holds no state of orders, so one
+/// that has ended is simply replaced at the next request.
+///
+/// Accepts: dispatcher_work (from the service); parcels of the schema `orders` (from other nodes).
+/// Stops:   when asked, once no request is open.
+class order_dispatcher final : public process::process_base {
+public:
+  /// Orders and edits beyond this are refused. The rest of process_base::asks_max is for cancels.
+  static constexpr std::size_t open_max = 3'072;
+
+  /// While the pools of this node restart, so many cancels wait for them, each for so long.
+  static constexpr std::size_t waiting_cancels_max = 2'048;
+  static constexpr std::chrono::minutes cancel_waits_for{5};
+
+  order_dispatcher(caf::actor_config& config, std::shared_ptr<const service_inputs> inputs, bool is_closed,
+                   std::function<void(caf::actor_id)> on_end);
+
+  void dispatch(const order_call<session::place_order>& call);
+  void dispatch(const order_call<session::edit_order>& call);
+  void dispatch(const order_call<session::cancel_order>& asked);
+  void cancel_all(const cancel_all_request& wanted, base::time_point until,
+                  std::shared_ptr<answer_once<cancel_all_result>> answer);
+
+  void change_rules(const risk::command::any& what, base::time_point until,
+                    const std::shared_ptr<outcome_answer>& answer);
+
+protected:
+  caf::behavior behave() override;
+  void on_stop(const caf::error& reason) override;
+  void on_end(const caf::error& reason) override;
+
+private:
+  /// The connection of this node's own that a request is for. Null: it was taken to the pools, or answered.
+  template<class Order>
+  [[nodiscard]] std::shared_ptr<session::connection_record> route(const order_call<Order>& call);
+  template<class Order>
+  void ask_pools(const order_call<Order>& call);
+  void await_pools(const order_call<session::cancel_order>& call);
+  template<class Order>
+  void ask_gate(const order_call<Order>& call, const std::shared_ptr<session::connection_record>& connection);
+  void cancel_while_down(const order_call<session::cancel_order>& call,
+                         const std::shared_ptr<session::connection_record>& connection);
+  /// A request is open for as long as what this gives is held.
+  [[nodiscard]] std::shared_ptr<void> hold_open();
+  void end_if_idle();
+
+  std::shared_ptr<const service_inputs> inputs_;
+  bool is_closed_;
+  std::function<void(caf::actor_id)> on_end_;
+  std::shared_ptr<void> open_ = std::make_shared<int>(); // one owner more for each open request
+  std::map<std::uint64_t, process::timer> deadlines_;    // of cancels that wait for the disk or the pools
+  std::uint64_t last_deadline_ = 0;
+  process::timer end_timer_;
+};
+
+} // namespace cafnode::trading
+
+CAFNODE_LOCAL_MESSAGE(cafnode::trading::dispatcher_work)

@@ -1,0 +1,214 @@
+#include "trading/own_rules.hpp"
+
+#include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/order_stream.hpp"
+#include "actors/risk/cancel_counts.hpp"
+#include "actors/risk/order_check.hpp"
+#include "actors/risk/position_rules.hpp"
+#include "actors/risk/rule_codec.hpp"
+#include "actors/session/messages.hpp"
+#include "runtime/observe/log.hpp"
+#include "runtime/process/tell.hpp"
+#include "trading/held_orders.hpp"
+
+#include <stdexcept>
+
+namespace cafnode::trading {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+const observe::channel own_rules_log{"orders"};
+
+constexpr auto lease_tick = 50ms;
+constexpr auto idle_tick = 400ms; // less than the shortest lease
+constexpr auto sweep_every = 1s;  // for connections that were added with old orders
+
+bool is_about_leases(const risk::command::any& what) {
+  return std::holds_alternative<risk::command::hold_lease>(what) ||
+         std::holds_alternative<risk::command::release_lease>(what);
+}
+
+/// For rules that cannot be read. No order may pass limits that nobody knows, but the node has to run for its cancels.
+risk::rule_book halted_without_rules(const own_rules_inputs& inputs, const std::string& unreadable) {
+  const auto level = inputs.records->note(orders::ledger_archive::level_note);
+  if (!level.empty() && level != std::to_string(orders::newest_level))
+    throw std::runtime_error{"the state folder has risk rules that a later version wrote: run that version here"};
+  inputs.records->write_note("set aside " + risk::rules_note(inputs.is_clustered), unreadable);
+  const std::string why = "the stored keys, limits and halts could not be read: set them again, then resume";
+  own_rules_log.error("trading is halted, since " + why);
+  risk::rule_book rules;
+  const auto now_ms = base::to_unix_ms(inputs.clock->now().wall);
+  rules.apply(risk::command::halt{std::string{risk::all_scope}, {risk::halt_mode::halted, true, why, now_ms}},
+              inputs.node);
+  return rules;
+}
+
+risk::cancel_counts cancel_forbidden_orders(const own_rules_inputs& inputs) {
+  const auto rules = inputs.risk->rules();
+  if (rules->halts().empty() && (inputs.is_clustered || (rules->keys().empty() && rules->positions().rows().empty())))
+    return {};
+  risk::cancel_counts counts;
+  for (const auto& connection : inputs.board->all()) {
+    const auto ledger = is_of_pool(*connection) ? nullptr : connection->orders();
+    const auto gate = connection->gate();
+    // Without a gate nobody takes cancels in, and each sweep would write them again. The next gate restores none of
+    // them.
+    if (!ledger || !gate)
+      continue;
+    std::vector<std::pair<std::string, std::string>> cancels; // labels and notes
+    ledger->read([&](const orders::ledger& book) {
+      const auto latest = inputs.risk->rules();
+      for (auto& each : risk::forbidden_orders(*latest, connection->name(), book)) {
+        const auto& one = book.live().at(each.intent);
+        counts.add(*latest, connection->name(), one);
+        cancels.emplace_back(one.latest().report.label, std::move(each.note));
+      }
+    });
+    if (cancels.empty())
+      continue;
+    for (const auto& [label, note] : cancels)
+      ledger->cancel_later(
+          label, [] {}, note);
+    process::tell_anonymous(gate, session::cancels_written{});
+  }
+  return counts;
+}
+
+} // namespace
+
+own_rules::own_rules(own_rules_inputs inputs) : inputs_{std::move(inputs)} {
+  const auto& records = inputs_.records;
+  stored_ = records ? records->note(risk::rules_note(inputs_.is_clustered)) : std::string{};
+  if (!stored_.empty()) {
+    auto read = risk::read_rules(stored_);
+    rules_ = read ? std::move(*read) : halted_without_rules(inputs_, stored_);
+  }
+  if (!inputs_.is_clustered && records) {
+    const auto stream = std::make_shared<orders::order_stream>();
+    stream->use_id(static_cast<std::uint64_t>(base::to_unix_ms(inputs_.clock->now().wall)));
+    risk::add_corrections(*stream, rules_);
+    if (risk::has_read_only_key(rules_))
+      stream->include_all_orders({});
+    records->publish_to(stream);
+    inputs_.risk->publish(stream);
+  }
+  if (!inputs_.is_clustered && rules_.version() != 0) {
+    rules_.restart();
+    store(risk::written(rules_));
+  }
+  inputs_.risk->publish(rules_);
+  for (const auto& [scope, halt] : rules_.halts())
+    if (halt.is_local)
+      inputs_.risk->halt_here(scope, halt);
+}
+
+void own_rules::store(std::string bytes) {
+  if (bytes == stored_ || !inputs_.records)
+    return;
+  stored_ = bytes;
+  inputs_.records->write_note(risk::rules_note(inputs_.is_clustered), std::move(bytes));
+}
+
+void own_rules::add_holdings(risk::command::any& what) const {
+  std::vector<risk::pool_ledger> ledgers;
+  if (inputs_.records)
+    for (const auto& each : inputs_.records->opened()) // they stay for as long as the records
+      ledgers.push_back({std::string{each->connection()}, each.get()});
+  risk::add_holdings(what, rules_, ledgers);
+}
+
+risk::rule_result own_rules::apply(risk::command::any what) {
+  // No order may begin between the look at the ledgers and the change of the stream.
+  auto admitting = risk::needs_holdings(what) ? inputs_.risk->admit() : std::unique_lock<std::mutex>{};
+  if (admitting.owns_lock())
+    add_holdings(what);
+  auto result = rules_.apply(what, inputs_.node);
+  if (!result.refusal.empty())
+    return result;
+  if (const auto stream = inputs_.risk->stream())
+    risk::follow_position(*stream, rules_, what);
+  admitting = {};
+  if (!is_about_leases(what)) // none outlives the process
+    store(risk::written(rules_));
+  if (const auto stream = inputs_.risk->stream(); stream && std::holds_alternative<risk::command::create_key>(what)) {
+    stream->keep_keys([this](const std::string& key) { return rules_.keys().contains(key); });
+    if (risk::has_read_only_key(rules_))
+      stream->include_all_orders(inputs_.records->opened());
+  }
+  inputs_.risk->publish(rules_);
+  const auto counts = result.news.empty() ? risk::cancel_counts{} : cancel_forbidden_orders(inputs_);
+  for (const auto& each : result.news)
+    if (inputs_.tell)
+      inputs_.tell({0,
+                    inputs_.clock->now(),
+                    std::string{each.kind},
+                    each.subject,
+                    each.cause,
+                    {},
+                    {observe::kv("orders_cancelled", counts.of(each))}});
+  return result;
+}
+
+void own_rules::change(const risk::command::any& what, const session::on_outcome& finish) {
+  std::unique_lock guard{mutex_};
+  auto result = apply(what);
+  guard.unlock();
+  const auto& records = inputs_.records;
+  if (!result.refusal.empty())
+    return finish(session::refusal_of(session::refusal_reason::none, std::move(result.refusal)));
+  if (!records || is_about_leases(what))
+    return finish(session::as_done());
+  if (const auto trouble = records->trouble(); !trouble.empty())
+    return finish(session::failure_of(session::request_end::unknown, session::refusal_reason::not_durable,
+                                      "the change holds now, but a restart may undo it: " + trouble));
+  records->when_synced(records->sync_notes(), [finish] { finish(session::as_done()); });
+}
+
+void own_rules::follow() {
+  const std::lock_guard guard{mutex_};
+  const auto halts = inputs_.risk->rules()->only_halts();
+  if (auto bytes = risk::written(halts); bytes != stored_ && (halts.version() != 0 || !stored_.empty())) {
+    store(std::move(bytes));
+    stored_ = risk::written(halts);
+    cancel_forbidden();
+    if (inputs_.records)
+      static_cast<void>(inputs_.records->sync_notes());
+  }
+}
+
+void own_rules::end_leases() {
+  const std::lock_guard guard{mutex_};
+  if (const auto leases = rules_.leases(); !inputs_.is_clustered)
+    for (const auto& [number, lease] : leases)
+      static_cast<void>(apply(risk::command::release_lease{number}));
+}
+
+base::duration own_rules::tick() {
+  const std::lock_guard guard{mutex_};
+  const auto now = inputs_.clock->now().steady;
+  if (!inputs_.is_clustered)
+    for (const auto& each : inputs_.risk->leases().due(rules_, inputs_.node, now))
+      static_cast<void>(apply(each));
+  if (const auto reports =
+          inputs_.is_clustered ? std::vector<risk::command::position_moved>{} : inputs_.risk->position_reports();
+      !reports.empty()) {
+    for (const auto& each : reports)
+      static_cast<void>(apply(each));
+    inputs_.risk->drop_position_reports(reports.size());
+    if (inputs_.records)
+      static_cast<void>(inputs_.records->sync_notes());
+  }
+  if (now >= sweep_due_) {
+    sweep_due_ = now + sweep_every;
+    cancel_forbidden();
+  }
+  return rules_.leases().empty() ? idle_tick : lease_tick;
+}
+
+std::size_t own_rules::cancel_forbidden() {
+  return cancel_forbidden_orders(inputs_).total();
+}
+
+} // namespace cafnode::trading

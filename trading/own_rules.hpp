@@ -1,0 +1,60 @@
+#pragma once
+
+#include "actors/risk/risk_board.hpp"
+#include "actors/session/board.hpp"
+#include "actors/session/order_messages.hpp"
+#include "runtime/observe/event.hpp"
+
+#include <functional>
+#include <memory>
+#include <mutex>
+
+namespace cafnode::orders {
+class order_records;
+} // namespace cafnode::orders
+
+namespace cafnode::trading {
+
+struct own_rules_inputs {
+  std::string node;
+  const base::clock_source* clock = nullptr;
+  std::shared_ptr<const session::board> board;
+  std::shared_ptr<risk::risk_board> risk;
+  std::shared_ptr<orders::order_records> records; // null: nothing outlives the process
+  bool is_clustered = false;
+  std::function<void(observe::event)> tell{}; // may be empty
+};
+
+/// The risk rules of a node's own connections. Without a cluster the rules live here, and in the node's journal. In a
+/// cluster they come from the log, and only the halts are copied to the journal, so that they hold from the first
+/// moment of a restart, and so that a local halt is still written after one. Either way it cancels the own connections'
+/// orders that the rules forbid. Any thread.
+class own_rules {
+public:
+  /// Publishes what the journal has. Before any connection is made.
+  explicit own_rules(own_rules_inputs inputs);
+
+  /// Without a cluster. Completes once the journal has the change.
+  void change(const risk::command::any& what, const session::on_outcome& finish);
+  /// In a cluster: the board has other rules.
+  void follow();
+  /// The node stops. Without a cluster no lease outlives it, so their orders are cancelled while that can be done.
+  void end_leases();
+
+  /// Ends the leases that have run out. Gives the time until the next call.
+  base::duration tick();
+
+private:
+  [[nodiscard]] risk::rule_result apply(risk::command::any what);
+  void add_holdings(risk::command::any& what) const;
+  std::size_t cancel_forbidden();
+  void store(std::string bytes);
+
+  own_rules_inputs inputs_;
+  std::mutex mutex_;
+  risk::rule_book rules_; // without a cluster
+  std::string stored_;
+  base::time_point sweep_due_{};
+};
+
+} // namespace cafnode::trading

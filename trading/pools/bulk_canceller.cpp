@@ -1,0 +1,61 @@
+#include "trading/pools/bulk_canceller.hpp"
+
+namespace cafnode::pool {
+
+bulk_canceller::~bulk_canceller() {
+  for (const auto& [command, each] : jobs_)
+    each.done(answer_of(request_end::unknown, "the pools of this node have stopped"));
+}
+
+void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
+  const auto singles = std::make_shared<std::size_t>(0);
+  const bool has_entry = at_.tables().level() >= 2;
+  command::cancel_matching entry{wanted.filter, {}};
+  for (const auto& name : wanted.connections) {
+    const auto* row = row_of(at_.tables().connections, name);
+    if (row == nullptr)
+      continue;
+    entry.ranges.push_back({name, row->planned});
+    const auto before = *singles;
+    for (const auto& [number, one] : at_.picture.state.ledger(name)->book().live()) {
+      if (has_entry || *singles - before == singles_max)
+        break;
+      if (!one.is_wanted || !wanted.filter.matches(one))
+        continue;
+      ++*singles;
+      router_.ask_own({name, session::cancel_order{one.latest().report.label}, wanted.until}, {},
+                      [singles, post = at_.post](const order_outcome&) {
+                        if (--*singles == 0)
+                          post({});
+                      });
+    }
+  }
+  const auto is_meant = [&wanted](const std::string&, const orders::intent& one) {
+    return wanted.filter.matches(one) ? std::optional{std::string{}} : std::nullopt;
+  };
+  if (!wanted.connections.empty())
+    relay_.withdraw_where(is_meant, wanted.connections);
+  // Whoever reads its own entry knows every order that was acknowledged before.
+  const auto command = has_entry ? at_.out.push(std::move(entry)) : at_.out.push(command::sign{});
+  if (job one{std::move(done), wanted.until, singles}; !give_answer(command, one))
+    jobs_.emplace(command, std::move(one));
+}
+
+bool bulk_canceller::give_answer(std::uint64_t command, const job& one) const {
+  const bool is_done = at_.out.committed() >= command && *one.singles == 0;
+  if (!is_done && at_.has_lease() && at_.now() < one.until)
+    return false;
+  one.done(is_done ? as_done() : answer_of(request_end::unknown, "the cluster's log has not taken the cancel"));
+  return true;
+}
+
+void bulk_canceller::settle() {
+  for (auto at = jobs_.begin(); at != jobs_.end() && at->first <= at_.out.committed();)
+    at = give_answer(at->first, at->second) ? jobs_.erase(at) : std::next(at);
+}
+
+void bulk_canceller::review() {
+  std::erase_if(jobs_, [this](const auto& each) { return give_answer(each.first, each.second); });
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,253 @@
+#include "trading/pools/cancel_relay.hpp"
+
+#include "actors/session/cancels_committed.hpp"
+#include "runtime/base/points.hpp"
+#include "runtime/process/tell.hpp"
+
+#include <algorithm>
+
+namespace cafnode::pool {
+
+namespace {
+
+/// What the tries by a label take with credits to spare. Later ones would only take the credits of a marker.
+constexpr std::chrono::seconds label_tries_span{8};
+
+/// The gate of a session that is logged in and stays; else null.
+caf::actor gate_that_cancels(const berth& one) {
+  const auto phase = one.is_stopping ? session::phase::draining : one.record->view().phase;
+  return phase == session::phase::reconciling || phase == session::phase::live ? one.record->gate() : caf::actor{};
+}
+
+} // namespace
+
+// -- what is unwanted -------------------------------------------------------------------------------------------------
+
+bool cancel_relay::withdraw(const std::string& connection, std::uint64_t intent, std::string note) {
+  const auto* logged = row_of(at_.picture.state.ledger(connection)->book().live(), intent);
+  if (logged == nullptr || !logged->is_wanted || is_withdrawn(connection, intent))
+    return false;
+  if (const auto* here = own_session(connection))
+    cancel_at(*here, logged->latest().report.label, note);
+  watched_[connection].orders.insert_or_assign(intent, unwanted_order{at_.now(), std::move(note)});
+  return true;
+}
+
+std::size_t cancel_relay::withdraw_where(const reason_of& why, const std::vector<std::string>& connections) {
+  std::size_t count = 0;
+  for (const auto& [name, row] : at_.tables().connections) {
+    if (!connections.empty() && std::ranges::count(connections, name) == 0)
+      continue;
+    for (const auto& [number, one] : at_.picture.state.ledger(name)->book().live())
+      if (auto note = one.is_wanted ? why(row.pool, one) : std::nullopt)
+        count += withdraw(name, number, std::move(*note)) ? 1 : 0;
+    count += withdraw_unlogged(name, why);
+  }
+  return count;
+}
+
+/// A new owner may give their numbers to other orders, so only their own session hears of this.
+std::size_t cancel_relay::withdraw_unlogged(const std::string& connection, const reason_of& why) {
+  const auto* here = own_session(connection);
+  const auto ledger = here != nullptr ? here->record->orders() : nullptr;
+  if (!ledger)
+    return 0;
+  std::size_t count = 0;
+  const auto last = at_.picture.state.ledger(connection)->book().last_number();
+  for (const auto& one : ledger->live_after(last, orders::ledger_limits{}.live_max)) {
+    const auto& label = one.latest().report.label;
+    const auto note = one.is_wanted ? why(here->pool().name, one) : std::nullopt;
+    if (note && unlogged_.try_emplace(label, connection).second) {
+      cancel_at(*here, label, *note);
+      ++count;
+    }
+  }
+  return count;
+}
+
+void cancel_relay::cancel_at(const berth& here, const std::string& label, const std::string& note) const {
+  const auto ledger = here.record->orders();
+  const auto known = ledger ? ledger->find(label) : std::nullopt;
+  if (!known)
+    return;
+  if (known->is_wanted)
+    ledger->cancel_later(
+        label, [] {}, note);
+  if (const auto gate = here.record->gate())
+    process::tell(at_.self, gate, session::cancels_committed{{known->number}});
+}
+
+const cancel_relay::unwanted_order* cancel_relay::find(std::string_view connection, std::uint64_t intent) const {
+  const auto* watched = row_of(watched_, connection);
+  return watched != nullptr ? row_of(watched->orders, intent) : nullptr;
+}
+
+bool cancel_relay::is_withdrawn(std::string_view connection, std::uint64_t intent) const {
+  const auto* one = find(connection, intent);
+  return one != nullptr && one->note.has_value();
+}
+
+bool cancel_relay::is_gone(std::string_view connection, std::uint64_t intent) const {
+  const auto* one = find(connection, intent);
+  return one != nullptr && (one->is_over || one->retry.is_final);
+}
+
+void cancel_relay::settle() {
+  for (auto& [name, watched] : watched_) {
+    const auto* here = own_session(name);
+    if (here == nullptr || std::exchange(watched.informed_epoch, here->epoch()) == here->epoch())
+      continue;
+    const auto& live = at_.picture.state.ledger(name)->book().live();
+    for (const auto& [number, one] : watched.orders)
+      if (const auto* logged = row_of(live, number); logged != nullptr && logged->is_wanted && one.note)
+        cancel_at(*here, logged->latest().report.label, *one.note);
+  }
+}
+
+// -- who can cancel ---------------------------------------------------------------------------------------------------
+
+const berth* cancel_relay::own_session(const std::string& connection) const {
+  const auto* here = row_of(sessions_.all(), connection);
+  return here != nullptr && here->is_current() ? here : nullptr;
+}
+
+/// The owner's own gate comes last: it has had its chance.
+std::vector<caf::actor> cancel_relay::gates_for(const std::string& connection) const {
+  const auto& pool = at_.tables().spec_of(at_.tables().connections.at(connection));
+  std::vector<caf::actor> gates;
+  for (const auto& [name, one] : sessions_.all()) {
+    const auto& own = one.offer().spec;
+    const bool is_of_account =
+        own.exchange == pool.exchange && at_.tables().is_one_account(own.identity, pool.identity);
+    if (auto gate = is_of_account ? gate_that_cancels(one) : caf::actor{})
+      gates.insert(name == connection ? gates.end() : gates.begin(), std::move(gate));
+  }
+  return gates;
+}
+
+bool cancel_relay::is_owner_able(const std::string& connection) const {
+  const auto& row = at_.tables().connections.at(connection);
+  if (row.node == at_.inputs.node) {
+    const auto* here = own_session(connection);
+    return here != nullptr && gate_that_cancels(*here) != nullptr;
+  }
+  const auto* sight = row_of(at_.picture.seen.nodes, row.node);
+  return sight != nullptr && sight->link.is_heard && at_.has_lease() && row.said.is_live && row.heir.empty();
+}
+
+/// A session on this node knows more than the log, above all while there is no master.
+orders::attempt cancel_relay::latest_of(const std::string& connection, const orders::intent& logged) const {
+  const auto* here = own_session(connection);
+  const auto ledger = here != nullptr ? here->record->orders() : nullptr;
+  const auto known = ledger ? ledger->find(logged.latest().report.label) : std::nullopt;
+  return known ? known->latest() : logged.latest();
+}
+
+// -- the cancels ------------------------------------------------------------------------------------------------------
+
+void cancel_relay::tick() {
+  if (!at_.picture.has_caught_up)
+    return;
+  for (const auto& [name, row] : at_.tables().connections)
+    for (const auto& [number, one] : at_.picture.state.ledger(name)->book().live())
+      if (!one.is_wanted && orders::may_live(one))
+        watched_[name].orders.try_emplace(number, unwanted_order{at_.now()});
+  for (auto& [name, watched] : watched_) {
+    follow(name, watched);
+    relay(name, watched);
+  }
+  std::erase_if(watched_, [](const auto& each) { return each.second.orders.empty(); });
+  std::erase_if(unlogged_, [this](const auto& each) {
+    const auto* here = own_session(each.second);
+    const auto ledger = here != nullptr ? here->record->orders() : nullptr;
+    const auto known = ledger ? ledger->find(each.first) : std::nullopt;
+    return !known || !known->is_wanted;
+  });
+  show();
+}
+
+void cancel_relay::show() {
+  decltype(pool_picture::unwanted) left;
+  for (const auto& [name, watched] : watched_)
+    for (const auto& [number, one] : watched.orders)
+      if (!is_gone(name, number))
+        left.emplace(std::pair{name, number}, one.since);
+  const auto guard = at_.inputs.board->changing();
+  at_.picture.unwanted.swap(left);
+}
+
+/// Only the end of one of its oldest cancels shows that an owner gets on: a stream of new ones may pass a stuck one.
+void cancel_relay::follow(const std::string& connection, watched_connection& watched) {
+  const auto& live = at_.picture.state.ledger(connection)->book().live();
+  auto oldest_ended = base::time_point::max(), oldest_left = base::time_point::max();
+  for (auto at = watched.orders.begin(); at != watched.orders.end();) {
+    auto& one = at->second;
+    const auto* logged = row_of(live, at->first);
+    const bool was_over = std::exchange(one.is_over, logged == nullptr || latest_of(connection, *logged).is_over());
+    if (!one.is_over)
+      oldest_left = std::min(oldest_left, one.since);
+    else if (!was_over)
+      oldest_ended = std::min(oldest_ended, one.since);
+    if (one.is_over)
+      one.handed = nullptr;
+    at = logged == nullptr ? watched.orders.erase(at) : std::next(at);
+  }
+  if (oldest_ended <= oldest_left)
+    watched.progress_at = at_.now();
+}
+
+void cancel_relay::collect_result(unwanted_order& one) const {
+  const auto result = one.handed ? one.handed->result.load() : session::cancel_result::pending;
+  if (!one.handed || (result == session::cancel_result::pending && at_.now() - one.handed_at < answer_patience))
+    return;
+  if (result != session::cancel_result::pending)
+    one.retry.note(result, !one.handed->order_id.empty() || at_.now() - one.since > label_tries_span, at_.now());
+  ++one.turn;
+  one.handed = nullptr;
+}
+
+void cancel_relay::relay(const std::string& connection, watched_connection& watched) {
+  const auto now = at_.now();
+  const auto& live = at_.picture.state.ledger(connection)->book().live();
+  const bool is_able = is_owner_able(connection);
+  const bool is_remote = at_.tables().connections.at(connection).node != at_.inputs.node;
+  std::size_t handed = 0;
+  for (auto& [number, one] : watched.orders) {
+    collect_result(one);
+    handed += one.handed ? 1 : 0;
+  }
+  std::optional<std::vector<caf::actor>> gates;
+  for (auto& [number, one] : watched.orders) {
+    const auto& logged = live.at(number);
+    // The log has it before a new owner could restore the order. The owner may be heard while no master is.
+    const bool is_unlogged = logged.is_wanted && (!is_able || now - one.since >= log_patience);
+    if (is_unlogged) {
+      if (!std::exchange(one.is_owner_told, true))
+        at_.out.push(command::unwanted{connection, number, one.note.value_or("")});
+      tell_owner_(connection, logged.latest().report.label); // again, if it found no room or has run out of time
+    }
+    // An owner that the log has not told may be cut off, although it still counts as heard.
+    const bool is_left_to_owner =
+        is_able && !(is_unlogged && is_remote) && now - std::max(one.since, watched.progress_at) < owner_patience;
+    if (one.is_over || one.handed || handed >= handed_max || is_left_to_owner || CAFNODE_MUTANT(cancel_needs_owner))
+      continue;
+    const auto order = latest_of(connection, logged).report;
+    if (auto target = order.label + ' ' + order.order_id; std::exchange(one.target, target) != target)
+      one.retry = {};
+    if (!one.retry.is_due(now))
+      continue;
+    if (!gates)
+      gates = gates_for(connection);
+    if (gates->empty())
+      continue;
+    one.handed = std::make_shared<session::relayed_cancel>();
+    one.handed->instrument = logged.asked.instrument;
+    one.handed->order_id = order.order_id;
+    one.handed->label = order.label;
+    one.handed_at = now;
+    ++handed;
+    process::tell(at_.self, (*gates)[one.turn % gates->size()], session::relay_cancel{one.handed});
+  }
+}
+
+} // namespace cafnode::pool

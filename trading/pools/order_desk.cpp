@@ -1,0 +1,368 @@
+#include "trading/pools/order_desk.hpp"
+
+#include "actors/old_formats/codec.hpp"
+#include "actors/orders/order_view.hpp"
+#include "actors/session/asked_again.hpp"
+#include "actors/session/cancel_while_down.hpp"
+#include "runtime/base/points.hpp"
+#include "runtime/process/ask.hpp"
+
+namespace cafnode::pool {
+
+namespace {
+
+constexpr std::chrono::seconds desk_patience{20}; // longer than a gate waits for budget, log and exchange
+constexpr std::uint64_t listed_order_bytes = 640; // in a list of the exchange's, with room to spare
+
+/// The log has the last word, but its refusal would use up the order's ID.
+std::optional<order_outcome> over_position(const pool_state& state, const berth& here, const std::string& connection,
+                                           risk::checked_request request) {
+  const auto& tables = state.tables();
+  const auto& rules = tables.rules;
+  const auto exposure = [&](std::string_view key, std::string_view instrument) {
+    auto held = state.exposure_of(request.pool, key, instrument);
+    if (!here.is_home())
+      return held;
+    // Its user may have been told of a cancel that the log will have before this order.
+    const auto logged = state.ledger(connection)->book().exposure_of(key, instrument);
+    held += {-logged.position, -logged.buying, -logged.selling};
+    return held += here.record->orders()->read([&](const auto& book) { return book.exposure_of(key, instrument); });
+  };
+  request.reserved = [&](const risk::reserve& limit) {
+    return tables.reserved(request.pool, limit, &tables.connections.at(connection));
+  };
+  const auto why = risk::check_rules(rules, request) ? std::nullopt : risk::check_position(rules, request, exposure);
+  return why ? std::optional{answer_of(request_end::answered, why->reason, why->text + ": nothing was sent")}
+             : std::nullopt;
+}
+
+/// An older node aborts at a position that its numbers cannot hold. None: none can come of so much more on this side.
+std::optional<order_outcome> beyond_older_nodes(const keeper_context& at, const std::string& account,
+                                                const orders::order_terms& terms, base::numeric more) {
+  const auto& tables = at.tables();
+  if (tables.level() >= orders::features::wide_numbers.level || terms.reduce_only || more <= base::numeric{})
+    return std::nullopt;
+  for (const auto& [name, row] : tables.connections)
+    if (tables.spec_of(row).account == account) {
+      const auto held = at.picture.state.ledger(name)->book().exposure_of({}, terms.instrument);
+      more += std::max(base::numeric{}, held.at_worst(terms.side));
+    }
+  if (old_formats::is_in_decimal_range(more))
+    return std::nullopt;
+  return answer_of(request_end::answered, session::refusal_reason::bad_amount,
+                   "the position in " + terms.instrument + " could reach " + more.to_string() + ", and " +
+                       at.why_not(orders::features::wide_numbers) + "; nothing was sent");
+}
+
+/// After a direct pool's block the new owner has numbers of its own, so only an id that the lost home may have used has
+/// to wait for the sweep.
+bool passes_sweep(const session::label_block& unswept, const order_wish& wish) {
+  const auto* order = std::get_if<session::place_order>(&wish);
+  return order != nullptr && !unswept.keys.empty() &&
+         (order->id_use == session::id_use::first || !unswept.names(order->origin.key) ||
+          CAFNODE_MUTANT(known_id_before_sweep));
+}
+
+bool is_early(const order_wish& wish) {
+  return std::visit(
+      [](const auto& one) {
+        if constexpr (requires { one.is_early; })
+          return one.is_early;
+        else
+          return false;
+      },
+      wish);
+}
+
+/// Whether the gate of a home has refused an order or an edit without writing anything down.
+bool is_refused_unwritten(const berth& here, const order_wish& wish, const session::order_outcome& said) {
+  const auto* order = std::get_if<session::place_order>(&wish);
+  return here.is_home() && is_early(wish) && said.outcome == session::outcome::refused &&
+         said.sent == session::was_sent::no &&
+         (order != nullptr ? !here.record->orders()->has_id(order->id)
+                           : std::holds_alternative<session::edit_order>(wish));
+}
+
+} // namespace
+
+std::optional<order_outcome> order_desk::why_not_now(const routed_wish& wanted, const berth* here) const {
+  using session::refusal_reason;
+  const auto not_now = [](refusal_reason reason, std::string why) {
+    return answer_of(request_end::unavailable, reason, std::move(why));
+  };
+  const auto& name = wanted.connection;
+  if (here == nullptr || here->is_stopping || !here->is_current())
+    return not_now(refusal_reason::not_live, name + " is changing nodes");
+  // Cancels are bounded by the requests that each node has open.
+  const auto* cancel = std::get_if<session::cancel_order>(&wanted.wish);
+  if (cancel == nullptr && open_.size() >= session::queue_cap(open_max, is_reduce_only(wanted.wish)))
+    return not_now(refusal_reason::too_many_requests, "too many requests wait at " + at_.inputs.node);
+  if (cancel != nullptr && (((here->tenure()->is_swept || CAFNODE_MUTANT(bar_before_sweep)) && here->record->gate()) ||
+                            here->record->orders()->find(cancel->name)))
+    return std::nullopt;
+  if (at_.tables().level() < orders::features::wide_numbers.level && !fits_decimal(wanted.wish)) // its sender is ahead
+    return not_now(refusal_reason::not_live, at_.why_not(orders::features::wide_numbers));
+  if (!at_.has_lease())
+    return not_now(refusal_reason::not_master, at_.inputs.node + " does not reach the master");
+  if (at_.stamp_ms() - wanted.stamp_ms > node_lease.count())
+    return not_now(refusal_reason::expired, "the request took too long to get to " + at_.inputs.node);
+  // An edit waits in the gate, so that a lost order is placed again with the new terms.
+  const bool is_edit = std::holds_alternative<session::edit_order>(wanted.wish);
+  const bool may_wait = is_edit && here->pool().rules.when_unavailable != conf::pool_wait::refuse;
+  if ((here->record->view().phase != session::phase::live && !may_wait) || !here->record->gate())
+    return not_now(refusal_reason::not_live, name + " is not live");
+  if (here->tenure()->is_swept || is_edit || passes_sweep(here->tenure()->unswept, wanted.wish))
+    return std::nullopt;
+  return not_now(refusal_reason::not_live, name + " looks for orders that its last node has left no record of");
+}
+
+std::optional<routed_answer> order_desk::why_too_late(const routed_wish& wanted, const berth& here, bool is_local) {
+  const auto* edit = std::get_if<session::edit_order>(&wanted.wish);
+  const auto intent =
+      edit == nullptr ? 0
+                      : here.record->orders()->read([edit](const auto& book) { return book.number_of(edit->name); });
+  if (intent == 0)
+    return std::nullopt;
+  const auto now_ms = at_.stamp_ms();
+  switch (edits_.admit(wanted.connection, intent, wanted.edit, is_local ? now_ms + 1 : wanted.stamp_ms, now_ms)) {
+  case edit_guard::verdict::superseded:
+    return routed_answer{superseded_edit()};
+  case edit_guard::verdict::send_again:
+    return routed_answer{answer_of(request_end::unavailable, session::refusal_reason::superseded,
+                                   "another node has just edited this order"),
+                         0, edits_.ticket()};
+  case edit_guard::verdict::pass:
+    break;
+  }
+  return std::nullopt;
+}
+
+/// An heir reads all open orders of the account in one message.
+std::string order_desk::why_full(const berth& here) const {
+  std::size_t all = 0, of_account = 0;
+  for (const auto& [name, pool] : at_.tables().pools) {
+    const auto count = at_.picture.state.live_orders(name);
+    all += count;
+    of_account += pool.spec.account == here.pool().account ? count : 0;
+  }
+  if (all >= live_orders_max)
+    return "the pools carry as many orders as they may";
+  return of_account >= here.exchange().limits.frame_bytes_max / listed_order_bytes
+             ? "a list of more orders of this account would not fit into limits.frame_max"
+             : "";
+}
+
+void order_desk::serve(routed_wish wanted, on_routed done, bool is_local) {
+  auto* here = sessions_.find(wanted.connection, wanted.epoch);
+  if (auto why = why_not_now(wanted, here))
+    return done({std::move(*why)});
+  if (auto why = why_too_late(wanted, *here, is_local))
+    return done(std::move(*why));
+  ++last_;
+  auto& one = open_.emplace(last_, open_wish{last_, std::move(wanted), std::move(done), at_.now()}).first->second;
+  std::visit([&](const auto& wish) { begin(one, *here, wish); }, one.wanted.wish);
+}
+
+/// For an id that the log lacks. With the block committed, no other connection can be placing it.
+bool order_desk::may_go_ahead(const berth& here, const routed_wish& wanted, const session::place_order& order) const {
+  const auto& tables = at_.tables();
+  const auto& row = tables.connections.at(wanted.connection);
+  const auto& pool = tables.spec_of(row);
+  if (!row.said.block.covers(order.origin.key, order.instrument) || barring_.contains(order.id))
+    return false;
+  if (order.origin.key.empty()) // `local` has no reserves, so the log has to check what has limits
+    return goes_ahead(pool, order.id) && home_of(pool, order.id) == wanted.connection &&
+           !tables.rules.limits().contains(risk::pool_scope(pool.name));
+  // The first try may have gone to any connection.
+  return here.is_home() && order.is_early && tables.other_pool_of(pool.name, order.id).empty() &&
+         (order.id_use != session::id_use::repeat || CAFNODE_MUTANT(repeat_goes_ahead));
+}
+
+void order_desk::begin(open_wish& one, berth& here, session::place_order order) {
+  const auto& pool = at_.tables().pools.at(here.pool().name).spec;
+  const auto* claim = at_.tables().claim_of(pool.name, order.id);
+  if (claim != nullptr && (claim->connection != one.wanted.connection || !here.record->orders()->has_id(order.id)))
+    return answer(one, answer_of(request_end::unavailable, session::refusal_reason::id_taken, "its id is taken"));
+  if (claim == nullptr && at_.tables().is_withdrawn(order.id))
+    return answer(one, answer_of(request_end::answered, "this cover is not needed any more: nothing was sent"));
+  // The way out of a position is never full.
+  const bool takes_room = order.kind != venues::order_kind::market &&
+                          order.tif != venues::time_in_force::immediate_or_cancel &&
+                          order.tif != venues::time_in_force::fill_or_kill && order.purpose != orders::purpose::hedge;
+  if (auto why = claim == nullptr && takes_room ? why_full(here) : ""; !why.empty())
+    return answer(one, answer_of(request_end::answered, session::refusal_reason::too_many_orders,
+                                 why + ": nothing was sent; cancel some first"));
+  const auto request = risk::placing(pool.name, {order.id, session::terms_of(order), 0, 0, order.origin});
+  // Whether it is held to reducing, its gate knows.
+  const bool may_reduce = order.reduce_only && at_.tables().level() >= orders::features::reducing_orders.level;
+  if (const auto why = claim == nullptr && !may_reduce
+                           ? over_position(at_.picture.state, here, one.wanted.connection, request)
+                           : std::nullopt)
+    return answer(one, *why);
+  if (const auto why =
+          claim == nullptr ? beyond_older_nodes(at_, pool.account, request.terms, order.amount) : std::nullopt)
+    return answer(one, *why);
+  order.may_go_ahead = claim == nullptr && may_go_ahead(here, one.wanted, order);
+  if (const auto waited_ms = one.wanted.edit.age_ms; waited_ms > 0) // at the node that routed it
+    order.asked_ms = base::to_unix_ms(at_.self.now().wall) - waited_ms;
+  ask_gate(one, here, order);
+}
+
+void order_desk::begin(open_wish& one, berth& here, const session::edit_order& order) {
+  const bool is_mixed = at_.tables().level() < orders::features::wide_numbers.level;
+  if (const auto known = is_mixed && order.amount ? here.record->orders()->find(order.name) : std::nullopt)
+    if (const auto why = beyond_older_nodes(at_, here.pool().account, known->asked, *order.amount - known->amount))
+      return answer(one, *why);
+  ask_gate(one, here, order);
+}
+
+void order_desk::begin(open_wish& one, berth& here, const session::cancel_order& order) {
+  const auto orders = here.record->orders();
+  one.bars = !orders->find(order.name);
+  if (one.bars)
+    barring_.insert(order.name);
+  here.note_cancel(order.name);
+  if (here.record->gate())
+    return ask_gate(one, here, order);
+  answer(one, session::cancel_while_down(*here.record, order.name, [] {}));
+}
+
+void order_desk::begin(open_wish& one, berth& here, reconcile_wish) {
+  process::tell(at_.self, here.record->gate(), session::look_now{});
+  answer(one, as_done());
+}
+
+void order_desk::begin(open_wish& one, berth& here, close_wish) {
+  process::tell(at_.self, here.record->client(), session::close_connection{"asked for through the control API"});
+  answer(one, as_done());
+}
+
+template<class Order>
+void order_desk::ask_gate(open_wish& one, berth& here, const Order& order) {
+  process::ask(
+      at_.self, here.record->gate(), desk_patience, order,
+      [this, &one](const session::order_outcome& outcome) { answer(one, outcome); },
+      [this, &one, is_enough = here.exchange().orders.answer_deadline < desk_patience / 2](const caf::error&) {
+        if (at_.now() - one.asked > desk_patience - pool_tick && is_enough && at_.has_lease())
+          at_.out.push(command::assign{one.wanted.connection,
+                                       one.wanted.epoch,
+                                       {},
+                                       move_cause::failed,
+                                       "its order gate on " + at_.inputs.node + " is stuck"});
+        answer(one, answer_of(request_end::unknown, "the order gate did not answer"));
+      });
+}
+
+void order_desk::answer(open_wish& one, order_outcome with) {
+  const auto& wanted = one.wanted;
+  auto* here = sessions_.find(wanted.connection, wanted.epoch);
+  const auto* order = std::get_if<session::place_order>(&wanted.wish);
+  const bool is_done = with.outcome == session::outcome::done;
+  if (here == nullptr) {
+    with = answer_of(request_end::unknown, wanted.connection + " has changed nodes");
+  } else if (with.is_answered()) {
+    // The gate has turned it away for what the next one may not.
+    const auto reason = with.reason;
+    const bool is_turned_away = with.outcome == session::outcome::refused && with.code == 0 &&
+                                with.sent == session::was_sent::no && reason != session::refusal_reason::superseded;
+    const bool is_waiting_edit =
+        std::holds_alternative<session::edit_order>(wanted.wish) &&
+        (reason == session::refusal_reason::not_live || reason == session::refusal_reason::order_in_doubt);
+    if (auto why = is_turned_away ? why_not_now(wanted, here) : std::nullopt)
+      with = std::move(*why);
+    else if (is_turned_away && is_waiting_edit)
+      with.end = request_end::unavailable;
+    if (order != nullptr && is_done && with.text.empty())
+      here->answered(order->instrument, with.round_trip);
+    if (const auto& view = with.view; view && here->is_home() && !view->is_cancelling)
+      here->block().want(view->key, view->terms.instrument);
+    await_log(one, *here, with);
+  }
+  one.answer = std::move(with);
+  ready_.insert(one.number);
+  at_.post({});
+}
+
+void order_desk::await_log(open_wish& one, berth& here, const session::order_outcome& said) {
+  const auto& wanted = one.wanted;
+  const auto* order = std::get_if<session::place_order>(&wanted.wish);
+  const auto* cancel = std::get_if<session::cancel_order>(&wanted.wish);
+  const bool is_done = said.outcome == session::outcome::done;
+  // What the exchange has done of a committed plan, a successor finds there.
+  const bool is_planned = order == nullptr || (!goes_ahead(here.pool(), order->id) &&
+                                               at_.tables().claim_of(here.pool().name, order->id) != nullptr);
+  const bool stands = (is_done && cancel == nullptr && is_planned) || said.needs_no_log ||
+                      is_refused_unwritten(here, wanted.wish, said);
+  one.record = stands || CAFNODE_MUTANT(answered_uncommitted) ? 0 : here.journal().appended();
+  one.is_early = said.view || said.needs_no_log;
+  here.exchange_records();
+  // Only the latest owner knows that an order has certain terms already.
+  if (is_done && said.sent == session::was_sent::no && std::holds_alternative<session::edit_order>(wanted.wish))
+    one.command = at_.out.push(command::sign{});
+  if (one.bars)
+    one.command = at_.out.push(command::bar{wanted.connection, wanted.epoch, cancel->name});
+  if (one.bars && CAFNODE_MUTANT(bar_answered_early))
+    one.record = one.command = 0;
+  if (one.record > here.journal().synced()) // the keeper has the journal call this, and then `settle`
+    here.journal().when_synced(one.record, [this, number = one.number] { ready_.insert(number); });
+}
+
+/// A wait for the budget or the log says nothing of the exchange, but a gate that is stuck must not look fast.
+void order_desk::tick() {
+  constexpr auto gate_wait_max = session::order_wait_max;
+  edits_.forget_old(at_.stamp_ms());
+  for (const auto& [number, one] : open_) {
+    auto* here = one.answer ? nullptr : sessions_.find(one.wanted.connection, one.wanted.epoch);
+    if (here == nullptr)
+      continue;
+    const bool is_order = std::holds_alternative<session::place_order>(one.wanted.wish);
+    here->unanswered(at_.now() - one.asked - (is_order ? session::budget_wait_max : gate_wait_max) -
+                     at_.out.commit_time());
+    if (is_order)
+      here->queued(at_.now() - one.asked);
+    if (const auto since = here->tenure()->unanswered_since.load(); since != base::time_point{})
+      here->unanswered(at_.now() - std::max(since, one.asked));
+  }
+}
+
+void order_desk::review() {
+  for_commit_.clear();
+  for (const auto& [number, one] : open_)
+    if (one.answer)
+      ready_.insert(number);
+}
+
+void order_desk::settle() {
+  for_commit_.release(at_.out.committed(), ready_);
+  for (const auto number : std::exchange(ready_, {})) {
+    auto* one = row_of(open_, number);
+    if (one == nullptr)
+      continue;
+    if (give_answer(*one))
+      open_.erase(number);
+    else if (one->command > at_.out.committed())
+      for_commit_.add(one->command, number);
+  }
+}
+
+bool order_desk::give_answer(open_wish& one) {
+  auto* here = sessions_.find(one.wanted.connection, one.wanted.epoch);
+  const bool holds = here != nullptr && here->is_current();
+  const bool is_kept = (one.record == 0 || (here != nullptr && here->journal().synced() >= one.record)) &&
+                       (one.command == 0 || (holds && at_.out.committed() >= one.command));
+  // While a bar is on its way nothing leaves ahead.
+  if (!is_kept && holds && (one.bars || at_.now() - one.asked < desk_patience))
+    return false;
+  if (!is_kept)
+    one.answer = answer_of(request_end::unknown, "the log did not take it in time");
+  if (one.bars) {
+    const auto& id = std::get<session::cancel_order>(one.wanted.wish).name;
+    barring_.erase(barring_.find(id));
+    if (is_kept && one.command != 0 && orders::is_keyed_id(id) && !at_.tables().claim_of(here->pool().name, id))
+      one.answer = answer_of(request_end::unavailable, "only the pool's home can tell whether this id is unused");
+  }
+  one.done({std::move(*one.answer), is_kept && one.is_early && !one.bars ? 0 : at_.tables().applied});
+  return true;
+}
+
+} // namespace cafnode::pool

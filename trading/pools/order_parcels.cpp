@@ -1,0 +1,115 @@
+#include "trading/pools/order_parcels.hpp"
+
+#include "actors/old_formats/requests.hpp"
+#include "actors/orders/written.hpp"
+
+// The fields of requests between nodes in format 7. Append only: see envelope.hpp.
+
+namespace cafnode::session {
+
+template<class Archive>
+void fields(Archive& all, place_order& of) {
+  all(of.id, of.instrument, of.side, of.kind, of.amount, of.price, of.tif, of.post_only, of.reduce_only, of.after_loss,
+      of.waits_at_most, of.origin, of.purpose, of.is_early, of.id_use, of.needs_label);
+}
+
+template<class Archive>
+void fields(Archive& all, edit_order& of) {
+  all(of.name, of.amount, of.price, of.waits_at_most, of.is_early);
+}
+
+template<class Archive>
+void fields(Archive& all, cancel_order& of) {
+  all(of.name, of.waits_at_most, of.is_early);
+}
+
+template<class Archive>
+void fields(Archive& all, order_outcome& of) {
+  auto reason = static_cast<std::uint8_t>(of.reason); // one that is not known reads as "other", so it needs no level
+  auto view = of.view ? std::optional{*of.view} : std::nullopt;
+  all(of.outcome, of.order, of.code, of.text, of.id, reason, of.sent, view);
+  if constexpr (Archive::is_reading) {
+    of.reason = static_cast<refusal_reason>(reason);
+    of.view = view ? std::make_shared<const orders::order_view>(std::move(*view)) : nullptr;
+  }
+}
+
+} // namespace cafnode::session
+
+namespace cafnode::pool {
+
+template<class Archive>
+void fields(Archive& all, reconcile_wish&) {
+  all();
+}
+
+template<class Archive>
+void fields(Archive& all, close_wish&) {
+  all();
+}
+
+template<class Archive>
+void fields(Archive& all, edit_stamp& of) {
+  all(of.origin, of.sequence, of.age_ms, of.ticket);
+}
+
+template<class Archive>
+void fields(Archive& all, routed_wish& of) {
+  all(of.connection, of.epoch, of.stamp_ms, of.wish, of.edit);
+}
+
+template<class Archive>
+void fields(Archive& all, routed_answer& of) {
+  auto end = of.answer.end; // it stands before the other fields of the outcome
+  all(of.seen, end, of.answer, of.ticket);
+  if constexpr (Archive::is_reading)
+    of.answer.end = end;
+}
+
+namespace {
+
+constexpr std::uint16_t wish_kind = 1, answer_kind = 2;
+constexpr std::uint16_t old_version = 1, format_7_version = 2;
+
+template<class Content>
+cluster::parcel packed(const Content& what, std::uint16_t kind, std::uint16_t version) {
+  return {cluster::parcel_schema::pool, kind, version,
+          version == format_7_version ? orders::record_of(what) : old_formats::written(what)};
+}
+
+template<class Content>
+std::optional<Content> opened(const cluster::parcel& what, std::uint16_t kind) {
+  if (what.schema != cluster::parcel_schema::pool || what.kind != kind || what.version > format_7_version)
+    return std::nullopt;
+  Content content;
+  const bool is_read = what.version == format_7_version ? orders::read_record(what.bytes, content)
+                                                        : old_formats::read(what.bytes, content);
+  return is_read ? std::optional{std::move(content)} : std::nullopt;
+}
+
+} // namespace
+
+bool fits_decimal(const order_wish& what) {
+  std::string bytes;
+  base::envelope_writer to{bytes};
+  to.put(what);
+  return to.fits_decimal();
+}
+
+cluster::parcel parcel_of(const routed_wish& what, std::uint32_t level) {
+  return packed(what, wish_kind, level >= orders::features::format_7.level ? format_7_version : old_version);
+}
+
+cluster::parcel parcel_of(const routed_answer& what, std::uint16_t version) {
+  return packed(what, answer_kind, version);
+}
+
+std::optional<routed_wish> wish_in(const cluster::parcel& what) {
+  return opened<routed_wish>(what, wish_kind);
+}
+
+std::optional<routed_answer> answer_in(const cluster::parcel& what) {
+  return opened<routed_answer>(what, answer_kind);
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "actors/pool/pool_messages.hpp"
+#include "runtime/cluster/links/parcel.hpp"
+#include "trading/pools/edit_guard.hpp"
+
+namespace cafnode::pool {
+
+/// A request on its way to the node that has the connection.
+struct routed_wish {
+  std::string connection;
+  std::uint64_t epoch = 0;
+  std::int64_t stamp_ms = 0; // of that node's last report
+  order_wish wish;
+  edit_stamp edit{};
+};
+
+struct routed_answer {
+  order_outcome answer;
+  std::uint64_t seen = 0;   // who has read the queue so far knows what the answer speaks of
+  std::uint64_t ticket = 0; // not 0: the edit is to be sent again with this, if its user still waits
+};
+
+/// Whether a node without wide numbers can hold those of the request.
+[[nodiscard]] bool fits_decimal(const order_wish& what);
+
+/// In the format that all nodes of a cluster of this level read.
+[[nodiscard]] cluster::parcel parcel_of(const routed_wish& what, std::uint32_t level);
+/// `version` is that of the request's parcel.
+[[nodiscard]] cluster::parcel parcel_of(const routed_answer& what, std::uint16_t version);
+// None: it is something else, or of a later version.
+[[nodiscard]] std::optional<routed_wish> wish_in(const cluster::parcel& what);
+[[nodiscard]] std::optional<routed_answer> answer_in(const cluster::parcel& what);
+
+} // namespace cafnode::pool

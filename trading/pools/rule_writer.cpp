@@ -1,0 +1,342 @@
+#include "trading/pools/rule_writer.hpp"
+
+#include "actors/orders/kept_ledger.hpp"
+#include "actors/risk/risk_board.hpp"
+#include "actors/risk/rule_codec.hpp"
+#include "runtime/base/points.hpp"
+#include "trading/pools/cancel_relay.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+using session::refusal_reason;
+
+constexpr std::chrono::seconds marks_every{1};
+/// A resume or a new key waits so long for the other nodes, so that the next command at any of them finds it read.
+constexpr std::chrono::seconds spread_max{1};
+/// With a master the log cancels a halt's orders sooner than this. Later the node does so itself.
+constexpr std::chrono::milliseconds unwritten_max{500};
+constexpr const char* lacks_master = "this node does not reach a master (see `cafctl master show`)";
+
+bool is_halt(const risk::command::any& what) {
+  return std::holds_alternative<risk::command::halt>(what);
+}
+
+/// Whether it can undo nothing, whenever the log takes it.
+bool is_always_safe(const risk::command::any& what) {
+  const auto* halt = std::get_if<risk::command::halt>(&what);
+  return halt != nullptr ? halt->rule.mode == risk::halt_mode::halted && !halt->rule.keeps_orders
+                         : risk::scope_of(what).empty() || std::holds_alternative<risk::command::revoke_key>(what);
+}
+
+bool only_widens(const risk::command::any& what) {
+  return std::holds_alternative<risk::command::resume>(what) || std::holds_alternative<risk::command::create_key>(what);
+}
+
+} // namespace
+
+rule_writer::~rule_writer() {
+  for (auto& [ticket, one] : jobs_)
+    one.done(answer_of(one.sent_at != 0 ? request_end::unknown : request_end::unavailable, refusal_reason::not_live,
+                       "this node's part of the log has stopped"));
+}
+
+bool rule_writer::has_work() const {
+  return !jobs_.empty() || !local_halts_.empty();
+}
+
+void rule_writer::ask(const rule_request& wanted, on_answer done) {
+  if (jobs_.size() >= jobs_max && std::holds_alternative<risk::command::hold_lease>(wanted.what))
+    return done(
+        answer_of(request_end::unavailable, refusal_reason::too_many_requests, "too many logins wait at this node"));
+  job one{wanted, std::move(done), risk::scope_of(wanted.what)};
+  one.asked = at_.now();
+  if (const auto& board = at_.inputs.depot.risk; board && std::holds_alternative<risk::command::resume>(wanted.what)) {
+    if (board->local_halts().contains(one.scope))
+      return one.done(answer_of(request_end::answered,
+                                "this node has a halt of that scope which the cluster's log does "
+                                "not have yet: nothing was changed; resume once it has"));
+    const auto rules = board->rules();
+    if (const auto* halt = row_of(rules->halts(), one.scope); halt != nullptr && !at_.picture.has_caught_up)
+      one.stored_halt_ms = halt->at_ms;
+  }
+  jobs_.emplace(++last_ticket_, std::move(one));
+  ready_.insert(last_ticket_);
+}
+
+std::string rule_writer::hindrance(const risk::command::any& what) const {
+  const auto& tables = at_.tables();
+  if (!at_.picture.has_caught_up)
+    return lacks_master;
+  if (auto why = tables.rules.version() == 0 ? at_.why_not(orders::features::risk_rules) : ""; !why.empty())
+    return why;
+  const auto missing = risk::missing_feature(what, std::max(tables.level(), orders::features::risk_rules.level));
+  return missing ? at_.why_not(*missing) : "";
+}
+
+bool rule_writer::is_unguarded(const risk::command::any& what) const {
+  return at_.tables().level() < orders::features::conditional_rules.level && !is_always_safe(what);
+}
+
+void rule_writer::review() {
+  publish();
+  for_commit_.clear();
+  for (const auto& [ticket, one] : jobs_)
+    ready_.insert(ticket);
+}
+
+void rule_writer::settle() {
+  for_commit_.release(at_.out.committed(), ready_);
+  for (const auto ticket : std::exchange(ready_, {})) {
+    auto* one = row_of(jobs_, ticket);
+    if (one == nullptr)
+      continue;
+    if (auto answer = advance(ticket, *one))
+      jobs_.extract(ticket).mapped().done(std::move(*answer));
+    else if (one->read_at > at_.out.committed())
+      for_commit_.add(one->read_at, ticket);
+  }
+}
+
+std::optional<order_outcome> rule_writer::advance(std::uint64_t ticket, job& one) {
+  if (one.entry != 0)
+    return confirm(one);
+  // A node that has long been cut off says so soon, so that the halt goes on to the other nodes.
+  const bool is_in_vain = is_halt(one.wanted.what) && one.wanted.until != base::time_point::max() &&
+                          at_.picture.has_caught_up && !at_.has_lease() && at_.now() - heard_at_ >= node_lease &&
+                          at_.now() - one.asked >= 2 * unwritten_max;
+  if (at_.now() >= one.wanted.until || is_in_vain)
+    return give_up(one);
+  // Only a halt is worth writing whenever a master is back: all else might come when nobody wants it any more.
+  const auto& what = one.wanted.what;
+  if (one.sent_at != 0 || !hindrance(what).empty() || (!at_.has_lease() && !is_halt(what)))
+    return std::nullopt;
+  // While an older node is a member, the log takes every command. So the node reads it to its end, and checks itself.
+  if (is_unguarded(what)) {
+    if (one.read_at == 0)
+      one.read_at = at_.out.push(command::sign{});
+    if (at_.out.committed() < one.read_at)
+      return std::nullopt;
+  }
+  return send(ticket, one);
+}
+
+std::optional<order_outcome> rule_writer::send(std::uint64_t ticket, job& one) {
+  const auto& rules = at_.tables().rules;
+  auto& what = one.wanted.what;
+  const auto* in_force = row_of(rules.halts(), one.scope);
+  if (one.stored_halt_ms && in_force != nullptr) { // the node's journal has the halts, but not their version
+    one.is_crossed = one.is_crossed || in_force->at_ms != *one.stored_halt_ms;
+    risk::set_read_version(what, rules.version());
+  }
+  if (one.is_crossed && rules.is_widened_by(what)) {
+    auto* halt = std::get_if<risk::command::halt>(&what);
+    if (halt == nullptr)
+      return answer_of(request_end::answered, risk::crossed_text(one.scope));
+    halt->rule = risk::stricter_of(*in_force, halt->rule);
+  }
+  one.sent_at = at_.out.push(command::rule{ticket, risk::written(what)});
+  if (is_halt(what))
+    local_halts_.try_emplace(one.scope, local_halt{at_.now()}).first->second.sent_at = one.sent_at;
+  return std::nullopt;
+}
+
+std::optional<order_outcome> rule_writer::confirm(const job& one) const {
+  const auto& what = one.wanted.what;
+  if (is_halt(what) && !at_.tables().rules.halts().contains(one.scope))
+    return answer_of(request_end::answered, "the halt was written, and a resume has lifted it since: halt again");
+  if (one.unread.empty() || CAFNODE_MUTANT(halt_acknowledged_early))
+    return as_done();
+  if (at_.now() < one.wanted.until)
+    return std::nullopt;
+  if (only_widens(what))
+    return as_done();
+  return answer_of(request_end::unknown, refusal_reason::no_answer,
+                   fmt::format("the cluster's log has the {}, but {} has not confirmed it and may still send orders by "
+                               "the old rules: ask again",
+                               is_halt(what) ? "halt" : "change", fmt::join(one.unread, " and ")));
+}
+
+order_outcome rule_writer::give_up(const job& one) {
+  if (is_unguarded(one.wanted.what))
+    at_.out.withdraw(one.sent_at);
+  const auto hindered = one.sent_at != 0 ? "" : hindrance(one.wanted.what);
+  const auto why = hindered.empty() ? lacks_master : hindered;
+  if (is_halt(one.wanted.what))
+    return answer_of(request_end::unknown, refusal_reason::not_master,
+                     fmt::format("{} has halted and cancels what it can reach, but other nodes may still trade: {}. It "
+                                 "writes the halt when it can; halt at the other nodes too",
+                                 at_.inputs.node, why));
+  if (one.sent_at == 0)
+    return answer_of(request_end::unavailable, refusal_reason::not_master, why + "; nothing was changed");
+  return answer_of(request_end::unknown, refusal_reason::not_master,
+                   why + ": the change may take effect when the log takes it later");
+}
+
+void rule_writer::on_applied(const batch& entry, const pool_news& news) {
+  publish();
+  heard_at_ = at_.now();
+  auto ruled = news.ruled.begin(); // one for each such command, if the entry was taken
+  for (const auto& each : entry.commands) {
+    const auto* rule = std::get_if<command::rule>(&each);
+    if (rule == nullptr || ruled == news.ruled.end())
+      continue;
+    if (const auto what = risk::read_command(rule->bytes))
+      on_change(entry, *what, rule->ticket, ruled->second);
+    ++ruled;
+  }
+  // A node that has lapsed gets a lease again only by reading an entry of its own, which comes after this one.
+  std::erase_if(unconfirmed_, [this](std::uint64_t ticket) {
+    auto* one = row_of(jobs_, ticket);
+    if (one == nullptr)
+      return true;
+    std::erase_if(one->unread, [this, number = one->entry](const std::string& name) {
+      const auto* node = row_of(at_.tables().nodes, name);
+      return node == nullptr || node->has_lapsed || node->seen >= number;
+    });
+    if (one->unread.empty())
+      ready_.insert(ticket);
+    return one->unread.empty();
+  });
+}
+
+void rule_writer::on_change(const batch& entry, const risk::command::any& what, std::uint64_t ticket,
+                            const std::string& refusal) {
+  const bool is_own = entry.node == at_.inputs.node && entry.run == at_.run;
+  const auto scope = risk::scope_of(what);
+  if (!scope.empty() && refusal.empty()) {
+    for (auto& [number, one] : jobs_)
+      one.is_crossed = one.is_crossed || one.scope == scope;
+    if (!is_own) // its writer waits to hear that this node has read it
+      at_.out.push(command::sign{});
+  }
+  if (!is_own)
+    return;
+  if (const auto& board = at_.inputs.depot.risk; board && is_halt(what)) {
+    const auto halts = board->local_halts();
+    const auto* local = row_of(halts, scope);
+    const auto* logged = row_of(at_.tables().rules.halts(), scope);
+    if (local != nullptr && (!refusal.empty() || logged == nullptr || risk::covers(*logged, *local)))
+      board->drop_local_halt(scope);
+  }
+  auto* one = row_of(jobs_, ticket);
+  if (one == nullptr)
+    return;
+  if (!refusal.empty() || scope.empty())
+    return jobs_.extract(ticket).mapped().done(refusal.empty() ? as_done() : answer_of(request_end::answered, refusal));
+  one->entry = at_.tables().applied;
+  unconfirmed_.insert(ticket);
+  for (const auto& [name, node] : at_.tables().nodes)
+    if (name != at_.inputs.node)
+      one->unread.insert(name);
+  if (only_widens(what))
+    one->wanted.until = std::min(one->wanted.until, at_.now() + spread_max);
+}
+
+void rule_writer::publish() {
+  const auto& board = at_.inputs.depot.risk;
+  const auto& rules = at_.tables().rules;
+  if (!board || !at_.picture.has_caught_up || published_ == rules.version())
+    return;
+  board->publish(rules);
+  if (!std::exchange(published_, rules.version()))
+    board->publish(at_.picture.state.stream());
+}
+
+void rule_writer::tick() {
+  const auto& board = at_.inputs.depot.risk;
+  if (!board)
+    return;
+  cancel_unwritten(write_local_halts());
+  write_position_reports();
+  if (!at_.picture.has_caught_up || at_.tables().rules.version() == 0)
+    return;
+  if (at_.out.committed() >= timers_sent_)
+    for (const auto& each : board->leases().due(at_.tables().rules, at_.inputs.node, at_.now()))
+      timers_sent_ = at_.out.push(command::rule{0, risk::written(each)});
+  if (at_.now() >= marks_due_) {
+    marks_due_ = at_.now() + marks_every;
+    keep_marks_wanted();
+  }
+}
+
+/// A report stays on the board until the log has it, so that it outlives this keeper. The rules ignore a repeated one.
+void rule_writer::write_position_reports() {
+  auto& board = *at_.inputs.depot.risk;
+  if (at_.out.committed() < reports_sent_)
+    return;
+  board.drop_position_reports(std::exchange(reports_out_, 0));
+  if (!at_.picture.has_caught_up || at_.tables().agreed_level < orders::features::pool_positions.level)
+    return;
+  for (const auto& each : board.position_reports()) {
+    reports_sent_ = at_.out.push(command::rule{0, risk::written(each)});
+    ++reports_out_;
+  }
+}
+
+/// A halt outlives its request, this keeper and the process. Where its request is gone, it is asked for again here, as
+/// one that has read nothing, so that it weakens no other halt.
+bool rule_writer::write_local_halts() {
+  const auto halts = at_.inputs.depot.risk->local_halts();
+  std::erase_if(local_halts_, [&halts](const auto& each) { return !halts.contains(each.first); });
+  bool is_overdue = false;
+  for (const auto& [scope, halt] : halts) {
+    const auto& known = local_halts_.try_emplace(scope, local_halt{at_.now()}).first->second;
+    if (at_.has_lease() && at_.now() - known.since < unwritten_max)
+      continue;
+    is_overdue = true;
+    const bool is_asked = std::ranges::any_of(jobs_, [&name = scope](const auto& each) {
+      return each.second.scope == name && each.second.entry == 0 && is_halt(each.second.wanted.what);
+    });
+    if (!is_asked && at_.out.committed() >= known.sent_at && at_.now() - known.since >= unwritten_max)
+      jobs_.emplace(++last_ticket_, job{.wanted = {risk::command::halt{scope, halt, 0}, base::time_point::max()},
+                                        .done = [](const order_outcome&) {},
+                                        .scope = scope,
+                                        .is_crossed = true});
+  }
+  return is_overdue;
+}
+
+/// A lease that has run out here may go on at another node, so its orders are not told as those of an ended lease.
+void rule_writer::cancel_unwritten(bool has_halts) {
+  auto& board = *at_.inputs.depot.risk;
+  // A node that reads the log again is about to learn who holds the lease now.
+  const bool is_cut_off = at_.picture.has_caught_up && !at_.has_lease() && at_.now() - heard_at_ >= unwritten_max &&
+                          !CAFNODE_MUTANT(lease_waits_for_master);
+  const auto leases =
+      is_cut_off ? board.leases().run_out(at_.tables().rules, at_.inputs.node, at_.now()) : std::set<std::uint64_t>{};
+  if (leases.empty() && (!has_halts || CAFNODE_MUTANT(halt_waits_for_master)))
+    return;
+  const auto rules = at_.tables().rules.with_local(board.local_halts());
+  relay_.withdraw_where([&](const std::string& pool, const orders::intent& one) -> std::optional<std::string> {
+    if (leases.contains(one.origin.lease))
+      return risk::risk_refusal{refusal_reason::not_master,
+                                "its lease ran out at " + at_.inputs.node + ", which reached no master"}
+          .note();
+    const auto why = has_halts ? risk::check_resting(rules, pool, one) : std::nullopt;
+    return why && why->reason == refusal_reason::halted ? std::optional{why->note()} : std::nullopt;
+  });
+}
+
+/// Any node may have to restore any order or close any position, and should have its mark price by then.
+void rule_writer::keep_marks_wanted() const {
+  const auto& tables = at_.tables();
+  if (tables.rules.limits().empty())
+    return;
+  for (const auto& [name, row] : tables.connections)
+    for (const auto& [key, instruments] : at_.picture.state.ledger(name)->book().exposures().by_key()) {
+      const auto* limits =
+          row_of(tables.rules.limits(), key.empty() ? risk::pool_scope(row.pool) : risk::key_scope(key));
+      for (const auto& [instrument, exposure] : instruments) {
+        const auto own = limits != nullptr && !exposure.is_empty() ? limits->of(instrument) : risk::instrument_limits{};
+        if (own.collar || own.value)
+          static_cast<void>(at_.inputs.depot.risk->marks().ask({tables.spec_of(row).exchange, instrument}, at_.now()));
+      }
+    }
+}
+
+} // namespace cafnode::pool

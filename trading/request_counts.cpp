@@ -1,0 +1,29 @@
+#include "trading/request_counts.hpp"
+
+#include "runtime/observe/metric_names.hpp"
+
+namespace cafnode::trading {
+
+namespace {
+
+const char* counted_as(const session::order_outcome& said) {
+  if (!said.is_answered())
+    return said.end == session::request_end::unknown ? "unanswered" : "not_sent";
+  if (said.is_done())
+    return "done";
+  return said.outcome == session::outcome::refused ? "refused" : "in_doubt";
+}
+
+} // namespace
+
+session::on_outcome counted(observe::registry& to, const session::board& board, std::string_view kind,
+                            const std::string& target, session::on_outcome finish) {
+  const auto record = board.find(target);
+  std::string exchange = record ? record->exchange() : "pool"; // whose connection is elsewhere, or not chosen yet
+  return [&to, kind, exchange = std::move(exchange), finish = std::move(finish)](const session::order_outcome& said) {
+    to.counter_of(observe::metric::order_requests, {exchange, std::string{kind}, counted_as(said)}).increment();
+    finish(said);
+  };
+}
+
+} // namespace cafnode::trading

@@ -1,0 +1,77 @@
+#include "trading/strategy_service.hpp"
+
+#include "actors/pool/pool_board.hpp"
+
+namespace cafnode::trading {
+
+namespace {
+
+/// Time for a strategy to reach another node before the master gives this one up.
+constexpr std::chrono::milliseconds failover_margin{500};
+
+constexpr std::string_view not_writable = "this node has halted, but its part of the log does not run now: other nodes "
+                                          "may still trade. It writes the halt later; halt at the other nodes too";
+
+} // namespace
+
+strategy_service::strategy_service(std::shared_ptr<own_rules> own, std::shared_ptr<order_service> orders,
+                                   std::shared_ptr<risk::risk_board> risk,
+                                   std::shared_ptr<const pool::pool_board> pools, const base::clock_source& clock)
+    : own_{std::move(own)},
+      orders_{std::move(orders)},
+      risk_{std::move(risk)},
+      pools_{std::move(pools)},
+      clock_{clock} {}
+
+void strategy_service::change(risk::command::any what, milliseconds deadline, session::on_outcome finish) {
+  if (!pools_)
+    return own_->change(what, finish);
+  risk::set_read_version(what, risk_->rules()->version());
+  const auto* halt = std::get_if<risk::command::halt>(&what);
+  if (halt == nullptr)
+    return orders_->change_rules(std::move(what), deadline, std::move(finish));
+  risk_->halt_here(halt->scope, halt->rule);
+  orders_->change_rules(std::move(what), deadline, [finish = std::move(finish)](const session::order_outcome& said) {
+    if (said.end != session::request_end::unavailable)
+      return finish(said);
+    finish(session::failure_of(session::request_end::unknown, said.reason, std::string{not_writable}));
+  });
+}
+
+void strategy_service::hold(const std::string& key, const std::string& session, milliseconds timeout,
+                            milliseconds deadline, on_lease finish) {
+  risk_->leases().start(key, session, timeout, clock_.now().steady);
+  const auto on_held = [risk = risk_, clock = &clock_, key, session, timeout,
+                        finish = std::move(finish)](const session::order_outcome& held) {
+    if (!held.is_done())
+      return finish(base::failure{held});
+    const auto rules = risk->rules();
+    const auto* lease = rules->find_lease(key, session);
+    if (lease == nullptr)
+      return finish(base::failure{session::failure_of(
+          session::request_end::unavailable, session::refusal_reason::lease_ended, "the lease has ended already")});
+    risk->leases().start(key, session, timeout, clock->now().steady);
+    finish(lease->number);
+  };
+  change(risk::command::hold_lease{key, session, timeout.count()}, deadline, on_held);
+}
+
+std::uint64_t strategy_service::renew(const std::string& key, const std::string& session) {
+  const auto rules = risk_->rules();
+  const auto* lease = rules->find_lease(key, session);
+  return lease != nullptr && risk_->leases().renew(key, session, clock_.now().steady) ? lease->number : 0;
+}
+
+void strategy_service::release(const std::string& key, const std::string& session) {
+  risk_->leases().stop(key, session);
+  if (!pools_)
+    own_->tick();
+}
+
+bool strategy_service::is_current() const {
+  return !pools_ || pools_->read([this](const pool::pool_picture& picture) {
+    return picture.has_caught_up && clock_.now().steady + failover_margin < picture.lease_until;
+  });
+}
+
+} // namespace cafnode::trading
