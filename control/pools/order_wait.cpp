@@ -34,6 +34,12 @@ std::string wait_text(const order_wait& wait, const std::string& node, const std
 
 } // namespace
 
+std::int64_t commits_of(conf::pool_durability durability) {
+  if (durability == conf::pool_durability::global)
+    return 3;
+  return durability == conf::pool_durability::quorum ? 1 : 0;
+}
+
 std::int64_t round_trip_us(const cluster::cluster_view& view, const std::string& from, const std::string& to) {
   const auto measured_us = [&view](const std::string& by, const std::string& other) -> std::int64_t {
     if (const auto* row = view.find(by))
@@ -55,7 +61,7 @@ std::optional<order_wait> order_wait_at(const std::string& node, const pool::poo
     if (owner == nullptr || !row->takes_orders() || !row->is_healthy())
       continue;
     const bool is_home = pool::is_direct(pool) && number == pool::home_number;
-    const std::int64_t commits = is_home ? 0 : pool.rules.durability == conf::pool_durability::global ? 3 : 1;
+    const std::int64_t commits = is_home ? 0 : std::max<std::int64_t>(1, commits_of(pool.rules.durability));
     const auto* way = owner->reach_of(pool.exchange);
     const auto one_commit_us = commit_us(row->node, log, view);
     order_wait wait{pool.connection(number), round_trip_us(view, node, row->node), commits * one_commit_us,

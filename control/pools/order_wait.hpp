@@ -27,4 +27,7 @@ struct order_wait {
                                                       const pool::pool_spec& pool, const consensus::log_status& log,
                                                       const cluster::cluster_view& view);
 
+/// How many commits an order waits for, if it can go ahead where that durability allows it.
+[[nodiscard]] std::int64_t commits_of(conf::pool_durability durability);
+
 } // namespace cafnode::control

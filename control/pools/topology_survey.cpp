@@ -56,12 +56,6 @@ std::size_t index_in(std::vector<std::string>& names, const std::string& name) {
   return index;
 }
 
-std::int64_t commits_of(conf::pool_durability durability) {
-  if (durability == conf::pool_durability::global)
-    return 3;
-  return durability == conf::pool_durability::quorum ? 1 : 0;
-}
-
 /// Fills a survey step by step. Each step gives what stands in the way; empty: nothing.
 class surveyor {
 public:
