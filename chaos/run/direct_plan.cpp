@@ -2,6 +2,8 @@
 
 #include "chaos/plan/chance.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
+#include "chaos/run/aimed_plan.hpp"
+#include "chaos/run/pool_plan.hpp"
 
 namespace cafnode::chaos {
 
@@ -28,21 +30,8 @@ void make_timed_run(base::rng& chance, run_plan& plan) {
   auto& world = plan.world;
   auto& trading = plan.trading;
   plan.mood = pool_mood::gentle;
-  plan.takes_rare_branches = false;
-  plan.operations.resize(1);
-  world.cluster->apart = distances::continents;
-  world.travel_most = 500us;
-  for (const std::string_view delay : {R"("shuffle_ms":)", R"("engine_delay_ms":)"}) // the exchange's own
-    if (const auto at = world.exchange_settings.find(delay); at != std::string::npos)
-      world.exchange_settings.replace(at, world.exchange_settings.find_first_of(",}", at) - at,
-                                      std::string{delay} + "0");
-  world.pool->rules.cover = conf::pool_cover::none;
-  world.pool->rules.cover_instrument.clear();
-  world.pool->rules.rebalance = false;
+  make_quiet(plan);
   trading.answers_within = 2 * world.travel_most + 1ms;
-  trading.changes.clear();
-  trading.steps.clear();
-  trading.mark_jumps_at = trading.marks_stop_at = strategy_plan::span;
   trading.strategies = {{trading.strategies.front().key, 5'000ms, 0, false, true, true, 2}};
   for (auto& each : trading.setup)
     each.limits = {{}, {}, each.limits.collar, market_of(world).amount_of(base::numeric::whole(100'000)), 200};
@@ -50,6 +39,9 @@ void make_timed_run(base::rng& chance, run_plan& plan) {
     const auto act = at < strategy_plan::warm_after ? place : one_of(chance, {place, edit, edit, cancel, fill});
     trading.steps.push_back(step_at(chance, plan, at, 0, act));
   }
+  if (const auto how = chance.between(0, 2); how != 0) // no order waits for it
+    plan.faults.push_back({strategy_plan::warm_after + 1s,
+                           {how == 1 ? "kill_actor" : "freeze_actor", "**/controller", {}, how == 1 ? 0s : 2s}});
 }
 
 /// Orders come close together around that time, so that each kind of record is unlogged in some run.
@@ -102,8 +94,6 @@ void trouble_exchange(base::rng& chance, run_plan& plan, std::chrono::millisecon
   if (chance.chance(1, 4))
     plan.faults.push_back({at + 1ms * chance.between(0, 4'000),
                            {"exchange_query_lag", "", {{"ms", std::to_string(chance.between(500, 1'900))}}, 8s}});
-  if (plan.world.venue == conf::venue::deribit && chance.chance(1, 5))
-    plan.faults.push_back({at + 1ms * chance.between(500, 3'000), {"exchange_forget_orders", ""}});
   if (chance.chance(1, 3)) // the new owner's first lists lack what the home did last
     plan.faults.push_back({at - 500ms, {"exchange_query_lag", "", {{"ms", "1900"}}, 8s}});
 }
@@ -123,11 +113,34 @@ void make_direct(run_plan& plan) {
   plan.world.pool->rules.durability = conf::pool_durability::direct;
 }
 
+void make_quiet(run_plan& plan) {
+  auto& world = plan.world;
+  auto& trading = plan.trading;
+  plan.takes_rare_branches = false;
+  plan.operations.resize(1);
+  world.cluster->apart = distances::continents;
+  world.travel_most = 500us;
+  for (const std::string_view delay : {R"("shuffle_ms":)", R"("engine_delay_ms":)"}) // the exchange's own
+    if (const auto at = world.exchange_settings.find(delay); at != std::string::npos)
+      world.exchange_settings.replace(at, world.exchange_settings.find_first_of(",}", at) - at,
+                                      std::string{delay} + "0");
+  world.pool->rules.cover = conf::pool_cover::none;
+  world.pool->rules.cover_instrument.clear();
+  world.pool->rules.rebalance = false;
+  trading.changes.clear();
+  trading.steps.clear();
+  trading.mark_jumps_at = trading.marks_stop_at = strategy_plan::span;
+}
+
 void make_direct_run(run_plan& plan) {
   auto chance = stream(plan.seed, "direct run");
   make_direct(plan);
   std::erase_if(plan.faults, [](const planned_fault& each) { return each.what.type != "others_fill"; });
   plan.world.orders_per_second = plan.world.orders_burst = ample_rate;
+  if (plan.seed >= aimed_seeds_from)
+    return make_aimed_run(plan, plan.seed);
+  if (plan.seed % 8 == 4)
+    return make_aimed_run(plan, plan.seed / 8);
   if (plan.seed % 8 == 0)
     return make_timed_run(chance, plan);
   plan.mood = pool_mood::storm;

@@ -14,8 +14,12 @@ void draw_early_clients(run_plan& plan);
 /// Makes the pool of a plan with strategies direct.
 void make_direct(run_plan& plan);
 
-/// The same, and replaces the plan's faults: either the home is lost while strategies are busy there, or nothing is
-/// wrong and each answer is timed.
+/// Puts the nodes on continents and the exchange beside them. Takes away rare branches, the exchange's own delays,
+/// hedge orders, and what strategies, users and operators do.
+void make_quiet(run_plan& plan);
+
+/// Makes the pool direct, and replaces the plan's faults. In most runs the home is lost while strategies are busy
+/// there. Some are aimed runs, and in some each answer is timed.
 void make_direct_run(run_plan& plan);
 
 } // namespace cafnode::chaos

@@ -473,6 +473,16 @@ void add_position_faults(run_plan& plan) {
       add_fault(plan, at - 100ms, fault_order{"kill_node", each, {}, 500ms});
 }
 
+/// On all nodes at once, so also on the master.
+void add_controller_fault(run_plan& plan) {
+  if (auto chance = stream(plan.seed, "controller"); chance.chance(1, 8))
+    add_fault(plan, 1ms * chance.between(0, plan.size.span.count()),
+              {any_of(chance, std::array{"kill_actor", "crash_actor", "freeze_actor"}),
+               "**/controller",
+               {},
+               1ms * chance.between(100, 7'000)});
+}
+
 void add_extras(run_plan& plan) {
   const auto seed = plan.seed;
   const bool is_storm = plan.mood == pool_mood::storm;
@@ -499,6 +509,7 @@ void add_extras(run_plan& plan) {
     add_long_outage(plan);
     add_sanctions(plan);
     add_position_faults(plan);
+    add_controller_fault(plan);
   }
   if (has_proxies(seed))
     add_pool_proxies(plan);

@@ -6,12 +6,15 @@ namespace cafnode::chaos {
 
 /// On Deribit, nodes keep spares in every run without proxies from this seed to the next constant.
 inline constexpr std::uint64_t spare_seeds_from = 8'000'000;
-/// Strategies trade in every run from this seed to the next constant, and in one in four elsewhere.
+/// Strategies trade in every run from this seed to push_seeds_from, and in one in four elsewhere.
 inline constexpr std::uint64_t strategy_seeds_from = 10'000'000;
-/// Among those, each run from this seed to the next constant has a direct pool, and loses its home or times its
+/// Among those, each run from this seed to halt_seeds_from has a direct pool, and loses its home or times its
 /// answers. Elsewhere a third of the runs with strategies has a direct pool, and one in eight is such a run.
 inline constexpr std::uint64_t direct_seeds_from = 12'000'000;
-/// Among those, each run from this seed on has one fault, which meets a halt or a cancel timer at the worst moment.
+/// Among those, each run from this seed to the next constant is an aimed one, as is one in eight before.
+inline constexpr std::uint64_t aimed_seeds_from = 14'000'000;
+/// Among the runs with strategies, each from this seed on has one fault, which meets a halt or a cancel timer at the
+/// worst moment.
 inline constexpr std::uint64_t halt_seeds_from = 15'000'000;
 
 /// Configurations are pushed in every run from this seed to proxy_seeds_from, with strategies in one in four;

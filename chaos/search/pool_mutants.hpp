@@ -13,7 +13,7 @@ using pool_mutant = driver::mutant;
 
 inline constexpr std::array pool_mutants{
     pool_mutant{"sent_uncommitted", "actors/pool/berth.cpp", "sends an order before the log has its plan"},
-    pool_mutant{"answered_uncommitted", "actors/pool/order_desk.cpp",
+    pool_mutant{"answered_uncommitted", "trading/pools/order_desk.cpp",
                 "answers before the log has what the answer rests on"},
     pool_mutant{"stale_tenure_writes", "actors/pool/state/pool_state.cpp",
                 "takes records of a node that has lost the connection"},
@@ -23,17 +23,17 @@ inline constexpr std::array pool_mutants{
                 "does not look for orders that left ahead of their records"},
     pool_mutant{"stray_unnamed", "actors/session/gate/block_sweeper.cpp",
                 "does not know such an order when its user asks again"},
-    pool_mutant{"late_edit_passes", "actors/pool/edit_guard.cpp", "lets an edit that was held up undo a later one"},
+    pool_mutant{"late_edit_passes", "trading/pools/edit_guard.cpp", "lets an edit that was held up undo a later one"},
     pool_mutant{"edit_drops_post_only", "actors/session/gate/admission_queue.cpp",
                 "lets an edited order take, which was to be post-only", "flags_dropped"},
     pool_mutant{"siblings_adopted", "actors/orders/ledger_news.cpp",
                 "takes over orders that others have placed on its account", "others_touched"},
-    pool_mutant{"cancel_needs_owner", "actors/pool/cancel_relay.cpp", "lets only its owner cancel an order",
+    pool_mutant{"cancel_needs_owner", "trading/pools/cancel_relay.cpp", "lets only its owner cancel an order",
                 "cancel_late"},
     pool_mutant{"cancel_waits_for_list", "actors/session/gate/cancel_queue.cpp",
                 "cancels an order in doubt only after a query has found it", "cancel_late"}
         .on("bybit"),
-    pool_mutant{"unanswered_cancel_dropped", "actors/pool/order_router.cpp",
+    pool_mutant{"unanswered_cancel_dropped", "trading/pools/order_router.cpp",
                 "gives a cancel up that has not reached its owner in time", "cancel_refused"},
     pool_mutant{"share_ignored", "actors/pool/tenancy.cpp", "spends the whole account on each node"},
     pool_mutant{"share_taken_unseen", "actors/pool/state/pool_state.cpp",
@@ -93,7 +93,7 @@ inline constexpr std::array pool_mutants{
         .on("bybit"),
     pool_mutant{"edit_unchecked", "actors/risk/order_check.cpp", "holds edits to no limit", "risk_amount"},
     pool_mutant{"restore_unchecked", "actors/risk/order_check.cpp", "holds restores to no limit", "risk_collar"},
-    pool_mutant{"split_unchecked", "actors/pool/order_router_choice.cpp",
+    pool_mutant{"split_unchecked", "trading/pools/order_router_choice.cpp",
                 "splits an order that is too large into parts that pass", "risk_amount"}
         .from_seed(1'100), // it is rare
     pool_mutant{"halt_ignored", "actors/risk/order_check.cpp", "places orders under a halt", "halt_passed"},
@@ -102,13 +102,13 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"old_change_applies", "actors/risk/rule_book.cpp", "lets a late resume lift a newer halt",
                 "halt_passed"}
         .from_seed(halt_seeds_from),
-    pool_mutant{"halt_acknowledged_early", "actors/pool/rule_writer.cpp",
+    pool_mutant{"halt_acknowledged_early", "trading/pools/rule_writer.cpp",
                 "acknowledges a halt that a node has not read", "halt_passed"}
         .from_seed(halt_seeds_from),
-    pool_mutant{"halt_waits_for_master", "actors/pool/rule_writer.cpp", "cancels nothing for a halt that the log lacks",
-                "halt_needs_master"}
+    pool_mutant{"halt_waits_for_master", "trading/pools/rule_writer.cpp",
+                "cancels nothing for a halt that the log lacks", "halt_needs_master"}
         .from_seed(halt_seeds_from),
-    pool_mutant{"lease_waits_for_master", "actors/pool/rule_writer.cpp",
+    pool_mutant{"lease_waits_for_master", "trading/pools/rule_writer.cpp",
                 "cancels nothing when a lease runs out without a master", "lease_needs_master"}
         .from_seed(halt_seeds_from),
     pool_mutant{"lost_lease_kept", "actors/pool/state/pool_state.cpp", "keeps the leases of a lost node", "lease_late"}
@@ -148,46 +148,46 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"ahead_without_deadline", "actors/session/gate/admission_queue.cpp",
                 "sends ahead what is valid beyond the block", "outside_block"}
         .from_seed(direct_seeds_from),
-    pool_mutant{"known_id_before_sweep", "actors/pool/order_desk.cpp", "places a repeated ID before the sweep is over",
-                "I1_one_id_two_orders"}
+    pool_mutant{"known_id_before_sweep", "trading/pools/order_desk.cpp",
+                "places a repeated ID before the sweep is over", "I1_one_id_two_orders"}
         .from_seed(direct_seeds_from),
     pool_mutant{"sweep_without_lag", "actors/session/gate/block_sweeper.cpp",
                 "sweeps before the block and the lag are over"}
         .from_seed(direct_seeds_from),
     pool_mutant{"sweep_with_one_lag", "actors/session/gate/block_sweeper.cpp",
                 "reads the closed orders right after the open ones"}
-        .from_seed(direct_seeds_from),
+        .from_seed(aimed_seeds_from),
     pool_mutant{"sweep_skips_closed", "actors/session/gate/block_sweeper.cpp",
                 "does not look for a home's orders that have ended"}
         .from_seed(direct_seeds_from),
     pool_mutant{"id_at_any_connection", "actors/pool/state/pool_tables.cpp",
                 "lets any connection place an ID that the home may have sent", "I1_one_id_two_orders"}
         .from_seed(direct_seeds_from),
-    pool_mutant{"repeat_goes_ahead", "actors/pool/order_desk.cpp", "sends a repeated order ahead of the log",
+    pool_mutant{"repeat_goes_ahead", "trading/pools/order_desk.cpp", "sends a repeated order ahead of the log",
                 "I1_one_id_two_orders"}
         .from_seed(direct_seeds_from),
-    pool_mutant{"bar_answered_early", "actors/pool/order_desk.cpp",
+    pool_mutant{"bar_answered_early", "trading/pools/order_desk.cpp",
                 "answers the cancel of an unused ID before the log has it", "I3_lives_after_cancel"}
         .from_seed(direct_seeds_from),
-    pool_mutant{"bar_before_sweep", "actors/pool/order_desk.cpp", "takes an ID for unused before the sweep is over"}
+    pool_mutant{"bar_before_sweep", "trading/pools/order_desk.cpp", "takes an ID for unused before the sweep is over"}
         .from_seed(direct_seeds_from),
     pool_mutant{"lost_cancel_answered_early", "actors/session/gate/early_news.cpp",
                 "answers the cancel of a lost order before the log has it"}
-        .from_seed(direct_seeds_from),
+        .from_seed(aimed_seeds_from),
     pool_mutant{"cancel_taken_for_loss", "actors/session/gate/cancel_explainer.cpp",
                 "restores an order that a lost home has cancelled"}
         .on("binance")
-        .from_seed(direct_seeds_from),
+        .from_seed(aimed_seeds_from),
     pool_mutant{"unconfirmed_restored", "actors/orders/ledger.cpp",
                 "restores an order whose acknowledgement the log lacks"}
-        .from_seed(direct_seeds_from),
+        .from_seed(aimed_seeds_from),
     pool_mutant{"inherited_edited_at_once", "actors/pool/state/pool_state_orders.cpp",
                 "edits an order that a lost home may still edit"}
         .on("bybit")
-        .from_seed(direct_seeds_from),
-    pool_mutant{"edit_held_for_new_owner", "actors/pool/order_router.cpp", "keeps an edit for the successor of a home",
-                "I3_edit_undone"}
-        .from_seed(direct_seeds_from),
+        .from_seed(aimed_seeds_from),
+    pool_mutant{"edit_held_for_new_owner", "trading/pools/order_router.cpp",
+                "keeps an edit for the successor of a home", "I3_edit_undone"}
+        .from_seed(aimed_seeds_from),
     pool_mutant{"restored_with_logged_terms", "actors/orders/ledger_news.cpp",
                 "restores an order without the edit that went ahead", "I3_edit_undone"}
         .from_seed(direct_seeds_from),
@@ -195,10 +195,10 @@ inline constexpr std::array pool_mutants{
         .from_seed(direct_seeds_from),
     pool_mutant{"reserve_not_counted", "actors/risk/order_check.cpp",
                 "lets other orders use what is reserved for the home"}
-        .from_seed(direct_seeds_from),
+        .from_seed(aimed_seeds_from),
     pool_mutant{"reserve_dropped_at_takeover", "actors/pool/state/reserve_book.cpp",
                 "frees the reserves of a lost home before the sweep", "risk_position"}
-        .from_seed(direct_seeds_from),
+        .from_seed(aimed_seeds_from),
     pool_mutant{"unlogged_release_reused", "actors/pool/block_holder.cpp",
                 "uses the room of a cancel that the log does not have"}
         .from_seed(direct_seeds_from),
@@ -207,7 +207,7 @@ inline constexpr std::array pool_mutants{
         .from_seed(direct_seeds_from),
     pool_mutant{"late_record_unchecked", "actors/pool/state/pool_state_orders.cpp",
                 "lets an order rest that went ahead of a halt or of its lease's end"}
-        .from_seed(direct_seeds_from),
+        .from_seed(aimed_seeds_from),
     pool_mutant{"found_order_adopted", "actors/pool/state/pool_state_orders.cpp",
                 "adopts an order of a lost home that the log lacks", "found_order_lives"}
         .on("bybit")

@@ -38,6 +38,7 @@ struct strategy_order {
   bool passes_limits = false;      // it is reduce-only, and no node of an older version was left when it was asked for
   std::int64_t gone_us = never_us; // when a cancel was answered: it is over, or will never be placed
   bool is_cancel_taken = false;
+  std::uint64_t changes = 0; // edits and cancels that were asked for, by any strategy
 };
 
 struct known_lease {

@@ -68,6 +68,7 @@ struct strategy_step {
   price_range range = price_range::resting;
   bool is_reduce_only = false;
   std::chrono::milliseconds lasts{};
+  bool is_of_partner = false; // the order that it edits or cancels
 };
 
 [[nodiscard]] inline std::string secret_of_key(const std::string& key) {

@@ -103,8 +103,9 @@ void strategy_trader::trade(const strategy_step& step, strategy_trader& partner)
       (each % 2 == 0 ? *this : partner).place(small);
   } else if (step.act == strategy_act::withdraw || step.act == strategy_act::overtake) {
     cross(step, partner);
-  } else if (step.act <= strategy_act::cancel && !resting_.empty()) {
-    change(step);
+  } else if (auto& resting = (step.is_of_partner ? partner : *this).resting_;
+             step.act <= strategy_act::cancel && !resting.empty()) {
+    change(step, resting);
   }
 }
 
@@ -112,7 +113,7 @@ void strategy_trader::trade(const strategy_step& step, strategy_trader& partner)
 void strategy_trader::cross(const strategy_step& step, strategy_trader& partner) {
   const auto order = new_order(step);
   const auto cancel = [order](strategy_trader& by) {
-    ++by.changes_[order];
+    ++by.history_.orders[order].changes;
     by.send({strategy_act::cancel, order}, "order.cancel", {});
   };
   const bool is_cancel_first = step.act == strategy_act::overtake;
@@ -155,13 +156,13 @@ void strategy_trader::place(const strategy_step& step, std::size_t order) {
   send(what, "order.place", std::move(params));
 }
 
-void strategy_trader::change(const strategy_step& step) {
+void strategy_trader::change(const strategy_step& step, std::vector<request>& resting) {
   constexpr std::size_t recent = 4;
-  const auto which = resting_.end() - 1 - static_cast<std::ptrdiff_t>(step.pick % std::min(recent, resting_.size()));
+  const auto which = resting.end() - 1 - static_cast<std::ptrdiff_t>(step.pick % std::min(recent, resting.size()));
   request what{step.act, which->order, step.amount};
-  ++changes_[what.order];
+  ++history_.orders[what.order].changes;
   if (step.act == strategy_act::cancel) {
-    resting_.erase(which);
+    resting.erase(which);
     return send(what, "order.cancel", {});
   }
   what.price = new_price(what.order, step.range == price_range::taking ? price_range::resting : step.range);
@@ -179,9 +180,11 @@ base::numeric strategy_trader::new_price(std::size_t order, price_range range) {
 /// A repetition must not undo a later request for the same order.
 void strategy_trader::send(const request& what, std::string method, boost::json::object params) {
   params["id"] = history_.orders[what.order].id;
-  session_.client()->call(
-      {std::move(method), std::move(params), [this, what](const call_outcome& said) { on_outcome(what, said); },
-       [this, order = what.order, then = changes_[what.order]] { return changes_[order] == then; }});
+  session_.client()->call({std::move(method), std::move(params),
+                           [this, what](const call_outcome& said) { on_outcome(what, said); },
+                           [this, order = what.order, then = history_.orders[what.order].changes] {
+                             return history_.orders[order].changes == then;
+                           }});
 }
 
 void strategy_trader::on_outcome(const request& what, const call_outcome& said) {
@@ -199,7 +202,7 @@ void strategy_trader::on_outcome(const request& what, const call_outcome& said) 
   note_promise(what, said);
   if (said.what == call_outcome::kind::refused)
     count_refusal(what, said);
-  else if (is_place && !what.is_immediate && changes_[what.order] == 0)
+  else if (is_place && !what.is_immediate && order.changes == 0)
     resting_.push_back(what);
 }
 

@@ -41,7 +41,7 @@ private:
 
   void place(const strategy_step& step) { place(step, new_order(step)); }
 
-  void change(const strategy_step& step);
+  void change(const strategy_step& step, std::vector<request>& resting);
   [[nodiscard]] base::numeric new_price(std::size_t order, price_range range);
   void send(const request& what, std::string method, boost::json::object params);
   void on_outcome(const request& what, const call_outcome& said);
@@ -53,7 +53,6 @@ private:
   strategy_session session_;
   std::map<std::size_t, std::uint64_t> first_leases_; // by order
   std::vector<request> resting_;                      // as far as it has heard
-  std::map<std::size_t, std::uint64_t> changes_;      // how often each order was edited or cancelled
 };
 
 } // namespace cafnode::chaos

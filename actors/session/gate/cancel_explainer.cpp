@@ -33,8 +33,7 @@ std::int64_t age_ms(const orders::attempt& known, const venues::order_report& re
 /// Whether a lost home may have cancelled it, and told its user so.
 bool may_be_early_cancel(const orders::attempt& known, const venues::order_report& report) {
   constexpr std::int64_t clock_error_ms = 500; // of that home's estimate of the exchange's
-  return known.has_unknown_edit() && report.updated_ms <= known.edit->valid_until_ms + clock_error_ms &&
-         !CAFNODE_MUTANT(cancel_taken_for_loss);
+  return known.has_unknown_edit() && report.updated_ms <= known.edit->valid_until_ms + clock_error_ms;
 }
 
 /// Whether this order left ahead of its record, and is first heard of with a cancel that may be a timer's.
@@ -109,6 +108,8 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
     report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
     return finding::label_hit;
   }
+  if (may_be_early && !config.traits.tells_cancel_cause && CAFNODE_MUTANT(cancel_taken_for_loss))
+    report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
   if (config.traits.tells_cancel_cause || may_be_early)
     return finding::none;
   if (is_at_deadline(one->asked.instrument, known->report.created_ms, report.updated_ms) ||
