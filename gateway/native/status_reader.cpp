@@ -63,11 +63,12 @@ void status_reader::tell(client_socket& socket) {
   const auto now = context.loop.now();
   auto rules = context.rules();
   const bool has_new_rules = rules != rules_;
-  if ((!has_new_rules && now < due_) || !socket.has_room())
+  const bool has_room = socket.has_room(); // a halt does not wait for it
+  if (!has_new_rules && (now < due_ || !has_room))
     return;
   rules_ = std::move(rules);
   due_ = now + status_board::connections_every;
-  const bool is_budget_due = wants_budget_ && now >= budget_due_;
+  const bool is_budget_due = has_room && wants_budget_ && now >= budget_due_;
   if (is_budget_due)
     budget_due_ = now + status_board::budget_every;
   const auto& key = *socket.key();
@@ -79,6 +80,8 @@ void status_reader::tell(client_socket& socket) {
     if (is_first || (has_new_rules && !(rules_->halts().empty() && CAFNODE_MUTANT(resume_untold))))
       if (auto text = halt_notification(*rules_, pool.name, key.name); std::exchange(told.halt, text) != text)
         socket.send(std::move(text));
+    if (!has_room)
+      continue;
     if (const auto how = context.status.connections_of(pool.name);
         std::exchange(told.connections, how) != how && (is_first || !CAFNODE_MUTANT(outage_untold)))
       socket.send(connection_notification(pool.name, how));
