@@ -34,11 +34,16 @@ reserves draws_of(const checked_request& request, numeric growth) {
 }
 
 reserves needs_of(const rule_book& rules, const checked_request& request) {
-  if (rules.limits().empty() || (request.evidence && request.evidence->is_reducing) ||
+  // No limit refuses an order that reduces. But its fill takes room from later orders, which a successor would not
+  // know.
+  const bool is_reducing = request.evidence && request.evidence->is_reducing;
+  if (rules.limits().empty() || (is_reducing && CAFNODE_MUTANT(reducing_without_reserve)) ||
       CAFNODE_MUTANT(ahead_without_reserve))
     return {};
   auto needs = draws_of(request, request.growth);
-  std::erase_if(needs, [&rules](const reserve& each) { return !limit_of(rules, each); });
+  std::erase_if(needs, [&](const reserve& each) {
+    return !limit_of(rules, each) || (is_reducing && each.kind == reserve_kind::requests);
+  });
   return needs;
 }
 

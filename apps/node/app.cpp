@@ -110,7 +110,7 @@ void running_node::make_host() {
   }
   host.kill_grace = kill_grace;
   host.on_process_end = [this](const std::string& label, const caf::error&) {
-    if (label == config_.region || label == cluster::agent_root || control::egress_part::is_root(label))
+    if (label == config_.region || label == cluster::agent_root || egress_part::is_root(label))
       bell_.ring(news::tree_gone, base::clock::now());
   };
   host.on_escape = [](std::string_view text) {

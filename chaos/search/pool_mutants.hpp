@@ -193,6 +193,9 @@ inline constexpr std::array pool_mutants{
         .from_seed(direct_seeds_from),
     pool_mutant{"ahead_without_reserve", "actors/risk/reserve_rules.cpp", "sends ahead whatever the reserves are"}
         .from_seed(direct_seeds_from),
+    pool_mutant{"reducing_without_reserve", "actors/risk/reserve_rules.cpp",
+                "sends a reduce-only order ahead whatever the reserves are"}
+        .from_seed(direct_seeds_from),
     pool_mutant{"reserve_not_counted", "actors/risk/order_check.cpp",
                 "lets other orders use what is reserved for the home"}
         .from_seed(aimed_seeds_from),

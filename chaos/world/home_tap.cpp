@@ -50,7 +50,7 @@ bool is_beyond(const risk::reserve& reserve, const unlogged_request& request, co
                const orders::ledger& logged) {
   const auto draws_on_it = [&reserve](const orders::intent& one) {
     const auto side = one.asked.side == venues::side::buy ? risk::reserve_kind::buy : risk::reserve_kind::sell;
-    return !one.asked.reduce_only &&
+    return (!one.asked.reduce_only || reserve.kind != risk::reserve_kind::requests) &&
            (risk::key_in(reserve.scope).empty() || risk::key_in(reserve.scope) == one.origin.key) &&
            (reserve.kind == risk::reserve_kind::requests ||
             (reserve.kind == side && reserve.instrument == one.asked.instrument));
