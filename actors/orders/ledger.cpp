@@ -351,7 +351,7 @@ std::uint64_t ledger::number_of(std::string_view name) const {
     return live_.contains(at.intent) || ended_.find(at.intent) ? at.intent : 0;
   if (const auto order = order_ids_.find(name); order != order_ids_.end())
     return order->second.intent;
-  return name.empty() ? 0 : ended_.number_of_order(name);
+  return name.empty() || is_keyed_id(name) ? 0 : ended_.number_of_order(name); // that reads thousands of orders
 }
 
 std::uint64_t ledger::number_of_order(std::string_view instrument, std::string_view order_id) const {

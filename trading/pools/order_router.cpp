@@ -125,9 +125,11 @@ void order_router::settle() {
     at_.post({});
 }
 
-/// A job that is in no list afterwards waits for an answer, or for a change of the cluster.
+/// A job that is in no list afterwards waits for an answer, or for a change of the cluster. So does one that has just
+/// found its connection not live: only a review shows that it may be now.
 void order_router::advance(std::uint64_t number) {
   auto& one = jobs_.at(number);
+  const auto was_not_before = one.not_before;
   step(one);
   if (!one.done) {
     end_try(one);
@@ -138,7 +140,8 @@ void order_router::advance(std::uint64_t number) {
     for_entry_.add(one.heard->seen, number);
   } else if (one.command > at_.out.committed()) {
     for_commit_.add(one.command, number);
-  } else if (!one.out_under && one.not_before > at_.now()) {
+  } else if (!one.out_under && one.not_before > at_.now() &&
+             (one.not_before == was_not_before || one.reason != refusal_reason::not_live)) {
     for_time_.add(one.not_before, number);
   }
 }
