@@ -59,8 +59,29 @@ def wide_numbers_wait_for_the_last_node(binaries, _):
         ends_with(cluster, TOKYO, "order cancel --all --pool quotes --timeout 20s", 0, "2 orders cancelled")
 
 
+def a_direct_pool_waits_for_the_last_node(binaries, _):
+    """The release knows no `direct`, so its file says `quorum`."""
+    with exchange(binaries) as market, pooled(binaries, market) as cluster:
+        patient = ("balance: regions", "lost_after: 1s\n          balance: regions")
+        cluster.write("pool.yaml", patient)
+        cluster.write("direct.yaml", patient, ("durability: quorum ", "durability: direct "))
+        start_release(cluster)
+        cluster.start(TOKYO, "direct.yaml")
+        cluster.start(SINGAPORE, "direct.yaml")
+        await_health(cluster)
+        for name in ALL:
+            cluster.place(name, f"through-{name}")
+        expect(not cluster.json(TOKYO, "pool show quotes").get("home"), "it has no home beside the release")
+
+        expect(end(cluster, FRANKFURT, signal.SIGTERM) == 0, "the release has met nothing that it cannot read")
+        cluster.start(FRANKFURT, "direct.yaml")
+        wait_for("the pool has a home", lambda: cluster.json(TOKYO, "pool show quotes").get("home"))
+        await_health(cluster)
+        expect(len(cluster.book()) == len(ALL), f"each order rests once: {cluster.book()}")
+
+
 if __name__ == "__main__":
     if not released_node("0.2.0"):
         print("skipped: CAFNODE_RELEASE_BIN does not name the programs of c383aa1")
         sys.exit(SKIPPED)
-    check("levels", [wide_numbers_wait_for_the_last_node])
+    check("levels", [wide_numbers_wait_for_the_last_node, a_direct_pool_waits_for_the_last_node])

@@ -157,17 +157,60 @@ async def the_home_is_lost_with_orders_that_the_log_lacks(binaries):
             reader.cancel()
 
 
+async def warm_socket(nodes, name, key, secret):
+    bot = await Socket.open(nodes.url(name), key, secret, lease_ms=30_000, early=True)
+
+    async def place_and_cancel(order):
+        await bot.place(order, first=True)
+        await bot.call("order.cancel", id=order)
+    await warm_up(nodes, place_and_cancel)
+    await asyncio.sleep(2)  # for the account's credits
+    return bot
+
+
+async def a_retry_at_three_nodes_is_one_order(binaries):
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        home, secret = home_of(nodes), nodes.key("bot")
+        bots = [await warm_socket(nodes, home, "bot", secret)]
+        bots += [await Socket.open(nodes.url(name), "bot", secret, lease_ms=30_000, early=True)
+                 for name in ALL if name != home]
+        for first in range(len(bots)):
+            price = 40_000 + first
+            told = await asyncio.gather(*(bot.place(f"x{first}", price, first=place == first)
+                                          for place, bot in enumerate(bots)))
+            placed = [each for each in audit(nodes.market, "order_placed") if each["price"] == str(price)]
+            expect(len({each["order_id"] for each in told}) == 1 and len(placed) == 1, f"told {told}, placed {placed}")
+
+
+async def a_client_that_lies_about_first_harms_only_its_own_orders(binaries):
+    with nodes_behind_shim(binaries) as (nodes, shim):
+        home, secret = home_of(nodes), nodes.key("liar", f"--max-position {POSITION_MAX}")
+        other = next(name for name in ALL if name != home)
+        honest = await Socket.open(nodes.url(other), "honest", nodes.key("honest"), lease_ms=30_000)
+        await honest.place("x", 45_000)
+        liar = await warm_socket(nodes, home, "liar", secret)
+        shim.order(f"net_cut {home}", "struck")
+        await liar.place("x", 46_000, 40, first=True)
+        nodes.kill(home)
+        await eventually("the pool has another home", lambda: home_of(nodes, other) not in (home, None, ""))
+        liar = await Socket.open(nodes.url(other), "liar", secret, lease_ms=30_000, early=True)
+        await liar.place("x", 46_000, 40, first=True)
+        await liar.refused("limit_position", "order.place", id="more", instrument=BTC, side="buy", amount=70,
+                           price=46_000, first=True)
+
+        def resting():
+            return collections.Counter(str(each["price"]) for each in nodes.book())
+        await eventually("the other key's order rests again, and the ID has one order at most",
+                         lambda: resting()["45000"] == 1 and resting()["46000"] <= 1)
+
+
 async def a_halt_recalls_the_home(binaries):
     with nodes_behind_shim(binaries) as (nodes, shim):
         home = home_of(nodes)
         other = next(name for name in ALL if name != home)
         if nodes.master() != other:
             nodes.ctl(f"master transfer {other}", other)
-        bot = await Socket.open(nodes.url(home), "bot", nodes.key("bot"), lease_ms=30_000, early=True)
-
-        async def place_and_cancel(name):
-            await bot.place(name, first=True)
-            await bot.call("order.cancel", id=name)
+        bot = await warm_socket(nodes, home, "bot", nodes.key("bot"))
 
         async def place_for_ever():
             with contextlib.suppress(websockets.ConnectionClosed):
@@ -175,8 +218,6 @@ async def a_halt_recalls_the_home(binaries):
                     await bot.ask("order.place", {"id": f"late-{number}", "first": True, "instrument": BTC,
                                                   "side": "buy", "amount": 10, "price": 47_000, "timeout_ms": 200})
                     await asyncio.sleep(0.3)
-        await warm_up(nodes, place_and_cancel)
-        await asyncio.sleep(2)  # for the account's credits
         before = len(audit(nodes.market, "order_placed"))
         shim.order(f"net_cut {home}", "struck")
         placer = asyncio.create_task(place_for_ever())
@@ -239,4 +280,5 @@ if __name__ == "__main__":
     check_async("direct_pool", [early_events_come_before_the_numbered_ones,
                                 a_deribit_bot_is_told_of_each_state_and_fill_once,
                                 the_home_is_lost_with_orders_that_the_log_lacks, a_halt_recalls_the_home,
-                                a_quoter_outlives_its_homes])
+                                a_quoter_outlives_its_homes, a_retry_at_three_nodes_is_one_order,
+                                a_client_that_lies_about_first_harms_only_its_own_orders])
