@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/pool/keeper_context.hpp"
+#include "runtime/process/messages.hpp"
 
 namespace cafnode::pool {
 

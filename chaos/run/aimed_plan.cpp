@@ -34,7 +34,7 @@ public:
     return 1ms * chance_.between(from.count(), to.count());
   }
 
-  [[nodiscard]] bool is_on_deribit() const noexcept { return plan_.world.venue == conf::venue::deribit; }
+  [[nodiscard]] bool is_on(conf::venue venue) const noexcept { return plan_.world.venue == venue; }
 
   strategy_step& at_home(milliseconds at, strategy_act act, int amount = 10) {
     return plan_.trading.steps.emplace_back(strategy_step{cut_at_ + at, 0, act, 0, true, units(amount)});
@@ -59,7 +59,7 @@ public:
   }
 
   void reject_orders(milliseconds at, milliseconds lasts) {
-    const auto* code = is_on_deribit() ? "10009" : "10019";
+    const auto* code = is_on(conf::venue::deribit) ? "10009" : "10019";
     fault(at, {"exchange_reject_next", "", {{"code", code}}, lasts});
   }
 
@@ -105,10 +105,10 @@ void end_between_lists(aimed_script& script) {
 /// The exchange cancels the orders of an earlier connection late, or its timer fires. Their strategy cancels them at
 /// the home before that has heard of it.
 void cancel_lost_orders(aimed_script& script) {
-  if (script.is_on_deribit()) {
+  if (script.is_on(conf::venue::deribit)) {
     script.fault_of_ms(-1'050ms, "exchange_late_cod", 1'000ms, 200ms);
     script.fault(-1'000ms, {"cut_link", pool_connection(0)});
-  } else {
+  } else if (script.is_on(conf::venue::okx)) { // on Binance only its deadline tells a timer from a person
     script.fault(100ms, {"exchange_fire_timers", ""});
   }
   script.lose_home(1'200ms);

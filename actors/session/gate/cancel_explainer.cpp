@@ -30,6 +30,12 @@ std::int64_t age_ms(const orders::attempt& known, const venues::order_report& re
   return report.updated_ms - (known.report.created_ms != 0 ? known.report.created_ms : report.created_ms);
 }
 
+/// Binance dates the creation only in an order's first report, and whether a timer can have run out depends on it.
+void add_creation_time(venues::order_report& report, const orders::attempt* known) {
+  if (report.created_ms == 0 && known != nullptr && known->report.order_id == report.order_id)
+    report.created_ms = known->report.created_ms;
+}
+
 /// Whether a lost home may have cancelled it, and told its user so.
 bool may_be_early_cancel(const orders::attempt& known, const venues::order_report& report) {
   constexpr std::int64_t clock_error_ms = 500; // of that home's estimate of the exchange's
@@ -77,10 +83,8 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
                                                     bool is_during_edit) const {
   using venues::cancel_cause;
   const auto& config = core_.context.config;
-  // Binance dates the creation only in an order's first report, and whether a timer can have run out depends on it.
-  if (!config.traits.tells_cancel_cause && report.created_ms == 0 && known != nullptr &&
-      known->report.order_id == report.order_id)
-    report.created_ms = known->report.created_ms;
+  if (!config.traits.tells_cancel_cause)
+    add_creation_time(report, known);
   const bool needs_look =
       config.traits.has_cancel_timer || !config.traits.tells_cancel_cause || config.care.proof.cancels_absent;
   if (!needs_look || report.state != venues::order_state::cancelled)
