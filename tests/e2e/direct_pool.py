@@ -174,10 +174,17 @@ async def a_retry_at_three_nodes_is_one_order(binaries):
         bots = [await warm_socket(nodes, home, "bot", secret)]
         bots += [await Socket.open(nodes.url(name), "bot", secret, lease_ms=30_000, early=True)
                  for name in ALL if name != home]
-        for first in range(len(bots)):
-            price = 40_000 + first
-            told = await asyncio.gather(*(bot.place(f"x{first}", price, first=place == first)
-                                          for place, bot in enumerate(bots)))
+
+        async def place_and_repeat(bot, price, is_first):
+            """A try that finds another one under way has no outcome yet."""
+            order = {"id": f"x{price}", "instrument": BTC, "side": "buy", "amount": 10, "price": price}
+            for turn in range(50):
+                if result := (await bot.ask("order.place", {**order, "first": is_first and turn == 0})).get("result"):
+                    return result["order"]
+                await asyncio.sleep(0.1)
+            return expect(False, f"{order} has no outcome")
+        for price, first in enumerate(bots, 40_000):
+            told = await asyncio.gather(*(place_and_repeat(bot, price, bot is first) for bot in bots))
             placed = [each for each in audit(nodes.market, "order_placed") if each["price"] == str(price)]
             expect(len({each["order_id"] for each in told}) == 1 and len(placed) == 1, f"told {told}, placed {placed}")
 
