@@ -71,7 +71,8 @@ function(cafnode_precompile target kind)
   endif()
   # With sanitizers the same holds for code in which no test spends its time.
   cmake_path(RELATIVE_PATH CMAKE_CURRENT_SOURCE_DIR BASE_DIRECTORY "${PROJECT_SOURCE_DIR}" OUTPUT_VARIABLE folder)
-  if(CAFNODE_SANITIZE AND folder MATCHES "^(apps|bench|control|gateway|trading$|chaos($|/(remote|report|script|search|stage)))")
+  if(CAFNODE_SANITIZE AND
+     folder MATCHES "^(apps|bench|control|gateway|trading$|chaos($|/(remote|report|script|search|stage)))")
     string(APPEND kind _unoptimized)
   elseif(folder MATCHES "^(apps/(ctl|trace)|chaos($|/(remote|report|script|search|stage)))")
     string(APPEND kind _tool) # no part of a node, and mostly waiting: -O1 compiles a quarter sooner
