@@ -101,7 +101,8 @@ def a_burst_stays_within_the_rate_limit_and_every_cancel_is_taken(binaries, venu
                                    range(60)))
         taken = [f"o{number}" for number, (status, _) in enumerate(answers) if status in (200, 202)]
         reasons = {reason_of(answer) for status, answer in answers if status not in (200, 202)}
-        expect(taken and reasons and reasons <= {"over_budget", "too_many_requests"}, f"{taken} and {reasons}")
+        expect(taken and bool(reasons) != venue.has_budget_for_60 and reasons <= {"over_budget", "too_many_requests"},
+               f"{taken} and {reasons}")
         while len(taken) < 30:
             taken.append(f"more{len(taken)}")
             rig.place(taken[-1])

@@ -36,6 +36,7 @@ class Venue:
     takes_ed25519: bool = False
     too_fine: str = ""  # an instrument whose tick has more than 18 places
     cheap_coin: tuple = ()  # an instrument with a tick of over eight places, and an amount worth about 300,000 USDT
+    has_budget_for_60: bool = False  # orders at once
     warns_of_rate: dict = field(default_factory=dict)  # the fault that answers 429, and bans who goes on
     region_block: dict = field(default_factory=dict)  # the fault that answers 451 to an upgrade
 
@@ -64,6 +65,7 @@ BINANCE = Venue("binance", {"venue": "binance", "orders": {"query_lag": "2s"}}, 
                 cancel_timer={**TIMER, "orders": {"query_lag": "2s", "exclusive_account": True}},
                 timer_path="/fapi/v1/countdownCancelAll", has_listen_key=True, takes_ed25519=True,
                 short_lived=({"binance": {"renew_after": "10s"}}, {"socket_life_ms": 20_000}),
+                has_budget_for_60=True,
                 warns_of_rate={"type": "rate_limit", "count": 1, "params": {"code": -1003, "retry_after_s": 8}},
                 region_block=REGION_BLOCK)
 

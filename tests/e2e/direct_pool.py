@@ -206,7 +206,9 @@ async def a_client_that_lies_about_first_harms_only_its_own_orders(binaries):
                            price=46_000, first=True)
 
         def resting():
-            return collections.Counter(str(each["price"]) for each in nodes.book())
+            book = nodes.book()
+            prices = {each["order_id"]: each["price"] for each in audit(nodes.market, "order_placed")}
+            return collections.Counter(prices.get(each["order_id"]) for each in book)
         await eventually("the other key's order rests again, and the ID has one order at most",
                          lambda: resting()["45000"] == 1 and resting()["46000"] <= 1)
 
