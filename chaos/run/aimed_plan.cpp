@@ -63,13 +63,19 @@ public:
     fault(at, {"exchange_reject_next", "", {{"code", code}}, lasts});
   }
 
+  /// The first strategy runs on the machine of its node, with a short lease.
+  void run_on_home() {
+    plan_.trading.strategies[0].dies_with_node = true;
+    plan_.trading.strategies[0].timeout = 1s;
+  }
+
   /// So that a successor is live well before the block ends.
   void bring_nodes_near() { plan_.world.cluster->apart = distances::metro; }
 
   /// It serves its strategy alone for so long, and is killed then.
-  void lose_home(milliseconds alone) {
+  void lose_home(milliseconds alone, milliseconds away = 3s) {
     fault(0ms, {"net_cut", std::string{old_home_target}, {}, alone + 100ms});
-    fault(alone, {"kill_node", std::string{old_home_target}, {}, 3s});
+    fault(alone, {"kill_node", std::string{old_home_target}, {}, away});
   }
 
   void limit_position(int most) {
@@ -165,8 +171,16 @@ void halt_before_records(aimed_script& script) {
     script.at_home(at, place);
 }
 
-constexpr std::array aimed_scripts{&end_between_lists,     &cancel_lost_orders, &cancel_unlogged, &refuse_unlogged,
-                                   &edit_behind_successor, &edit_beside_home,   &share_last_room, &halt_before_records};
+/// The strategy dies with the home, which stays away for longer than any lease. One of its orders is unlogged.
+void die_with_home(aimed_script& script) {
+  script.run_on_home();
+  script.at_home(20ms, place);
+  script.lose_home(script.between(50ms, 300ms), 40s);
+}
+
+constexpr std::array aimed_scripts{&end_between_lists, &cancel_lost_orders,    &cancel_unlogged,
+                                   &refuse_unlogged,   &edit_behind_successor, &edit_beside_home,
+                                   &share_last_room,   &halt_before_records,   &die_with_home};
 
 } // namespace
 

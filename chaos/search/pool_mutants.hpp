@@ -112,7 +112,7 @@ inline constexpr std::array pool_mutants{
                 "cancels nothing when a lease runs out without a master", "lease_needs_master"}
         .from_seed(halt_seeds_from),
     pool_mutant{"lost_lease_kept", "actors/pool/state/pool_state.cpp", "keeps the leases of a lost node", "lease_late"}
-        .from_seed(2'015), // it is rare
+        .from_seed(aimed_seeds_from),
     pool_mutant{"lease_end_ignored", "actors/pool/state/pool_state_orders.cpp", "cancels nothing when a lease ends",
                 "lease_outlived"},
     pool_mutant{"key_position_unsaved", "actors/orders/exposure_book.cpp",

@@ -105,7 +105,7 @@ set_tests_properties(many_proxies many_pools_with_proxies PROPERTIES LABELS "cha
 foreach(venue IN ITEMS deribit bybit okx binance)
   add_test(NAME some_${venue}_direct_pools COMMAND caf-chaos pools --venue ${venue} --first 12000000 --seeds 8)
   add_test(NAME many_${venue}_direct_pools COMMAND caf-chaos pools --venue ${venue} --first 12000008 --seeds 250)
-  add_test(NAME some_${venue}_aimed_pools COMMAND caf-chaos pools --venue ${venue} --first 14000000 --seeds 8)
+  add_test(NAME some_${venue}_aimed_pools COMMAND caf-chaos pools --venue ${venue} --first 14000000 --seeds 9)
   set_tests_properties(some_${venue}_direct_pools some_${venue}_aimed_pools PROPERTIES LABELS chaos TIMEOUT 600)
   set_tests_properties(many_${venue}_direct_pools PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 endforeach()
