@@ -7,6 +7,7 @@ import itertools
 import json
 import signal
 import subprocess
+import unittest.mock
 
 import websockets
 
@@ -17,6 +18,8 @@ from real_processes import exchange, expect
 from shadow_client import audit
 
 import cafnode
+from cafnode.connection import Connection, Disconnected
+from cafnode.order_watch import CATCH_UP_SECONDS
 
 DIRECT = [("durability: quorum ", "durability: direct ")]
 POSITION_MAX = 100
@@ -213,6 +216,42 @@ async def a_client_that_lies_about_first_harms_only_its_own_orders(binaries):
                          lambda: resting()["45000"] == 1 and resting()["46000"] <= 1)
 
 
+async def a_filled_order_is_repeated_without_a_wait(binaries):
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        async with client_of(nodes, nodes.key("bot")) as client:
+            await warm_up_client(nodes, client)
+            await client.place(BTC, "buy", 10, type="market", id="taken")
+            async with asyncio.timeout(CATCH_UP_SECONDS - 0.1):
+                again = await client.place(BTC, "buy", 10, type="market", id="taken")
+            expect(again.status == "filled" and client.positions[BTC] == 10, f"{again}, and {client.positions}")
+
+
+async def a_client_that_follows_its_home_repeats_no_new_order(binaries):
+    """Its orders wait for the rate budget, so one is under way whenever the client moves."""
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        async with client_of(nodes, nodes.key("bot")) as client:
+            await warm_up_client(nodes, client)
+            other, lost, call = next(name for name in ALL if name != client.node), [], Connection.call
+
+            async def watched_call(connection, method, params, first=None):
+                try:
+                    return await call(connection, method, params, first)
+                except Disconnected:
+                    lost.append(method)
+                    raise
+
+            async def take_for_ever():
+                while True:
+                    with contextlib.suppress(cafnode.Refused):
+                        await client.place(BTC, "buy", 10, 30_000, tif="ioc")
+            with unittest.mock.patch.object(Connection, "call", watched_call):
+                taker = asyncio.create_task(take_for_ever())
+                await asyncio.to_thread(nodes.ctl, f"conn move quotes-1 {other}")
+                await eventually("the client is at the new home", lambda: client.node == other)
+                taker.cancel()
+            expect("order.place" not in lost, "an order has lost its response")
+
+
 async def a_halt_recalls_the_home(binaries):
     with nodes_behind_shim(binaries) as (nodes, shim):
         home = home_of(nodes)
@@ -290,4 +329,6 @@ if __name__ == "__main__":
                                 a_deribit_bot_is_told_of_each_state_and_fill_once,
                                 the_home_is_lost_with_orders_that_the_log_lacks, a_halt_recalls_the_home,
                                 a_quoter_outlives_its_homes, a_retry_at_three_nodes_is_one_order,
-                                a_client_that_lies_about_first_harms_only_its_own_orders])
+                                a_client_that_lies_about_first_harms_only_its_own_orders,
+                                a_filled_order_is_repeated_without_a_wait,
+                                a_client_that_follows_its_home_repeats_no_new_order])

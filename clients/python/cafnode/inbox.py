@@ -6,7 +6,7 @@ import dataclasses
 from decimal import Decimal
 from typing import Any, Iterator
 
-from .merger import Merger, Version, substance
+from .merger import REMEMBERED, Merger, Version, substance
 from .order_watch import OrderWatch
 from .records import (Book, Budget, Event, Fill, Halt, LeaseEnded, Order, PoolState, PositionChanged, Snapshot, Stale,
                       Ticker, Trade, Trades, read)
@@ -61,6 +61,8 @@ class Inbox:
         self.sees_all_keys = False
         self.unknown_topics: set[Topic] = set()  # a node has said that the exchange lacks them
         self._watches: set[OrderWatch] = set()
+        # By ID: the latest state of an order, and the sum of its fills that were shown.
+        self._recent: collections.OrderedDict[str, tuple[Order | None, Decimal]] = collections.OrderedDict()
         self._merger = Merger()
         # Early fills that the numbered stream has not had: by key, pool and instrument, what each adds to the position.
         self._unlogged: dict[tuple[str, str | None, str], dict[tuple[str, str], Decimal]] = {}
@@ -132,7 +134,8 @@ class Inbox:
 
     @contextlib.contextmanager
     def watching(self, name: str) -> Iterator[OrderWatch]:
-        watch = OrderWatch(name, self.orders.get(name))
+        known = self.orders.get(name)
+        watch = OrderWatch(name, *((known, known.filled) if known else self._recent.get(name, (None, Decimal()))))
         self._watches.add(watch)
         try:
             yield watch
@@ -193,6 +196,10 @@ class Inbox:
             self.orders.pop(self._name_of(before), None)
         if order.is_open or (before and before.is_open):
             self._note_order(order)
+        _, filled = self._recent.pop(order.id, (None, before.filled if before else Decimal()))
+        self._recent[order.id] = order, filled + (fill.amount if fill else 0)
+        if len(self._recent) > REMEMBERED:
+            self._recent.popitem(last=False)
         for watch in self._watches:
             watch.take(order, fill)
         if fill:

@@ -9,9 +9,9 @@ CATCH_UP_SECONDS = 2.0  # the stream follows a response by one commit of the log
 
 
 class OrderWatch:
-    def __init__(self, name: str, known: Order | None) -> None:
-        self._name, self._latest = name, known
-        self._filled = known.filled if known else Decimal()
+    def __init__(self, name: str, known: Order | None, filled: Decimal) -> None:
+        """`filled` is what the fills that were shown of it add up to."""
+        self._name, self._latest, self._filled = name, known, filled
         self._changed = asyncio.Event()
 
     def take(self, order: Order, fill: Fill | None) -> None:
@@ -29,7 +29,7 @@ class OrderWatch:
             and response.status in ("pending", latest.status) and latest.cancelling >= response.cancelling)
 
     async def wait_for(self, response: Order, only_fills: bool = False) -> None:
-        """Gives up after a while: an order that was over before the request has no more events."""
+        """Gives up after a while: an order that was over before the client came has no more events."""
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(CATCH_UP_SECONDS):
                 while self._filled < response.filled if only_fills else not self.has_reached(response):

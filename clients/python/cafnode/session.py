@@ -17,6 +17,8 @@ from .records import Stale
 
 LOGIN_SECONDS = 3.0
 PAUSE_SECONDS = 0.25  # between two tries of a request, and two rounds over the nodes
+MOVE_WAIT_SECONDS = 3.0  # for the responses to new orders, before a change of nodes; the budget may take 2 s
+MOVE_LOOK_SECONDS = 0.01
 HOME_PAUSE_SECONDS = 5.0  # between two tries to reach the same home
 RESPONSE_GRACE_SECONDS = 0.5  # a node answers by timeout_ms; this is for the way back
 # Refusals that leave open what an earlier try of the same request has done.
@@ -40,6 +42,8 @@ class Session:
         self._secret, self._login, self._tls = secret, login, tls
         self._connection: Connection | None = None
         self._settled = asyncio.Event()  # there is a connection, or a failure
+        self._first_tries = 0  # of new orders, without a response
+        self._is_moving = False
         self._keeper: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
@@ -70,6 +74,8 @@ class Session:
         """Tries until there is an outcome, the time is over, or a later request has made this one unwanted."""
         deadline = time.monotonic() + seconds
         may_be_done, problem = False, Error("not_live", "no node can be reached")
+        while self._is_moving and params.get("first"):
+            await asyncio.sleep(MOVE_LOOK_SECONDS)
         while (left := deadline - time.monotonic()) > 0 and (connection := await self._connected(left)):
             if not is_wanted():
                 problem = Error("superseded", "a later request for this order has taken its place")
@@ -82,7 +88,7 @@ class Session:
                     del sent["first"]
             try:
                 async with asyncio.timeout(deadline - time.monotonic() + RESPONSE_GRACE_SECONDS):
-                    return await connection.call(method, sent)
+                    return await self._try(connection, method, sent)
             except (Disconnected, TimeoutError) as why:
                 may_be_done, problem = True, Error("no_answer", str(why) or "the node has not answered")
                 await connection.wait_closed(PAUSE_SECONDS)
@@ -105,6 +111,24 @@ class Session:
             raise Unknown(problem.reason, f"a try has had no outcome, and may be carried out; then: {problem.text}"
                           if isinstance(problem, Refused) else problem.text, "maybe")
         raise self.failure or Refused(problem.reason, problem.text)
+
+    async def _try(self, connection: Connection, method: str, params: Fields) -> Fields:
+        count = 1 if params.get("first") else 0
+        self._first_tries += count
+        try:
+            return await connection.call(method, params)
+        finally:
+            self._first_tries -= count
+
+    async def _leave(self, connection: Connection) -> None:
+        """A new order that loses its response must be repeated, and a repetition waits for the sweep of a new home."""
+        self._is_moving, deadline = True, time.monotonic() + MOVE_WAIT_SECONDS
+        try:
+            while self._first_tries and self.welcome["ready"] and time.monotonic() < deadline:
+                await asyncio.sleep(MOVE_LOOK_SECONDS)
+            await connection.close()
+        finally:
+            self._is_moving = False
 
     async def _connected(self, seconds: float) -> Connection | None:
         if self._keeper is None:
@@ -193,16 +217,17 @@ class Session:
             async with patience(LOGIN_SECONDS):
                 welcome = await self._log_in(connection)
                 self._names[url] = welcome["node"]
-                if (welcome["ready"] or not only_if_ready) and only_at in (None, welcome["node"]):
-                    if self._connection and self._connection.is_open:
-                        await self._connection.close()
-                        self._mark_markets_stale()
+            if (welcome["ready"] or not only_if_ready) and only_at in (None, welcome["node"]):
+                if self._connection and self._connection.is_open:
+                    await self._leave(self._connection)
+                    self._mark_markets_stale()
+                async with patience(LOGIN_SECONDS):
                     await self._subscribe(connection, welcome)
-                    self.welcome = welcome
-                    place = self._urls.index(url)
-                    self._urls = self._urls[place:] + self._urls[:place]
-                    log.info("connected to %s", welcome["node"])
-                    return connection
+                self.welcome = welcome
+                place = self._urls.index(url)
+                self._urls = self._urls[place:] + self._urls[:place]
+                log.info("connected to %s", welcome["node"])
+                return connection
         except BaseException as why:
             await connection.close()
             if isinstance(why, Refused) and why.reason in INCONCLUSIVE:
