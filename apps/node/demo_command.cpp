@@ -20,7 +20,7 @@ int run_demo(std::span<char* const> arguments) {
                            : (programs / CAFNODE_BIN_TO_DATA / "demo").lexically_normal();
   const auto launcher = scripts / "launcher.py";
   if (::access(launcher.c_str(), R_OK) != 0) {
-    std::fprintf(stderr, "caf-node: the demo needs %s: %s; install the whole package, not this program alone\n",
+    std::fprintf(stderr, "caf-node: the demo needs %s: %s; install the whole package, or run scripts/run.sh\n",
                  launcher.c_str(), std::strerror(errno));
     return EX_UNAVAILABLE;
   }
