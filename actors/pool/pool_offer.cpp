@@ -18,7 +18,8 @@ pool_offer with_id(pool_offer offer, std::string client_id) {
   offer.spec.identity = sum_of(fmt::format("{}{} {}", conf::word_of(offer.each.exchange->venue),
                                            conf::market_of(*offer.each.exchange), client_id));
   offer.spec.version = 0;
-  offer.spec.version = sum_of(old_formats::version_bytes(offer.spec));
+  // Those bytes are the same for `quorum` and `direct`.
+  offer.spec.version = sum_of(old_formats::version_bytes(offer.spec) + (is_direct(offer.spec) ? "direct" : ""));
   offer.client_id = std::move(client_id);
   return offer;
 }

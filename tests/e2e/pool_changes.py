@@ -116,6 +116,14 @@ def live_keys_keep_sockets(binaries, _):
             says(one, TOKYO, "pool show quotes", "4 connections, 4 healthy", "first_responder")
 
 
+def a_pool_becomes_direct_and_goes_back(binaries, _):
+    with healthy(binaries) as one, order_flow(one):
+        for changes in ([("durability: quorum", "durability: direct")], []):
+            apply(one, *changes)
+            wait_for(f"the pool has {'a' if changes else 'no'} home",
+                     lambda is_direct=bool(changes): bool(one.json(TOKYO, "pool show quotes").get("home")) == is_direct)
+
+
 def renewed_connections_keep_their_orders(binaries, _):
     with healthy(binaries) as one, order_flow(one):
         before, places = sessions(one).keys(), one.where(TOKYO)
@@ -306,4 +314,5 @@ if __name__ == "__main__":
         live_keys_keep_sockets, renewed_connections_keep_their_orders, quotas_follow_the_limits_of_most_nodes,
         regions_move_only_who_has_to, a_change_that_fails_is_undone, pools_come_and_go,
         a_pool_takes_over_from_own_connections, changes_wait_for_0_1_0, a_push_changes_the_key,
-        rotate_reads_the_files, rotate_follows_a_revoked_key, strategies_follow_a_change])
+        rotate_reads_the_files, rotate_follows_a_revoked_key, strategies_follow_a_change,
+        a_pool_becomes_direct_and_goes_back])
