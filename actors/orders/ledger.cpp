@@ -300,7 +300,8 @@ applied ledger::apply(const command::named& what) {
     one.amount = what.terms.amount;
     one.price = what.terms.price;
     one.is_wanted = one.is_wanted && what.terms.after_loss != after_loss::cancel; // it was found after one
-    one.note.clear();
+    if (!one.note.starts_with("halted: ")) // its user is to learn why it is not placed again
+      one.note.clear();
     return true;
   });
 }
