@@ -139,9 +139,11 @@ void make_direct_run(run_plan& plan) {
   plan.world.orders_per_second = plan.world.orders_burst = ample_rate;
   if (plan.seed >= aimed_seeds_from)
     return make_aimed_run(plan, plan.seed);
-  if (plan.seed % 8 == 4)
-    return make_aimed_run(plan, plan.seed / 8);
-  if (plan.seed % 8 == 0)
+  // Among ordinary seeds, the remainder has already chosen the runs that have strategies.
+  const auto kind = (plan.seed < direct_seeds_from ? plan.seed / 8 : plan.seed) % 8;
+  if (kind == 4)
+    return make_aimed_run(plan, plan.seed / (plan.seed < direct_seeds_from ? 64 : 8));
+  if (kind == 0)
     return make_timed_run(chance, plan);
   plan.mood = pool_mood::storm;
   if (chance.chance(1, 2))
