@@ -35,6 +35,14 @@ const orders::command::place* placement_in(const orders::command::any& what) {
   return ahead != nullptr ? &ahead->what : std::get_if<orders::command::place>(&what);
 }
 
+/// Whether a lost home may have traded with orders that the log does not have yet.
+bool may_lack_fills(const pool_tables& tables, const std::string& pool) {
+  const auto* spec = tables.spec_named(pool);
+  return spec != nullptr && is_direct(*spec) && std::ranges::any_of(tables.connections, [&pool](const auto& each) {
+           return each.second.pool == pool && !each.second.unswept.instruments.empty();
+         });
+}
+
 /// Null: it is no order or edit of a home.
 const orders::command::block_use* block_use_in(const orders::command::any& what) {
   const auto* placed = placement_in(what);
@@ -280,6 +288,13 @@ void pool_state::take(const command::rule& what) {
   }
   if (is_.rules.version() == 0)
     stream()->use_id(is_.revision + 1);
+  if (const auto* set = std::get_if<risk::command::set_position>(&*wanted);
+      set != nullptr && may_lack_fills(is_, set->pool)) {
+    news_.ruled.emplace_back(what.ticket,
+                             "the pool is looking for orders that its last home has left no record of, and "
+                             "a fill may be on its way: nothing was changed; look at the position again");
+    return;
+  }
   if (risk::needs_holdings(*wanted)) {
     std::vector<risk::pool_ledger> ledgers;
     for (const auto& [name, row] : is_.connections)
