@@ -15,7 +15,6 @@ import shadow_client
 from gateway_rig import BTC, Nodes, Socket, check_async, eventually, trading_nodes
 from real_cluster import ALL, ROOT, TOKYO, free_ports
 from real_processes import exchange, expect
-from shadow_client import audit
 
 import cafnode
 from cafnode.connection import Connection, Disconnected
@@ -52,6 +51,16 @@ def nodes_behind_shim(binaries):
                 nodes.start(name, changes=DIRECT, shim_flags=shim.flags[name])
             nodes.wait_until_ready()
             yield nodes, shim
+
+
+def audit(market, kind):
+    """Asks the simulator itself: its file lags behind, and an order here is answered within a millisecond."""
+    pages = [market.ask("/audit?after=0")]
+    while pages[-1]["next"] < pages[-1]["end"]:
+        pages.append(market.ask(f"/audit?after={pages[-1]['next']}"))
+    expect(pages[0]["first"] == 0, "the simulator has dropped the start of its audit log")
+    lines = [line for line in "".join(each["text"] for each in pages).splitlines() if '"cafmark' not in line]
+    return [each for each in map(json.loads, lines) if each["kind"] == kind]
 
 
 def home_of(nodes, by=TOKYO):
