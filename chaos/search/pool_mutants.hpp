@@ -220,11 +220,14 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"config_unstaged", "control/rollout/rules.cpp", "lets all nodes take a new version at once",
                 "config_spread"},
     pool_mutant{"config_failure_ignored", "control/rollout/rules.cpp", "goes on with a rollout that failed on a node",
-                "config_spread"},
+                "config_spread"}
+        .from_seed(push_seeds_from),
     pool_mutant{"config_nack_ignored", "control/rollout/push_request.cpp", "rolls out what a node has refused",
-                "config_nack_passed"},
+                "config_nack_passed"}
+        .from_seed(push_seeds_from),
     pool_mutant{"config_not_caught_up", "control/rollout/follower.cpp",
-                "leaves a node that was away on its old version", "config_diverged"},
+                "leaves a node that was away on its old version", "config_diverged"}
+        .from_seed(push_seeds_from),
     pool_mutant{"egress_claims_ignored", "actors/egress/share_ledger.cpp",
                 "takes the whole share of an address on each node", "egress_requests"}
         .from_seed(proxy_seeds_from),
@@ -240,6 +243,10 @@ inline constexpr std::array pool_mutants{
                 "alarm_unfounded"}
         .on("bybit")
         .from_seed(7'962'025), // it is rare
+    pool_mutant{"idle_edit_before_inherited", "trading/pools/order_desk.cpp",
+                "confirms an edit that changes nothing while the log keeps an older one", "I3_edit_undone"}
+        .on("okx")
+        .from_seed(direct_seeds_from + 10'153), // it is rare
     pool_mutant{"obstacles_unwatched", "actors/session/obstacle_watch.cpp",
                 "calls a connection healthy that can send no order", "healthy_untrue"}
         .on("okx")

@@ -19,12 +19,15 @@ struct edit_stamp {
 /// long ago, and the user may have edited again through another node. Pure.
 ///
 /// Edits from one node are ordered by their numbers. An edit from another node than the last one passes only if it was
-/// provably sent after that one came in. Otherwise its sender is asked to send it again, which it does only while its
-/// user still waits.
+/// provably sent after that one came in, and provably made no earlier. Otherwise its sender is asked to send it again,
+/// which narrows down when it was made. It does so only while its user still waits.
 class edit_guard {
 public:
   /// For so long the last edit of an order is remembered: longer than a request may wait.
   static constexpr std::int64_t memory_ms = 65'000;
+
+  /// Edits that were made so close together count as simultaneous, and pass in the order in which they come.
+  static constexpr std::int64_t simultaneous_ms = 10;
 
   enum class verdict : std::uint8_t { pass, superseded, send_again };
 
@@ -32,8 +35,8 @@ public:
   [[nodiscard]] verdict admit(const std::string& connection, std::uint64_t intent, const edit_stamp& edit,
                               std::int64_t sent_after_ms, std::int64_t now_ms);
 
-  /// An edit that quotes this was sent after all that have passed so far.
-  [[nodiscard]] std::uint64_t ticket() const noexcept { return passed_; }
+  /// An edit that quotes this was sent after `now_ms`, and after all that have passed so far.
+  [[nodiscard]] std::uint64_t ticket(std::int64_t now_ms) noexcept;
 
   void forget_old(std::int64_t now_ms);
 
@@ -43,11 +46,11 @@ private:
   struct last_edit {
     edit_stamp stamp;
     std::int64_t passed_ms = 0;
-    std::uint64_t number = 0; // among all that have passed
+    std::uint64_t ticket = 0; // taken when it passed
   };
 
   std::map<std::pair<std::string, std::uint64_t>, last_edit> last_; // by connection and order
-  std::uint64_t passed_ = 0;
+  std::uint64_t last_ticket_ = 0;                                   // a time in microseconds that never repeats
   std::int64_t forgot_ms_ = 0;
 };
 

@@ -130,7 +130,7 @@ std::optional<routed_answer> order_desk::why_too_late(const routed_wish& wanted,
   case edit_guard::verdict::send_again:
     return routed_answer{answer_of(request_end::unavailable, session::refusal_reason::superseded,
                                    "another node has just edited this order"),
-                         0, edits_.ticket()};
+                         0, edits_.ticket(now_ms)};
   case edit_guard::verdict::pass:
     break;
   }
@@ -345,11 +345,22 @@ void order_desk::settle() {
   }
 }
 
+/// An edit that changes nothing leaves no record. So the log keeps an older edit for the next owner until this one is
+/// live.
+bool order_desk::could_be_undone(const open_wish& one, const berth& here) const {
+  const auto* edit = std::get_if<session::edit_order>(&one.wanted.wish);
+  if (edit == nullptr || CAFNODE_MUTANT(idle_edit_before_inherited))
+    return false;
+  const auto intent = here.record->orders()->read([edit](const auto& book) { return book.number_of(edit->name); });
+  return at_.tables().extension.edits.of(one.wanted.connection).contains(intent);
+}
+
 bool order_desk::give_answer(open_wish& one) {
   auto* here = sessions_.find(one.wanted.connection, one.wanted.epoch);
   const bool holds = here != nullptr && here->is_current();
-  const bool is_kept = (one.record == 0 || (here != nullptr && here->journal().synced() >= one.record)) &&
-                       (one.command == 0 || (holds && at_.out.committed() >= one.command));
+  const bool is_kept =
+      (one.record == 0 || (here != nullptr && here->journal().synced() >= one.record)) &&
+      (one.command == 0 || (holds && at_.out.committed() >= one.command && !could_be_undone(one, *here)));
   // While a bar is on its way nothing leaves ahead.
   if (!is_kept && holds && (one.bars || at_.now() - one.asked < desk_patience))
     return false;

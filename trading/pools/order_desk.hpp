@@ -56,6 +56,7 @@ private:
   void ask_gate(open_wish& one, berth& here, const Order& order);
   void answer(open_wish& one, order_outcome with);
   void await_log(open_wish& one, berth& here, const session::order_outcome& said);
+  [[nodiscard]] bool could_be_undone(const open_wish& one, const berth& here) const;
   /// False: it waits on.
   [[nodiscard]] bool give_answer(open_wish& one);
 

@@ -21,6 +21,10 @@ constexpr std::chrono::seconds owner_patience{25};
 constexpr std::chrono::milliseconds edit_wait_max{3000}, cancel_wait_max{8000};
 constexpr std::size_t id_bytes_max = 60; // those of its parts are longer
 constexpr unsigned times_logged_max = 3; // an owner that goes on committing is alive, only not heard here
+/// An edit that is asked for so often was made at about the same time as one through another node, which stands.
+constexpr unsigned tickets_max = 4;
+/// The last try for which the rate has no room ends early enough for its refusal to reach the user.
+constexpr std::chrono::seconds time_for_exit_try{1};
 
 bool drops_cancels() {
   return CAFNODE_MUTANT(unanswered_cancel_dropped);
@@ -229,7 +233,9 @@ void order_router::send(job& one, const std::string& connection) {
     return give_up(one);
   routed_wish wanted{connection, row.epoch, node->said.stamp_ms, one.wanted.wish};
   wanted.edit = {at_.run, one.number, (at_.now() - one.asked) / std::chrono::milliseconds{1},
-                 std::exchange(one.ticket, 0)};
+                 one.ticket_epoch == row.epoch ? one.ticket : 0};
+  one.ticket = 0;
+  one.ticket_epoch = row.epoch;
   std::visit(
       [&](auto& wish) {
         if constexpr (requires { wish.waits_at_most; })
@@ -367,6 +373,8 @@ void order_router::conclude(job& one, order_outcome answer) {
       return give_up(one);
     if (one.ticket == 0)
       wait(one, what.text, what.reason == refusal_reason::none ? refusal_reason::not_live : what.reason);
+    else if (++one.tickets >= tickets_max)
+      one.is_superseded = true;
     return;
   }
   const auto name = name_in(one.wanted.wish);
@@ -398,6 +406,10 @@ void order_router::conclude(job& one, order_outcome answer) {
     one.not_before = at_.now() + 4 * pool_tick;
     return wait(one, what.text);
   }
+  if (is_refused && claim == nullptr && waits_for_quota(one, what)) {
+    one.not_before = at_.now() + pool_tick;
+    return wait(one, what.text, what.reason);
+  }
   if (is_edit && is_refused && one.is_doubtful &&
       refuses_all_tries(what, at_.picture.state.ledger(one.connection)->book(), name, one.edits_before))
     one.is_doubtful = false;
@@ -413,6 +425,14 @@ void order_router::conclude(job& one, order_outcome answer) {
   what.why_there = fmt::format("on {}{}{}", at_.tables().connections.at(one.connection).node,
                                one.why_there.empty() ? "" : ", ", one.why_there);
   finish(one, std::move(answer));
+}
+
+/// A new owner has little of the rate until the lease of the lost one has ended. An exit waits for that.
+bool order_router::waits_for_quota(const job& one, const order_outcome& refusal) const {
+  const auto* pool = at_.tables().spec_named(one.pool);
+  return is_reduce_only(one.wanted.wish) && refusal.reason == refusal_reason::over_budget && refusal.code == 0 &&
+         pool != nullptr && pool->rules.when_unavailable != conf::pool_wait::refuse &&
+         at_.now() + time_for_exit_try < one.sent_by;
 }
 
 /// A cancel or an edit that is refused because nothing is left says so by the state of its order.

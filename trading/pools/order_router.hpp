@@ -65,6 +65,8 @@ private:
     // Of an edit.
     std::optional<std::uint64_t> edits_before{}; // of its order, when it was first routed
     std::uint64_t ticket = 0;                    // of the node of the last try
+    std::uint64_t ticket_epoch = 0;              // the clock of a later owner is another one
+    unsigned tickets = 0;
     std::optional<std::uint64_t> logged_under{}; // the epoch under which the log has it for a new owner
     std::uint64_t logged_seen = 0;               // the last entry that this node had applied then
     unsigned times_logged = 0;
@@ -80,6 +82,7 @@ private:
   void send(job& one, const std::string& connection);
   void send_to(const std::string& node, const routed_wish& wanted, const order_desk::on_routed& done);
   void conclude(job& one, order_outcome answer);
+  [[nodiscard]] bool waits_for_quota(const job& one, const order_outcome& refusal) const;
   void tell_if_over(const job& one, const std::string& name, session::order_outcome& refusal) const;
   void wait(job& one, std::string why, session::refusal_reason reason = session::refusal_reason::not_live);
   void supersede_older(const job& newer, bool is_done);

@@ -116,8 +116,20 @@ SCENARIO("an edit that was held up on its way does not pass after a later one") 
   }
   THEN("that of another node has to prove that it was sent later") {
     CHECK(guard.admit("q-1", 1, {8, 1}, 900, 1'500) == verdict::send_again);
-    CHECK(guard.admit("q-1", 1, {8, 1, 20, guard.ticket()}, 900, 1'520) == verdict::pass);
+    CHECK(guard.admit("q-1", 1, {8, 1, 20, guard.ticket(1'500)}, 900, 1'520) == verdict::pass);
     CHECK(guard.admit("q-1", 1, {7, 6}, 1'521, 1'600) == verdict::pass);
+  }
+  THEN("one from far away that only looks later, by its time on the way, never passes") {
+    // It was made at 950, and takes 110 ms each way.
+    CHECK(guard.admit("q-1", 1, {8, 1}, 900, 1'060) == verdict::send_again);
+    CHECK(guard.admit("q-1", 1, {8, 1, 220, guard.ticket(1'060)}, 1'050, 1'280) == verdict::send_again);
+  }
+  THEN("one from as far away passes if it was made when the answer to the last one had got there") {
+    CHECK(guard.admit("q-1", 1, {8, 1}, 900, 1'220) == verdict::send_again);
+    CHECK(guard.admit("q-1", 1, {8, 1, 220, guard.ticket(1'220)}, 900, 1'440) == verdict::pass);
+  }
+  THEN("a ticket that this node has not given proves nothing") {
+    CHECK(guard.admit("q-1", 1, {8, 1, 0, 9'000'000}, 900, 1'500) == verdict::send_again);
   }
   THEN("one that has waited since before is superseded") {
     CHECK(guard.admit("q-1", 1, {8, 1, 600}, 1'400, 1'500) == verdict::superseded);
