@@ -134,8 +134,10 @@ bool way::is_failing() const {
 
 void way::over_rate(std::chrono::milliseconds retry_after) {
   constexpr std::uint16_t too_many_requests = 429;
+  // A spent budget is full again after this long. A ban's usual wait would keep connections with orders away.
+  constexpr std::chrono::milliseconds refilled_after{5'000};
   board_->with([&](egress_state& state, base::moment now) {
-    state.holds.banned(number_, too_many_requests, retry_after, now);
+    state.holds.banned(number_, too_many_requests, retry_after.count() > 0 ? retry_after : refilled_after, now);
     state.save_bans(now);
   });
 }

@@ -48,6 +48,19 @@ TEST_CASE("nothing without a login leaves a banned address, and its connections 
   CHECK(socket->peer->sent.size() == 1);
 }
 
+TEST_CASE("a spent budget that names no wait holds an address for seconds, however often it happens") {
+  egress_rig rig{1};
+  rig.start();
+  const auto feed = rig.take("feed", purpose::market_data);
+  for (int times = 0; times < 3; ++times) {
+    feed->over_rate(0s);
+    rig.pass(4s);
+    CHECK(rig.state().bans.find(rig.state().holds.all().begin()->second.on->budget_name, rig.now()) != nullptr);
+    rig.pass(1s);
+    CHECK(rig.state().bans.find(rig.state().holds.all().begin()->second.on->budget_name, rig.now()) == nullptr);
+  }
+}
+
 TEST_CASE("a connection whose successor meets a ban takes no third address") {
   egress_rig rig{3};
   rig.start();
