@@ -119,10 +119,17 @@ constexpr std::array excuse_rows{
                "With `durability: local`, a request can be lost with its node before the log has it, and its user gets "
                "no answer. Unless the user repeats it, nothing has its `after_loss`. If the exchange does not list the "
                "order either, nothing tells of its end."},
-    excuse_row{excuse::unlogged_order_unlisted, "unlogged_order_unlisted", excuse_kind::lost_state,
+    excuse_row{excuse::unlogged_order_unlisted, "unlogged_order_unlisted", excuse_kind::exchange_limit,
                "stream_wrong early_unconfirmed I1_one_id_two_orders end_untold",
-               "With `durability: direct`, a home can be lost before the log has an order. If that order has ended "
-               "without a fill and the exchange does not list it, nothing tells of its end, and its ID is free."},
+               "With `durability: direct`, a home can be lost before the log has an order. Only the exchange's lists "
+               "can then tell of it. They lack an order that was rejected on arrival. They drop an unfilled one after "
+               "30 minutes on Deribit, 2 hours on [OKX]"
+               "(https://www.okx.com/docs-v5/en/#order-book-trading-trade-get-order-history-last-7-days), a day on "
+               "[Bybit](https://bybit-exchange.github.io/docs/v5/order/order-list) and 3 days on [Binance]"
+               "(https://developers.binance.com/docs/derivatives/usds-margined-futures/trade/rest-api/Query-Order). "
+               "They can also lag by more than `orders.query_lag` while no marker can be sent. If the order has ended "
+               "without a fill, nothing tells of its end, and its ID is free.",
+               "https://docs.deribit.com/articles/accessing-historical-trades-orders"},
 };
 
 constexpr bool is_in_order_of_enum() {

@@ -46,6 +46,14 @@ bool was_unlisted(const written_life& written, const logged_order& order) {
            std::ranges::none_of(written.exchange.markers, follows)));
 }
 
+strategy_bounds bounds_of_strategies(const run_history& history) {
+  auto bounds = history.strategies->bounds;
+  for (const auto& [id, order] : history.written.exchange.orders)
+    if (was_sent_ahead(order.label) && !order.lives() && was_unlisted(history.written, order))
+      bounds.unlisted.insert(order.label);
+  return bounds;
+}
+
 /// Whether the node has found the order, and has said that it lacks the terms to place it again.
 bool lacks_terms(const testimony& told, const std::string& label) {
   return std::ranges::any_of(told.events, [&label](const told_event& each) {
@@ -87,7 +95,7 @@ void check_pool(const run_history& history, verdict& out) {
   auto told = *history.pool;
   strategy_findings of_strategies;
   if (history.strategies)
-    of_strategies = check_strategies(exchange, history.strategies->told, history.strategies->bounds);
+    of_strategies = check_strategies(exchange, history.strategies->told, bounds_of_strategies(history));
   told.of_strategies = of_strategies.labels;
   add(out, judge_pool(exchange, told));
   add(out, pool_subjects(exchange, told));

@@ -57,18 +57,6 @@ void add_arrivals(run_evidence& run, const traced_order& order) {
   }
 }
 
-/// It was rejected on arrival, the exchange forgot it, or the lists lagged while no marker could be sent.
-bool may_be_unlisted(const exchange_story& exchange, const logged_order& order) {
-  const auto forgets = [&order](const trouble& one) {
-    return one.type == "exchange_forget_orders" && one.from_us >= order.over_us;
-  };
-  const auto follows = [&order](const auto& marker) { return marker.second.placed_us > order.placed_us; };
-  return was_sent_ahead(order.label) && !order.lives() && order.filled.is_zero() &&
-         (order.end == "rejected" || std::ranges::any_of(exchange.troubles, forgets) ||
-          (std::ranges::any_of(exchange.lags, &logged_lag::is_stale) &&
-           std::ranges::none_of(exchange.markers, follows)));
-}
-
 } // namespace
 
 bool traced_order::is_in(const std::string& scope) const {
@@ -108,7 +96,7 @@ run_evidence::run_evidence(const exchange_story& exchange, const strategy_histor
   for (auto& [name, order] : orders) {
     std::ranges::stable_sort(order.attempts, {}, &logged_order::placed_us);
     add_arrivals(*this, order);
-    order.may_be_unlisted = order.attempts.size() == 1 && may_be_unlisted(exchange, *order.attempts.front());
+    order.may_be_unlisted = order.attempts.size() == 1 && allowed.unlisted.contains(order.attempts.front()->label);
     found.teeth["sent_ahead"] += was_sent_ahead(order.attempts.front()->label) ? 1 : 0;
     found.teeth["strategy_orders"] += order.owner != nullptr ? 1 : 0;
     found.teeth["strategy_restored"] += order.owner != nullptr ? order.attempts.size() - 1 : 0;
