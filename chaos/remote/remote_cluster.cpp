@@ -108,7 +108,7 @@ std::vector<seen_node> remote_cluster::members() const {
   auto all = shown ? members_in(shown.value()) : std::vector<seen_node>{};
   std::erase_if(
       all, [this](const seen_node& each) { return std::ranges::count(nodes_, each.name, &remote_node::name) == 0; });
-  const auto home = first_home(json_caller{entry_});
+  const auto home = first_home(json_caller{entry_}, pool_);
   for (auto& each : all)
     each.has_home = each.name == home;
   return all;

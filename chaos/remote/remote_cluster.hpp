@@ -19,9 +19,9 @@ public:
   /// How long an expectation waits for the events of a node that is silent without the run's doing.
   static constexpr std::int64_t patience_us = 6 * log_second;
 
-  /// Its snapshots leave out the exchanges that are `hidden`.
-  explicit remote_cluster(api_address entry, std::set<std::string> hidden = {})
-      : entry_{std::move(entry)}, hidden_{std::move(hidden)} {}
+  /// Its snapshots leave out the exchanges that are `hidden`. The target `home` means that of `pool`.
+  explicit remote_cluster(api_address entry, std::set<std::string> hidden = {}, std::string pool = {})
+      : entry_{std::move(entry)}, hidden_{std::move(hidden)}, pool_{std::move(pool)} {}
 
   /// Takes the nodes `needed` of those that were `surveyed`, or none of them.
   [[nodiscard]] std::optional<stage_failure> acquire(const std::vector<node_snapshot>& surveyed,
@@ -64,6 +64,7 @@ private:
 
   api_address entry_;
   std::set<std::string> hidden_;
+  std::string pool_;
   std::vector<remote_node> nodes_;
   std::int64_t stage_offset_us_ = 0;
   std::vector<told_event> early_; // later than `heard_us_`

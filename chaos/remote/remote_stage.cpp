@@ -28,7 +28,8 @@ constexpr std::int64_t wait_max_us = 20'000;
 class cluster_stage final : public remote_stage {
 public:
   explicit cluster_stage(remote_options options)
-      : options_{std::move(options)}, cluster_{options_.entry, options_.other_exchanges} {}
+      : options_{std::move(options)},
+        cluster_{options_.entry, options_.other_exchanges, options_.pool ? options_.pool->name : ""} {}
 
   ~cluster_stage() override {
     while (!active_.empty())

@@ -76,12 +76,13 @@ std::vector<told_event> node_window::news(std::int64_t now_us) {
   return all;
 }
 
-std::string first_home(const json_caller& api) {
+std::string first_home(const json_caller& api, std::string_view pool) {
+  std::optional<std::string> home;
   if (const auto pools = api.call("GET", "/api/v1/pools"))
     for (const auto& row : list_in(pools.value(), "pools"))
-      if (text_in(row, "durability") == "direct")
-        return text_in(row, "state") == "unknown" ? std::string{} : text_in(row, "home");
-  return {};
+      if (text_in(row, "durability") == "direct" && (!home || text_in(row, "name") == pool))
+        home = text_in(row, "state") == "unknown" ? std::string{} : text_in(row, "home");
+  return home.value_or("");
 }
 
 std::string node_window::role(std::int64_t now_us) const {

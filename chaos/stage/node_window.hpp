@@ -10,8 +10,9 @@
 
 namespace cafnode::chaos {
 
-/// The node that has the home of the first direct pool, as the node behind `api` knows it; empty: none has.
-[[nodiscard]] std::string first_home(const json_caller& api);
+/// The node that has the home of that pool, as the node behind `api` knows it; empty: none has. If that pool is not
+/// direct, the first direct one is meant.
+[[nodiscard]] std::string first_home(const json_caller& api, std::string_view pool = {});
 
 /// What a real node shows over its control API: events since the last time, its tree, connections and orders. A node
 /// that does not answer is down, and one that has started anew tells its events from the beginning. One thread.
