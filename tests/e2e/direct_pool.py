@@ -15,6 +15,7 @@ import shadow_client
 from gateway_rig import BTC, Nodes, Socket, check_async, eventually, trading_nodes
 from real_cluster import ALL, ROOT, TOKYO, free_ports
 from real_processes import exchange, expect
+from shadow_client import audit
 
 import cafnode
 from cafnode.connection import Connection, Disconnected
@@ -51,16 +52,6 @@ def nodes_behind_shim(binaries):
                 nodes.start(name, changes=DIRECT, shim_flags=shim.flags[name])
             nodes.wait_until_ready()
             yield nodes, shim
-
-
-def audit(market, kind):
-    """Asks the simulator itself: its file lags behind, and an order here is answered within a millisecond."""
-    pages = [market.ask("/audit?after=0")]
-    while pages[-1]["next"] < pages[-1]["end"]:
-        pages.append(market.ask(f"/audit?after={pages[-1]['next']}"))
-    expect(pages[0]["first"] == 0, "the simulator has dropped the start of its audit log")
-    lines = [line for line in "".join(each["text"] for each in pages).splitlines() if '"cafmark' not in line]
-    return [each for each in map(json.loads, lines) if each["kind"] == kind]
 
 
 def home_of(nodes, by=TOKYO):
@@ -161,7 +152,8 @@ async def the_home_is_lost_with_orders_that_the_log_lacks(binaries):
             lost = await client.place(BTC, "buy", 10, 48_000, id="unlogged")
             expect(lost.status == "cancelled", f"its ID does not revive it: {lost}")
             await eventually("only the older order rests", lambda: len(nodes.book()) == 1)
-            expect([each.amount for each in await client.fills()] == [10], "the log has the fill, for its key")
+            expect([(each.id, each.amount) for each in await client.fills()] == [("taken", 10)],
+                   "the log has the fill, for its key")
             expect([each.id for each in events if isinstance(each, cafnode.Fill)] == ["taken"], f"told: {events}")
             expect(client.positions[BTC] == 10, f"the position is {client.positions}")
             placed = [each.get("price") for each in audit(nodes.market, "order_placed")[before:]]
@@ -287,6 +279,24 @@ async def a_halt_recalls_the_home(binaries):
         expect(len(audit(nodes.market, "order_placed")) == at_return, "nothing is placed after the halt has returned")
 
 
+async def exits_wait_for_the_rate_where_other_orders_are_refused(binaries):
+    slow = ("    connections:\n", "    rate: {matching: {per_second: 2, burst: 20}}\n    connections:\n")
+    with trading_nodes(binaries, changes=[*DIRECT, slow]) as nodes:
+        async with client_of(nodes, nodes.key("bot"), timeout=20) as client:
+            await eventually("the client is at the home", lambda: client.node == home_of(nodes))
+
+            async def refusals(count, side, **more):
+                answers = await asyncio.gather(*(client.place(BTC, side, 10, type="market", **more)
+                                                 for _ in range(count)), return_exceptions=True)
+                return {each.reason for each in answers if isinstance(each, cafnode.Error)}
+            for number in itertools.count():
+                if "over_budget" in await refusals(25, "buy") and client.positions[BTC] >= 50:
+                    break
+                expect(number < 10, f"the floods do not spend the budget, and have bought {client.positions}")
+            refused = await refusals(5, "sell", reduce_only=True)  # for twice as long as the gate lets an order wait
+            expect(not refused, f"exits were refused as {refused}")
+
+
 async def quote(client):
     """Replaces its bid for ever, and trades now and then."""
     for number in itertools.count():
@@ -340,4 +350,5 @@ if __name__ == "__main__":
                                 a_quoter_outlives_its_homes, a_retry_at_three_nodes_is_one_order,
                                 a_client_that_lies_about_first_harms_only_its_own_orders,
                                 a_filled_order_is_repeated_without_a_wait,
+                                exits_wait_for_the_rate_where_other_orders_are_refused,
                                 a_client_that_follows_its_home_repeats_no_new_order])

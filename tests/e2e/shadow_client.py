@@ -20,9 +20,12 @@ BUY = {"instrument_name": BTC, "amount": 10, "price": 50_000}
 
 
 def audit(market, *kinds):
-    """Those lines of the simulator's audit log, without those of markers."""
-    lines = market.audit.read_text().split("\n")[:-1]  # the last may be half written
-    lines = [line for line in lines if '"cafmark' not in line]
+    """Those lines of the simulator's audit log, without those of markers. It is asked, since its file lags behind."""
+    pages = [market.ask("/audit?after=0")]
+    while pages[-1]["next"] < pages[-1]["end"]:
+        pages.append(market.ask(f"/audit?after={pages[-1]['next']}"))
+    expect(pages[0]["first"] == 0, "the simulator has dropped the start of its audit log")
+    lines = [line for line in "".join(each["text"] for each in pages).splitlines() if '"cafmark' not in line]
     return [each for each in map(json.loads, lines) if each["kind"] in kinds]
 
 

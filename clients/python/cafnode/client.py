@@ -209,7 +209,7 @@ class Client:
 
     async def fills(self) -> list[Fill]:
         """The key's last 1,000."""
-        return [read(Fill, each) for each in (await self.call("fills"))["fills"]]
+        return [self._session.inbox.named(read(Fill, each)) for each in (await self.call("fills"))["fills"]]
 
     async def instruments(self, kind: str | None = None, exchange: str | None = None) -> list[Instrument]:
         listed = await self.call("instruments", kind=kind, exchange=exchange)

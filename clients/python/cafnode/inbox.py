@@ -168,6 +168,11 @@ class Inbox:
         self._books.pop(topic, None)
         self.unknown_topics.discard(topic)
 
+    def named(self, fill: Fill) -> Fill:
+        """A node lacks the ID of an order that it has only found at the exchange."""
+        order = self._merger.shown(fill.order_id)
+        return dataclasses.replace(fill, id=order.id) if order else fill
+
     def _take_own(self, params: Fields, is_early: bool) -> None:
         fill = self._take_fill(params["fill"], is_early) if "fill" in params else None
         self._show(read(Order, params["order"]), version_in(params), is_early, fill)

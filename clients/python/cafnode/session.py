@@ -18,7 +18,6 @@ from .records import Stale
 LOGIN_SECONDS = 3.0
 PAUSE_SECONDS = 0.25  # between two tries of a request, and two rounds over the nodes
 MOVE_WAIT_SECONDS = 3.0  # for the responses to new orders, before a change of nodes; the budget may take 2 s
-MOVE_LOOK_SECONDS = 0.01
 HOME_PAUSE_SECONDS = 5.0  # between two tries to reach the same home
 RESPONSE_GRACE_SECONDS = 0.5  # a node answers by timeout_ms; this is for the way back
 # Refusals that leave open what an earlier try of the same request has done.
@@ -43,7 +42,9 @@ class Session:
         self._connection: Connection | None = None
         self._settled = asyncio.Event()  # there is a connection, or a failure
         self._first_tries = 0  # of new orders, without a response
-        self._is_moving = False
+        self._try_has_ended = asyncio.Event()
+        self._stays = asyncio.Event()  # clear during a change of nodes
+        self._stays.set()
         self._keeper: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
@@ -74,8 +75,8 @@ class Session:
         """Tries until there is an outcome, the time is over, or a later request has made this one unwanted."""
         deadline = time.monotonic() + seconds
         may_be_done, problem = False, Error("not_live", "no node can be reached")
-        while self._is_moving and params.get("first"):
-            await asyncio.sleep(MOVE_LOOK_SECONDS)
+        if params.get("first"):
+            await self._stays.wait()
         while (left := deadline - time.monotonic()) > 0 and (connection := await self._connected(left)):
             if not is_wanted():
                 problem = Error("superseded", "a later request for this order has taken its place")
@@ -119,16 +120,20 @@ class Session:
             return await connection.call(method, params)
         finally:
             self._first_tries -= count
+            self._try_has_ended.set()
 
     async def _leave(self, connection: Connection) -> None:
         """A new order that loses its response must be repeated, and a repetition waits for the sweep of a new home."""
-        self._is_moving, deadline = True, time.monotonic() + MOVE_WAIT_SECONDS
+        self._stays.clear()
         try:
-            while self._first_tries and self.welcome["ready"] and time.monotonic() < deadline:
-                await asyncio.sleep(MOVE_LOOK_SECONDS)
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(MOVE_WAIT_SECONDS):
+                    while self._first_tries and self.welcome["ready"]:
+                        self._try_has_ended.clear()
+                        await self._try_has_ended.wait()
             await connection.close()
         finally:
-            self._is_moving = False
+            self._stays.set()
 
     async def _connected(self, seconds: float) -> Connection | None:
         if self._keeper is None:
