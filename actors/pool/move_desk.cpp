@@ -16,6 +16,18 @@ std::string unfinished_move_text(const move_request& wanted, const connection_ro
                      row.said.trouble.empty() ? "" : ": ", row.said.trouble);
 }
 
+bool has_home(const pool_tables& tables, const connection_row& row) {
+  return is_direct(tables.spec_of(row)) && row.number == home_number;
+}
+
+/// A home that is sent to a nearer node without naming one is the master's to place again.
+bool returns_home(const pool_tables& tables, const connection_row& row, const std::string& to) {
+  const auto& exchange = tables.spec_of(row).exchange;
+  const auto* here = tables.nodes.at(row.node).reach_of(exchange);
+  const auto* there = tables.nodes.at(to).reach_of(exchange);
+  return has_home(tables, row) && here != nullptr && there != nullptr && there->round_trip_us < here->round_trip_us;
+}
+
 } // namespace
 
 std::optional<order_outcome> move_desk::why_not(move_request& wanted) const {
@@ -31,7 +43,9 @@ std::optional<order_outcome> move_desk::why_not(move_request& wanted) const {
     return as_done(name + " is there already");
   node_selector nodes{at_.tables(), at_.picture.seen, at_.tables().spec_of(*row)};
   nodes.add(row->node, -1);
-  const auto* heir = wanted.node.empty() ? nodes.best(row->node) : nodes.find(wanted.node);
+  const auto* heir = !wanted.node.empty()           ? nodes.find(wanted.node)
+                     : has_home(at_.tables(), *row) ? nodes.nearest(row->node)
+                                                    : nodes.best(row->node);
   if (heir == nullptr)
     return wanted.node.empty() ? answer_of(request_end::answered, nodes.why_nobody())
                                : answer_of(request_end::not_found, "no node has the name " + wanted.node);
@@ -46,11 +60,15 @@ std::optional<order_outcome> move_desk::why_not(move_request& wanted) const {
 }
 
 void move_desk::ask(move_request wanted, on_answer done) {
+  const bool names_node = !wanted.node.empty();
   if (auto answer = why_not(wanted))
     return done(std::move(*answer));
   const auto name = wanted.connection;
-  const auto epoch = at_.tables().connections.at(name).epoch;
-  keeper_.write(command::assign{name, epoch, wanted.node, move_cause::asked, "a person asked for it", true});
+  const auto& row = at_.tables().connections.at(name);
+  const auto epoch = row.epoch;
+  const auto cause =
+      !names_node && returns_home(at_.tables(), row, wanted.node) ? move_cause::fitness : move_cause::asked;
+  keeper_.write(command::assign{name, epoch, wanted.node, cause, "a person asked for it", true});
   open_.emplace(name, open_move{std::move(wanted), std::move(done), epoch, at_.now()});
 }
 

@@ -145,6 +145,29 @@ std::string losses_text(const value& pool, const look& how) {
                    tinted("At worst: no credits are left, and a request was on its way.", tint::dim, how) + "\n";
 }
 
+/// Empty: no node that could take the home is much nearer to the exchange.
+std::string far_home_text(const value& pool, const look& how) {
+  constexpr std::int64_t worth_a_word_us = 5'000;
+  std::int64_t home_us = 0;
+  std::optional<std::pair<std::int64_t, std::string>> nearest;
+  for (const value& node : list_at(pool, "/nodes"))
+    for (const value& factor : list_at(node, "/factors")) {
+      const std::pair<std::int64_t, std::string> way{count_at(factor, "/measured"), text_at(node, "/name")};
+      if (text_at(factor, "/name") != "network_latency" || way.first == 0)
+        continue;
+      if (way.second == text_at(pool, "/home"))
+        home_us = way.first;
+      else if (text_at(node, "/why_not") == "-")
+        nearest = std::min(way, nearest.value_or(way));
+    }
+  if (!nearest || 2 * nearest->first + worth_a_word_us > home_us)
+    return "";
+  return tinted(fmt::format("          it is {} from the exchange, and {} only {}: `conn move {}-1` moves it",
+                            micro_text(home_us), nearest->second, micro_text(nearest->first), text_at(pool, "/name")),
+                tint::warn, how) +
+         "\n";
+}
+
 std::string waits_text(const value& pool, const look& how) {
   table rows{
       {{"ORDER FROM"}, {"RATE", align::right, 50}, {"ANSWER", align::right}, {"WAITS FOR", align::left, 70, 20}}};
@@ -232,7 +255,7 @@ std::string pool_text(const value& pool, const look& how) {
       fmt::format("orders    {}, durability {}, after a loss {}, cover {}{}\n", at("/strategy"), at("/durability"),
                   at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
   if (at("/home") != "-")
-    out += "home      " + at("/home") + ", which sends orders ahead of the log\n";
+    out += "home      " + at("/home") + ", which sends orders ahead of the log\n" + far_home_text(pool, how);
   if (const auto bound_ms = count_at(pool, "/cancel_bound_ms"); bound_ms != 0) // an older node states none
     out += fmt::format("cancels   an unwanted order is gone within {:.1f} s, while a node that knows of it has a\n"
                        "          logged-in session and the exchange answers\n",

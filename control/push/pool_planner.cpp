@@ -110,6 +110,8 @@ std::vector<planned_pool> plan_pools(const pool_comparison& offers, const pool::
     if (before != nullptr && after != nullptr && abandons_cancel_timer(*before->each.exchange, *after->each.exchange))
       planned.why.emplace_back("but the cancel timer fires once more: its orders are placed again, and lose their "
                                "queue positions");
+    if (before != nullptr && after != nullptr && !pool::is_direct(before->spec) && pool::is_direct(after->spec))
+      planned.why.emplace_back("from then on, the newest orders of a lost home are cancelled instead of restored");
     if (!planned.why.empty() || planned.effect != pool_effect::change)
       all.push_back(std::move(planned));
   };

@@ -140,6 +140,18 @@ def check_demo_refusals(program, work):
     expect("install the whole package" in run(alone, "demo", code=69), "missing scripts are not explained")
 
 
+def check_home_moves(cafctl, socket):
+    """Only the demo has distances to an exchange."""
+    def shown():
+        return run(cafctl, "--addr", socket, "pool", "show", "quotes")
+    wait_for("the home is beside the exchange", lambda: "home      frankfurt-1" in shown())
+    expect("moves it" not in shown(), f"a near home has a warning: {shown()}")
+    run(cafctl, "--addr", socket, "conn", "move", "quotes-1", "tokyo-1", "--force")
+    expect(re.search(r"and frankfurt-1 only .*`conn move quotes-1` moves it", shown()), f"no warning: {shown()}")
+    said = run(cafctl, "--addr", socket, "conn", "move", "quotes-1", "--force")
+    expect("live on frankfurt-1" in said, f"the home does not go to the nearest node: {said}")
+
+
 def demo(build, work):
     """From a tree that was moved, in an empty folder, with the variables of a real node set."""
     prefix = install(build, work / "first").rename(work / "moved")
@@ -156,6 +168,7 @@ def demo(build, work):
         try:
             wait_for("the order flow trades", lambda: "demo-" in orders())
             wait_for("the example strategy trades", lambda: "maker" in orders())
+            check_home_moves(prefix / "bin/cafctl", work / "caf-node/tokyo-1.sock")
             said = run(prefix / "bin/caf-node", "demo", code=1, env=environment)
             expect("another demo" in said, f"a second demo said: {said}")
         finally:

@@ -102,7 +102,10 @@ finding probe_node(examined_host& host, const std::string& named_socket) {
     if (const auto listener = host.node ? std::nullopt : net::listener_at(path))
       host.node = running_node{listener->process, listener->user, path};
   if (!host.node)
-    return {"node", verdict::ok, name + " does not run"};
+    return {"node", verdict::ok, name + " does not run",
+            named_socket.empty() && host.config.control.socket.empty()
+                ? "if it runs under another name, give its socket with --addr"
+                : ""};
   const auto version = ask_node(host, "/api/v1/config/version");
   if (version.is_null())
     return {"node", verdict::fail, fmt::format("{} runs, but does not answer at {}", name, host.node->socket),

@@ -37,6 +37,19 @@ struct home_rig : strategy_rig {
     return intent_of(id).is_wanted;
   }
 
+  void lose_home() {
+    const auto lost = row("q-1").node;
+    starts = false;
+    up.erase(lost);
+    pass(4s);
+    REQUIRE(row("q-1").node != lost);
+  }
+
+  [[nodiscard]] std::string why_no_position_is_set() {
+    const risk::command::set_position wanted{"key:maker", "q", "BTC", whole(5), whole(0), "ann", "why", 1};
+    return say(row("q-1").node, command::rule{7, risk::written(wanted)}).ruled.at(0).second;
+  }
+
   [[nodiscard]] base::numeric reserved() const { return state.tables().reserved("q", makers_buys); }
 };
 
@@ -92,14 +105,26 @@ TEST_CASE_FIXTURE(home_rig, "an order that went ahead of a halt is recorded, and
 
 TEST_CASE_FIXTURE(home_rig, "a lost home's reserve stays counted, and its orders are in doubt") {
   rest("q-1", "old");
-  const auto lost = row("q-1").node;
-  starts = false;
-  up.erase(lost);
-  pass(4s);
-  REQUIRE(row("q-1").node != lost);
+  lose_home();
   CHECK(row("q-1").unswept.names("maker"));
   CHECK(reserved() == whole(500));
   CHECK(intent_of("old").latest().has_unknown_edit());
+}
+
+TEST_CASE_FIXTURE(home_rig, "a position is not set while the orders of a lost home are looked for") {
+  spec.rules.durability = conf::pool_durability::direct;
+  for (const auto& [node, report] : up)
+    say(node, command::offer{{spec}});
+  pass(1s);
+  REQUIRE(is_direct(*state.tables().spec_named("q")));
+  report_block();
+  SUBCASE("with a home") {
+    CHECK(why_no_position_is_set().empty());
+  }
+  SUBCASE("after its loss") {
+    lose_home();
+    CHECK(why_no_position_is_set().starts_with("the pool is looking for orders"));
+  }
 }
 
 TEST_CASE_FIXTURE(pool_rig, "the home of a direct pool goes to the node that is clearly nearer to the exchange") {

@@ -78,6 +78,11 @@ SCENARIO("the plan says that a cancel timer which is switched off fires once mor
   }
 }
 
+SCENARIO("the plan says what a pool gives up by becoming direct") {
+  const auto planned = planning_rig{}.plan("{name: q, count: 4, pool: {durability: direct}}");
+  CHECK(planned.at(0).why.back().ends_with("cancelled instead of restored"));
+}
+
 SCENARIO("a new pool has its login checked, and leaves the others out of the plan") {
   const auto planned = planning_rig{}.plan("{name: q, count: 4, pool: {}}, {name: r, pool: {}}");
   REQUIRE(planned.size() == 1);

@@ -68,6 +68,7 @@ export function Card({marker, box, dashboard, isCompact, isSelected, roundTrip}:
   const {node, exchange} = marker;
   const role = roleOf(marker);
   const isUnwell = node && isHeard(node) && nodeState(node) !== "up";
+  const homes = dashboard.pools.filter(({home}) => node && isHeard(node) && home === node.name).map(({name}) => name);
   return (
     <a
       class={`marker ${roleClass(role)}${isCompact ? " compact" : ""}`}
@@ -90,6 +91,11 @@ export function Card({marker, box, dashboard, isCompact, isSelected, roundTrip}:
           ) : (
             <State of={nodeState(node)} />
           ))}
+        {homes.length > 0 && !isUnwell && !isCompact && (
+          <span class="muted home" title={`Sends the orders of ${homes.join(", ")} ahead of the log`}>
+            home
+          </span>
+        )}
         {roundTrip && !role.match(/UNREACHABLE|DOWN/) && <span class="muted">{roundTrip}</span>}
       </span>
       {!isCompact && node && <NodeFigures node={node} dashboard={dashboard} />}
