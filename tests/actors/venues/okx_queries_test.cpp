@@ -115,6 +115,13 @@ TEST_CASE_FIXTURE(live_rig, "okx: closed orders go on where their last page ende
   CHECK((rest.orders.size() == 1 && !rest.has_more));
 }
 
+TEST_CASE_FIXTURE(live_rig, "okx: the first page of closed orders costs one request, also if it is short") {
+  one.venue->list_closed_orders(swap_name, false, one.now, one);
+  one.answer(orders(500, 8));
+  const auto first = one.take<orders_listed>();
+  CHECK((first.orders.size() == 8 && first.has_more && one.asked.empty()));
+}
+
 TEST_CASE_FIXTURE(live_rig, "okx: a query that is over the rate or out of date waits, and is tried three times") {
   one.venue->list_balances(one.now, one);
   one.refuse(50011, 429);
