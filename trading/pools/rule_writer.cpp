@@ -251,6 +251,9 @@ void rule_writer::tick() {
   const auto& board = at_.inputs.depot.risk;
   if (!board)
     return;
+  // A process that was frozen has heard nothing either. Its strategies may have moved, which the log is about to tell.
+  if (at_.now() - std::exchange(ticked_at_, at_.now()) >= node_lease / 2)
+    awake_since_ = at_.now();
   cancel_unwritten(write_local_halts());
   write_position_reports();
   if (!at_.picture.has_caught_up || at_.tables().rules.version() == 0)
@@ -306,7 +309,7 @@ void rule_writer::cancel_unwritten(bool has_halts) {
   auto& board = *at_.inputs.depot.risk;
   // A node that reads the log again is about to learn who holds the lease now.
   const bool is_cut_off = at_.picture.has_caught_up && !at_.has_lease() && at_.now() - heard_at_ >= unwritten_max &&
-                          !CAFNODE_MUTANT(lease_waits_for_master);
+                          at_.now() - awake_since_ >= 2 * unwritten_max && !CAFNODE_MUTANT(lease_waits_for_master);
   const auto leases =
       is_cut_off ? board.leases().run_out(at_.tables().rules, at_.inputs.node, at_.now()) : std::set<std::uint64_t>{};
   if (leases.empty() && (!has_halts || CAFNODE_MUTANT(halt_waits_for_master)))

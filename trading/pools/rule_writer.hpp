@@ -90,6 +90,8 @@ private:
   std::optional<std::uint64_t> published_;
   base::time_point marks_due_{};
   base::time_point heard_at_{}; // when the latest entry was read
+  base::time_point ticked_at_{};
+  base::time_point awake_since_{};
 };
 
 } // namespace cafnode::pool
