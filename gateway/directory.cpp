@@ -28,6 +28,10 @@ std::optional<orders::order_view> view_in(const orders::kept_ledger& ledger, std
   });
 }
 
+std::string home_connection(const std::string& pool) {
+  return pool + "-" + std::to_string(pool::home_number);
+}
+
 std::optional<orders::order_view> view_by_order_id(const orders::kept_ledger& ledger, std::string_view order_id) {
   return view_in(ledger,
                  ledger.read([order_id](const orders::ledger& book) { return book.labels().first_label(order_id); }));
@@ -201,9 +205,29 @@ std::optional<orders::order_view> directory::find_order(const std::string& pool,
 }
 
 std::optional<orders::order_view> directory::find_unlogged(const std::string& pool, const std::string& keyed_id) const {
-  const auto record = inputs_.pools ? inputs_.board->find(pool + "-" + std::to_string(pool::home_number)) : nullptr;
+  const auto record = inputs_.pools ? inputs_.board->find(home_connection(pool)) : nullptr;
   const auto ledger = record ? record->orders() : nullptr;
   return ledger ? view_in(*ledger, keyed_id) : std::nullopt;
+}
+
+std::optional<orders::order_view> directory::find_unnamed(const std::string& pool, const std::string& keyed_id) const {
+  const auto ledger = inputs_.pools ? ledger_of(home_connection(pool)) : nullptr;
+  if (!ledger)
+    return std::nullopt;
+  return ledger->read([&](const orders::ledger& book) -> std::optional<orders::order_view> {
+    auto found = book.find_unnamed(keyed_id);
+    if (!found)
+      return std::nullopt;
+    found->id = keyed_id;
+    return orders::view_of(*found, book.labels(), ledger->connection());
+  });
+}
+
+bool directory::is_being_swept(const std::string& pool, std::string_view key) const {
+  return inputs_.pools && inputs_.pools->read([&](const pool::pool_picture& picture) {
+    const auto* row = pool::row_of(picture.tables().connections, home_connection(pool));
+    return row != nullptr && row->unswept.names(key);
+  });
 }
 
 std::string directory::home_of(const std::string& pool) const {
@@ -225,7 +249,7 @@ std::optional<orders::order_view> directory::find_by_order_id(std::string_view o
   std::vector<std::string> connections{std::string{order_id.substr(0, order_id.find('.'))}};
   if (order_id.find('.') == std::string_view::npos) // a direct label has only a code of its connection
     for (const auto& each : cluster_pools_)
-      connections.push_back(each.name + "-" + std::to_string(pool::home_number));
+      connections.push_back(home_connection(each.name));
   for (const auto& each : connections)
     if (const auto ledger = ledger_of(each))
       if (auto order = view_by_order_id(*ledger, order_id))

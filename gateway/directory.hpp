@@ -77,6 +77,11 @@ public:
   /// The same, as the pool's home has it, which may be ahead of the log. None: the home is elsewhere, or lacks it.
   [[nodiscard]] std::optional<orders::order_view> find_unlogged(const std::string& pool,
                                                                 const std::string& keyed_id) const;
+  /// An order that a new owner has found at the exchange, and whose label has the mark of this ID.
+  [[nodiscard]] std::optional<orders::order_view> find_unnamed(const std::string& pool,
+                                                               const std::string& keyed_id) const;
+  /// Whether a lost home may have sent orders of this key that are not found yet.
+  [[nodiscard]] bool is_being_swept(const std::string& pool, std::string_view key) const;
   /// The node that has the home of a direct pool; empty: there is none now.
   [[nodiscard]] std::string home_of(const std::string& pool) const;
   /// The same as `find_order`, where the name may be an `order_id` too.

@@ -171,12 +171,14 @@ bool renews_lease(const native_call& call, milliseconds timeout) {
   return false;
 }
 
-/// As the log has it, or else as the pool's home has told an early client of it.
+/// As the log has it, or else as the pool's home has told an early client of it, or as its successor has found it.
 std::optional<orders::order_view> order_in(const native_call& call, const std::string& pool,
                                            const std::string& keyed_id) {
   const auto& names = call.context().names;
   auto order = names.find_order(pool, keyed_id);
-  return order || !call.state->is_early ? order : names.find_unlogged(pool, keyed_id);
+  if (!order && call.state->is_early)
+    order = names.find_unlogged(pool, keyed_id);
+  return order ? order : names.find_unnamed(pool, keyed_id);
 }
 
 /// The pool that has the key's order of this ID, unless one is named.
@@ -290,6 +292,12 @@ void get_order(native_call& call) {
   if (!pool)
     return;
   const auto order = order_in(call, pool->name, keyed);
+  for (const auto& each : order ? std::vector<trading_pool>{} : call.context().names.pools_of(call.key()))
+    if ((!named || *named == each.name) && call.context().names.is_being_swept(each.name, call.key().name))
+      return call.refuse(refusal_reason::order_in_doubt,
+                         fmt::format("{} is looking for the orders of its lost home, and {} may be one: ask again in a "
+                                     "few seconds",
+                                     each.name, id));
   if (!order)
     return call.refuse(refusal_reason::not_found, fmt::format("the key {} has no order {}{}", call.key().name, id,
                                                               pool_hint(call.context(), pool->name, keyed)));
