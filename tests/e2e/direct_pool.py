@@ -134,6 +134,16 @@ async def a_deribit_bot_is_told_of_each_state_and_fill_once(binaries):
         expect(bot.notices[trades] == [taken["trades"]], f"the trades are {bot.notices[trades]}")
 
 
+async def order_after_sweep(client, name):
+    for _ in range(100):
+        try:
+            return await client.order(name)
+        except cafnode.Refused as why:
+            expect(why.reason == "order_in_doubt", f"the order is denied: {why}")
+        await asyncio.sleep(0.2)
+    expect(False, "the sweep does not end")
+
+
 async def the_home_is_lost_with_orders_that_the_log_lacks(binaries):
     with nodes_behind_shim(binaries) as (nodes, shim):
         async with client_of(nodes, nodes.key("bot", f"--max-position {POSITION_MAX}"), timeout=30) as client:
@@ -149,6 +159,9 @@ async def the_home_is_lost_with_orders_that_the_log_lacks(binaries):
             expect([each.status for each in answers] == ["open", "filled", "open"], f"without the log: {answers}")
             nodes.kill(home)  # the cut stays, or the shim would deliver the records that it holds
             await eventually("the unlogged order is over", lambda: "unlogged" not in client.orders)
+            expect(any(each.id == "unlogged" and each.in_doubt for each in events if isinstance(each, cafnode.Order)),
+                   f"it was shown as certain until its end: {events}")
+            expect((await order_after_sweep(client, "taken")).status == "filled", "its ID finds what has traded")
             lost = await client.place(BTC, "buy", 10, 48_000, id="unlogged")
             expect(lost.status == "cancelled", f"its ID does not revive it: {lost}")
             await eventually("only the older order rests", lambda: len(nodes.book()) == 1)
@@ -219,12 +232,42 @@ async def a_client_that_lies_about_first_harms_only_its_own_orders(binaries):
 
 async def a_filled_order_is_repeated_without_a_wait(binaries):
     with trading_nodes(binaries, changes=DIRECT) as nodes:
-        async with client_of(nodes, nodes.key("bot")) as client:
+        secret = nodes.key("bot")
+        async with client_of(nodes, secret) as client:
             await warm_up_client(nodes, client)
             await client.place(BTC, "buy", 10, type="market", id="taken")
             async with asyncio.timeout(CATCH_UP_SECONDS - 0.1):
                 again = await client.place(BTC, "buy", 10, type="market", id="taken")
             expect(again.status == "filled" and client.positions[BTC] == 10, f"{again}, and {client.positions}")
+        async with client_of(nodes, secret) as restarted, asyncio.timeout(CATCH_UP_SECONDS - 0.1):
+            again = await restarted.place(BTC, "buy", 10, type="market", id="taken")
+            expect(again.status == "filled" and restarted.positions[BTC] == 10, f"{again}, after a restart")
+
+
+async def a_client_that_has_gone_to_the_home_leaves_no_order_behind(binaries):
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        home = home_of(nodes)
+        urls = [nodes.url(name) for name in sorted(ALL, key=lambda name: name == home)]
+        async with cafnode.Client(urls, "bot", nodes.key("bot"), lease=30) as client:
+            await warm_up_client(nodes, client)
+            expect(nodes.book(), "an order rests")
+        await eventually("no order rests", lambda: not nodes.book(), 10)
+
+
+async def a_home_that_thaws_cancels_nothing(binaries):
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        async with cafnode.Client([nodes.url(name) for name in ALL], "bot", nodes.key("bot"), lease=5) as client:
+            reader = asyncio.create_task(collect(client, []))  # which renews the lease
+            await warm_up_client(nodes, client)
+            home = client.node
+            nodes.processes[home].send_signal(signal.SIGSTOP)
+            await asyncio.sleep(6)  # the lease runs out there
+            expect(client.node != home and "old" in client.orders, f"at {client.node} it has {client.orders}")
+            nodes.processes[home].send_signal(signal.SIGCONT)
+            await asyncio.to_thread(nodes.wait_until_ready, home)
+            await eventually("the order rests", lambda: len(nodes.book()) == 1 and "old" in client.orders)
+            await client.edit("old", price=49_002)
+            reader.cancel()
 
 
 async def a_client_that_follows_its_home_repeats_no_new_order(binaries):
@@ -288,6 +331,7 @@ async def exits_wait_for_the_rate_where_other_orders_are_refused(binaries):
             async def refusals(count, side, **more):
                 answers = await asyncio.gather(*(client.place(BTC, side, 10, type="market", **more)
                                                  for _ in range(count)), return_exceptions=True)
+                expect(all(each.id for each in answers), f"an order or an error has no ID: {answers}")
                 return {each.reason for each in answers if isinstance(each, cafnode.Error)}
             for number in itertools.count():
                 if "over_budget" in await refusals(25, "buy") and client.positions[BTC] >= 50:
@@ -350,5 +394,7 @@ if __name__ == "__main__":
                                 a_quoter_outlives_its_homes, a_retry_at_three_nodes_is_one_order,
                                 a_client_that_lies_about_first_harms_only_its_own_orders,
                                 a_filled_order_is_repeated_without_a_wait,
+                                a_client_that_has_gone_to_the_home_leaves_no_order_behind,
+                                a_home_that_thaws_cancels_nothing,
                                 exits_wait_for_the_rate_where_other_orders_are_refused,
                                 a_client_that_follows_its_home_repeats_no_new_order])

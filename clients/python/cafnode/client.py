@@ -65,6 +65,7 @@ class Client:
                       lease_ms=None if lease is None else round(lease * 1000), early=early or None)
         tls = ssl.create_default_context(cafile=ca_file) if ca_file else None
         self._session = Session(addresses, secret.strip(), login, tls)
+        self._began_ms = time.time_ns() // 1_000_000
         self._timeout = timeout
         self._renewals: set[asyncio.Task[None]] = set()  # under way; each ends by its timeout
         self._renewed_at = 0.0
@@ -265,8 +266,13 @@ class Client:
                     raise Unknown("other", f"the request for {params['id']} was carried out, but this node has not "
                                   "yet read the order from the log", "yes")
                 order = read(Order, result["order"])
-                await self._show(result, order, watch)
+                if params.get("first") or not watch.misses_end(order, self._began_ms):
+                    await self._show(result, order, watch)
                 return order
+        except Error as why:
+            if why is not self._session.failure:  # all requests share that one
+                why.id = params["id"]
+            raise
         finally:
             renewals.cancel()
             self._requests.pop(request, None)

@@ -11,6 +11,7 @@ class Error(Exception):
     def __init__(self, reason: str, text: str, sent: str = "no") -> None:
         super().__init__(f"{reason}: {text}")
         self.reason, self.text, self.sent = reason, text, sent
+        self.id: str | None = None  # of the order, after a place or an edit
 
 
 class Refused(Error):

@@ -125,6 +125,13 @@ class Inbox:
         """One that has a version."""
         self._take_own(result, True)
 
+    def doubt_unlogged(self) -> None:
+        """The node that has told of these may be lost, and with it all that the cluster knew of them."""
+        for order in list(self.orders.values()):
+            if doubted := self._merger.doubt_if_ahead(order.order_id):
+                self._note_order(doubted)
+                self._add(doubted)
+
     def end_if_unlogged(self, name: str) -> None:
         """No node knows this order. If only a lost home has told of it, nothing else will tell of its end."""
         order = self.orders.get(name)

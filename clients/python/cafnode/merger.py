@@ -43,6 +43,14 @@ class Merger:
     def is_ahead(self, order_id: str) -> bool:
         return order_id in self._open and self._open[order_id].is_ahead
 
+    def doubt_if_ahead(self, order_id: str) -> Order | None:
+        """Gives the order if that has changed it."""
+        known = self._open.get(order_id)
+        if not known or not known.is_ahead or known.order.in_doubt:
+            return None
+        known.order = dataclasses.replace(known.order, in_doubt=True)
+        return known.order
+
     def forget_open(self) -> None:
         """A snapshot takes their place."""
         self._open.clear()

@@ -28,8 +28,12 @@ class OrderWatch:
             (latest.price, latest.amount) == (response.price, response.amount)
             and response.status in ("pending", latest.status) and latest.cancelling >= response.cancelling)
 
+    def misses_end(self, response: Order, began_ms: int) -> bool:
+        """Whether the order was over before the client came, so that no event will tell of it."""
+        return self._latest is None and not response.is_open and 0 < response.updated_ms < began_ms
+
     async def wait_for(self, response: Order, only_fills: bool = False) -> None:
-        """Gives up after a while: an order that was over before the client came has no more events."""
+        """Gives up after a while, since the stream may lag."""
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(CATCH_UP_SECONDS):
                 while self._filled < response.filled if only_fills else not self.has_reached(response):

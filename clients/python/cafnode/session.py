@@ -34,6 +34,7 @@ class Session:
         self.markets: dict[Topic, Fields] = {}  # subscriptions, made again at each node
         self.wants_budget = False
         self.welcome: Fields = {}  # the result of the last login
+        self._url = ""  # at which that was
         self.failure: Error | None = None
         self._urls = [url_of(each) for each in nodes]
         self._names: dict[str, str] = {}  # of the nodes, by their addresses
@@ -45,6 +46,7 @@ class Session:
         self._try_has_ended = asyncio.Event()
         self._stays = asyncio.Event()  # clear during a change of nodes
         self._stays.set()
+        self._holders: dict[str, float] = {}  # by address: until when that node may count the lease down
         self._keeper: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
@@ -62,11 +64,15 @@ class Session:
             self._keeper.cancel()
             await asyncio.wait([self._keeper])
         is_logged_out = False
+        former = [url for url, until in self._holders.items()
+                  if time.monotonic() < until and self._names[url] != self.welcome["node"] and not was_rejected]
+        logouts = asyncio.gather(*map(self._log_out_at, former))
         if connection:
             with contextlib.suppress(Disconnected, Error, TimeoutError):
                 await asyncio.wait_for(connection.call("logout", {}), LOGIN_SECONDS)
                 is_logged_out = self.welcome["ready"]
             await connection.close()
+        await logouts
         if self.inbox.orders and self.welcome["lease_ms"] and not is_logged_out and not was_rejected:
             log.warning("no node could confirm the logout: orders may rest until the cluster ends the lease")
 
@@ -147,6 +153,21 @@ class Session:
             return None
         return self._connection
 
+    async def _log_out_at(self, url: str) -> None:
+        """A lease ends only when each node that has taken a login has let go of it."""
+        with contextlib.suppress(Disconnected, Error, TimeoutError):
+            async with asyncio.timeout(LOGIN_SECONDS):
+                connection = await Connection.open(url, self._tls, lambda *_: None)
+                try:
+                    await self._log_in(connection)
+                    await connection.call("logout", {})
+                finally:
+                    await connection.close()
+
+    def _note_holder(self, url: str, welcome: Fields) -> None:
+        if welcome.get("lease"):
+            self._holders[url] = time.monotonic() + welcome["lease_ms"] / 1000
+
     def _use(self, connection: Connection) -> None:
         self._connection = connection
         self._settled.set()
@@ -166,6 +187,7 @@ class Session:
                     await self._go_home()
                     continue
                 log.warning("leaving %s: %s", self.welcome["node"], connection.close_reason)
+                self.inbox.doubt_unlogged()
                 self._mark_markets_stale()
                 self._urls.append(self._urls.pop(0))
                 while not (found := (await self._find_node())[0]):
@@ -222,13 +244,16 @@ class Session:
             async with patience(LOGIN_SECONDS):
                 welcome = await self._log_in(connection)
                 self._names[url] = welcome["node"]
+                self._note_holder(url, welcome)
             if (welcome["ready"] or not only_if_ready) and only_at in (None, welcome["node"]):
                 if self._connection and self._connection.is_open:
                     await self._leave(self._connection)
                     self._mark_markets_stale()
                 async with patience(LOGIN_SECONDS):
                     await self._subscribe(connection, welcome)
-                self.welcome = welcome
+                if self.welcome:
+                    self._note_holder(self._url, self.welcome)
+                self.welcome, self._url = welcome, url
                 place = self._urls.index(url)
                 self._urls = self._urls[place:] + self._urls[:place]
                 log.info("connected to %s", welcome["node"])

@@ -23,11 +23,13 @@ SIDES: dict[Side, int] = {"buy": -1, "sell": 1}
 async def quote(client: Client, instrument: Instrument, side: Side, mark: Decimal) -> None:
     amount = AMOUNT or instrument.least_amount(mark * Decimal("0.98"))  # still enough after a fall
     price = instrument.round_price(mark * (1 + SIDES[side] * SPREAD - LEAN * client.positions[NAME] / amount), side)
-    order = next((each for each in client.orders.values() if each.side == side and not each.cancelling), None)
-    if order is None:
+    orders = [each for each in client.orders.values() if each.side == side and not each.cancelling]
+    if not orders:
         await client.place(NAME, side, amount, price, post_only=True)
-    elif order.price != price:
-        await client.edit(order.id, price=price)
+    elif len(orders) > 1:  # a place without an outcome was carried out after all
+        await client.cancel(orders[-1].id)
+    elif orders[0].price != price:
+        await client.edit(orders[0].id, price=price)
 
 
 async def main() -> None:
