@@ -60,7 +60,7 @@ std::optional<std::string> why_not(text_kind kind, std::string_view text) {
   };
   const bool fits = text.size() <= holds.most &&
                     (kind == text_kind::path ? is_line_of_text(text) : std::ranges::all_of(text, is_allowed));
-  return fits ? std::nullopt : std::optional{fmt::format("is not at most {} {}", holds.most, holds.says)};
+  return fits ? std::nullopt : std::optional{fmt::format("must be at most {} {}", holds.most, holds.says)};
 }
 
 std::string normalized(text_kind kind, std::string_view text) {

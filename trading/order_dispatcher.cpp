@@ -219,7 +219,8 @@ void order_dispatcher::ask_pools(const order_call<Order>& call) {
         give_pool_answer(*answer, said);
       },
       [answer = call.answer](const caf::error&) { // one that was killed says nothing in its last moment
-        answer->fail(request_end::unknown, refusal_reason::no_answer, "the keeper of the pools did not answer");
+        answer->fail(request_end::unknown, refusal_reason::no_answer,
+                     "this node's pool service did not answer in time");
       });
 }
 

@@ -59,7 +59,9 @@ exit_code tell_cancelled(const options& chosen, const value& report, const cance
   for (const value& each : list_at(report, "/warnings"))
     base::write_error(fmt::format("cafctl: {}\n", printable(text_at(each, "/message"))));
   if (!is_so(report, "/durable"))
-    base::write_error("cafctl: not every cancel is known to be written down: run this command again\n");
+    base::write_error(
+        "cafctl: not every cancel is known to be written down: run this command again\n"
+        "        a pool that has lost a node first searches the exchange: `cafctl pool show` says `sweeping`\n");
   else if (count_at(report, "/left") > 0)
     base::write_error("cafctl: their cancels hold, and are sent as soon as they can be; `cafctl order ls` shows them, "
                       "with --node NAME those of another node's own connections\n");

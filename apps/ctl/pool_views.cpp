@@ -145,6 +145,25 @@ std::string losses_text(const value& pool, const look& how) {
                    tinted("At worst: no credits are left, and a request was on its way.", tint::dim, how) + "\n";
 }
 
+std::string home_state_text(const value& pool, const look& how) {
+  std::string state;
+  std::int64_t elsewhere = 0;
+  for (const value& each : list_at(pool, "/connections"))
+    if (text_at(each, "/name") == text_at(pool, "/name") + "-1")
+      state = text_at(each, "/state");
+    else
+      elsewhere += count_at(each, "/open");
+  const auto text = state == "live" ? ", which sends orders ahead of the log\n"
+                                    : ", which is " + state + ": orders wait for the log until it is live\n";
+  return elsewhere == 0
+             ? text
+             : text +
+                   tinted(fmt::format("          orders on other connections: {}; their edits wait for the log",
+                                      elsewhere),
+                          tint::dim, how) +
+                   "\n";
+}
+
 /// Empty: no node that could take the home is much nearer to the exchange.
 std::string far_home_text(const value& pool, const look& how) {
   constexpr std::int64_t worth_a_word_us = 5'000;
@@ -255,7 +274,7 @@ std::string pool_text(const value& pool, const look& how) {
       fmt::format("orders    {}, durability {}, after a loss {}, cover {}{}\n", at("/strategy"), at("/durability"),
                   at("/after_loss"), at("/cover"), at("/cover") == "none" ? "" : " (" + at("/cover_owed") + " held)");
   if (at("/home") != "-")
-    out += "home      " + at("/home") + ", which sends orders ahead of the log\n" + far_home_text(pool, how);
+    out += "home      " + at("/home") + home_state_text(pool, how) + far_home_text(pool, how);
   if (const auto bound_ms = count_at(pool, "/cancel_bound_ms"); bound_ms != 0) // an older node states none
     out += fmt::format("cancels   an unwanted order is gone within {:.1f} s, while a node that knows of it has a\n"
                        "          logged-in session and the exchange answers\n",

@@ -4,10 +4,13 @@
 #include "conf/node_config.hpp"
 #include "conf/variables.hpp"
 #include "runtime/identity/node_name.hpp"
+#include "runtime/net/local_folders.hpp"
 
 #include <CLI/CLI.hpp>
 
+#include <cstdlib>
 #include <memory>
+#include <unistd.h>
 
 namespace cafnode::ctl {
 
@@ -88,6 +91,11 @@ void add_doctor(CLI::App& app, line& said) {
       [config_file, state_folder](const line& with) {
         auto chosen = with.chosen;
         chosen.where = parse_address(with.wish.address).value_or(node_address{});
+        const auto folders =
+            net::control_socket_folders([](const char* name) { return std::getenv(name); }, ::geteuid());
+        for (const auto& path : live_sockets(folders))
+          if (path.ends_with("/" + with.wish.address + ".sock"))
+            chosen.where.socket = path;
         return run_doctor(chosen, *config_file, *state_folder);
       },
       said);

@@ -146,7 +146,10 @@ private:
       ++site.now;
       if (pool::is_direct(spec) && row.number == pool::home_number) {
         ++site.pinned;
-        into_.notes.push_back(name + " stays: it is the home of " + spec.name + ", which goes to the nearest node.");
+        into_.notes.push_back(name + " stays: it is the home of " + spec.name +
+                              (row.cause == pool::move_cause::asked ? ", and a person has put it there: `conn move " +
+                                                                          name + "` sends it to the nearest other node."
+                                                                    : ", which goes to the nearest node."));
       } else if (pool::orders_bound_to(picture_.state, name) != 0) {
         ++site.pinned;
         into_.notes.push_back(name + " stays: a move would cancel its orders with `after_loss: cancel`.");

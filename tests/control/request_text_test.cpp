@@ -82,7 +82,7 @@ SCENARIO("the names that venues use pass") {
   CHECK_FALSE(control::why_not(text_kind::order_id, "alpha.1m81j12nv.2").has_value());
   CHECK_FALSE(control::why_not(text_kind::order_id, "ETH-SLIS-12").has_value());
   CHECK_FALSE(control::why_not(text_kind::path, "tokyo/deribit/alpha/exchange_client").has_value());
-  CHECK(control::why_not(text_kind::connection, "a_b") == "is not at most 64 letters, digits and '-'");
+  CHECK(control::why_not(text_kind::connection, "a_b") == "must be at most 64 letters, digits and '-'");
 }
 
 SCENARIO("a parameter that is there twice is refused, and so is an unknown one of a change") {

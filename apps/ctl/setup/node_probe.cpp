@@ -104,7 +104,7 @@ finding probe_node(examined_host& host, const std::string& named_socket) {
   if (!host.node)
     return {"node", verdict::ok, name + " does not run",
             named_socket.empty() && host.config.control.socket.empty()
-                ? "if it runs under another name, give its socket with --addr"
+                ? "if it runs under another name, give that with --addr"
                 : ""};
   const auto version = ask_node(host, "/api/v1/config/version");
   if (version.is_null())
