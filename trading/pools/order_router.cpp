@@ -360,23 +360,26 @@ void order_router::send_to(const std::string& node, const routed_wish& wanted, c
       });
 }
 
+/// After a try that has no outcome.
+void order_router::try_again(job& one, const order_outcome& what, bool is_repeatable) {
+  one.is_doubtful |= what.end == request_end::unknown;
+  one.not_before = one.ticket != 0 ? at_.now() : at_.now() + (one.is_kept ? pool_tick : pool_tick / 5);
+  one.hindrance = what.text;
+  if (one.is_doubtful && !is_repeatable)
+    give_up(one);
+  else if (one.ticket == 0)
+    wait(one, what.text, what.reason == refusal_reason::none ? refusal_reason::not_live : what.reason);
+  else if (++one.tickets >= tickets_max)
+    one.is_superseded = true;
+}
+
 void order_router::conclude(job& one, order_outcome answer) {
   const bool is_place = std::holds_alternative<session::place_order>(one.wanted.wish);
   const bool is_cancel = std::holds_alternative<session::cancel_order>(one.wanted.wish);
   const bool is_edit = std::holds_alternative<session::edit_order>(one.wanted.wish);
   auto& what = answer;
-  if (!answer.is_answered()) {
-    one.is_doubtful |= answer.end == request_end::unknown;
-    one.not_before = one.ticket != 0 ? at_.now() : at_.now() + (one.is_kept ? pool_tick : pool_tick / 5);
-    one.hindrance = what.text;
-    if (one.is_doubtful && !is_place && !is_cancel && !is_edit)
-      return give_up(one);
-    if (one.ticket == 0)
-      wait(one, what.text, what.reason == refusal_reason::none ? refusal_reason::not_live : what.reason);
-    else if (++one.tickets >= tickets_max)
-      one.is_superseded = true;
-    return;
-  }
+  if (!answer.is_answered())
+    return try_again(one, answer, is_place || is_cancel || is_edit);
   const auto name = name_in(one.wanted.wish);
   const auto* claim = is_place ? at_.tables().claim_of(one.pool, name) : claim_on(one.pool, name);
   const bool is_refused = what.outcome == session::outcome::refused;

@@ -81,6 +81,7 @@ private:
   void end_try(job& one);
   void send(job& one, const std::string& connection);
   void send_to(const std::string& node, const routed_wish& wanted, const order_desk::on_routed& done);
+  void try_again(job& one, const order_outcome& what, bool is_repeatable);
   void conclude(job& one, order_outcome answer);
   [[nodiscard]] bool waits_for_quota(const job& one, const order_outcome& refusal) const;
   void tell_if_over(const job& one, const std::string& name, session::order_outcome& refusal) const;
