@@ -7,6 +7,9 @@ namespace cafnode::gateway {
 bool is_no_older(const orders::order_view& order, const orders::order_view& before) noexcept {
   if (before.is_over() || order.is_over())
     return order.is_over() && order.filled >= before.filled;
+  // An owner that is cut off tells what its successor does, and may be ahead of that one's records.
+  if (order.version.epoch > before.version.epoch && !order.is_in_doubt && order.updated_ms < before.updated_ms)
+    return false;
   return std::pair{order.version.epoch, order.version.record} >= std::pair{before.version.epoch, before.version.record};
 }
 

@@ -8,6 +8,11 @@ auto version_of(const orders::order_view& view) {
   return std::pair{view.version.epoch, view.version.record};
 }
 
+/// An owner that is cut off tells what its successor does, and may be ahead of that one's numbered events.
+bool predates(const orders::order_view& view, const orders::order_view& before) {
+  return view.version.epoch > before.version.epoch && !view.is_in_doubt && view.updated_ms < before.updated_ms;
+}
+
 auto substance_of(const orders::order_view& view) {
   return std::tuple{view.status, view.terms.amount, view.terms.price,
                     view.filled, view.is_in_doubt,  view.is_cancelling};
@@ -24,7 +29,8 @@ bool order_merger::merge(known_order& known, orders::order_view view, bool is_ea
     known.view.filled = view.filled;
   } else if (view.is_over()) {
     known.view = view;
-  } else if (view.version.epoch != 0 && version_of(view) < version_of(before)) {
+  } else if (view.version.epoch != 0 &&
+             (version_of(view) < version_of(before) || (known.is_ahead && predates(view, before)))) {
     known.view.is_cancelling |= view.is_cancelling;
   } else {
     view.is_cancelling |= before.is_cancelling;

@@ -82,6 +82,13 @@ class EarlyEvents(unittest.TestCase):
                           ("cancelled", "0.2", False)])
         self.assertEqual(self.box.orders, {})
 
+    def test_a_new_owner_does_not_take_back_what_the_old_one_has_heard(self):
+        self.tell("early_order", 1, 9, price="0.2", updated_ms=20)
+        self.tell("order", 2, 1, updated_ms=10)
+        self.tell("order", 2, 2, price="0.2", updated_ms=20)
+        self.tell("order", 2, 3, price="0.3", updated_ms=30)
+        self.assertEqual([str(each.price) for each in drained(self.box)], ["0.2", "0.3"])
+
     def test_a_fill_counts_once(self):
         fill = {"trade_id": "t", "id": "a", "order_id": "a", "key": "k", "pool": "p", "instrument": "X", "side": "buy",
                 "price": "0.1", "amount": "4", "fee": "0", "fee_currency": "BTC", "maker": True, "at_ms": 1}

@@ -33,6 +33,15 @@ TEST_CASE_FIXTURE(early_rig, "gates make no early events until a bot needs them"
   CHECK(stream->has_readers());
 }
 
+TEST_CASE("a new owner's record does not replace what the old owner has heard since") {
+  const auto heard = early_view("a", order_status::open, 9);
+  auto logged = early_view("a", order_status::open, 5);
+  logged.version.epoch = 2;
+  CHECK_FALSE(is_no_older(logged, heard));
+  logged.updated_ms = heard.updated_ms;
+  CHECK(is_no_older(logged, heard));
+}
+
 TEST_CASE_FIXTURE(early_rig, "an early state stands until the log has a newer one, and an end is final") {
   early.update(now);
   stream->publish({.order = early_view("a", order_status::open, 5)});

@@ -21,6 +21,15 @@ def substance(order: Order) -> tuple[object, ...]:
     return order.id, order.status, order.amount, order.price, order.filled, order.in_doubt, order.cancelling
 
 
+def is_older(news: Known, before: Known) -> bool:
+    if not news.version or not before.version:
+        return False
+    # An owner that is cut off tells what its successor does, and may be ahead of that one's numbered events.
+    return news.version < before.version or (
+        before.is_ahead and news.version[0] > before.version[0] and not news.order.in_doubt
+        and news.order.updated_ms < before.order.updated_ms)
+
+
 class Merger:
     """An end is final, each fill counts once, and older terms never replace newer ones."""
 
@@ -81,7 +90,7 @@ class Merger:
         if not order.is_open:
             return Known(order, None, False)
         cancelling = old.cancelling or order.cancelling
-        if news.version and before.version and news.version < before.version:
+        if is_older(news, before):
             return dataclasses.replace(before, order=dataclasses.replace(old, cancelling=cancelling))
         order = dataclasses.replace(order, cancelling=cancelling,
                                     status=old.status if order.status == "pending" else order.status)
