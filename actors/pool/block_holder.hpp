@@ -23,6 +23,12 @@ public:
   /// The exchange has taken a request that might have gone ahead. `key` is empty with `durability: local`.
   void want(const std::string& key, const std::string& instrument);
 
+  /// For a key's order whose ID the log lacks now. False: a report takes its block back, so it has to wait for the log.
+  /// After true, call `leave` when the gate has answered.
+  [[nodiscard]] bool enter(const std::string& key, const std::string& instrument);
+
+  void leave() noexcept { --entered_; }
+
   [[nodiscard]] bool has_keys() const noexcept { return !asked_.keys.empty(); }
 
   /// The block for the next report. `is_due`: its time is renewed. Without `is_usable` it is empty, which lets other
@@ -49,6 +55,7 @@ private:
   session::tenure& tenure_;
   std::vector<use> uses_;
   bool has_new_use_ = false;
+  std::size_t entered_ = 0;                                              // orders that the gate may yet send ahead
   session::label_block asked_;                                           // by the latest report, or the next
   std::int64_t until_ms_ = 0;                                            // of any block of this epoch
   std::deque<std::pair<std::uint64_t, session::label_block>> under_way_; // by place; bounded by the node's backlog

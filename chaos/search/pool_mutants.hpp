@@ -243,6 +243,10 @@ inline constexpr std::array pool_mutants{
                 "alarm_unfounded"}
         .on("bybit")
         .from_seed(7'962'025), // it is rare
+    pool_mutant{"ahead_under_later_block", "actors/pool/block_holder.cpp",
+                "sends an order ahead that has waited while its home had no block", "I1_one_id_two_orders"}
+        .on("deribit")
+        .from_seed(direct_seeds_from + 13'766), // it is rare
     pool_mutant{"idle_edit_before_inherited", "trading/pools/order_desk.cpp",
                 "confirms an edit that changes nothing while the log keeps an older one", "I3_edit_undone"}
         .on("okx")

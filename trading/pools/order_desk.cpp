@@ -203,6 +203,8 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
           claim == nullptr ? beyond_older_nodes(at_, pool.account, request.terms, order.amount) : std::nullopt)
     return answer(one, *why);
   order.may_go_ahead = claim == nullptr && may_go_ahead(here, one.wanted, order);
+  if (order.may_go_ahead && !order.origin.key.empty())
+    order.may_go_ahead = one.holds_block = here.block().enter(order.origin.key, order.instrument);
   if (const auto waited_ms = one.wanted.edit.age_ms; waited_ms > 0) // at the node that routed it
     order.asked_ms = base::to_unix_ms(at_.self.now().wall) - waited_ms;
   ask_gate(one, here, order);
@@ -243,7 +245,9 @@ void order_desk::ask_gate(open_wish& one, berth& here, const Order& order) {
       at_.self, here.record->gate(), desk_patience, order,
       [this, &one](const session::order_outcome& outcome) { answer(one, outcome); },
       [this, &one, is_enough = here.exchange().orders.answer_deadline < desk_patience / 2](const caf::error&) {
-        if (at_.now() - one.asked > desk_patience - pool_tick && is_enough && at_.has_lease())
+        const bool is_stuck = at_.now() - one.asked > desk_patience - pool_tick;
+        one.holds_block = one.holds_block && !is_stuck; // the gate may yet read it, so it never leaves
+        if (is_stuck && is_enough && at_.has_lease())
           at_.out.push(command::assign{one.wanted.connection,
                                        one.wanted.epoch,
                                        {},
@@ -258,6 +262,8 @@ void order_desk::answer(open_wish& one, order_outcome with) {
   auto* here = sessions_.find(wanted.connection, wanted.epoch);
   const auto* order = std::get_if<session::place_order>(&wanted.wish);
   const bool is_done = with.outcome == session::outcome::done;
+  if (here != nullptr && one.holds_block)
+    here->block().leave();
   if (here == nullptr) {
     with = answer_of(request_end::unknown, wanted.connection + " has changed nodes");
   } else if (with.is_answered()) {

@@ -40,6 +40,7 @@ private:
     std::uint64_t record = 0;  // that it waits for
     std::uint64_t command = 0; // likewise
     bool is_early = false;     // its answer needs nothing from the log at the node that has asked
+    bool holds_block = false;  // see block_holder::enter
   };
 
   [[nodiscard]] std::optional<order_outcome> why_not_now(const routed_wish& wanted, const berth* here) const;
