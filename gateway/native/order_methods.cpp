@@ -156,8 +156,10 @@ void refuse_late_request(const native_call& call, milliseconds timeout) {
 /// Whatever a strategy asks for shows that its loop runs. False: it has no lease here, and the call is refused.
 bool renews_lease(const native_call& call, milliseconds timeout) {
   const auto& state = *call.state;
+  // While a lease that has run out here is asked for again, the log may have ended it without this node knowing.
+  const bool is_held = state.lease != 0 && !call.context().orders.is_asking_for(call.key().name, state.session);
   if (state.lease_timeout == milliseconds{0} ||
-      (state.lease != 0 && call.context().inputs.strategies->renew(call.key().name, state.session) == state.lease))
+      (is_held && call.context().inputs.strategies->renew(call.key().name, state.session) == state.lease))
     return true;
   if (!call.context().inputs.strategies->is_current())
     call.refuse(
