@@ -89,6 +89,13 @@ class EarlyEvents(unittest.TestCase):
         self.tell("order", 2, 3, price="0.3", updated_ms=30)
         self.assertEqual([str(each.price) for each in drained(self.box)], ["0.2", "0.3"])
 
+    def test_an_order_that_only_a_lost_node_has_told_of_is_in_doubt_until_the_log_has_it(self):
+        self.tell("early_order", 1, 4)
+        self.box.doubt_unlogged()
+        self.tell("order", 1, 2)
+        self.box.doubt_unlogged()
+        self.assertEqual([each.in_doubt for each in drained(self.box)], [False, True, False])
+
     def test_a_fill_counts_once(self):
         fill = {"trade_id": "t", "id": "a", "order_id": "a", "key": "k", "pool": "p", "instrument": "X", "side": "buy",
                 "price": "0.1", "amount": "4", "fee": "0", "fee_currency": "BTC", "maker": True, "at_ms": 1}

@@ -128,7 +128,7 @@ class Inbox:
     def doubt_unlogged(self) -> None:
         """The node that has told of these may be lost, and with it all that the cluster knew of them."""
         for order in list(self.orders.values()):
-            if doubted := self._merger.doubt_if_ahead(order.order_id):
+            if doubted := self._merger.doubt_if_unlogged(order.order_id):
                 self._note_order(doubted)
                 self._add(doubted)
 

@@ -15,6 +15,7 @@ class Known:
     order: Order
     version: Version | None
     is_ahead: bool  # the numbered stream has not confirmed its terms
+    is_logged: bool = False  # a snapshot or the numbered stream has told of it
 
 
 def substance(order: Order) -> tuple[object, ...]:
@@ -52,10 +53,10 @@ class Merger:
     def is_ahead(self, order_id: str) -> bool:
         return order_id in self._open and self._open[order_id].is_ahead
 
-    def doubt_if_ahead(self, order_id: str) -> Order | None:
+    def doubt_if_unlogged(self, order_id: str) -> Order | None:
         """Gives the order if that has changed it."""
         known = self._open.get(order_id)
-        if not known or not known.is_ahead or known.order.in_doubt:
+        if not known or known.is_logged or known.order.in_doubt:
             return None
         known.order = dataclasses.replace(known.order, in_doubt=True)
         return known.order
@@ -70,6 +71,9 @@ class Merger:
         known = Known(order, version, is_early)
         if before:
             known = self._merged(before, known)
+        if before and not before.is_logged and not is_early:  # this ends the doubt, even if its terms are older
+            known.order = dataclasses.replace(known.order, in_doubt=order.in_doubt and known.order.is_open)
+        known.is_logged = not is_early or bool(before and before.is_logged)
         (self._open if known.order.is_open else self._ended)[order.order_id] = known
         if len(self._ended) > REMEMBERED:
             self._ended.popitem(last=False)
