@@ -41,7 +41,8 @@ void strategy_service::change(risk::command::any what, milliseconds deadline, se
 void strategy_service::hold(const std::string& key, const std::string& session, milliseconds timeout,
                             milliseconds deadline, on_lease finish) {
   risk_->leases().start(key, session, timeout, clock_.now().steady);
-  const auto on_held = [risk = risk_, clock = &clock_, key, session, timeout,
+  const bool has_lease = risk_->rules()->find_lease(key, session) != nullptr;
+  const auto on_held = [risk = risk_, clock = &clock_, key, session, timeout, has_lease,
                         finish = std::move(finish)](const session::order_outcome& held) {
     if (!held.is_done())
       return finish(base::failure{held});
@@ -50,6 +51,11 @@ void strategy_service::hold(const std::string& key, const std::string& session, 
     if (lease == nullptr)
       return finish(base::failure{session::failure_of(
           session::request_end::unavailable, session::refusal_reason::lease_ended, "the lease has ended already")});
+    // If it has run out here during the wait, its release may already follow in the log.
+    if (has_lease && !risk->leases().renew(key, session, clock->now().steady))
+      return finish(
+          base::failure{session::failure_of(session::request_end::unavailable, session::refusal_reason::not_master,
+                                            "the log took longer than the lease lasts: ask again")});
     risk->leases().start(key, session, timeout, clock->now().steady);
     finish(lease->number);
   };
