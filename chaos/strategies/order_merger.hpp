@@ -15,7 +15,8 @@ public:
 private:
   struct known_order {
     orders::order_view view;
-    bool is_ahead = false; // the numbered stream has not confirmed its terms
+    bool is_ahead = false;         // the numbered stream has not confirmed its terms
+    std::uint64_t terms_epoch = 0; // of the owner that has told its terms
   };
 
   /// False: it is nothing new.

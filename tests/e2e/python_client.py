@@ -84,10 +84,11 @@ class EarlyEvents(unittest.TestCase):
 
     def test_a_new_owner_does_not_take_back_what_the_old_one_has_heard(self):
         self.tell("early_order", 1, 9, price="0.2", updated_ms=20)
+        self.tell("order", 2, 0, updated_ms=10, in_doubt=True)
         self.tell("order", 2, 1, updated_ms=10)
         self.tell("order", 2, 2, price="0.2", updated_ms=20)
         self.tell("order", 2, 3, price="0.3", updated_ms=30)
-        self.assertEqual([str(each.price) for each in drained(self.box)], ["0.2", "0.3"])
+        self.assertEqual([str(each.price) for each in drained(self.box)], ["0.2", "0.2", "0.2", "0.3"])
 
     def test_an_order_that_only_a_lost_node_has_told_of_is_in_doubt_until_the_log_has_it(self):
         self.tell("early_order", 1, 4)

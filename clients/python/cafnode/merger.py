@@ -16,6 +16,7 @@ class Known:
     version: Version | None
     is_ahead: bool  # the numbered stream has not confirmed its terms
     is_logged: bool = False  # a snapshot or the numbered stream has told of it
+    terms_epoch: int | None = None  # of the owner that has told its terms, if that is not the one of `version`
 
 
 def substance(order: Order) -> tuple[object, ...]:
@@ -27,8 +28,8 @@ def is_older(news: Known, before: Known) -> bool:
         return False
     # An owner that is cut off tells what its successor does, and may be ahead of that one's numbered events.
     return news.version < before.version or (
-        before.is_ahead and news.version[0] > before.version[0] and not news.order.in_doubt
-        and news.order.updated_ms < before.order.updated_ms)
+        before.is_ahead and news.version[0] > (before.terms_epoch or before.version[0])
+        and not news.order.in_doubt and news.order.updated_ms < before.order.updated_ms)
 
 
 class Merger:
@@ -100,5 +101,7 @@ class Merger:
                                     status=old.status if order.status == "pending" else order.status)
         # A new owner shows what the log has until it has asked the exchange, and does not ask before it cancels.
         if before.is_ahead and (order.in_doubt or is_found or (news.order.cancelling and not news.is_ahead)):
-            return Known(dataclasses.replace(order, amount=old.amount, price=old.price), news.version, True)
+            order = dataclasses.replace(order, amount=old.amount, price=old.price, updated_ms=old.updated_ms)
+            epoch = before.terms_epoch or (before.version[0] if before.version else None)
+            return Known(order, news.version, True, terms_epoch=epoch)
         return Known(order, news.version, news.is_ahead)
