@@ -47,6 +47,8 @@ void closed_order_scans::turn_page(const std::string& instrument, std::size_t ro
   const auto found = running_.find(instrument);
   if (found == running_.end() || ++found->second.pages >= pages_max)
     return end(instrument);
+  // Look-ups wait for a scan. So a long one, which has spent the credits too, is not followed by another at once.
+  latest_[instrument].scanned = now + again_after;
   found->second.offset += rows;
   found->second.due = now;
 }
@@ -68,8 +70,10 @@ void closed_order_scans::marked(const std::string& instrument, marking how, std:
 
 void closed_order_scans::poll(const std::string& instrument, base::time_point now, std::int64_t at_ms) {
   latest_[instrument].polled_ms = at_ms;
-  if (!is_running(instrument))
+  if (may_begin(instrument, now))
     begin(instrument, now);
+  else // the first page alone
+    running_.try_emplace(instrument, scan{now, pages_max - 1});
 }
 
 void closed_order_scans::add_evidence(const std::string& instrument, evidence& known) const {

@@ -205,3 +205,17 @@ SCENARIO("an order that the exchange lists in an unknown state is never given up
   desk.answer(cancel);
   CHECK(desk.next().value().what.ask.kind == question_kind::by_id);
 }
+
+TEST_CASE("after a scan of several pages, look-ups get their turn before the next one") {
+  orders::closed_order_scans scans;
+  const base::time_point began{};
+  scans.begin("BTC", began);
+  scans.turn_page("BTC", 50, began + 4s);
+  scans.end("BTC");
+  CHECK_FALSE(scans.may_begin("BTC", began + 8s));
+  scans.poll("BTC", began + 8s, 8'000);
+  REQUIRE(scans.next(began + 8s));
+  scans.turn_page("BTC", 50, began + 8s);
+  CHECK_FALSE(scans.is_running("BTC"));
+  CHECK(scans.may_begin("BTC", began + 14s));
+}
