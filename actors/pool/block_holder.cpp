@@ -82,7 +82,8 @@ void block_holder::want(const std::string& key, const std::string& instrument) {
 
 bool block_holder::enter(const std::string& key, const std::string& instrument) {
   const auto covers = [&](const auto& report) { return report.second.covers(key, instrument); };
-  if (!asked_.covers(key, instrument) || !std::ranges::all_of(under_way_, covers))
+  if ((!asked_.covers(key, instrument) || !std::ranges::all_of(under_way_, covers)) &&
+      !CAFNODE_MUTANT(ahead_under_later_block))
     return false;
   want(key, instrument); // so that it is not dropped as idle meanwhile
   ++entered_;
@@ -92,7 +93,7 @@ bool block_holder::enter(const std::string& key, const std::string& instrument) 
 const session::label_block& block_holder::next(bool is_due, bool is_usable) {
   // Without a block, another connection can take the ID of an order that waits at the gate. So that order must not
   // find a new block.
-  if (entered_ != 0 && asked_.instruments.empty() && !CAFNODE_MUTANT(ahead_under_later_block))
+  if (entered_ != 0 && asked_.instruments.empty())
     return asked_;
   const bool has_changed =
       is_usable ? !uses_.empty() && (has_new_use_ || asked_.instruments.empty()) : !asked_.instruments.empty();

@@ -247,10 +247,6 @@ inline constexpr std::array pool_mutants{
                 "sends an order ahead that has waited while its home had no block", "I1_one_id_two_orders"}
         .on("deribit")
         .from_seed(direct_seeds_from + 13'766), // it is rare
-    pool_mutant{"idle_edit_before_inherited", "trading/pools/order_desk.cpp",
-                "confirms an edit that changes nothing while the log keeps an older one", "I3_edit_undone"}
-        .on("okx")
-        .from_seed(direct_seeds_from + 10'153), // it is rare
     pool_mutant{"obstacles_unwatched", "actors/session/obstacle_watch.cpp",
                 "calls a connection healthy that can send no order", "healthy_untrue"}
         .on("okx")

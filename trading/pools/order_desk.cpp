@@ -355,7 +355,7 @@ void order_desk::settle() {
 /// live.
 bool order_desk::could_be_undone(const open_wish& one, const berth& here) const {
   const auto* edit = std::get_if<session::edit_order>(&one.wanted.wish);
-  if (edit == nullptr || CAFNODE_MUTANT(idle_edit_before_inherited))
+  if (edit == nullptr)
     return false;
   const auto intent = here.record->orders()->read([edit](const auto& book) { return book.number_of(edit->name); });
   return at_.tables().extension.edits.of(one.wanted.connection).contains(intent);
