@@ -156,7 +156,8 @@ boost::json::array exchange_entries(const dashboard_parts& parts) {
 }
 
 boost::json::object pool_entry(const boost::json::value& pool) {
-  auto entry = pick(pool, {"name", "state", "account", "total_connections", "healthy_connections", "open", "in_doubt"});
+  auto entry =
+      pick(pool, {"name", "state", "account", "home", "total_connections", "healthy_connections", "open", "in_doubt"});
   auto& connections = entry["connections"].emplace_array();
   for (const auto& each : json_access::list(pool, "connections"))
     connections.push_back(pick(each, {"name", "state", "node", "open", "in_doubt", "to_place_again"}));

@@ -140,7 +140,7 @@ POOL_CONNECTION = Object(
     *picked(POOL_CONNECTION_DETAIL, "node", "open", "in_doubt", "to_place_again"))
 POOL_SUMMARY = Object(
     "pool_summary", "A pool, in the snapshot.",
-    *picked(POOL, "name", "state", "account", "total_connections"),
+    *picked(POOL, "name", "state", "account", "home", "total_connections"),
     Field("healthy_connections", OrNull(INTEGER), "connections that can send an order; null if `state` is `unknown`"),
     *picked(POOL, "open", "in_doubt"),
     Field("connections", ListOf(POOL_CONNECTION)))

@@ -1333,6 +1333,7 @@ export interface PoolSummary {
   name: string;
   state: "starting" | "healthy" | "degraded" | "down" | "removed" | "unknown";
   account: string;
+  home: string;
   total_connections: number;
   healthy_connections: number | null;
   open: number;
