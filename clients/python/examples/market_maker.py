@@ -26,7 +26,7 @@ async def quote(client: Client, instrument: Instrument, side: Side, mark: Decima
     orders = [each for each in client.orders.values() if each.side == side and not each.cancelling]
     if not orders:
         await client.place(NAME, side, amount, price, post_only=True)
-    elif len(orders) > 1:  # a place without an outcome was carried out after all
+    elif len(orders) > 1:  # as after a place that had no outcome
         await client.cancel(orders[-1].id)
     elif orders[0].price != price:
         await client.edit(orders[0].id, price=price)
