@@ -16,16 +16,13 @@ std::string unfinished_move_text(const move_request& wanted, const connection_ro
                      row.said.trouble.empty() ? "" : ": ", row.said.trouble);
 }
 
-bool has_home(const pool_tables& tables, const connection_row& row) {
-  return is_direct(tables.spec_of(row)) && row.number == home_number;
-}
-
 /// A home that is sent to a nearer node without naming one is the master's to place again.
 bool returns_home(const pool_tables& tables, const connection_row& row, const std::string& to) {
   const auto& exchange = tables.spec_of(row).exchange;
   const auto* here = tables.nodes.at(row.node).reach_of(exchange);
   const auto* there = tables.nodes.at(to).reach_of(exchange);
-  return has_home(tables, row) && here != nullptr && there != nullptr && there->round_trip_us < here->round_trip_us;
+  return is_home(tables.spec_of(row), row) && here != nullptr && there != nullptr &&
+         there->round_trip_us < here->round_trip_us;
 }
 
 } // namespace
@@ -41,11 +38,12 @@ std::optional<order_outcome> move_desk::why_not(move_request& wanted) const {
     return answer_of(request_end::unavailable, name + " is between two nodes");
   if (row->node == wanted.node)
     return as_done(name + " is there already");
-  node_selector nodes{at_.tables(), at_.picture.seen, at_.tables().spec_of(*row)};
+  const auto& pool = at_.tables().spec_of(*row);
+  node_selector nodes{at_.tables(), at_.picture.seen, pool};
   nodes.add(row->node, -1);
-  const auto* heir = !wanted.node.empty()           ? nodes.find(wanted.node)
-                     : has_home(at_.tables(), *row) ? nodes.nearest(row->node)
-                                                    : nodes.best(row->node);
+  const auto* heir = !wanted.node.empty()  ? nodes.find(wanted.node)
+                     : is_home(pool, *row) ? nodes.nearest(row->node)
+                                           : nodes.best(row->node);
   if (heir == nullptr)
     return wanted.node.empty() ? answer_of(request_end::answered, nodes.why_nobody())
                                : answer_of(request_end::not_found, "no node has the name " + wanted.node);

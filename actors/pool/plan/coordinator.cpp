@@ -91,10 +91,6 @@ std::optional<command::assign> need_of(const pool_state& state, const lookout& s
   return std::nullopt;
 }
 
-bool is_home(const pool_spec& pool, const connection_row& row) {
-  return is_direct(pool) && row.number == home_number;
-}
-
 /// By so much that the noise of the probes does not move a home to and fro.
 bool is_clearly_nearer(const reach& one, const reach& than) {
   constexpr std::uint64_t gain_min_us = 1'000;

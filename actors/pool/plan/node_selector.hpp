@@ -54,6 +54,10 @@ private:
   std::vector<candidate> all_;
 };
 
+[[nodiscard]] inline bool is_home(const pool_spec& pool, const connection_row& row) {
+  return is_direct(pool) && row.number == home_number;
+}
+
 /// Why a node should give up the connections of this pool, though they are well; empty: it should not.
 [[nodiscard]] std::string_view why_unwelcome(const node_row& node, const pool_spec& pool);
 /// The same, but another version of the pool is no reason where the node can serve it all the same.
