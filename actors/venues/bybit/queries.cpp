@@ -94,11 +94,9 @@ queries::request_id queries::closed_orders(std::string_view instrument, std::siz
   if (id == 0)
     return 0;
   const auto wanted = closed_.begin(id, instrument, offset);
-  // The first page is one request, however short it is: a look for a marker needs no more.
-  const auto rows_enough = offset == 0 ? 1 : wanted.skipped + orders_per_page;
   list_request request{.path = history_path,
                        .queries = queries_for(link_, instrument, "limit=50"),
-                       .rows_enough = instrument.empty() ? 0 : rows_enough,
+                       .rows_enough = instrument.empty() ? 0 : wanted.rows_enough(orders_per_page),
                        .cursor = wanted.cursor,
                        .keeps_closed_only = true};
   read_list<venues::order_report>(rest_, std::move(request), [this, wanted](order_list list) {

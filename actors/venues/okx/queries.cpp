@@ -123,10 +123,9 @@ queries::request_id queries::closed_orders(std::string_view instrument, std::siz
   if (id == 0)
     return 0;
   const auto wanted = closed_.begin(id, instrument, offset);
-  // The first page is one request, however short it is: a look for a marker needs no more.
   list_request request{.path = history_path,
                        .queries = {page_query(link_, instrument)},
-                       .rows_enough = offset == 0 ? 1 : wanted.skipped + orders_per_page,
+                       .rows_enough = wanted.rows_enough(orders_per_page),
                        .cursor = wanted.cursor};
   read_orders(rest_, std::move(request),
               [this, wanted](order_list list) { answer(wanted.id, list.failure, closed_.listed(wanted, list)); });

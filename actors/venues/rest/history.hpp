@@ -37,6 +37,11 @@ public:
     std::size_t offset = 0;
     std::size_t skipped = 0; // without a cursor the list is read from its start
     std::string cursor = {};
+
+    /// The first page is one request, however short it is: a look for a marker needs no more.
+    [[nodiscard]] std::size_t rows_enough(std::size_t per_page) const noexcept {
+      return offset == 0 ? 1 : skipped + per_page;
+    }
   };
 
   [[nodiscard]] wanted begin(request_id id, std::string_view instrument, std::size_t offset) const;
