@@ -93,9 +93,9 @@ void add_doctor(CLI::App& app, line& said) {
         chosen.where = parse_address(with.wish.address).value_or(node_address{});
         const auto folders =
             net::control_socket_folders([](const char* name) { return std::getenv(name); }, ::geteuid());
-        for (const auto& path : live_sockets(folders))
-          if (path.ends_with("/" + with.wish.address + ".sock"))
-            chosen.where.socket = path;
+        if (const auto named = find_node({with.wish.address, {}, {}}, folders, {.first_only = true});
+            named && !with.wish.address.empty())
+          chosen.where.socket = named.value().socket;
         return run_doctor(chosen, *config_file, *state_folder);
       },
       said);
