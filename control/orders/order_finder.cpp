@@ -90,6 +90,19 @@ reading<held_order> find_order(const node_views& views, const std::string& conne
   return std::move(*found);
 }
 
+reading<held_order> find_order_to_show(const node_views& views, const std::string& connection,
+                                       const std::string& name) {
+  auto found = find_order(views, connection, name);
+  if (found || found.fault().code != "not_found")
+    return found;
+  const auto find_unnamed = [&name](const orders::ledger& book) { return book.find_unnamed(name); };
+  for (auto& holder : order_holders(views))
+    if (holder.orders && (connection.empty() || holder.is_called(connection)))
+      if (auto one = holder.orders->read(find_unnamed))
+        return held_order{std::move(holder), std::move(*one)};
+  return found;
+}
+
 std::string ledger_name(const node_views& views, const std::string& name) {
   if (std::ranges::count(name, '.') != 2)
     return name;

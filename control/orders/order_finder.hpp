@@ -19,6 +19,11 @@ struct held_order {
 [[nodiscard]] reading<held_order> find_order(const node_views& views, const std::string& connection,
                                              const std::string& name);
 
+/// As `find_order`, to show it. An order that a lost home has sent ahead of the log is also found by its user's ID,
+/// of which the ledger has only a mark.
+[[nodiscard]] reading<held_order> find_order_to_show(const node_views& views, const std::string& connection,
+                                                     const std::string& name);
+
 /// For the `order_id` under which a strategy knows its order, that order's ID in the ledger; any other name as it is.
 [[nodiscard]] std::string ledger_name(const node_views& views, const std::string& name);
 

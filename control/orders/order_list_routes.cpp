@@ -255,7 +255,7 @@ void get_order(api_call& call) {
   const auto connection = read_text(call.request, "connection", text_kind::connection);
   if (!connection)
     return call.fail(connection.fault());
-  const auto found = find_order(call.views, connection.value(), ledger_name(call.views, call.name));
+  const auto found = find_order_to_show(call.views, connection.value(), ledger_name(call.views, call.name));
   if (!found)
     return call.fail(found.fault());
   const auto& holder = found.value().holder;

@@ -162,6 +162,7 @@ async def the_home_is_lost_with_orders_that_the_log_lacks(binaries):
             expect(any(each.id == "unlogged" and each.in_doubt for each in events if isinstance(each, cafnode.Order)),
                    f"it was shown as certain until its end: {events}")
             expect((await order_after_sweep(client, "taken")).status == "filled", "its ID finds what has traded")
+            expect(nodes.ctl("order show taken@bot", client.node)["filled"] == "10", "also for an operator")
             lost = await client.place(BTC, "buy", 10, 48_000, id="unlogged")
             expect(lost.status == "cancelled", f"its ID does not revive it: {lost}")
             await eventually("only the older order rests", lambda: len(nodes.book()) == 1)
