@@ -10,6 +10,7 @@
 #include "chaos/stage/own_proxies.hpp"
 #include "chaos/stage/process_stage.hpp"
 #include "conf/venue_profile.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <fmt/format.h>
 
@@ -135,6 +136,24 @@ process_stage::begun process_stage::strike_proxies(const fault_order& order) {
   });
 }
 
+namespace {
+
+/// The place of the node that has this role. On a busy machine a master's lease lapses for moments, so it asks again.
+template<class Nodes>
+std::optional<std::size_t> place_with_role(process_stage& on, const Nodes& nodes, std::string_view role) {
+  constexpr std::int64_t wait_us = 3'000'000;
+  constexpr std::int64_t pause_us = 10'000;
+  for (const auto until_us = on.now_us() + wait_us; on.now_us() < until_us;) {
+    for (std::size_t place = 0; place < nodes.size(); ++place)
+      if (base::equal_ignoring_case(nodes[place].window.role(on.now_us()), role))
+        return place;
+    on.wait_until(on.now_us() + pause_us);
+  }
+  return std::nullopt;
+}
+
+} // namespace
+
 /// Each that is meant and can be struck; one heal is for all of them.
 process_stage::begun process_stage::strike_nodes(const fault_order& order) {
   begun_fault all;
@@ -144,8 +163,12 @@ process_stage::begun process_stage::strike_nodes(const fault_order& order) {
   own_order.target.clear();
   const auto planned = plan_of(options_.own->stage, 1).nodes;
   const bool is_by_role = order.target == "master" || order.target == "hedge";
-  for (std::size_t place = 0; auto& each : nodes_) {
-    if (!means_node(order.target, planned[place++], is_by_role && all.hits.empty() ? each.window.role(now_us()) : ""))
+  const auto holder = is_by_role ? place_with_role(*this, nodes_, order.target) : std::nullopt;
+  if (is_by_role && !holder)
+    return base::failure{fmt::format("no node has become {} within 3 s", order.target)};
+  for (std::size_t place = 0; place < nodes_.size(); ++place) {
+    auto& each = nodes_[place];
+    if (is_by_role ? place != holder : !means_node(order.target, planned[place], ""))
       continue;
     const auto done = strike_node(each, own_order);
     if (!done) {

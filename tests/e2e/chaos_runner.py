@@ -203,5 +203,18 @@ steps:
         expect(not market.ask("/orders"), f"orders stay: {market.ask('/orders')}")
 
 
+def a_role_that_nobody_has_is_waited_for(binaries, _):
+    """Between continents an election takes most of a second, and the second fault comes within it."""
+    script = HEAD + """stage: {{nodes: 3, distances: continents}}
+steps:
+  - wait: 2s
+  - fault: {{type: kill_node, target: master, for: 5s}}
+  - fault: {{type: freeze_node, target: master, for: 100ms}}
+"""
+    with runs(binaries) as run:
+        run.ends(run.start("role", script), "passed", "freeze_node node-")
+
+
 if __name__ == "__main__":
-    check("chaos_runner", (bad_scripts, killed_runner, asked_to_end, others_node, nothing_stays, right_link))
+    check("chaos_runner", (bad_scripts, killed_runner, asked_to_end, others_node, nothing_stays, right_link,
+                           a_role_that_nobody_has_is_waited_for))
