@@ -239,10 +239,6 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"own_cancel_is_alarm", "actors/session/gate/cancel_explainer.cpp",
                 "raises an alarm for a cancel that another node has sent", "alarm_unfounded"}
         .on("binance"),
-    pool_mutant{"edit_given_up_by_time", "actors/orders/errand.cpp", "gives up an edit in doubt without a marker",
-                "alarm_unfounded"}
-        .on("bybit")
-        .from_seed(7'962'025), // it is rare
     pool_mutant{"ahead_under_later_block", "actors/pool/block_holder.cpp",
                 "sends an order ahead that has waited while its home had no block", "I1_one_id_two_orders"}
         .on("deribit")

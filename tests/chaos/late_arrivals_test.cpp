@@ -21,6 +21,8 @@ constexpr auto step_unshared = driver::mutant{"clock_step_not_shared", "actors/s
                                               "leaves each connection to find out alone that a clock was set back"};
 constexpr auto guessed_deadline = driver::mutant{"failed_renewal_is_deadline", "actors/venues/binance/countdown.cpp",
                                                  "expects the countdown to fire after a renewal that has failed"};
+constexpr auto edit_given_up =
+    driver::mutant{"edit_given_up_by_time", "actors/orders/errand.cpp", "gives up an edit in doubt without a marker"};
 
 void add_orders(run_plan& plan, std::chrono::microseconds at, std::size_t count) {
   auto order = plan.operations.front();
@@ -106,4 +108,32 @@ SCENARIO("on Binance, a person's cancel holds at the time that a failed renewal 
   CHECK(run.exchange.orders.size() == 1);
   CHECK(times_told(run, "order_alarm", "cancelled unasked") == 1);
   CHECK(breaks_with(plan, guessed_deadline, "cancel_overruled"));
+}
+
+SCENARIO("an edit stays in doubt while the lists lag, also long after its deadline and across a restart") {
+  constexpr std::int64_t lag_ends_us = 20'900'000;
+  const auto settled_us = [](const written_life& run) {
+    const auto told = std::ranges::find_if(run.told.events, [](const told_event& each) {
+      return each.at_us > 6 * log_second && each.what.kind == "order_changed";
+    });
+    REQUIRE(told != run.told.events.end());
+    return told->at_us;
+  };
+  for (const auto venue : {conf::venue::bybit, conf::venue::okx, conf::venue::binance}) {
+    CAPTURE(conf::word_of(venue));
+    auto plan = one_order(venue, 1000,
+                          {{5900ms, {"exchange_query_lag", "", {{"ms", "15000"}}, 15s}},
+                           {5900ms, {"exchange_lose_events", "", {}, 1s}},
+                           {5900ms, {"exchange_drop_acks", "", {}, 1s}},
+                           {17s, {"kill_node", "", {}, 100ms}}});
+    plan.world.is_exclusive = true;
+    plan.operations.push_back(
+        {.at = 6s, .act = user_act::edit, .ticks_away = 1100, .amount = {}, .keeps_amount = true});
+    const auto run = simulate(plan).written;
+    REQUIRE(run.exchange.count("order_edited") == 1);
+    CHECK(settled_us(run) >= lag_ends_us);
+    CHECK(times_told(run, "order_alarm") == 0);
+    plan.mutant = edit_given_up.name;
+    CHECK(settled_us(simulate(plan).written) < lag_ends_us);
+  }
 }
