@@ -260,10 +260,6 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"egress_ban_cut_short", "actors/egress/share_agent.cpp",
                 "dials in the last second of a ban that another node has heard", "egress_ban_ignored"}
         .from_seed(proxy_seeds_from),
-    pool_mutant{"egress_dials_unqueued", "actors/egress/address_budget.cpp",
-                "lets checks and set-ups take each other's requests at an address", "in_doubt_too_long"}
-        .on("binance")
-        .from_seed(proxy_seeds_from + 45), // it is rare
     pool_mutant{"egress_probes_apart", "actors/session/connection_sockets.cpp",
                 "probes from another address while the probe of another node is banned", "egress_ban_evaded"}
         .from_seed(proxy_seeds_from),

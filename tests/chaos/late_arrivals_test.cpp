@@ -23,11 +23,19 @@ constexpr auto guessed_deadline = driver::mutant{"failed_renewal_is_deadline", "
                                                  "expects the countdown to fire after a renewal that has failed"};
 constexpr auto edit_given_up =
     driver::mutant{"edit_given_up_by_time", "actors/orders/errand.cpp", "gives up an edit in doubt without a marker"};
+constexpr auto dials_unqueued = driver::mutant{"egress_dials_unqueued", "actors/egress/address_budget.cpp",
+                                               "lets checks and set-ups take each other's requests at an address"};
 
 void add_orders(run_plan& plan, std::chrono::microseconds at, std::size_t count) {
   auto order = plan.operations.front();
   order.at = at;
   plan.operations.insert(plan.operations.end(), count, order);
+}
+
+void give_six_connections(run_plan& plan) {
+  plan.size.connections = 6;
+  for (std::size_t index = 1; index < plan.size.connections; ++index)
+    plan.world.nodes.front().connections.push_back({connection_name(index)});
 }
 
 bool breaks_with(run_plan plan, const driver::mutant& bug, std::string_view rule) {
@@ -50,9 +58,7 @@ SCENARIO("on Bybit, orders that a stalled link delivers late pass no rate limit 
 
 SCENARIO("on OKX, dials that a stalled proxy delivers late pass no rate limit") {
   auto plan = one_order(conf::venue::okx, 1000, {{2100ms, {"cut_link", ""}}});
-  plan.size.connections = 6;
-  for (std::size_t index = 1; index < plan.size.connections; ++index)
-    plan.world.nodes.front().connections.push_back({connection_name(index)});
+  give_six_connections(plan);
   plan.world.proxies = {.proxies = {{"proxy-1", "192.0.2.1"}},
                         .share = {40, 40, 200},
                         .check_every = 30s,
@@ -63,6 +69,15 @@ SCENARIO("on OKX, dials that a stalled proxy delivers late pass no rate limit") 
   CHECK(refused_dials() == 0);
   plan.mutant = dial_freed.name;
   CHECK(refused_dials() > 0);
+}
+
+SCENARIO("on Binance, connections behind one narrow proxy dial in turn, so that none loses its set-up") {
+  auto plan = one_order(conf::venue::binance, 1000, {{20s, {"cut_link", "all"}}});
+  give_six_connections(plan);
+  plan.world.proxies = {.proxies = {{"proxy-1", "192.0.2.1"}}, .share = {40, 5, 10}, .check_every = 1s};
+  CHECK(times_told(simulate(plan).written, "link_closed") <= 2); // by the cut, and by the ban of each run with proxies
+  plan.mutant = dials_unqueued.name;
+  CHECK(times_told(simulate(plan).written, "link_closed") > 2);
 }
 
 SCENARIO("after the exchange's clock is set back, only the orders before its next answer have a wrong deadline") {
