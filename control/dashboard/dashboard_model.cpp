@@ -158,7 +158,7 @@ boost::json::array exchange_entries(const dashboard_parts& parts) {
 boost::json::object pool_entry(const boost::json::value& pool) {
   auto entry =
       pick(pool, {"name", "state", "account", "home", "total_connections", "healthy_connections", "open", "in_doubt"});
-  auto& connections = entry["connections"].emplace_array();
+  boost::json::array connections; // apart, since each look-up in `entry` may move its members
   for (const auto& each : json_access::list(pool, "connections"))
     connections.push_back(pick(each, {"name", "state", "node", "open", "in_doubt", "to_place_again"}));
   if (entry["state"] == "unknown") { // this node is cut off from the log, so its copy may be old
@@ -166,6 +166,7 @@ boost::json::object pool_entry(const boost::json::value& pool) {
     for (auto& each : connections)
       each.get_object()["state"] = "unknown";
   }
+  entry["connections"] = std::move(connections);
   return entry;
 }
 
