@@ -11,14 +11,25 @@ bool counts_orders(const venues::rate_rule& rule) {
   return (rule.endpoints & ~(venues::endpoint_cancel | venues::endpoint_cancel_batch)) != 0;
 }
 
-/// Whether what `rate.use_percent` leaves has a slot for each node but one, so that all can round their parts up.
+/// What stays of the account's limit if all nodes round their parts up.
+std::int64_t slots_left(const keeper_context& at, const pool_offer& offer, const venues::rate_rule& rule) {
+  return rule.limit * 100 / offer.each.exchange->rate.use_percent - (rule.limit + std::ssize(at.tables().nodes) - 1);
+}
+
 bool has_spare_slots(const keeper_context& at, const pool_offer& offer) {
-  const auto nodes = std::ssize(at.tables().nodes);
-  return !has_sibling_entry(at, offer) &&
-         std::ranges::all_of(offer.spec.limits.rules, [&](const venues::rate_rule& rule) {
-           return !counts_orders(rule) ||
-                  rule.limit + nodes - 1 <= rule.limit * 100 / offer.each.exchange->rate.use_percent;
-         });
+  return !has_sibling_entry(at, offer) && std::ranges::all_of(offer.spec.limits.rules, [&](const auto& rule) {
+    return !counts_orders(rule) || slots_left(at, offer, rule) >= 0;
+  });
+}
+
+/// What each node leaves of its share before it rounds up, in thousandths. It is half a slot where rounding up would
+/// leave no request for others on the account, so that parts are rounded to the nearest there.
+std::uint32_t held_back(const keeper_context& at, const pool_offer& offer) {
+  std::int64_t half = 0;
+  for (const auto& rule : offer.spec.limits.rules)
+    if (counts_orders(rule) && rule.limit != 0 && slots_left(at, offer, rule) == 0)
+      half = std::max(half, (500 + rule.limit - 1) / rule.limit);
+  return static_cast<std::uint32_t>(half);
 }
 
 /// A node uses one slot of each limit however small its share is, so its share has to pay for that one.
@@ -27,7 +38,7 @@ std::uint32_t least_share(const keeper_context& at, const pool_offer& offer) {
   for (const auto& rule : offer.spec.limits.rules)
     if (counts_orders(rule) && rule.limit != 0)
       least = std::max(least, (1000 + rule.limit - 1) / rule.limit);
-  return has_spare_slots(at, offer) ? 0 : static_cast<std::uint32_t>(least);
+  return has_spare_slots(at, offer) ? held_back(at, offer) : static_cast<std::uint32_t>(least);
 }
 
 } // namespace
@@ -37,8 +48,12 @@ std::optional<session::order_share> order_quota_of(const keeper_context& at, con
   if (own == nullptr || !at.tables().has_order_shares(account))
     return std::nullopt;
   const auto offer = std::ranges::find_if(at.offers, [&](const auto& each) { return each.spec.account == account; });
-  return session::order_share{own->share_of(orders_of(account)),
-                              offer != at.offers.end() && has_spare_slots(at, *offer)};
+  const auto share = own->share_of(orders_of(account));
+  if (offer == at.offers.end() || !has_spare_slots(at, *offer))
+    return session::order_share{share, false};
+  const auto kept =
+      std::min(share, held_back(at, *offer)); // a small share has its one slot, and times are scaled by it
+  return session::order_share{std::max(share - kept, kept), true};
 }
 
 std::vector<command::grant> order_grants(const keeper_context& at) {
