@@ -2,6 +2,7 @@
 import asyncio
 import itertools
 import json
+import re
 import ssl
 import time
 import urllib.parse
@@ -32,7 +33,7 @@ def url_of(node: str) -> str:
         raise ValueError(f"{node!r} is no address of a node, such as wss://tokyo-1.example.com:7610")
     if "/api/v2" in parts.path:
         raise ValueError(f"{node!r} is Deribit's API; this client needs the native one, which ends in /v1")
-    is_local = parts.hostname in ("localhost", "::1") or parts.hostname.startswith("127.")
+    is_local = parts.hostname in ("localhost", "::1") or re.fullmatch(r"127\.[\d.]+", parts.hostname)
     scheme = parts.scheme.replace("http", "ws") or ("ws" if is_local else "wss")
     place = parts.netloc if parts.port or parts.scheme else f"{parts.netloc}:{USUAL_PORT}"
     return f"{scheme}://{place}{parts.path.rstrip('/') or '/v1'}"

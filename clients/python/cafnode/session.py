@@ -98,7 +98,8 @@ class Session:
                     return await self._try(connection, method, sent)
             except (Disconnected, TimeoutError) as why:
                 may_be_done, problem = True, Error("no_answer", str(why) or "the node has not answered")
-                await connection.wait_closed(PAUSE_SECONDS)
+                with contextlib.suppress(Exception):  # `_keep` makes an Error of a message that could not be read
+                    await connection.wait_closed(PAUSE_SECONDS)
                 continue
             except Unknown as why:
                 if may_be_done and "id" in params and PLACED_BEFORE in why.text:  # by an earlier try of this call
