@@ -16,6 +16,7 @@ include(cmake/checks.cmake)
 # Floors, lowest first: a folder may use those above it in this list, never those below.
 set(cafnode_folders
   runtime/base
+  clients/cpp
   runtime/terminal runtime/observe runtime/store conf control/config actors/venues actors/orders actors/risk
   runtime/process runtime/virtual supervisors
   runtime/faults
@@ -27,7 +28,9 @@ set(cafnode_folders
   control gateway web
   apps sim chaos bench
   tests)
-if(CAFNODE_LIBRARY_ONLY)
+if(CAFNODE_CLIENT_ONLY)
+  set(cafnode_folders runtime/base clients/cpp)
+elseif(CAFNODE_LIBRARY_ONLY)
   set(cafnode_folders runtime/base runtime/process runtime/virtual supervisors)
 endif()
 foreach(folder IN LISTS cafnode_folders)

@@ -63,7 +63,7 @@ function(cafnode_precompiled_set kind)
 endfunction()
 
 function(cafnode_precompile target kind)
-  if(NOT CAFNODE_PRECOMPILE OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  if(NOT CAFNODE_PRECOMPILE OR CAFNODE_CLIENT_ONLY OR NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     return()
   endif()
   if(NOT kind)

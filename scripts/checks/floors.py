@@ -50,10 +50,12 @@ VIRTUAL_SIM = "sim/virtual"
 WAYS = "chaos/ways"
 SHIM = "chaos/shim"
 EXAMPLES = "docs/examples"
+CLIENT = "clients/cpp"
 
 # folder -> the folders that it may include, beside itself
 EDGES = {
     BASE: set(),
+    CLIENT: {BASE},
     TERMINAL: {BASE},
     OBSERVE: {BASE},
     CONF: {BASE},
@@ -104,7 +106,7 @@ EDGES = {
     # A node and an exchange in one virtual time: what is real in each, and nothing of the programs around them.
     "chaos": {BASE, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
               NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, *SIMULATED, VIRTUAL_SIM, SHIM, WAYS,
-              POOL, RISK, EGRESS, GATEWAY, ASSEMBLY, TRADING, "apps"},
+              POOL, RISK, EGRESS, GATEWAY, ASSEMBLY, TRADING, "apps", CLIENT},
     # What a network does to what it carries, and the same for real sockets.
     WAYS: {BASE},
     SHIM: {BASE, CLUSTER, WAYS},
@@ -120,10 +122,10 @@ ALONE = {EXAMPLES}  # projects of their own: they include their own headers as t
 
 # library -> (what its includes look like, the folders from which it may be reached)
 WALLS = {
-    "Beast": (r"boost/beast", {NET, WIRE, "bench"}),
-    "Asio": (r"boost/asio", {NET, CLUSTER, HOST, CONTROL, SESSION, "apps", WIRE, "sim", SHIM, "bench"}),
+    "Beast": (r"boost/beast", {NET, WIRE, "bench", CLIENT}),
+    "Asio": (r"boost/asio", {NET, CLUSTER, HOST, CONTROL, SESSION, "apps", WIRE, "sim", SHIM, "bench", CLIENT}),
     "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", *(SIMULATED - {LINE, ENGINE}), VIRTUAL_SIM, "sim",
-                                   "chaos", "bench", GATEWAY, CLUSTER}),
+                                   "chaos", "bench", GATEWAY, CLUSTER, CLIENT}),
     "CAF": (r"caf/", {PROCESS, VIRTUAL, SUPERVISORS, FAULTS, CLUSTER, HOST, SESSION, CONTROL, EXAMPLES, "apps", "chaos",
                       POOL, "bench", GATEWAY, EGRESS, ASSEMBLY, TRADING}),
     "yaml-cpp": (r"yaml-cpp/", {CONF}),
@@ -131,7 +133,7 @@ WALLS = {
     "prometheus-cpp": (r"prometheus/", {OBSERVE}),
     "c-ares": (r"ares\.h", {NET}),
     "OpenSSL": (r"openssl/", {VENUES, IDENTITY, CLUSTER, NET, CONFIG_STORE, SIM_HOST, DERIBIT, *REST_DIALECTS, WIRE,
-                              "bench"}),
+                              "bench", CLIENT}),
     "SQLite": (r"sqlite3\.h", {CONFIG_STORE, "chaos"}), # there it gets a disk in memory
     "CLI11": (r"CLI/", {"apps", "sim", "chaos", "bench"}),
     "doctest": (r"doctest/", set()),

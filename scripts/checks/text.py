@@ -13,7 +13,7 @@ TEXT_NAMES = {".clang-format", ".clang-tidy", ".editorconfig", ".gitignore", "CM
 WRAPPED_SUFFIXES = {".cpp", ".hpp", ".py", ".sh", ".cmake", ".yaml", ".yml", ".js", ".mjs", ".ts", ".tsx",
                     ".css"}
 CLOCK_PLACES = ("runtime/process/timer_thread.cpp", "runtime/host/", "runtime/net/", "sim/", "bench/", "apps/", "e2e/",
-                "chaos/stage/", "chaos/shim/", "runtime/cluster/etcd/")
+                "chaos/stage/", "chaos/shim/", "runtime/cluster/etcd/", "clients/cpp/")
 CLOCKLESS_PLACES = ("sim/line/", "sim/engine/", "sim/host/", "sim/dialects/", "sim/virtual/")
 
 # Written in two halves, so that this file does not hold what it forbids.

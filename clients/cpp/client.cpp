@@ -1,0 +1,242 @@
+#include "clients/cpp/client.hpp"
+
+#include "clients/cpp/order_calls.hpp"
+#include "clients/cpp/params.hpp"
+
+#include <boost/asio/post.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
+#include <strings.h>
+
+namespace cafnode::strategy {
+
+struct client::parts {
+  parts(boost::asio::any_io_executor executor, client_options options)
+      : link{std::make_shared<session>(std::move(executor), std::move(options))} {}
+
+  [[nodiscard]] const trading_state& state() const noexcept { return link->events().state(); }
+
+  std::shared_ptr<session> link;
+  std::shared_ptr<lease_renewer> renewer = std::make_shared<lease_renewer>(link);
+  order_calls orders{*link, *renewer};
+  std::optional<steady::time_point> event_given_at;
+};
+
+namespace {
+
+template<class Value>
+auto field_reader(const char* name) {
+  return [name](const json::value& result) { return read_field<Value>(result, name); };
+}
+
+} // namespace
+
+client::client(boost::asio::any_io_executor executor, client_options options)
+    : parts_{std::make_unique<parts>(std::move(executor), std::move(options))} {}
+
+client::~client() {
+  parts_->link->fail({error_kind::refused, "not_live", "the client is closed"});
+}
+
+task<outcome<done>> client::connect() {
+  return parts_->link->start();
+}
+
+task<void> client::close() {
+  return parts_->link->stop();
+}
+
+task<outcome<event>> client::next_event() {
+  for (;;) {
+    auto next = co_await next_event(std::chrono::hours{1});
+    if (!next)
+      co_return base::failure{next.fault()};
+    if (next.value())
+      co_return std::move(*next.value());
+  }
+}
+
+task<outcome<std::optional<event>>> client::next_event(std::chrono::milliseconds within) {
+  constexpr std::chrono::milliseconds slow_handler{500}; // after that, unread messages may outdate the inbox
+  auto& link = *parts_->link;
+  auto& renewer = *parts_->renewer;
+  if (link.login().node.empty() && !link.failure())
+    co_return base::failure{error{error_kind::refused, "not_live", "the client is not connected: await connect()"}};
+  const auto began = steady::now();
+  if (began - std::exchange(parts_->event_given_at, std::nullopt).value_or(began) > slow_handler)
+    co_await renewer.catch_up();
+  renewer.renew_if_due();
+  if (!link.events().empty() || within.count() <= 0) // the socket is read and written between two events
+    co_await boost::asio::post(link.executor(), boost::asio::use_awaitable);
+  const auto has_news = [&link] { return link.failure() || !link.events().empty(); };
+  while (!has_news()) {
+    const auto left = std::min<std::chrono::milliseconds>(within, std::chrono::years{1}) - (steady::now() - began);
+    if (left.count() <= 0)
+      co_return std::optional<event>{};
+    co_await link.arrived().within(std::min(left, renewer.pause() / 2), has_news);
+    renewer.renew_if_due();
+  }
+  if (link.failure())
+    co_return base::failure{*link.failure()};
+  parts_->event_given_at = steady::now();
+  co_return std::optional{link.events().take()};
+}
+
+task<outcome<done>> client::renew() {
+  return parts_->renewer->renew(parts_->link->options().timeout);
+}
+
+task<outcome<order>> client::place(new_order wanted) {
+  return parts_->orders.place(std::move(wanted));
+}
+
+task<outcome<order>> client::edit(std::string id, std::optional<number> price, std::optional<number> amount) {
+  return parts_->orders.edit(std::move(id), price, amount);
+}
+
+task<outcome<std::optional<order>>> client::cancel(std::string id) {
+  return parts_->orders.cancel(std::move(id));
+}
+
+task<outcome<std::uint64_t>> client::cancel_all(std::string instrument, std::optional<order_side> side) {
+  return parts_->orders.cancel_all(std::move(instrument), side);
+}
+
+task<outcome<done>> client::subscribe(subscription wanted) {
+  const auto params = params_of(wanted);
+  const auto result = co_await call("market.subscribe", params);
+  co_return read_result(result, [&](const json::value& said) {
+    const topic which{wanted.channel, read_field<std::string>(said, "exchange"),
+                      read_field<std::string>(said, "instrument")};
+    parts_->link->subscribed().markets[which] = params;
+    return done{};
+  });
+}
+
+task<outcome<done>> client::unsubscribe(subscription which) {
+  auto& markets = parts_->link->subscribed().markets;
+  std::vector<topic> topics;
+  for (const auto& [each, params] : markets)
+    if (each.channel == which.channel && (which.exchange.empty() || each.exchange == which.exchange) &&
+        ::strcasecmp(each.instrument.c_str(), which.instrument.c_str()) == 0)
+      topics.push_back(each);
+  for (const auto& each : topics) {
+    markets.erase(each);
+    auto params =
+        params_of({{"channel", name_of(each.channel)}, {"exchange", each.exchange}, {"instrument", each.instrument}});
+    const auto result = co_await call("market.unsubscribe", std::move(params));
+    if (!result)
+      co_return base::failure{result.fault()};
+    parts_->link->events().market().forget(each);
+  }
+  co_return done{};
+}
+
+task<outcome<done>> client::subscribe_budget() {
+  json::object params;
+  params["budget"] = true;
+  const auto result = co_await call("status.subscribe", std::move(params));
+  parts_->link->subscribed().has_budget |= result.has_value();
+  co_return read_result(result, [](const json::value&) { return done{}; });
+}
+
+task<outcome<order>> client::get_order(std::string id) {
+  auto params = params_of({{"id", id}});
+  const auto result = co_await call("order.get", std::move(params));
+  co_return read_result(result, field_reader<order>("order"));
+}
+
+task<outcome<std::vector<fill>>> client::fills() {
+  const auto result = co_await call("fills", json::object());
+  co_return read_result(result, [this](const json::value& said) {
+    auto listed = read_field<std::vector<fill>>(said, "fills");
+    for (std::size_t each = 0; each < listed.size(); ++each) {
+      listed[each].position = read_field<number>(field_in(said, "fills").at(each), "position");
+      parts_->state().orders.name(listed[each]);
+    }
+    return listed;
+  });
+}
+
+task<outcome<instrument_rules>> client::instrument(std::string name, std::string exchange) {
+  auto params = params_of({{"exchange", exchange}});
+  params["name"] = name;
+  const auto result = co_await call("instruments", std::move(params));
+  auto listed = read_result(result, field_reader<std::vector<instrument_rules>>("instruments"));
+  if (!listed)
+    co_return base::failure{listed.fault()};
+  if (listed.value().empty())
+    co_return base::failure{error{error_kind::refused, "unknown_instrument", "the exchange does not list " + name}};
+  co_return std::move(listed.value().front());
+}
+
+task<outcome<std::vector<instrument_rules>>> client::instruments(std::string kind, std::string exchange) {
+  auto params = params_of({{"kind", kind}, {"exchange", exchange}});
+  const auto result = co_await call("instruments", std::move(params));
+  co_return read_result(result, field_reader<std::vector<instrument_rules>>("instruments"));
+}
+
+task<outcome<std::vector<account_balance>>> client::balances(std::string pool) {
+  auto params = params_of({{"pool", pool}});
+  const auto result = co_await call("account.balances", std::move(params));
+  co_return read_result(result, field_reader<std::vector<account_balance>>("balances"));
+}
+
+task<outcome<by_name<number>>> client::account_positions(std::string pool) {
+  auto params = params_of({{"pool", pool}});
+  const auto result = co_await call("account.positions", std::move(params));
+  co_return read_result(result, [](const json::value& said) {
+    by_name<number> sizes;
+    for (const auto& each : read_field<std::vector<position_row>>(said, "positions"))
+      sizes[each.instrument] = each.size;
+    return sizes;
+  });
+}
+
+task<outcome<json::value>> client::call(std::string method, json::object params) {
+  repeated_call what{std::move(method), std::move(params), parts_->link->options().timeout};
+  co_return co_await parts_->link->call(what);
+}
+
+const std::string& client::node() const noexcept {
+  return parts_->link->login().node;
+}
+
+const by_name<order>& client::orders() const noexcept {
+  return parts_->state().orders.open();
+}
+
+const by_name<number>& client::positions() const noexcept {
+  return parts_->state().positions.totals();
+}
+
+number client::position(std::string_view instrument) const {
+  const auto found = positions().find(instrument);
+  return found != positions().end() ? found->second : number{};
+}
+
+outcome<number> client::position(std::string_view instrument, std::string_view pool) const {
+  const auto& state = parts_->state();
+  if (state.homes.contains(pool) || state.pools.contains(pool) || state.positions.has_pool(pool))
+    return state.positions.in_pool(pool, instrument);
+  std::string known;
+  for (const auto& each : state.homes)
+    known += (known.empty() ? "" : ", ") + each.first;
+  return base::failure{
+      error{error_kind::refused, "bad_request",
+            "the key has no pool '" + std::string{pool} + "'; it has " + (known.empty() ? "none" : known)}};
+}
+
+const by_name<halt>& client::halts() const noexcept {
+  return parts_->state().halts;
+}
+
+const by_name<pool_state>& client::pool_states() const noexcept {
+  return parts_->state().pools;
+}
+
+const by_name<budget>& client::budgets() const noexcept {
+  return parts_->state().budgets;
+}
+
+} // namespace cafnode::strategy

@@ -1,0 +1,54 @@
+#pragma once
+
+#include "clients/cpp/recent_map.hpp"
+#include "clients/cpp/records.hpp"
+
+#include <limits>
+#include <set>
+
+namespace cafnode::strategy {
+
+struct topic {
+  market_channel channel = market_channel::ticker;
+  std::string exchange;
+  std::string instrument;
+
+  friend auto operator<=>(const topic&, const topic&) = default;
+};
+
+/// The newest unread state of each channel and each budget, so that nothing is acted on late. Pure.
+class market_buffer {
+public:
+  static constexpr std::size_t trades_max = 1'000; // unread, of one instrument
+
+  void put(ticker news);
+  void put(trade_list news);
+  void put(stale news);
+  void put(budget news);
+  /// An amount of 0 removes a level.
+  void put(const book& change, bool is_snapshot);
+  void forget(const topic& which);
+
+  [[nodiscard]] bool empty() const noexcept { return unread_.empty(); }
+
+  /// What has waited longest. It must not be empty.
+  [[nodiscard]] event take();
+
+  /// Whether a node has said that the exchange lacks this channel.
+  [[nodiscard]] bool is_unknown(const topic& which) const { return unknown_.contains(which); }
+
+private:
+  struct levels {
+    std::map<number, number, std::greater<>> bids;
+    std::map<number, number> asks;
+  };
+
+  event& fresh_slot(topic which);
+
+  /// By topic, or by the pool of a budget: bounded by the subscriptions. A book gets its levels when it is taken.
+  recent_map<std::variant<topic, std::string>, event> unread_{std::numeric_limits<std::size_t>::max()};
+  std::map<topic, levels> books_;
+  std::set<topic> unknown_;
+};
+
+} // namespace cafnode::strategy

@@ -1,0 +1,126 @@
+#pragma once
+
+#include "clients/cpp/records.hpp"
+
+/// The fields of each record under their names in the strategy API: `field(name, member)` is called for each.
+namespace cafnode::strategy {
+
+struct pool_entry {
+  std::string name;
+  std::string home;
+};
+
+/// The result of a login.
+struct welcome {
+  std::string node;
+  bool may_trade = false;
+  bool ready = false;
+  std::int64_t lease_ms = 0;
+  std::optional<std::uint64_t> lease;
+  std::optional<bool> early; // none: a node of an older version
+  std::vector<pool_entry> pools;
+};
+
+struct position_row {
+  std::string key;
+  std::string pool; // empty: a node of an older version sums over all
+  std::string instrument;
+  number size;
+};
+
+void each_field(pool_entry& of, auto field) {
+  field("name", of.name), field("home", of.home);
+}
+
+void each_field(welcome& of, auto field) {
+  field("node", of.node), field("may_trade", of.may_trade), field("ready", of.ready), field("lease_ms", of.lease_ms);
+  field("lease", of.lease), field("early", of.early), field("pools", of.pools);
+}
+
+void each_field(position_row& of, auto field) {
+  field("key", of.key), field("pool", of.pool), field("instrument", of.instrument), field("size", of.size);
+}
+
+void each_field(order& of, auto field) {
+  field("id", of.id), field("order_id", of.order_id), field("key", of.key), field("pool", of.pool);
+  field("instrument", of.instrument), field("side", of.side), field("type", of.type), field("tif", of.tif);
+  field("post_only", of.post_only), field("reduce_only", of.reduce_only), field("label", of.label);
+  field("amount", of.amount), field("price", of.price), field("filled", of.filled);
+  field("average_price", of.average_price), field("status", of.status), field("in_doubt", of.in_doubt);
+  field("cancelling", of.cancelling), field("reason", of.reason), field("text", of.text);
+  field("created_ms", of.created_ms), field("updated_ms", of.updated_ms);
+}
+
+/// Without `position`, which an early fill lacks.
+void each_field(fill& of, auto field) {
+  field("trade_id", of.trade_id), field("id", of.id), field("order_id", of.order_id), field("key", of.key);
+  field("pool", of.pool), field("instrument", of.instrument), field("side", of.side), field("price", of.price);
+  field("amount", of.amount), field("fee", of.fee), field("fee_currency", of.fee_currency), field("maker", of.maker);
+  field("at_ms", of.at_ms);
+}
+
+void each_field(halt& of, auto field) {
+  field("pool", of.pool), field("mode", of.mode), field("scope", of.scope), field("reason", of.reason);
+  field("at_ms", of.at_ms);
+}
+
+void each_field(pool_state& of, auto field) {
+  field("pool", of.pool), field("state", of.state), field("can_trade", of.can_trade), field("healthy", of.healthy);
+  field("total", of.total), field("home", of.home);
+}
+
+void each_field(budget& of, auto field) {
+  field("pool", of.pool), field("orders_left", of.orders_left), field("edits_left", of.edits_left);
+  field("rate_left", of.rate_left), field("complete", of.complete);
+}
+
+void each_field(position_changed& of, auto field) {
+  field("key", of.key), field("pool", of.pool), field("instrument", of.instrument), field("size", of.size);
+  field("certain", of.certain), field("reduce_only", of.reduce_only), field("scope", of.scope);
+  field("cause", of.cause), field("change", of.change), field("at_ms", of.at_ms);
+}
+
+void each_field(ticker& of, auto field) {
+  field("exchange", of.exchange), field("instrument", of.instrument), field("at_ms", of.at_ms);
+  field("bid", of.bid), field("bid_amount", of.bid_amount), field("ask", of.ask), field("ask_amount", of.ask_amount);
+  field("last", of.last), field("mark", of.mark), field("index", of.index);
+  field("received_ms", of.received_ms), field("mark_at_ms", of.mark_at_ms);
+}
+
+void each_field(book& of, auto field) {
+  field("exchange", of.exchange), field("instrument", of.instrument), field("at_ms", of.at_ms);
+  field("bids", of.bids), field("asks", of.asks), field("received_ms", of.received_ms);
+}
+
+void each_field(trade& of, auto field) {
+  field("side", of.side), field("price", of.price), field("amount", of.amount), field("number", of.number);
+  field("at_ms", of.at_ms);
+}
+
+void each_field(trade_list& of, auto field) {
+  field("exchange", of.exchange), field("instrument", of.instrument), field("trades", of.trades);
+  field("missed", of.missed), field("received_ms", of.received_ms), field("at_ms", of.at_ms);
+}
+
+void each_field(stale& of, auto field) {
+  field("channel", of.channel), field("exchange", of.exchange), field("instrument", of.instrument);
+  field("reason", of.reason), field("text", of.text);
+}
+
+void each_field(account_balance& of, auto field) {
+  field("currency", of.currency), field("balance", of.balance), field("equity", of.equity);
+  field("available", of.available);
+}
+
+void each_field(tick_step& of, auto field) {
+  field("above", of.above), field("tick", of.tick);
+}
+
+void each_field(instrument_rules& of, auto field) {
+  field("name", of.name), field("kind", of.kind), field("currency", of.currency), field("state", of.state);
+  field("inverse", of.inverse), field("tick", of.tick), field("tick_steps", of.tick_steps);
+  field("amount_min", of.amount_min), field("amount_step", of.amount_step), field("expires_ms", of.expires_ms);
+  field("value_min", of.value_min), field("unit_size", of.unit_size);
+}
+
+} // namespace cafnode::strategy

@@ -1,0 +1,331 @@
+#include "clients/cpp/session.hpp"
+
+#include "clients/cpp/request_tries.hpp"
+
+#include <algorithm>
+#include <cstdio>
+
+namespace cafnode::strategy {
+
+namespace {
+
+constexpr std::chrono::milliseconds response_grace{500}; // a node answers by timeout_ms; this is for the way back
+constexpr std::chrono::seconds move_wait{3};             // for the responses to new orders; the budget may take 2 s
+constexpr std::chrono::seconds timeout_max{60};
+
+bool says_first(const json::object& params) {
+  const auto* first = params.if_contains("first");
+  return first != nullptr && *first == true;
+}
+
+error bad_option(std::string text) {
+  return {error_kind::refused, "bad_request", std::move(text)};
+}
+
+} // namespace
+
+session::session(boost::asio::any_io_executor executor, client_options options)
+    : executor_{std::move(executor)}, options_{std::move(options)} {
+  if (options_.session.empty())
+    options_.session = random_name(6);
+}
+
+std::optional<error> session::read_options() {
+  if (options_.nodes.empty())
+    return bad_option("give the address of at least one node");
+  if (options_.timeout.count() <= 0 || options_.timeout > timeout_max)
+    return bad_option("timeout is above 0 and at most 60 s");
+  std::vector<node_address> addresses;
+  for (const auto& each : options_.nodes) {
+    auto parsed = parse_address(each);
+    if (!parsed)
+      return parsed.fault();
+    addresses.push_back(std::move(parsed).value());
+  }
+  nodes_ = node_list{addresses};
+  if (std::ranges::none_of(addresses, &node_address::uses_tls))
+    return std::nullopt;
+  auto tls = make_tls_context(options_.ca_file);
+  if (!tls)
+    return tls.fault();
+  tls_ = std::move(tls).value();
+  return std::nullopt;
+}
+
+task<outcome<done>> session::start() {
+  if (std::exchange(is_started_, true))
+    co_return base::failure{bad_option("a client connects once, and changes nodes by itself")};
+  if (auto why = read_options())
+    fail(std::move(*why));
+  const bool is_found = co_await find_node(false);
+  if (!is_found)
+    fail({error_kind::login_failed, "not_live", "no node can be reached: " + faults_});
+  co_await go_home();
+  if (failure_)
+    co_return base::failure{*failure_};
+  start_task(executor_, keep_connected(shared_from_this()));
+  co_return done{};
+}
+
+void session::fail(error why) {
+  if (!failure_)
+    failure_ = std::move(why);
+  for (const auto& each : {std::exchange(connection_, {}), std::exchange(candidate_, {})})
+    if (each)
+      each->close(failure_->text);
+  changed_.notify_all();
+  arrived_.notify_all();
+}
+
+task<void> session::stop() {
+  if (std::exchange(is_stopped_, true))
+    co_return;
+  const bool was_rejected = failure_ && failure_->kind == error_kind::login_failed;
+  const auto last = std::exchange(connection_, {});
+  const on_exit closing{[&last] {
+    if (last)
+      last->close("the client is closed");
+  }};
+  const bool is_lost = !last || !last->is_open();
+  fail({error_kind::refused, "not_live", "the client is closed"});
+  if (is_lost && !login_.node.empty()) // its node may only have been left
+    nodes_.note_login(login_index_, login_, steady::now());
+  // A lease ends only when each node that has taken a login has let go of it.
+  const auto holders = nodes_.holders_besides(is_lost ? "" : login_.node, steady::now());
+  for (const auto index : was_rejected ? node_list::indexes{} : holders) {
+    ++logouts_;
+    start_task(executor_, log_out_at(shared_from_this(), index));
+  }
+  bool is_confirmed = false;
+  if (!is_lost)
+    is_confirmed = co_await log_out(*last);
+  co_await changed_.within(login_wait, [this] { return logouts_ == 0; });
+  if (!inbox_.state().orders.open().empty() && login_.lease_ms != 0 && !(is_confirmed && login_.ready) && !was_rejected)
+    warn("no node could confirm the logout: orders may rest until the cluster ends the lease");
+}
+
+task<void> session::log_out_at(std::shared_ptr<session> self, std::size_t index) {
+  const auto at = std::make_shared<connection>(self->executor_, self->nodes_.address(index), self->tls_,
+                                               [](std::string_view, const json::value&) {});
+  const auto login = co_await log_in(*at, self->options_);
+  if (login)
+    co_await log_out(*at);
+  at->close("the client is closed");
+  --self->logouts_;
+  self->changed_.notify_all();
+}
+
+task<outcome<json::value>> session::call(repeated_call& what) {
+  if (!is_started_)
+    co_return base::failure{error{error_kind::refused, "not_live", "the client is not connected: await connect()"}};
+  const auto deadline = steady::now() + what.timeout;
+  const auto* id = what.params.if_contains("id");
+  request_tries tries{id != nullptr && id->is_string() ? std::string{id->get_string()} : ""};
+  for (auto limit = time_limit::at(deadline); steady::now() < deadline;) {
+    // A new order that loses its response must be repeated, and a repetition waits for the sweep of a new home.
+    const bool is_settled = co_await changed_.until(limit, [this, &what] {
+      return failure_ || (connection_ && connection_->is_open() && !(is_leaving_ && says_first(what.params)));
+    });
+    if (!is_settled || failure_)
+      break;
+    if (what.is_superseded) {
+      tries.supersede();
+      break;
+    }
+    const auto at = connection_;
+    auto result = co_await try_once(*at, what, deadline);
+    if (result)
+      co_return result;
+    if (!tries.take(result.fault()))
+      break;
+    if (result.fault().kind == error_kind::refused && result.fault().reason == "not_master" && nodes_.size() > 1 &&
+        at == connection_)
+      login_.ready = false;
+    co_await at->wait_closed(retry_pause);
+  }
+  co_return base::failure{tries.result(failure_)};
+}
+
+task<outcome<json::value>> session::try_once(connection& at, repeated_call& what, steady::time_point deadline) {
+  const std::size_t counted = says_first(what.params) ? 1 : 0;
+  const bool has_first = what.params.contains("first");
+  if (auto* timeout_ms = what.params.if_contains("timeout_ms"))
+    *timeout_ms = std::max<std::int64_t>(1, (deadline - steady::now()) / std::chrono::milliseconds{1});
+  if (!login_.early) // a node of an older version
+    what.params.erase("first");
+  connection::request sent{at, what.method, what.params};
+  if (has_first)
+    what.params["first"] = false;
+  first_tries_ += counted;
+  const on_exit ended{[this, counted] {
+    first_tries_ -= counted;
+    if (is_leaving_)
+      changed_.notify_all();
+  }};
+  auto limit = time_limit::at(deadline + response_grace);
+  co_return co_await sent.response(limit);
+}
+
+task<void> session::keep_connected(std::shared_ptr<session> self) {
+  while (const auto current = self->connection_) {
+    const bool is_closed = co_await current->wait_closed(retry_pause);
+    if (self->failure_)
+      break;
+    if (is_closed) {
+      co_await self->replace_connection();
+      continue;
+    }
+    if (!self->login_.ready) // it stays in use for cancels until another node is ready
+      co_await self->find_node(true);
+    co_await self->go_home();
+  }
+}
+
+task<void> session::replace_connection() {
+  if (connection_->was_unreadable())
+    co_return fail({error_kind::refused, "other", connection_->close_reason()});
+  warn("leaving " + login_.node + ": " + connection_->close_reason());
+  inbox_.doubt_unlogged();
+  mark_markets_stale();
+  nodes_.pass_over_first();
+  while (!failure_) {
+    const bool is_found = co_await find_node(false);
+    if (is_found)
+      break;
+    co_await changed_.within(retry_pause, [this] { return failure_.has_value(); });
+  }
+}
+
+/// The first node that is ready; else one that can still cancel.
+task<bool> session::find_node(bool only_if_ready) {
+  faults_.clear();
+  std::optional<std::size_t> fallback;
+  const auto order = nodes_.in_turn();
+  for (std::size_t turn = 0; turn < order.size() + (fallback && !only_if_ready ? 1 : 0) && !failure_; ++turn) {
+    const auto index = turn < order.size() ? order[turn] : *fallback;
+    const bool needs_ready = only_if_ready || (turn < order.size() && order.size() > 1);
+    const auto entered = co_await enter(index, needs_ready);
+    if (!entered)
+      faults_ += (faults_.empty() ? "" : "; ") + nodes_.address(index).url() + ": " + entered.fault().text;
+    else if (entered.value())
+      co_return true;
+    else
+      fallback = fallback.value_or(index);
+  }
+  co_return false;
+}
+
+/// Moves to the node that sends the orders of the key's first pool, if that has a home.
+task<void> session::go_home() {
+  if (failure_ || login_.early != true || !login_.ready || login_.pools.empty())
+    co_return;
+  const auto pool = login_.pools.front().name;
+  const auto known = inbox_.state().homes.find(pool);
+  const auto home = known != inbox_.state().homes.end() ? known->second : "";
+  if (home.empty() || home == login_.node || !nodes_.may_seek(home, steady::now()))
+    co_return;
+  for (const auto index : nodes_.candidates_for(home)) {
+    const auto entered = co_await enter(index, true, home);
+    if (failure_ || (entered && entered.value()))
+      co_return;
+  }
+  if (nodes_.note_missed(home, steady::now()))
+    warn("orders take a detour: the home of " + pool + " is " + home +
+         ", which is at none of the addresses that answer");
+}
+
+task<outcome<bool>> session::enter(std::size_t index, bool only_if_ready, std::string only_at) {
+  const auto at = candidate_ = std::make_shared<connection>(
+      executor_, nodes_.address(index), tls_,
+      [this](std::string_view method, const json::value& params) { inbox_.notify(method, params); });
+  const on_exit closing{[this, &at] {
+    candidate_.reset();
+    if (at != connection_)
+      at->close("the client has not stayed");
+  }};
+  const auto given_up = [this, &at](const error& why) {
+    if (!is_inconclusive(why) || at->was_unreadable())
+      fail(why);
+    return base::failure{why};
+  };
+  const auto login = co_await log_in(*at, options_);
+  if (!login)
+    co_return given_up(login.fault());
+  nodes_.note_login(index, login.value(), steady::now());
+  if ((only_if_ready && !login.value().ready) || (!only_at.empty() && only_at != login.value().node))
+    co_return false;
+  co_await leave();
+  const auto subscribed = co_await subscribe(*at, login.value());
+  if (!subscribed || failure_)
+    co_return given_up(failure_ ? *failure_ : subscribed.fault());
+  if (connection_)
+    nodes_.note_login(login_index_, login_, steady::now());
+  nodes_.put_first(login_index_ = index);
+  login_ = login.value();
+  connection_ = at;
+  changed_.notify_all();
+  co_return true;
+}
+
+/// Closes the connection once the new orders on it are answered.
+task<void> session::leave() {
+  const auto former = connection_;
+  if (!former || !former->is_open())
+    co_return;
+  is_leaving_ = true;
+  const on_exit ended{[this] { is_leaving_ = false; }};
+  co_await changed_.within(move_wait, [this] { return first_tries_ == 0 || !login_.ready || failure_; });
+  if (failure_) // `stop` needs it for the logout
+    co_return;
+  former->close("the client is changing nodes");
+  mark_markets_stale();
+}
+
+task<outcome<done>> session::subscribe(connection& at, const welcome& as) {
+  auto limit = time_limit::patient(login_wait);
+  inbox_.note_login(as);
+  if (as.ready) {
+    connection::request orders{at, "orders.subscribe", inbox_.resume(),
+                               [this](const json::value& result) { inbox_.begin_stream(result); }};
+    json::object params;
+    params["budget"] = subscribed_.has_budget;
+    connection::request status{at, "status.subscribe", params};
+    const auto stream = co_await orders.response(limit);
+    if (!stream)
+      co_return base::failure{stream.fault()};
+    const auto told = co_await status.response(limit);
+    if (!told && told.fault().kind != error_kind::refused) // a node of an older version refuses it
+      co_return base::failure{told.fault()};
+  }
+  if (as.lease)
+    inbox_.note_lease(as.lease);
+  // Channels that do not exist must not take the places of those that do.
+  std::vector<std::pair<topic, json::object>> markets{subscribed_.markets.begin(), subscribed_.markets.end()};
+  std::ranges::stable_partition(markets, [this](const auto& each) { return !inbox_.market().is_unknown(each.first); });
+  std::deque<connection::request> requests;
+  for (const auto& each : markets)
+    requests.emplace_back(at, "market.subscribe", each.second);
+  for (std::size_t each = 0; each < markets.size(); ++each) {
+    const auto result = co_await requests[each].response(limit);
+    const auto& which = markets[each].first;
+    if (!result && result.fault().kind != error_kind::refused)
+      co_return base::failure{result.fault()};
+    if (!result)
+      inbox_.mark_stale({which.channel, which.exchange, which.instrument, result.fault().reason, result.fault().text});
+  }
+  co_return done{};
+}
+
+void session::mark_markets_stale() {
+  for (const auto& [which, params] : subscribed_.markets)
+    inbox_.mark_stale({which.channel, which.exchange, which.instrument, "not_live", "the client is changing nodes"});
+}
+
+void session::warn(const std::string& text) const {
+  if (options_.warn)
+    options_.warn(text);
+  else
+    std::fputs(("cafnode: " + text + "\n").c_str(), stderr);
+}
+
+} // namespace cafnode::strategy

@@ -1,0 +1,96 @@
+#pragma once
+
+#include "clients/cpp/inbox.hpp"
+#include "clients/cpp/login.hpp"
+#include "clients/cpp/node_list.hpp"
+
+namespace cafnode::strategy {
+
+/// A request as it is repeated. The session sets `timeout_ms` and `first` anew for each try, where `params` has them.
+struct repeated_call {
+  std::string method;
+  json::object params;
+  steady::duration timeout;
+  bool is_superseded = false; // may be set while it waits: then it is not tried again
+};
+
+/// What is subscribed to again at each node.
+struct subscriptions {
+  std::map<topic, json::object> markets;
+  bool has_budget = false;
+};
+
+/// Keeps a login at one of several nodes, goes to the pool's home, and repeats requests at the next node.
+class session : public std::enable_shared_from_this<session> {
+public:
+  static constexpr std::chrono::milliseconds retry_pause{250}; // between two tries, and two rounds over the nodes
+
+  session(boost::asio::any_io_executor executor, client_options options);
+
+  [[nodiscard]] task<outcome<done>> start();
+  /// Logs out, so that the orders are cancelled at once.
+  [[nodiscard]] task<void> stop();
+  /// Ends without a word to the nodes. Requests fail with `why`, unless there is an earlier failure.
+  void fail(error why);
+
+  /// Tries until there is an outcome, or the time is over.
+  [[nodiscard]] task<outcome<json::value>> call(repeated_call& what);
+
+  [[nodiscard]] const boost::asio::any_io_executor& executor() const noexcept { return executor_; }
+
+  [[nodiscard]] const client_options& options() const noexcept { return options_; }
+
+  /// The result of the last login.
+  [[nodiscard]] const welcome& login() const noexcept { return login_; }
+
+  [[nodiscard]] const std::optional<error>& failure() const noexcept { return failure_; }
+
+  [[nodiscard]] inbox& events() noexcept { return inbox_; }
+
+  [[nodiscard]] subscriptions& subscribed() noexcept { return subscribed_; }
+
+  /// Is notified when the inbox changes, and at a failure.
+  [[nodiscard]] wakeup& arrived() noexcept { return arrived_; }
+
+  /// Is notified when the connection changes, and at a failure.
+  [[nodiscard]] wakeup& changed() noexcept { return changed_; }
+
+private:
+  using link = std::shared_ptr<connection>;
+
+  [[nodiscard]] std::optional<error> read_options();
+  [[nodiscard]] task<outcome<json::value>> try_once(connection& at, repeated_call& what, steady::time_point deadline);
+  [[nodiscard]] static task<void> keep_connected(std::shared_ptr<session> self);
+  [[nodiscard]] task<void> replace_connection();
+  [[nodiscard]] task<bool> find_node(bool only_if_ready);
+  [[nodiscard]] task<void> go_home();
+  /// True: it is the connection now. False: that node is not ready, or has another name.
+  [[nodiscard]] task<outcome<bool>> enter(std::size_t index, bool only_if_ready, std::string only_at = {});
+  [[nodiscard]] task<void> leave();
+  [[nodiscard]] task<outcome<done>> subscribe(connection& at, const welcome& as);
+  [[nodiscard]] static task<void> log_out_at(std::shared_ptr<session> self, std::size_t index);
+  void mark_markets_stale();
+  void warn(const std::string& text) const;
+
+  boost::asio::any_io_executor executor_;
+  client_options options_;
+  node_list nodes_{{}};
+  tls_context tls_;
+  wakeup arrived_;
+  wakeup changed_;
+  inbox inbox_{[this] { arrived_.notify_all(); }};
+  subscriptions subscribed_;
+  welcome login_;
+  std::size_t login_index_ = 0;
+  link connection_;
+  link candidate_;     // that is being entered
+  std::string faults_; // of the last round over the nodes
+  std::optional<error> failure_;
+  std::size_t first_tries_ = 0; // of new orders, without a response
+  std::size_t logouts_ = 0;     // under way at former nodes
+  bool is_started_ = false;
+  bool is_stopped_ = false;
+  bool is_leaving_ = false;
+};
+
+} // namespace cafnode::strategy
