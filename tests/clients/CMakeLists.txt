@@ -1,3 +1,5 @@
+add_subdirectory(cpp)
+
 # Public client libraries, changed only in the address, against exchange-sim. Skipped where they cannot be installed.
 add_test(NAME clients.ccxt
   COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/run_ccxt.py"

@@ -61,7 +61,8 @@ cafnode_script_test(strategy_failover ${CAFNODE_CLIENT_PYTHON}
            the_client_leaves_a_frozen_node the_client_renews_only_for_a_live_loop
            the_client_is_current_and_cancels_without_a_majority)
 add_test(NAME python_client COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/python_client.py")
-set_tests_properties(python_client PROPERTIES LABELS unit TIMEOUT 60)
+add_test(NAME client_rules COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/client_rules.py")
+set_tests_properties(python_client client_rules PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME three_machines COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/three_machines.py"
                                      $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(three_machines PROPERTIES LABELS "e2e;full" TIMEOUT 180 SKIP_RETURN_CODE 77)

@@ -7,7 +7,6 @@ import itertools
 import json
 import signal
 import subprocess
-import unittest.mock
 
 import websockets
 
@@ -18,7 +17,6 @@ from real_processes import exchange, expect
 from shadow_client import audit
 
 import cafnode
-from cafnode.connection import Connection, Disconnected
 from cafnode.order_watch import CATCH_UP_SECONDS
 
 DIRECT = [("durability: quorum ", "durability: direct ")]
@@ -271,30 +269,46 @@ async def a_home_that_thaws_cancels_nothing(binaries):
             reader.cancel()
 
 
+@contextlib.asynccontextmanager
+async def tapped(url, requests):
+    """Gives another address of a node, and adds what is sent there to `requests`."""
+    async def copy(source, target, into):
+        with contextlib.suppress(websockets.ConnectionClosed):
+            async for text in source:
+                into.append(json.loads(text))
+                await target.send(text)
+        await target.close()
+
+    async def relay(client, *_):
+        async with websockets.connect(url) as node:
+            await asyncio.gather(copy(client, node, requests), copy(node, client, []))
+    async with websockets.serve(relay, "127.0.0.1", 0) as server:
+        yield f"127.0.0.1:{next(iter(server.sockets)).getsockname()[1]}"
+
+
 async def a_client_that_follows_its_home_repeats_no_new_order(binaries):
     """Its orders wait for the rate budget, so one is under way whenever the client moves."""
     with trading_nodes(binaries, changes=DIRECT) as nodes:
-        async with client_of(nodes, nodes.key("bot")) as client:
+        async with contextlib.AsyncExitStack() as stack:
+            requests = []
+            urls = [await stack.enter_async_context(tapped(nodes.url(name), requests)) for name in ALL]
+            client = await stack.enter_async_context(cafnode.Client(urls, "bot", nodes.key("bot"), lease=30))
             await warm_up_client(nodes, client)
-            other, lost, call = next(name for name in ALL if name != client.node), [], Connection.call
-
-            async def watched_call(connection, method, params, first=None):
-                try:
-                    return await call(connection, method, params, first)
-                except Disconnected:
-                    lost.append(method)
-                    raise
+            other = next(name for name in ALL if name != client.node)
 
             async def take_for_ever():
                 while True:
                     with contextlib.suppress(cafnode.Refused):
                         await client.place(BTC, "buy", 10, 30_000, tif="ioc")
-            with unittest.mock.patch.object(Connection, "call", watched_call):
-                taker = asyncio.create_task(take_for_ever())
-                await asyncio.to_thread(nodes.ctl, f"conn move quotes-1 {other}")
-                await eventually("the client is at the new home", lambda: client.node == other)
-                taker.cancel()
-            expect("order.place" not in lost, "an order has lost its response")
+            requests.clear()
+            taker = asyncio.create_task(take_for_ever())
+            await asyncio.to_thread(nodes.ctl, f"conn move quotes-1 {other}")
+            await eventually("the client is at the new home", lambda: client.node == other)
+            moved = len(requests)
+            await eventually("it places there", lambda: "order.place" in [each["method"] for each in requests[moved:]])
+            taker.cancel()
+            firsts = {each["params"]["first"] for each in requests if each["method"] == "order.place"}
+            expect(firsts == {True}, "an order was repeated")
 
 
 async def a_halt_recalls_the_home(binaries):

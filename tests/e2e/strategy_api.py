@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import json
+import os
 import ssl
 import subprocess
 import sys
@@ -257,7 +258,9 @@ async def the_manuals_strategy_runs(binaries):
     with trading_nodes(binaries, is_alone=True) as nodes:
         environment = {"PYTHONPATH": str(ROOT / "clients/python"), "CAF_KEY": "first",
                        "CAF_SECRET": nodes.key("first", "--max-position 100"), "CAF_GATEWAY": nodes.url()}
-        with subprocess.Popen([sys.executable, "-B", "-c", program], env=environment, stdout=subprocess.PIPE) as first:
+        built = os.environ.get("CAFNODE_FIRST_STRATEGY")  # the same program from the guide to the C++ client
+        command = [built] if built else [sys.executable, "-B", "-c", program]
+        with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE) as first:
             def has_ended():
                 for each in nodes.book():
                     with contextlib.suppress(failed):  # the market has filled it first

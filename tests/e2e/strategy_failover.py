@@ -214,6 +214,28 @@ async def the_client_renews_only_for_a_live_loop(binaries):
             expect(isinstance(ended[0], cafnode.LoginFailed), f"a revoked key ends the loop: {ended}")
 
 
+async def the_client_reads_the_account_and_the_market(binaries):
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        async with cafnode.Client(nodes.url(), "bot", nodes.key("bot"), lease=30) as client:
+            events = client.events()
+            await client.subscribe("book", BTC.lower(), depth=2)
+            expect(len((await next_event(events, cafnode.Book)).bids) == 2, "the book has its depth")
+            await client.unsubscribe("book", BTC.lower())
+            await client.subscribe("trades", BTC)
+            await next_event(events, cafnode.Trades, lambda each: each.trades)
+            rules = await client.instrument(BTC)
+            expect(rules in await client.instruments("future") and rules.least_amount(50_000) == 10, f"it is {rules}")
+            unlisted = (await asyncio.gather(client.instrument("NO-SUCH"), return_exceptions=True))[0]
+            expect(unlisted.reason == "unknown_instrument", f"an unknown name gives {unlisted!r}")
+            taken = await client.place(BTC, "sell", 20, type="market", label="mine")
+            expect((await client.order(taken.id)).label == "mine", "an order is found by the ID that it was given")
+            expect([(each.id, each.position) for each in await client.fills()][-1] == (taken.id, -20), "its fill")
+            expect((await client.account_positions())[BTC] == client.position(BTC, "quotes") == -20, "its position")
+            expect("BTC" in [each.currency for each in await client.balances()], "the account has a balance")
+            expect((await client.call("market.unsubscribe", channel="book", instrument=BTC)) ==
+                   {"was_subscribed": False}, "the book was unsubscribed")
+
+
 @contextlib.contextmanager
 def installed_client():
     """The folder that pip has installed the client into; its source where there is no pip to do it offline."""
@@ -229,11 +251,16 @@ def installed_client():
 
 
 async def the_example_quotes_through_the_loss_of_a_region(binaries):
-    with trading_nodes(binaries) as nodes, installed_client() as path:
-        environment = {"PYTHONPATH": str(path), "CAF_KEY": "maker", "CAF_SECRET": nodes.key("maker", "--collar 2"),
-                       "CAF_GATEWAY": ",".join(nodes.url(name) for name in ALL)}
-        maker = subprocess.Popen([sys.executable, "-B", CLIENT / "examples/market_maker.py"],
-                                 env=os.environ | environment)
+    with installed_client() as path:
+        await quote_through_the_loss_of_a_region(binaries, [sys.executable, "-B", CLIENT / "examples/market_maker.py"],
+                                                 PYTHONPATH=str(path))
+
+
+async def quote_through_the_loss_of_a_region(binaries, command, **environment):
+    with trading_nodes(binaries) as nodes:
+        environment |= {"CAF_KEY": "maker", "CAF_SECRET": nodes.key("maker", "--collar 2"),
+                        "CAF_GATEWAY": ",".join(nodes.url(name) for name in ALL)}
+        maker = subprocess.Popen(command, env=os.environ | environment)
 
         def quotes():
             """The prices of its bid and ask, by the exchange's audit log."""
@@ -262,4 +289,5 @@ if __name__ == "__main__":
         two_nodes_share_the_last_room, a_stream_resumes_at_another_node, a_lease_ends_with_its_node,
         a_halt_outlives_the_cluster, the_client_cancels_all_truly_and_spares_the_exit,
         the_client_leaves_a_frozen_node, the_client_renews_only_for_a_live_loop,
-        the_client_is_current_and_cancels_without_a_majority, the_example_quotes_through_the_loss_of_a_region])
+        the_client_reads_the_account_and_the_market, the_client_is_current_and_cancels_without_a_majority,
+        the_example_quotes_through_the_loss_of_a_region])

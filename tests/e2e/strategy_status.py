@@ -122,7 +122,7 @@ async def a_blocked_handler_hears_of_its_lease_first(binaries):
             await next_event(events, cafnode.Snapshot)
             await client.subscribe("ticker", BTC)
             await asyncio.sleep(0.3)  # a ticker waits in the inbox
-            time.sleep(2)
+            getattr(client, "block", time.sleep)(2)  # the C++ client has a process of its own
             first, ticker = await anext(events), await next_event(events, cafnode.Ticker)
             expect(first == cafnode.LeaseEnded(), f"the first event is {first}")
             expect(time.time() * 1000 - ticker.received_ms < 1500, f"the ticker is from before the block: {ticker}")
