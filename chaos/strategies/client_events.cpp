@@ -1,5 +1,7 @@
 #include "chaos/strategies/client_events.hpp"
 
+#include "clients/cpp/decode.hpp"
+
 #include <boost/json/value.hpp>
 
 namespace cafnode::chaos {
@@ -76,6 +78,29 @@ told_order order_in(const boost::json::object& params) {
     told.trade_id = text_at(*fill, "trade_id");
   if (params.contains("epoch"))
     told.view.version = {params.at("epoch").to_number<std::uint64_t>(), params.at("record").to_number<std::uint64_t>()};
+  return told;
+}
+
+std::optional<told_order> show_to_strategy(strategy::order_table& table, const boost::json::object& params,
+                                           told_order told, bool is_early) {
+  std::optional<strategy::fill> fill;
+  if (const auto* fields = params.if_contains("fill"); fields != nullptr)
+    fill = strategy::read_as<strategy::fill>(*fields);
+  if (fill && !table.is_new_fill(*fill))
+    fill.reset();
+  std::optional<strategy::order_version> version;
+  if (params.contains("epoch"))
+    version = {told.view.version.epoch, told.view.version.record};
+  told.trade_id = fill ? fill->trade_id : "";
+  std::vector<strategy::event> events;
+  table.take(strategy::read_as<strategy::order>(params.at("order")), version, is_early, std::move(fill), events);
+  if (events.empty())
+    return std::nullopt;
+  const auto& shown = std::get<strategy::order>(events.back());
+  told.view.status = status_named(name_of(shown.status));
+  told.view.terms.amount = shown.amount;
+  told.view.terms.price = shown.price.value_or(base::numeric{});
+  told.view.filled = shown.filled;
   return told;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/strategies/strategy_history.hpp"
+#include "clients/cpp/order_table.hpp"
 
 #include <boost/json/object.hpp>
 
@@ -12,6 +13,11 @@ namespace cafnode::chaos {
 
 /// From the parameters of any notification of an order or a fill, or from a result that has an order.
 [[nodiscard]] told_order order_in(const boost::json::object& params);
+
+/// Merges `told`, which was read from `params`, as the C++ client does. Gives its status, terms and fills as a strategy
+/// is shown them; none: it is shown nothing new.
+[[nodiscard]] std::optional<told_order>
+show_to_strategy(strategy::order_table& table, const boost::json::object& params, told_order told, bool is_early);
 
 /// Gives each event that a client has read the fields that the API does not carry, from the event of the same key and
 /// number in the nodes' own streams. One that no node has stays as it is, and the checker finds it.

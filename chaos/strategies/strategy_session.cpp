@@ -59,7 +59,7 @@ void strategy_session::start() {
   node_start_ = lease_ = 0;
   hangs_until_ = {};
   reading_.reset();
-  merger_ = {};
+  shown_.emplace();
   tap_ = std::make_shared<session_tap>(world_, history_, traits_);
   client_.emplace(world_,
                   client_login{key(), secret_of_key(key()), session(), traits_.timeout, first_node,
@@ -155,7 +155,7 @@ void strategy_session::merge(const boost::json::object& params, bool is_early) {
     history_.teeth["told_beside_successor"] +=
         home != nullptr && !home->unswept.keys.empty() && view.version.epoch < home->epoch ? 1 : 0;
   }
-  if (auto shown = merger_.take(std::move(told), is_early))
+  if (auto shown = show_to_strategy(*shown_, params, std::move(told), is_early))
     history_.merged.push_back(std::move(*shown));
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "chaos/strategies/gateway_client.hpp"
-#include "chaos/strategies/order_merger.hpp"
 #include "chaos/strategies/session_tap.hpp"
+#include "clients/cpp/order_table.hpp"
 
 namespace cafnode::chaos {
 
@@ -73,8 +73,8 @@ private:
   std::optional<std::size_t> reading_; // its place in the history
   base::time_point hangs_until_{};
   std::shared_ptr<session_tap> tap_;
-  order_merger merger_;
-  std::optional<gateway_client> client_; // none: it has died or left
+  std::optional<strategy::order_table> shown_; // the C++ client's own; made anew with each process
+  std::optional<gateway_client> client_;       // none: it has died or left
 };
 
 } // namespace cafnode::chaos
