@@ -11,9 +11,20 @@ cafnode_program(caf-bench PRECOMPILED caf
           bare_relay.cpp gateway_bench.cpp gateway_fixture.cpp strategy_wire.cpp
           egress_bench.cpp proxy_choice_bench.cpp proxy_heartbeat_bench.cpp proxy_kill_bench.cpp
           edits_bench.cpp foresight_bench.cpp health_week.cpp stop_bench.cpp continents_bench.cpp
+          counts_bench.cpp order_round.cpp
   DEPS cafnode::chaos_run cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
        cafnode::chaos_group cafnode::chaos_processes cafnode::egress_core cafnode::pool_topology
        cafnode::venues cafnode::net cafnode::orders cafnode::store Boost::json simdjson::simdjson fmt::fmt)
 if(CAFNODE_SANITIZE) # there it would measure the sanitizers
   set_target_properties(caf-bench PROPERTIES EXCLUDE_FROM_ALL ON)
+endif()
+
+# For `caf-bench counts`, which finds it beside itself.
+find_path(CAFNODE_CALLGRIND_HEADERS valgrind/callgrind.h)
+if(CAFNODE_CALLGRIND_HEADERS AND NOT CAFNODE_SANITIZE)
+  add_library(caf-bench-spans MODULE span_counter.cpp)
+  target_link_libraries(caf-bench-spans PRIVATE cafnode_warnings)
+  target_include_directories(caf-bench-spans SYSTEM PRIVATE "${CAFNODE_CALLGRIND_HEADERS}")
+  set_target_properties(caf-bench-spans PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
+  add_dependencies(caf-bench caf-bench-spans)
 endif()

@@ -1,3 +1,4 @@
+#include "bench/counts_bench.hpp"
 #include "bench/guarded_run.hpp"
 #include "bench/heartbeat_bench.hpp"
 #include "bench/report.hpp"
@@ -164,6 +165,16 @@ void add_gateway(CLI::App& app, gateway_options* options, std::function<report()
   gateway->callback([options, &bench] { bench = [options] { return run_gateway(*options); }; });
 }
 
+void add_counts(CLI::App& app, std::function<report()>& bench) {
+  const auto options = std::make_shared<counts_options>();
+  auto* counts =
+      app.add_subcommand("counts", "Instructions and allocations of an order and a heartbeat; needs valgrind");
+  counts->add_option("--rounds", options->rounds, "Of each case")->check(CLI::Range(1, 1'000))->capture_default_str();
+  counts->add_option("--profiles", options->profiles, "A folder in which to keep callgrind's file of each span")
+      ->check(CLI::ExistingDirectory);
+  counts->callback([options, &bench] { bench = [options] { return run_counts(*options); }; });
+}
+
 void add_egress(CLI::App& app, egress_options* options, std::function<report()>& bench) {
   auto* egress = app.add_subcommand("egress", "Heartbeats through a proxy, the loss of one, and the choice among many");
   egress->add_option("--case", options->cases, "All unless said")
@@ -261,6 +272,7 @@ int run(int argc, char** argv) {
   add_pools(app, &sizes.pools, bench);
   add_dashboard(app, &sizes.dashboard, bench);
   add_gateway(app, &sizes.gateway, bench);
+  add_counts(app, bench);
   add_egress(app, &sizes.egress, bench);
   add_foresight(app, &sizes.foresight, bench);
 

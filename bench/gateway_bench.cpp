@@ -2,8 +2,8 @@
 
 #include "bench/contest.hpp"
 #include "bench/continents_bench.hpp"
-#include "bench/gateway_fixture.hpp"
 #include "bench/order_exchange.hpp"
+#include "bench/order_round.hpp"
 #include "runtime/base/time.hpp"
 
 #include <fmt/format.h>
@@ -157,36 +157,6 @@ bench_case tick_case(gateway_fixture& fixture, std::string name, std::size_t rou
                       alternate(fixture, rounds, gateway_warm_up, [&](passer at) { return reader.tick_us(at); }), 1.2);
 }
 
-std::string order_params(std::int64_t price) {
-  return fmt::format(R"({{"instrument":"BTC-PERPETUAL","side":"buy","amount":10,"price":{},"tif":"ioc"}})", price);
-}
-
-/// From the strategy's write until the exchange has the order. It is answered, and over, before the next one.
-double place_us(gateway_fixture& fixture, passer at, strategy_wire& strategy, std::uint64_t number) {
-  const auto price = gateway_fixture::mark_price - static_cast<std::int64_t>(number % 1'000);
-  const auto request =
-      fmt::format(R"({{"jsonrpc":"2.0","id":{},"method":"order.place","params":{}}})", number, order_params(price));
-  auto& exchange = fixture.exchange(at, "orders");
-  std::string_view order;
-  const auto took = microseconds_after_rest([&] {
-    strategy.write(request);
-    for (order = exchange.read(); !asks_for("\"price\":", order); order = exchange.read())
-      exchange.write(reply_to(order));
-  });
-  require(value_of("\"price\":", order) == std::to_string(price), "another order arrived than the one that was placed");
-  exchange.write(ended_order(order, number));
-  // The node also tells the strategy's stream that the order has begun and ended, before or after its response.
-  for (bool is_answered = false, has_ended = at != passer::ours; !is_answered || !has_ended;) {
-    const auto message = strategy.read();
-    const bool is_event = asks_for(R"("method":"order")", message);
-    require(is_event || asks_for(fmt::format(R"("id":{},"result":)", number), message),
-            fmt::format("an order got {}", message));
-    is_answered = is_answered || !is_event;
-    has_ended = has_ended || (is_event && asks_for(R"("status":"cancelled")", message));
-  }
-  return took;
-}
-
 bench_case gateway_place_case(gateway_fixture& fixture, std::size_t rounds) {
   std::map<passer, strategy_wire> strategies;
   for (const auto at : all_passers)
@@ -206,7 +176,10 @@ bench_case gateway_place_case(gateway_fixture& fixture, std::size_t rounds) {
       marks.tick_us(passer::ours);
       marked = base::clock::now();
     }
-    return place_us(fixture, at, strategies.at(at), ++number);
+    order_round round{fixture, at, strategies.at(at), ++number};
+    const auto took = microseconds_after_rest([&round] { round.send(); });
+    round.answer(); // it is over before the next one
+    return took;
   });
   require_collar();
   return latency_case("place", std::move(times_us), 1.5);

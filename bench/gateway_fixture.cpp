@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <fstream>
 #include <poll.h>
 #include <sys/socket.h>
@@ -48,7 +49,7 @@ std::string book_side(std::int64_t step) {
 
 } // namespace
 
-gateway_fixture::gateway_fixture()
+gateway_fixture::gateway_fixture(std::vector<std::string> launcher)
     : folder_{std::filesystem::temp_directory_path()}, listener_{listen_on_loopback(exchange_port_)} {
   raise_file_limit();
   stay_on_processor(1);
@@ -63,7 +64,7 @@ gateway_fixture::gateway_fixture()
   }
   for (const auto at : all_passers)
     changes_[at] = first_change;
-  start_node();
+  start_node(std::move(launcher));
   stay_on_processor(0);
   serve_until("the node connects", [this] { return channels_.contains({passer::ours, "orders"}); });
   make_key();
@@ -74,7 +75,11 @@ gateway_fixture::~gateway_fixture() {
   leave_processor();
 }
 
-void gateway_fixture::start_node() {
+std::filesystem::path gateway_fixture::program_folder() {
+  return std::filesystem::read_symlink("/proc/self/exe").parent_path();
+}
+
+void gateway_fixture::start_node(std::vector<std::string> command) {
   ::setenv("CAF_BENCH_SECRET", "secret", 1);
   static_cast<void>(base::descriptor{listen_on_loopback(gateway_port_)});
   std::ofstream{folder_.path() + "/node.yaml"} << fmt::format(R"(apiVersion: caf-node/v1
@@ -93,9 +98,9 @@ exchanges:
     connections: [{{name: quotes}}]
 )",
                                                               folder_.path(), gateway_port_, exchange_port_);
-  auto node = chaos::program::run({std::filesystem::read_symlink("/proc/self/exe").parent_path() / "caf-node",
-                                   {"--config", folder_.path() + "/node.yaml"},
-                                   folder_.path() + "/node.log"});
+  command.insert(command.end(), {program_folder() / "caf-node", "--config", folder_.path() + "/node.yaml"});
+  auto node =
+      chaos::program::run({command.front(), {command.begin() + 1, command.end()}, folder_.path() + "/node.log"});
   require(node.has_value(), "caf-node does not start");
   node_ = std::move(node).value();
 }
@@ -111,7 +116,7 @@ void gateway_fixture::make_key() {
 }
 
 void gateway_fixture::serve_until(std::string_view what, const std::function<bool()>& holds) {
-  const auto until = base::clock::now() + std::chrono::seconds{20};
+  const auto until = base::clock::now() + std::chrono::seconds{60}; // under valgrind a node starts slowly
   for (serve(); !holds(); serve()) {
     if (!node_.is_running() || base::clock::now() > until) {
       std::string log;
@@ -220,6 +225,24 @@ std::string gateway_fixture::next_change(passer at) {
                     fmt::format(R"(["change",{}.0,{}.0],["new",{}.5,50.0],["delete",{}.5,0.0])", mark_price - 1, amount,
                                 between(id), between(id - 1)),
                     fmt::format(R"(["change",{}.0,{}.0])", mark_price + 1, amount));
+}
+
+void gateway_fixture::wait_for_rest() const {
+  constexpr int looks_needed = 3; // a thread may wake one that was just looked at
+  const auto is_asleep = [](const std::filesystem::directory_entry& thread) {
+    std::string line;
+    std::getline(std::ifstream{thread.path() / "stat"}, line);
+    return line.find(") S ") != std::string::npos;
+  };
+  const auto until = base::clock::now() + std::chrono::seconds{20};
+  for (int looks = 0; looks < looks_needed;) {
+    require(base::clock::now() < until, "the node does not come to rest");
+    std::this_thread::sleep_for(std::chrono::milliseconds{1});
+    looks =
+        std::ranges::all_of(std::filesystem::directory_iterator{fmt::format("/proc/{}/task", node_.id())}, is_asleep)
+            ? looks + 1
+            : 0;
+  }
 }
 
 double gateway_fixture::node_bytes() const {

@@ -24,7 +24,8 @@ class gateway_fixture {
 public:
   static constexpr std::int64_t mark_price = 60'000;
 
-  gateway_fixture();
+  /// `launcher` is a command, with its arguments, that the node runs under.
+  explicit gateway_fixture(std::vector<std::string> launcher = {});
   gateway_fixture(const gateway_fixture&) = delete;
   gateway_fixture& operator=(const gateway_fixture&) = delete;
   ~gateway_fixture();
@@ -49,11 +50,16 @@ public:
   /// Sends a request to the node, and serves until the response comes.
   [[nodiscard]] std::string call(strategy_wire& strategy, std::string_view method, std::string_view params);
 
+  /// Until each thread of the node sleeps. It does not serve meanwhile.
+  void wait_for_rest() const;
+
+  [[nodiscard]] static std::filesystem::path program_folder();
+
   /// The node's resident memory that no file backs.
   [[nodiscard]] double node_bytes() const;
 
 private:
-  void start_node();
+  void start_node(std::vector<std::string> command);
   void make_key();
   void serve_until(std::string_view what, const std::function<bool()>& holds);
   void answer(order_wire& wire, std::string_view request);

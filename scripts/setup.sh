@@ -45,7 +45,7 @@ test_packages() {
 # Wanted only for --full; where the archive has no such package, that step of the full run is skipped and says so.
 full_packages() {
   printf '%s\n' clang clang-format-14 erlang-base iproute2 nftables libraft-dev clang-tidy flake8 mypy shellcheck
-  printf '%s\n' lintian systemd zsh fish libtcmalloc-minimal4
+  printf '%s\n' lintian systemd zsh fish libtcmalloc-minimal4 valgrind
   printf '%s\n' etcd-server etcd-client # the tests start their own members; the package's service is not used
   if ! command -v promtool >/dev/null; then
     if available promtool; then printf '%s\n' promtool; else printf '%s\n' prometheus; fi

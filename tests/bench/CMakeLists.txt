@@ -15,4 +15,13 @@ if(NOT CAFNODE_SANITIZE) # there caf-bench is not built
   add_test(NAME bench_program_all COMMAND ${bench_program})
   set_tests_properties(bench_program bench_program_all PROPERTIES LABELS bench TIMEOUT 120)
   cafnode_extended(bench_program_all)
+
+  set(other_build "")
+  if(NOT "${CMAKE_BUILD_TYPE} ${CMAKE_UNITY_BUILD} ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}"
+     MATCHES "^Release ON GNU 12" OR NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+    set(other_build --other-build)
+  endif()
+  add_test(NAME counts COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/counts_test.py"
+                               $<TARGET_FILE:caf-bench> ${other_build})
+  set_tests_properties(counts PROPERTIES LABELS bench TIMEOUT 300 SKIP_RETURN_CODE 77)
 endif()
