@@ -4,16 +4,16 @@ if(CAFNODE_SANITIZE)
   set(cafnode_package_flags "-fsanitize=${CAFNODE_SANITIZE} -fno-sanitize-recover=all -fno-sanitize=null,vptr")
 endif()
 
-foreach(check IN ITEMS installed headers library_only subproject)
+foreach(check IN ITEMS installed headers library_only subproject client)
   add_test(NAME package.${check}
-    COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/package_test.py" ${check}
+    COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/package_test.py" ${check}
       --source "${PROJECT_SOURCE_DIR}" --build "${PROJECT_BINARY_DIR}" --work "${PROJECT_BINARY_DIR}/package/${check}"
       --cmake "${CMAKE_COMMAND}" --generator "${CMAKE_GENERATOR}" --compiler "${CMAKE_CXX_COMPILER}"
       --c-compiler "${CMAKE_C_COMPILER}" --build-type "${CMAKE_BUILD_TYPE}" "--flags=${cafnode_package_flags}"
       "--ccache=${CAFNODE_CCACHE}")
   set_tests_properties(package.${check} PROPERTIES LABELS package TIMEOUT 300)
 endforeach()
-cafnode_extended(package.library_only package.subproject)
+cafnode_extended(package.library_only package.subproject package.client)
 
 # The programs as operators have them.
 add_test(NAME package.alert_rules COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/monitoring_test.py" rules)

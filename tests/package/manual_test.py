@@ -21,7 +21,7 @@ from real_processes import exchange, expect, failed  # noqa: E402
 
 PYTHON = "/usr/bin/python3"
 FOR_CONTRIBUTORS = ("CONTRIBUTING.md", "docs/internals/")
-NEEDS_A_CHECKOUT = re.compile(r"(build|runtime|scripts|sim|tests|var|web)/|.*\.[ch]pp$")
+NEEDS_A_CHECKOUT = re.compile(r"(build|clients/cpp|runtime|scripts|sim|tests|var|web)(/|$)|.*\.[ch]pp$")
 PATH = re.compile(r"(?<![\w./-])(?:\./)?(/?[\w-]+(?:/[\w.-]*[\w-])+)")
 
 

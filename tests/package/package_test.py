@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 """Checks the library as its users have it.
 
-    package_test.py installed | headers | library_only | subproject   --source DIR --build DIR --work DIR ...
+    package_test.py installed | headers | library_only | subproject | client   --source DIR --build DIR --work DIR ...
 
 installed      installs the library, moves the installed tree, builds docs/examples against it from a copy elsewhere,
                and compares what it prints with its page
 headers        exactly those of cmake/installed_headers.txt are installed, and they need no other of ours
 library_only   the library configures with nothing there but what it needs
 subproject     another project links it, compiles against it, and keeps its own settings
+client         the C++ client configures alone; the program of its guide builds against it as installed, and trades
 """
 import argparse
 import os
@@ -82,9 +83,9 @@ def write_project(folder, languages, *lines):
     return folder
 
 
-def install_and_move(args):
+def install_and_move(args, component="supervision"):
     first, moved = args.work / "first", args.work / "moved"
-    run(args.cmake, "--install", args.build, "--component", "supervision", "--prefix", first)
+    run(args.cmake, "--install", args.build, "--component", component, "--prefix", first)
     first.rename(moved)
     return moved
 
@@ -155,7 +156,7 @@ def installed(args):
 
 
 def headers(args):
-    for component in ("supervision", "heartbeat"):
+    for component in ("supervision", "heartbeat", "client"):
         run(args.cmake, "--install", args.build, "--component", component, "--prefix", args.work)
     include = args.work / "include" / "cafnode"
     found = {os.path.relpath(path, include) for path in (args.work / "include").rglob("*") if path.is_file()}
@@ -198,9 +199,24 @@ def subproject(args):
         fail("the other project installs our files without having asked")
 
 
+def client(args):
+    page = (args.source / "docs/guides/cpp-client.md").read_text()
+    needless = hidden({"CAF", "fmt", *NEEDLESS} - {"Boost", "OpenSSL"})
+    configure(args, args.source, args.work / "alone", "-DCAFNODE_CLIENT_ONLY=ON", *needless)
+    moved = install_and_move(args, "client")  # that of the whole build is the same, and saves two minutes
+    check_paths(args, moved)
+    project = args.work / "user"
+    shutil.copytree(args.source / "clients/cpp/examples", project)
+    (project / "market_maker.cpp").write_text(page.split("```cpp\n")[1].split("```")[0])
+    configure(args, project, project / "build", f"-DCMAKE_PREFIX_PATH={moved}", *needless)
+    build(args, project / "build", project)
+    run(sys.executable, "-B", args.source / "tests/e2e/strategy_api.py", "--bin", args.build / "bin", "--only",
+        "the_manuals_strategy_runs", env=os.environ | {"CAFNODE_FIRST_STRATEGY": str(project / "build/market-maker")})
+
+
 def arguments():
     parser = argparse.ArgumentParser()
-    parser.add_argument("check", choices=["installed", "headers", "library_only", "subproject"])
+    parser.add_argument("check", choices=["installed", "headers", "library_only", "subproject", "client"])
     for name in ("source", "build", "work"):
         parser.add_argument(f"--{name}", type=pathlib.Path, required=True)
     for name in ("cmake", "generator", "compiler", "c-compiler"):
@@ -217,7 +233,8 @@ def main():
     args = arguments()
     shutil.rmtree(args.work, ignore_errors=True)
     args.work.mkdir(parents=True)
-    checks = {"installed": installed, "headers": headers, "library_only": library_only, "subproject": subproject}
+    checks = {"installed": installed, "headers": headers, "library_only": library_only, "subproject": subproject,
+              "client": client}
     checks[args.check](args)
 
 
