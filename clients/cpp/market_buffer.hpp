@@ -5,6 +5,7 @@
 
 #include <limits>
 #include <set>
+#include <tuple>
 
 namespace cafnode::strategy {
 
@@ -13,7 +14,10 @@ struct topic {
   std::string exchange;
   std::string instrument;
 
-  friend auto operator<=>(const topic&, const topic&) = default;
+  friend bool operator<(const topic& one, const topic& other) noexcept {
+    return std::tie(one.channel, one.exchange, one.instrument) <
+           std::tie(other.channel, other.exchange, other.instrument);
+  }
 };
 
 /// The newest unread state of each channel and each budget, so that nothing is acted on late. Pure.

@@ -10,7 +10,9 @@ struct order_version {
   std::uint64_t epoch = 0;
   std::uint64_t record = 0;
 
-  friend auto operator<=>(const order_version&, const order_version&) = default;
+  friend bool operator<(order_version one, order_version other) noexcept {
+    return one.epoch != other.epoch ? one.epoch < other.epoch : one.record < other.record;
+  }
 };
 
 /// Whether two states of an order differ in something that a strategy acts on.

@@ -301,7 +301,8 @@ task<outcome<done>> session::subscribe(connection& at, const welcome& as) {
     inbox_.note_lease(as.lease);
   // Channels that do not exist must not take the places of those that do.
   std::vector<std::pair<topic, json::object>> markets{subscribed_.markets.begin(), subscribed_.markets.end()};
-  std::ranges::stable_partition(markets, [this](const auto& each) { return !inbox_.market().is_unknown(each.first); });
+  std::stable_partition(markets.begin(), markets.end(),
+                        [this](const auto& each) { return !inbox_.market().is_unknown(each.first); });
   std::deque<connection::request> requests;
   for (const auto& each : markets)
     requests.emplace_back(at, "market.subscribe", each.second);

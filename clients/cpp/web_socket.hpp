@@ -20,14 +20,13 @@ using tls_context = std::shared_ptr<boost::asio::ssl::context>;
 /// Is never called from within a call of the socket.
 class socket_listener {
 public:
+  virtual ~socket_listener() = default;
+
   virtual void on_open() = 0;
   virtual void on_message(std::string_view text) = 0;
   virtual void on_sent() = 0;
   virtual void on_pong() = 0;
   virtual void on_closed(std::string why) = 0;
-
-protected:
-  ~socket_listener() = default;
 };
 
 /// A client's WebSocket, with or without TLS. It dials at once.
