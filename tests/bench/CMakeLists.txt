@@ -23,5 +23,5 @@ if(NOT CAFNODE_SANITIZE) # there caf-bench is not built
   endif()
   add_test(NAME counts COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/counts_test.py"
                                $<TARGET_FILE:caf-bench> ${other_build})
-  set_tests_properties(counts PROPERTIES LABELS bench TIMEOUT 300 SKIP_RETURN_CODE 77)
+  set_tests_properties(counts PROPERTIES LABELS bench TIMEOUT 300 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 endif()

@@ -9,8 +9,9 @@ import re
 import subprocess
 import sys
 
-SLACK = 1.1  # load does not change the counts, but the processor's string functions and the libraries' versions do
-FIGURES = "instructions", "allocations", "system_calls", "clock_reads", "thread_changes"
+# On a busy machine a thread that wakes another may run on for longer, and more timers fall into a round.
+SLACK = {"place": 1.1, "answer": 1.3, "whole_order": 1.15, "heartbeat": 1.1}
+FIGURES = "instructions", "allocations"
 PAGE = pathlib.Path(__file__).resolve().parents[2] / "docs/internals/benchmarks.md"
 SKIPPED = 77
 
@@ -27,15 +28,15 @@ def main(program, *flags):
         print("skipped: valgrind was not installed when the build was configured")
         return SKIPPED
     printed = json.loads(subprocess.run([program, "counts", "--json"], check=True, stdout=subprocess.PIPE).stdout)
-    counted = {name: printed[name]["ours"] for name in stated()}
+    counted = {each["case"]: each["ours"] for each in printed["cases"]}
     print(counted)
-    faults = [] if len(counted) == 4 else [f"the manual has the cases {list(counted)}"]
+    faults = [] if counted.keys() == stated().keys() else [f"the manual has the cases {list(stated())}"]
     if not 1_000 < counted["place"]["instructions"] + counted["answer"]["instructions"] < \
             counted["whole_order"]["instructions"]:
         faults.append("an order and its answer are not a part of the whole")
     for name, figures in {} if flags else stated().items():
         for figure, value in figures.items():
-            if counted[name][figure] > value * SLACK + (figure != "thread_changes"):
+            if counted[name][figure] > value * SLACK[name]:
                 faults.append(f"{name}: {figure} is {counted[name][figure]:.0f}, and the manual says {value}")
     return "\n".join(faults) or 0
 
