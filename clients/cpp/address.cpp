@@ -1,7 +1,8 @@
 #include "clients/cpp/address.hpp"
 
+#include "runtime/base/spelling.hpp"
+
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 
 namespace cafnode::strategy {
@@ -10,12 +11,6 @@ namespace {
 
 constexpr auto nowhere = std::string_view::npos;
 constexpr std::string_view usual_port = "7610";
-
-std::string in_lower_case(std::string_view text) {
-  std::string lower{text};
-  std::ranges::transform(lower, lower.begin(), [](unsigned char each) { return std::tolower(each); });
-  return lower;
-}
 
 bool is_loopback(std::string_view host) {
   return host == "localhost" || host == "::1" ||
@@ -35,7 +30,7 @@ bool split_authority(node_address& into) {
   const auto end = std::min(whole.find(has_brackets ? ']' : ':'), whole.size());
   if (has_brackets && end == whole.size())
     return false;
-  into.host = in_lower_case(has_brackets ? whole.substr(1, end - 1) : whole.substr(0, end));
+  into.host = base::to_lower(has_brackets ? whole.substr(1, end - 1) : whole.substr(0, end));
   const auto rest = whole.substr(has_brackets ? end + 1 : end);
   into.port = rest.substr(rest.empty() ? 0 : 1);
   return !into.host.empty() && into.host.find('@') == nowhere &&
@@ -44,19 +39,13 @@ bool split_authority(node_address& into) {
 
 } // namespace
 
-std::string_view without_blanks(std::string_view text) noexcept {
-  constexpr std::string_view blanks = " \t\r\n";
-  text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
-  return text.substr(0, text.find_last_not_of(blanks) + 1);
-}
-
 outcome<node_address> parse_address(std::string_view typed) {
   const auto refusal = [typed](std::string_view why) {
     return base::failure{error{error_kind::refused, "bad_request", "'" + std::string{typed} + "' " + std::string{why}}};
   };
-  auto rest = without_blanks(typed);
+  auto rest = base::trim_blanks(typed);
   const auto scheme_end = rest.find("://");
-  const auto scheme = scheme_end == nowhere ? "" : in_lower_case(rest.substr(0, scheme_end));
+  const auto scheme = scheme_end == nowhere ? "" : base::to_lower(rest.substr(0, scheme_end));
   rest.remove_prefix(scheme_end == nowhere ? 0 : scheme_end + 3);
   rest = rest.substr(0, rest.find_first_of("?#"));
   node_address where;

@@ -20,6 +20,4 @@ struct node_address {
 /// From HOST, HOST:PORT or a URL. Without a scheme, TLS is used off loopback.
 [[nodiscard]] outcome<node_address> parse_address(std::string_view typed);
 
-[[nodiscard]] std::string_view without_blanks(std::string_view text) noexcept;
-
 } // namespace cafnode::strategy

@@ -2,11 +2,10 @@
 
 #include "clients/cpp/order_calls.hpp"
 #include "clients/cpp/params.hpp"
+#include "runtime/base/spelling.hpp"
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/use_awaitable.hpp>
-
-#include <strings.h>
 
 namespace cafnode::strategy {
 
@@ -118,7 +117,7 @@ task<outcome<done>> client::unsubscribe(subscription which) {
   std::vector<topic> topics;
   for (const auto& [each, params] : markets)
     if (each.channel == which.channel && (which.exchange.empty() || each.exchange == which.exchange) &&
-        ::strcasecmp(each.instrument.c_str(), which.instrument.c_str()) == 0)
+        base::equal_ignoring_case(each.instrument, which.instrument))
       topics.push_back(each);
   for (const auto& each : topics) {
     markets.erase(each);

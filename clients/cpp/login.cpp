@@ -1,5 +1,7 @@
 #include "clients/cpp/login.hpp"
 
+#include "runtime/base/spelling.hpp"
+
 #include <openssl/hmac.h>
 #include <openssl/rand.h>
 
@@ -34,7 +36,7 @@ json::object signed_login(const client_options& as, bool is_early) {
       {"cancel_on_disconnect", as.cancel_on_disconnect},
       {"timestamp_ms", now_ms},
       {"nonce", nonce},
-      {"signature", signature_of(without_blanks(as.secret), std::to_string(now_ms) + "\n" + nonce + "\n")}};
+      {"signature", signature_of(base::trim_blanks(as.secret), std::to_string(now_ms) + "\n" + nonce + "\n")}};
   if (as.lease)
     params["lease_ms"] = as.lease->count();
   if (is_early)
