@@ -27,9 +27,14 @@ void deferred_work::defer(std::function<void()> work) {
     work();
 }
 
+bool deferred_work::is_collecting() noexcept {
+  return collector_of_thread() != nullptr;
+}
+
 void deferred_work::run() {
-  for (const auto& each : waiting_)
-    each();
+  for (auto& each : waiting_)
+    if (each) // else it has run, and a later one has thrown
+      std::exchange(each, nullptr)();
   waiting_.clear();
 }
 

@@ -21,6 +21,9 @@ public:
   /// Any thread. Outside of `around`, `work` runs at once. It must not throw.
   static void defer(std::function<void()> work);
 
+  /// Whether `defer` would hold work back now, on this thread.
+  [[nodiscard]] static bool is_collecting() noexcept;
+
 private:
   class collecting {
   public:

@@ -10,6 +10,7 @@
 #include <boost/asio/post.hpp>
 #include <caf/resumable.hpp>
 
+#include <algorithm>
 #include <deque>
 #include <exception>
 #include <mutex>
@@ -21,15 +22,41 @@
 
 namespace cafnode::host {
 
+namespace {
+
+/// Bounds one phase of a cycle. A short phase reads no clock.
+class phase_limit {
+public:
+  explicit phase_limit(std::size_t steps_max) : steps_max_{steps_max} {}
+
+  [[nodiscard]] bool allows_step() {
+    constexpr std::size_t untimed_steps = 6;
+    if (++steps_ <= untimed_steps)
+      return true;
+    const auto now = base::clock::now();
+    until_ = std::min(until_, now + io_unit::phase_max);
+    return steps_ <= steps_max_ && now < until_;
+  }
+
+private:
+  std::size_t steps_max_;
+  std::size_t steps_ = 0;
+  base::time_point until_ = base::time_point::max();
+};
+
+} // namespace
+
 struct io_unit::machinery {
   machinery(const base::clock_source& clock, std::string thread_name)
       : name{std::move(thread_name)}, context{1}, keep_open{context.get_executor()}, timers{context, clock, runs_on} {}
 
   void run(io_unit& self);
+  template<class Work>
+  bool guarded(const Work& work);
   void run_some_events();
   [[nodiscard]] bool spin();
   void poll_some();
-  void drain(io_unit& self);
+  void drain(io_unit& self) noexcept;
   void take_inbox();
 
   std::string name;
@@ -125,19 +152,22 @@ bool io_unit::is_here() const noexcept {
 
 void io_unit::machinery::run(io_unit& self) {
   runs_on.store(std::this_thread::get_id(), std::memory_order_relaxed);
-  while (!context.stopped()) {
-    run_some_events();
-    deferred.around([&] { drain(self); });
-  }
+  const auto cycle = [&] {
+    guarded([this] { run_some_events(); });
+    drain(self);
+  };
+  while (!context.stopped())
+    for (bool is_done = guarded([&] { deferred.around(cycle); }); !is_done;) // nothing deferred waits for an event
+      is_done = guarded([this] { deferred.around([] {}); });
   runs_on.store(std::thread::id{}, std::memory_order_relaxed);
 }
 
-void io_unit::machinery::run_some_events() {
+/// False: it has thrown.
+template<class Work>
+bool io_unit::machinery::guarded(const Work& work) {
   try {
-    if (!ready.empty())
-      poll_some();
-    else if (spin_for.count() == 0 || !spin())
-      context.run_one();
+    work();
+    return true;
   } catch (const std::bad_alloc&) {
     end_out_of_memory();
   } catch (const std::exception& escaped) {
@@ -147,6 +177,14 @@ void io_unit::machinery::run_some_events() {
     if (on_escape)
       on_escape("an exception that is no std::exception");
   }
+  return false;
+}
+
+void io_unit::machinery::run_some_events() {
+  if (!ready.empty())
+    poll_some();
+  else if (spin_for.count() == 0 || !spin())
+    context.run_one();
 }
 
 /// False: nothing has happened for `spin_for`.
@@ -159,14 +197,14 @@ bool io_unit::machinery::spin() {
 
 void io_unit::machinery::poll_some() {
   // A backlog: look at the sockets, but do not wait for them.
-  for (std::size_t event = 0; event < events_per_look && context.poll_one() > 0; ++event)
+  for (phase_limit limit{events_per_look}; limit.allows_step() && context.poll_one() > 0;)
     continue;
 }
 
-void io_unit::machinery::drain(io_unit& self) {
+void io_unit::machinery::drain(io_unit& self) noexcept {
   if (has_inbox.load(std::memory_order_acquire))
     take_inbox();
-  for (std::size_t turn = 0; turn < turns_per_event && !ready.empty(); ++turn) {
+  for (phase_limit limit{turns_per_event}; !ready.empty() && limit.allows_step();) {
     auto* next = ready.front();
     ready.pop_front();
     switch (next->resume(&self, messages_per_turn)) {

@@ -26,9 +26,10 @@ using escape_function = std::function<void(std::string_view text)>;
 
 /// One I/O thread: an Asio event loop that is also the home of pinned processes.
 ///
-/// After each event of the loop the processes that became ready run, before the loop looks at its sockets again: a
-/// frame that is read, handed to a process, answered by another and written again costs no thread hop and no extra
-/// system call.
+/// A cycle has three phases: it reads sockets, runs the processes that became ready, and does what those have left to
+/// base::deferred_work. At rest a cycle has one event, so a frame that is read, handed to a process, answered by
+/// another and written again costs no thread hop and no extra system call. With a backlog it reads all sockets that are
+/// ready.
 class io_unit final : public process::home {
 public:
   /// A process handles at most this many messages before the next one runs.
@@ -37,6 +38,8 @@ public:
   static constexpr std::size_t turns_per_event = 64;
   /// While processes wait for their turn, at most this many events are served at each look.
   static constexpr std::size_t events_per_look = 64;
+  /// Where events or turns are slow, their phase ends early: once it has taken this long beyond its first few.
+  static constexpr std::chrono::milliseconds phase_max{2};
 
   /// `name` is that of the thread, at most 15 characters. `clock` outlives this.
   io_unit(caf::actor_system& system, const base::clock_source& clock, std::string name);
