@@ -18,8 +18,8 @@ struct event_loop {
   std::function<void(base::duration, std::function<void()>)> post_after;
   /// Empty: the gateway reads no market data, and no client may ask for any.
   std::function<std::unique_ptr<net::ws_link>(net::dial_options, net::link_limits, net::ws_link_handler&)> make_link;
-  /// As `post`; but a thread that runs connections first ends its turn, so that its frames go out before the wake-up.
-  std::function<void(std::function<void()>)> post_behind{};
+  /// Whether `dispatch` would run it at once. Any thread.
+  std::function<bool()> is_here = [] { return false; };
   /// Over kept connections; empty: no HTTP request can be made.
   std::function<std::unique_ptr<net::http_ask>(net::http_ask_options, net::http_question,
                                                std::function<void(net::http_outcome)>)>

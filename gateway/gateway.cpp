@@ -5,6 +5,7 @@
 #include "gateway/native/native_socket.hpp"
 #include "gateway/operator_routes.hpp"
 #include "gateway/shadow/shadow_api.hpp"
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/net/http_error.hpp"
 #include "runtime/net/ws_request.hpp"
 #include "trading/strategy_service.hpp"
@@ -33,13 +34,28 @@ gateway::gateway(gateway_inputs inputs) {
   http_ = std::make_unique<shadow_http>(*context_);
 }
 
-std::function<void()> gateway::waker(std::function<void(std::function<void()>)> post) {
-  return [this, post = std::move(post), is_woken = std::make_shared<std::atomic<bool>>(false)] {
-    if (!is_woken->exchange(true))
-      post([this, is_woken] {
-        is_woken->store(false);
-        take_news();
-      });
+std::function<void()> gateway::waker() {
+  struct signal {
+    decltype(event_loop::post) post;
+    decltype(event_loop::dispatch) dispatch;
+    std::atomic<bool> is_raised{false};
+  };
+
+  const auto shared = std::make_shared<signal>();
+  shared->post = context_->loop.post;
+  shared->dispatch = context_->loop.dispatch;
+  return [this, shared] {
+    if (shared->is_raised.exchange(true))
+      return;
+    const auto take = [this, shared] {
+      shared->is_raised.store(false);
+      take_news();
+    };
+    // Never at once: the caller holds locks, and has frames to write first.
+    if (base::deferred_work::is_collecting())
+      base::deferred_work::defer([shared, take] { shared->dispatch(take); });
+    else
+      shared->post(take);
   };
 }
 
@@ -56,8 +72,8 @@ gateway::~gateway() {
 
 void gateway::start(std::string url) {
   url_ = std::move(url);
-  context_->risk->on_change("gateway", waker(context_->loop.post));
-  context_->risk->early()->on_change(waker(context_->loop.post_behind));
+  context_->risk->on_change("gateway", waker());
+  context_->risk->early()->on_change(waker());
   context_->risk->marks().on_demand([this, post = context_->loop.post] { post([this] { hurry(); }); });
   take_news();
   tick();
@@ -169,7 +185,7 @@ void gateway::note_changed_orders() {
 void gateway::take_news() {
   if (auto stream = context_->stream(); stream != stream_) {
     stream_ = std::move(stream);
-    stream_->on_change(waker(context_->loop.post_behind));
+    stream_->on_change(waker());
   }
   note_changed_orders();
   if (context_->rules()->version() != rules_version_)

@@ -35,8 +35,8 @@ private:
   /// Whether it would refuse another socket. Shows that to the node, too.
   bool note_if_full();
   void answer_readiness(const net::http_request& request, net::http_reply& reply);
-  /// Has `take_news` run soon, by way of `post`. It is for any thread.
-  [[nodiscard]] std::function<void()> waker(std::function<void(std::function<void()>)> post);
+  /// Has `take_news` run soon. It is for any thread.
+  [[nodiscard]] std::function<void()> waker();
   void note_changed_orders();
   void take_news();
   void tick();

@@ -29,14 +29,17 @@ session::order_outcome refusal_without_lease(const session::order_outcome& faile
 
 order_entry::order_entry(const event_loop& loop, std::shared_ptr<trading::order_service> orders,
                          std::shared_ptr<trading::strategy_service> strategies)
-    : loop_{loop},
+    : loop_{std::make_shared<const event_loop>(event_loop{loop.clock, loop.post, loop.dispatch, {}, {}, loop.is_here})},
       orders_{std::move(orders)},
       strategies_{std::move(strategies)},
       id_prefix_{"g" + loop.random_hex(id_prefix_bytes) + "-"} {}
 
 on_outcome order_entry::on_loop(on_outcome done) const {
-  return [dispatch = loop_.dispatch, done = std::move(done)](const session::order_outcome& outcome) mutable {
-    dispatch([done = std::move(done), outcome] { done(outcome); });
+  return [loop = loop_, done = std::move(done)](const session::order_outcome& outcome) mutable {
+    if (loop->is_here())
+      done(outcome);
+    else
+      loop->post([done = std::move(done), outcome] { done(outcome); });
   };
 }
 
@@ -79,14 +82,14 @@ void order_entry::cancel(const std::string& pool, std::string name, milliseconds
 void order_entry::cancel_all(trading::cancel_all_request wanted, milliseconds timeout, on_cancelled done) {
   release([&wanted](const auto& held) { return matches(wanted.filter, held); });
   const auto number = ++last_cancel_;
-  cancels_.emplace(number, open_cancel{wanted.filter, loop_.now() + cancel_spread});
+  cancels_.emplace(number, open_cancel{wanted.filter, loop_->now() + cancel_spread});
   const auto finish = [this, number, done = std::move(done)](const trading::cancel_all_result& answer) {
     cancels_.erase(number);
     release();
     done(answer);
   };
   orders_->cancel_all(std::move(wanted), timeout,
-                      [dispatch = loop_.dispatch, finish](const trading::cancel_all_result& answer) {
+                      [dispatch = loop_->dispatch, finish](const trading::cancel_all_result& answer) {
                         dispatch([finish, answer] { finish(answer); });
                       });
 }
@@ -107,14 +110,14 @@ void order_entry::with_lease(const std::string& key, const std::string& session,
       else // whatever becomes of the lease, no order was sent
         each(base::failure{refusal_without_lease(held.fault())});
   };
-  strategies_->hold(key, session, timeout, hold_patience, [dispatch = loop_.dispatch, finish](const auto& held) {
+  strategies_->hold(key, session, timeout, hold_patience, [dispatch = loop_->dispatch, finish](const auto& held) {
     dispatch([finish, held] { finish(held); });
   });
 }
 
 void order_entry::tick() {
   const auto before = cancels_.size();
-  while (!cancels_.empty() && cancels_.begin()->second.until <= loop_.now())
+  while (!cancels_.empty() && cancels_.begin()->second.until <= loop_->now())
     cancels_.erase(cancels_.begin());
   if (cancels_.size() != before)
     release();

@@ -73,7 +73,7 @@ private:
   /// Passes on the held orders that need not wait any more, and those that are `wanted`.
   void release(const std::function<bool(const session::place_order&)>& wanted = {});
 
-  const event_loop& loop_;
+  std::shared_ptr<const event_loop> loop_; // without its sockets: completions keep it, and may outlive the thread
   std::shared_ptr<trading::order_service> orders_;
   std::shared_ptr<trading::strategy_service> strategies_;
   std::map<std::pair<std::string, std::string>, std::vector<on_lease>> holding_; // by key and session

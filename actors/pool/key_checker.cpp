@@ -52,7 +52,8 @@ void key_checker::log_in(check& one) {
     (*budget)->answered(cost, at_.now());
   }
   one.process = session::start_login_check(
-      at_.self.system(), at_.inputs.depot.seats(offer.spec.name + "-login"), offer.each, offer.client_id,
+      at_.self.system(), at_.inputs.depot.seats(offer.spec.name + "-login", session::seat_use::no_orders), offer.each,
+      offer.client_id,
       [this, &one, post = controller_.post,
        market = conf::market_of(*offer.each.exchange)](session::login_outcome outcome) {
         outcome.account = in_market(std::move(outcome.account), market);

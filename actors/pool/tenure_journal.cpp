@@ -1,6 +1,7 @@
 #include "actors/pool/tenure_journal.hpp"
 
 #include "actors/orders/ledger_archive.hpp"
+#include "runtime/base/deferred_work.hpp"
 
 #include <utility>
 
@@ -15,8 +16,8 @@ std::uint64_t tenure_journal::append(std::string_view record) {
   waiting_.emplace_back(command);
   const auto number = ++appended_;
   guard.unlock();
-  if (is_first)
-    wake_();
+  if (is_first) // a request that goes ahead of the log is written first, and a cycle's records make one batch
+    base::deferred_work::defer(wake_);
   return number;
 }
 

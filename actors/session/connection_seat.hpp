@@ -4,6 +4,7 @@
 #include "runtime/net/ws_link.hpp"
 #include "runtime/process/home.hpp"
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -39,7 +40,10 @@ public:
   virtual void pass_to(const std::string& /*connection*/) {}
 };
 
+/// How much it matters that a connection runs on the thread on which orders arrive.
+enum class seat_use : std::uint8_t { no_orders, orders, home_of_pool };
+
 /// Gives a seat to the connection of that name. Never null.
-using seat_source = std::function<std::shared_ptr<connection_seat>(const std::string& connection)>;
+using seat_source = std::function<std::shared_ptr<connection_seat>(const std::string& connection, seat_use use)>;
 
 } // namespace cafnode::session

@@ -122,6 +122,12 @@ const std::shared_ptr<login_hold>& hold_in(std::shared_ptr<login_hold>& place) {
   return place;
 }
 
+seat_use seat_use_of(const wanted_connection& wanted) {
+  if (wanted.tenure && wanted.tenure->starts_as_home)
+    return seat_use::home_of_pool;
+  return wanted.entry->auth.method == conf::auth_method::none ? seat_use::no_orders : seat_use::orders;
+}
+
 } // namespace
 
 depot::depot(depot_inputs inputs) : inputs_{std::move(inputs)} {}
@@ -249,7 +255,7 @@ depot::shared_place depot::place_for(const std::shared_ptr<const wanted_connecti
   place = std::make_shared<connection_place>();
   const auto named = current_.find(wanted->from_spare);
   const auto spare = named != current_.end() ? places_.at(named->second) : nullptr;
-  place->seat = spare ? spare->seat : inputs_.seats(wanted->name);
+  place->seat = spare ? spare->seat : inputs_.seats(wanted->name, seat_use_of(*wanted));
   place->stop_group = ++last_group_;
   place->seed = seed_for(inputs_.seed, wanted->path);
   place->wanted = std::make_shared<wanted_cell>(std::move(content));

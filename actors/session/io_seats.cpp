@@ -9,6 +9,10 @@ namespace cafnode::session {
 
 namespace {
 
+/// Each connection reads its account's whole private stream, so a large pool has to spread over the threads.
+constexpr std::size_t lead_for_orders = 16;
+constexpr std::size_t lead_for_homes = 256;
+
 class thread_seat final : public connection_seat {
 public:
   explicit thread_seat(host::io_seat held)
@@ -36,7 +40,10 @@ private:
 } // namespace
 
 seat_source seats_on(host::io_engine& engine) {
-  return [&engine](const std::string&) { return std::make_shared<thread_seat>(engine.take_seat()); };
+  return [&engine](const std::string&, seat_use use) {
+    const auto lead = use == seat_use::home_of_pool ? lead_for_homes : use == seat_use::orders ? lead_for_orders : 0;
+    return std::make_shared<thread_seat>(engine.take_seat(lead));
+  };
 }
 
 } // namespace cafnode::session

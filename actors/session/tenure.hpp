@@ -36,6 +36,7 @@ struct tenure {
   std::string client_id;                          // of the pool's orders: no other one logs in
   std::string pool;
   std::uint64_t epoch = 0;
+  bool starts_as_home = false; // of a direct pool
   std::shared_ptr<orders::account_positions> positions;
   std::shared_ptr<rate_budget> budget; // this node's share
   mastery master;

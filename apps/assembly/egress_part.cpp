@@ -185,7 +185,7 @@ void egress_part::want(const conf::node_config& config) {
 void egress_part::start_if_needed() {
   if (root_ || !is_needed_ || !may_run_)
     return;
-  seat_ = in_.sessions.seats(std::string{egress::root_name});
+  seat_ = in_.sessions.seats(std::string{egress::root_name}, session::seat_use::no_orders);
   egress::egress_inputs made;
   made.board = board();
   made.node = in_.node;

@@ -356,8 +356,10 @@ exit_code running_node::end(news why) {
     log.error("is stuck in a handler", {observe::kv("actor", label)});
   // It asks processes and reads what the host counts: it ends before the host, and answers until then.
   control_.reset();
-  gateway_.reset();
-  cluster_.reset();
+  if (report.stuck.empty()) { // both wait for the trading thread
+    gateway_.reset();
+    cluster_.reset();
+  }
   sight_->alerts.reset(); // while the log can still tell of those that it drops
   if (report.stuck.empty())
     host_->shutdown({}, std::chrono::milliseconds{0});

@@ -17,6 +17,7 @@
 
 #include <future>
 #include <thread>
+#include <vector>
 
 namespace cafnode::node {
 
@@ -60,7 +61,7 @@ class gateway_thread final : public gateway_part {
 public:
   explicit gateway_thread(const gateway_part_inputs& inputs)
       : config_{*inputs.config},
-        unit_{inputs.host->system(), inputs.host->clock(), "gateway"},
+        unit_{inputs.host->engine().trading_thread()},
         core_{*inputs.core},
         gateway_{&core_.open_gateway({CAFNODE_VERSION, event_loop_of(*inputs.host), &unit_,
                                       std::bind_front(&gateway_thread::run_and_wait, this), inputs.ask_node,
@@ -68,11 +69,7 @@ public:
                                         return control::readiness_of(views, pool).is_ready();
                                       },
                                       inputs.sight->views.is_gateway_full,
-                                      std::bind_front(publish_warning, inputs.sight->told)})} {
-    unit_.use_escape_hook([](std::string_view text) {
-      gateway_log.error("an exception left a callback of the gateway", {observe::kv("err", text)});
-    });
-  }
+                                      std::bind_front(publish_warning, inputs.sight->told)})} {}
 
   gateway_thread(const gateway_thread&) = delete;
   gateway_thread& operator=(const gateway_thread&) = delete;
@@ -85,6 +82,13 @@ public:
   }
 
   base::result<bool, control_failure> listen() {
+    std::packaged_task<base::result<bool, control_failure>()> opening{[this] { return open_port(); }};
+    auto opened = opening.get_future();
+    gate_->post([opening = std::move(opening)]() mutable { opening(); });
+    return opened.get();
+  }
+
+  base::result<bool, control_failure> open_port() {
     const auto& wanted = config_.gateway;
     auto tls = tls_of(wanted);
     if (!tls)
@@ -98,7 +102,7 @@ public:
     options.websockets_max = wanted.sockets_max;
     options.connections_max = 2 * std::size_t{wanted.sockets_max};
     const auto serve = [this](const net::http_request& request, std::shared_ptr<net::http_reply> reply) {
-      gateway_->serve(request, std::move(reply));
+      when_serving([this, request, reply = std::move(reply)] { gateway_->serve(request, reply); });
     };
     auto made = net::make_http_server(unit_.context(), options, serve);
     if (!made && wanted.port == 0) {
@@ -109,11 +113,17 @@ public:
       return base::failure{control_failure{exit_code::temporary, "gateway: " + made.fault()}};
     server_ = std::move(made).value();
     url_ = url_of(config_, server_->port());
-    gate_->post([this] { gateway_->start(url_); });
     return true;
   }
 
-  void serve() override { unit_.start(); }
+  void serve() override {
+    gate_->post([this] {
+      gateway_->start(url_);
+      is_serving_ = true;
+      for (const auto& each : std::exchange(early_requests_, {}))
+        each();
+    });
+  }
 
   base::result<bool, std::string> read_certificate_again() override {
     auto tls = tls_of(config_.gateway);
@@ -124,7 +134,9 @@ public:
 
   net::http_handler operator_handler() override {
     return [this, gate = gate_](net::http_request request, std::shared_ptr<net::http_reply> reply) {
-      gate->post([this, request = std::move(request), reply = std::move(reply)] { gateway_->answer(request, reply); });
+      gate->post([this, request = std::move(request), reply = std::move(reply)] {
+        when_serving([this, request, reply] { gateway_->answer(request, reply); });
+      });
     };
   }
 
@@ -141,12 +153,8 @@ private:
         gate->post(std::move(work));
     };
     gate_->post([thread = thread_] { thread->store(std::this_thread::get_id()); });
-    loop.post_behind = [post = loop.post, &engine = host.engine()](std::function<void()> work) {
-      for (std::size_t each = 0; each < engine.size(); ++each)
-        if (auto& unit = engine.unit(each); unit.is_here())
-          return boost::asio::post(unit.context(), [post, work = std::move(work)] { post(work); });
-      post(std::move(work));
-    };
+    loop.is_here = [thread = thread_] { return thread->load() == std::this_thread::get_id(); };
+
     loop.post_after = [this](base::duration delay, std::function<void()> work) {
       const auto timer = std::make_shared<boost::asio::steady_timer>(unit_.context(), delay);
       timer->async_wait([timer, work = std::move(work)](const boost::system::error_code&) { work(); });
@@ -162,6 +170,13 @@ private:
     return loop;
   }
 
+  void when_serving(std::function<void()> request) {
+    if (is_serving_)
+      request();
+    else
+      early_requests_.push_back(std::move(request));
+  }
+
   void run_and_wait(std::function<void()> work) {
     const auto done = std::make_shared<std::promise<void>>();
     gate_->post([work = std::move(work), done] {
@@ -172,13 +187,15 @@ private:
   }
 
   const conf::node_config& config_;
-  host::io_unit unit_;
+  host::io_unit& unit_;
   std::shared_ptr<net::post_gate> gate_ = std::make_shared<net::post_gate>(unit_.context());
   std::shared_ptr<std::atomic<std::thread::id>> thread_ = std::make_shared<std::atomic<std::thread::id>>();
   assembled_node& core_;
   gateway::gateway* gateway_; // of `core_`
   std::unique_ptr<net::http_server> server_;
   std::string url_;
+  bool is_serving_ = false;
+  std::vector<std::function<void()>> early_requests_; // at most one for each connection to a port
 };
 
 } // namespace

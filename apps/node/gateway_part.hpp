@@ -22,10 +22,10 @@ struct gateway_part_inputs {
   decltype(control::control_actions::ask_node) ask_node; // empty: the node is in no cluster
 };
 
-/// The gateway on a thread of its own, so that no strategy slows a connection.
+/// The gateway on the host's trading thread.
 class gateway_part {
 public:
-  /// After the node's processes have ended.
+  /// After the node's processes have ended. It ends that thread.
   virtual ~gateway_part() = default;
 
   /// From now on clients are served; those that have come wait for it.

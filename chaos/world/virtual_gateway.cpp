@@ -79,7 +79,7 @@ virtual_gateway::virtual_gateway(node::assembled_node& core, virtual_time::virtu
   auto& loop = parts.loop;
   loop.clock = &world.home().timers();
   loop.post_after = std::bind_front(&task_table::post, tasks_);
-  loop.post = loop.dispatch = loop.post_behind = std::bind_front(&task_table::post, tasks_, base::duration{});
+  loop.post = loop.dispatch = std::bind_front(&task_table::post, tasks_, base::duration{});
   loop.random_hex = [chance = std::make_shared<base::rng>(seed)](std::size_t bytes) {
     std::string hex;
     while (hex.size() < 2 * bytes)

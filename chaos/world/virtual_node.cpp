@@ -127,7 +127,9 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
       seed_{birth.seed} {
   world_.home().set_messages_per_turn(birth.messages_per_turn);
   session::depot_inputs inputs;
-  inputs.seats = [this](const std::string& connection) { return std::make_shared<seat>(*this, connection); };
+  inputs.seats = [this](const std::string& connection, session::seat_use) {
+    return std::make_shared<seat>(*this, connection);
+  };
   inputs.clock = &world_.home().timers();
   inputs.board = board_;
   inputs.notices = mouth_;

@@ -8,14 +8,12 @@
 namespace cafnode::cluster {
 
 node_ports::node_ports(host::actor_host& host)
-    : host_{host}, actors_{host.system(), host.clock(), "links"}, streams_{host.system(), host.clock(), "streams"} {
-  for (auto* each : {&actors_, &streams_}) {
-    each->use_escape_hook([](std::string_view text) {
-      static const observe::channel told{"cluster"};
-      told.error("an exception left a callback of a link", {observe::kv("err", text)});
-    });
-    each->start();
-  }
+    : host_{host}, actors_{host.engine().trading_thread()}, streams_{host.system(), host.clock(), "streams"} {
+  streams_.use_escape_hook([](std::string_view text) {
+    static const observe::channel told{"cluster"};
+    told.error("an exception left a callback of a link", {observe::kv("err", text)});
+  });
+  streams_.start();
   run_actor_links(host_.system(), &actors_);
 }
 

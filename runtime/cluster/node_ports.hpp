@@ -16,9 +16,10 @@ struct port_options {
   std::chrono::milliseconds heartbeat_timeout{};  // the least; 0: eight intervals
 };
 
-/// Where a real node meets the others: its two ports, and four threads that wait for nothing else, one each for
-/// handshakes, the messages of actors, second streams and heartbeats. Goes after the processes of its host have ended,
-/// and before the host, whose system was made with prepare_actor_links.
+/// Where a real node meets the others: its two ports, and three threads that wait for nothing else, one each for
+/// handshakes, second streams and heartbeats. The messages of actors pass the host's trading thread, which ends with
+/// this. Goes after the processes of its host have ended, and before the host, whose system was made with
+/// prepare_actor_links.
 class node_ports {
 public:
   /// The fault says which port cannot be had, and why.
@@ -40,7 +41,7 @@ private:
   explicit node_ports(host::actor_host& host);
 
   host::actor_host& host_;
-  host::io_unit actors_;
+  host::io_unit& actors_;
   host::io_unit streams_;
   std::shared_ptr<cluster_log> log_; // has lines of `streams_`, and is called by `beats_`
   std::unique_ptr<detector> beats_;

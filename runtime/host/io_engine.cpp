@@ -66,9 +66,10 @@ void io_engine::use_escape_hook(const escape_function& hook) {
     each->unit->use_escape_hook(hook);
 }
 
-io_seat io_engine::take_seat() {
+io_seat io_engine::take_seat(std::size_t lead) {
   const auto fewer = [](const auto& left, const auto& right) { return left->taken->load() < right->taken->load(); };
-  auto& best = **std::min_element(places_.begin(), places_.end(), fewer);
+  auto& emptiest = **std::min_element(places_.begin(), places_.end(), fewer);
+  auto& best = taken(0) <= emptiest.taken->load() + lead ? *places_.front() : emptiest;
   best.taken->fetch_add(1, std::memory_order_relaxed);
   return {*best.unit, best.taken};
 }

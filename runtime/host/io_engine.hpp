@@ -60,8 +60,12 @@ public:
   /// Before start(). `hook` runs on any of the I/O threads.
   void use_escape_hook(const escape_function& hook);
 
-  /// A place on the unit where the fewest are taken; the first of equals.
-  [[nodiscard]] io_seat take_seat();
+  /// A place on the unit where the fewest are taken; the first of equals. With a `lead`, it is on the trading thread
+  /// unless that has more than so many places beyond the fewest.
+  [[nodiscard]] io_seat take_seat(std::size_t lead = 0);
+
+  /// The first unit. The gateway and the pools run there, so an order for a connection there changes no threads.
+  [[nodiscard]] io_unit& trading_thread() { return unit(0); }
 
   [[nodiscard]] std::size_t size() const noexcept { return places_.size(); }
 
