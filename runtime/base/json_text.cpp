@@ -1,5 +1,7 @@
 #include "runtime/base/json_text.hpp"
 
+#include "runtime/base/plain_text.hpp"
+
 #include <algorithm>
 #include <cstdint>
 #include <cstring>
@@ -133,11 +135,9 @@ bool is_utf8(std::string_view text) noexcept {
 }
 
 void append_json_string(std::string& out, std::string_view text) {
-  const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
   out += '"';
   while (!text.empty()) {
-    if (const auto plain = static_cast<std::size_t>(std::ranges::find_if_not(text, is_plain) - text.begin());
-        plain != 0) {
+    if (const auto plain = plain_start_of(text).size(); plain != 0) {
       out.append(text.substr(0, plain));
       text.remove_prefix(plain);
       continue;

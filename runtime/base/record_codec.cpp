@@ -19,6 +19,8 @@ void record_writer::put_number(std::uint64_t value) {
 }
 
 void record_writer::put(const numeric& value) {
+  if (value.is_zero()) // most are, and need no division
+    return put(decimal{});
   if (value.fits_decimal())
     return put(value.to_decimal());
   (*this)(wide_mark, static_cast<std::int64_t>(value.units() >> 64U), static_cast<std::uint64_t>(value.units()));
@@ -37,6 +39,11 @@ void record_reader::take(numeric& value) {
 }
 
 std::uint64_t record_reader::take_number() {
+  if (ok_ && !left_.empty() && static_cast<unsigned char>(left_.front()) < 1U << bits_of_byte) {
+    const auto small = static_cast<unsigned char>(left_.front());
+    left_.remove_prefix(1);
+    return small;
+  }
   std::uint64_t value = 0;
   for (unsigned shift = 0; ok_ && shift < 64; shift += bits_of_byte) {
     if (left_.empty())

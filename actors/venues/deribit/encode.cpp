@@ -1,5 +1,8 @@
 #include "actors/venues/deribit/encode.hpp"
 
+#include "runtime/base/numeric_text.hpp"
+#include "runtime/base/plain_text.hpp"
+
 #include <openssl/crypto.h>
 
 #include <algorithm>
@@ -60,7 +63,8 @@ void frame_writer::text(std::string_view name, std::string_view value) {
 
 void frame_writer::number(std::string_view name, base::numeric value) {
   key(name);
-  frame_.append(value.to_string());
+  std::array<char, base::numeric_chars_max> text{};
+  frame_.append(text.data(), static_cast<std::size_t>(base::write_numeric(text.data(), value) - text.data()));
 }
 
 void frame_writer::whole(std::string_view name, std::int64_t value) {
@@ -104,7 +108,9 @@ void frame_writer::key(std::string_view name) {
 void frame_writer::quoted(std::string_view value) {
   constexpr std::string_view hex = "0123456789abcdef";
   frame_.push_back('"');
-  for (const char c : value) {
+  const auto plain = base::plain_start_of(value).size();
+  frame_.append(value.data(), plain);
+  for (const char c : value.substr(plain)) {
     const auto byte = static_cast<unsigned char>(c);
     if (c == '"' || c == '\\')
       frame_.append({'\\', c});
@@ -117,12 +123,11 @@ void frame_writer::quoted(std::string_view value) {
 }
 
 void frame_writer::digits(std::uint64_t value, int places_min) {
-  std::array<char, 20> reversed{};
+  std::array<char, 20> text{};
   std::size_t count = 0;
   for (; value != 0 || static_cast<int>(count) < places_min; value /= 10)
-    reversed[count++] = static_cast<char>('0' + value % 10);
-  while (count > 0)
-    frame_.push_back(reversed[--count]);
+    text[text.size() - ++count] = static_cast<char>('0' + value % 10);
+  frame_.append(text.end() - count, count);
 }
 
 std::string_view write_place(frame_writer& to, venues::request_id id, const venues::order_request& order) {
