@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstring>
 #include <iterator>
+#include <utility>
 
 namespace cafnode::orders {
 
@@ -21,6 +22,14 @@ std::uint64_t hash_of(std::string_view id) noexcept {
   for (const char each : id)
     hash = (hash ^ static_cast<unsigned char>(each)) * 0x100000001b3ULL;
   return hash;
+}
+
+std::string packed_form(const intent& one) {
+  constexpr std::size_t usual_bytes = 512;
+  std::string packed;
+  packed.reserve(usual_bytes);
+  base::envelope_writer{packed}.put(one);
+  return packed;
 }
 
 std::optional<intent> unpacked(std::string_view packed) {
@@ -45,10 +54,28 @@ ended_shelf::ended_shelf(std::size_t max) : max_{max} {
   CAFNODE_INVARIANT(max > 0, "a shelf needs room");
 }
 
-void ended_shelf::put(const intent& one) {
-  std::string packed;
-  base::envelope_writer{packed}.put(one);
-  add(one.number, one.id, packed);
+void ended_shelf::put(intent one) {
+  erase(one.number);
+  unpacked_ = std::make_shared<const intent>(std::move(one));
+  if (count_ >= max_) // every node forgets the oldest at the same command
+    pack();
+}
+
+void ended_shelf::pack() {
+  if (const auto one = std::exchange(unpacked_, nullptr))
+    add(one->number, one->id, packed_form(*one));
+}
+
+bool ended_shelf::needs_block_for(std::string_view packed) const noexcept {
+  const auto many = max_ / blocks_min + 1; // so that the newest never goes with the oldest
+  return blocks_.empty() || blocks_.back().starts.size() >= many ||
+         blocks_.back().bytes.size() + packed.size() > block_bytes;
+}
+
+std::uint64_t ended_shelf::place_of_unpacked() const {
+  const auto next_block = first_block_ + blocks_.size();
+  return needs_block_for(packed_form(*unpacked_)) ? next_block << slot_bits | 1U
+                                                  : (next_block - 1) << slot_bits | (blocks_.back().starts.size() + 1);
 }
 
 bool ended_shelf::put_packed(std::string_view packed) {
@@ -61,9 +88,7 @@ bool ended_shelf::put_packed(std::string_view packed) {
 
 void ended_shelf::add(std::uint64_t number, std::string_view id, std::string_view packed) {
   erase(number);
-  const auto many = max_ / blocks_min + 1; // so that the newest never goes with the oldest
-  if (blocks_.empty() || blocks_.back().starts.size() >= many ||
-      blocks_.back().bytes.size() + packed.size() > block_bytes)
+  if (needs_block_for(packed))
     blocks_.emplace_back().bytes.reserve(std::max(block_bytes, packed.size()));
   auto& last = blocks_.back();
   const auto begin = static_cast<std::uint32_t>(last.bytes.size());
@@ -110,30 +135,47 @@ std::string_view ended_shelf::bytes_at(const place& where) const {
 }
 
 std::optional<intent> ended_shelf::find(std::uint64_t number) const {
+  if (is_unpacked(number))
+    return *unpacked_;
   const auto* where = find_place(number);
   return where == nullptr ? std::nullopt : unpacked(bytes_at(*where));
 }
 
+std::shared_ptr<const intent> ended_shelf::peek(std::uint64_t number) const {
+  if (is_unpacked(number))
+    return unpacked_;
+  auto one = find(number);
+  return one ? std::make_shared<const intent>(std::move(*one)) : nullptr;
+}
+
 void ended_shelf::erase(std::uint64_t number) {
+  pack();
   if (!places_.empty() && places_[number % shards].erase(number) > 0)
     --count_;
 }
 
 std::uint64_t ended_shelf::number_of_id(std::string_view id) const {
+  if (unpacked_ && !id.empty() && unpacked_->id == id)
+    return unpacked_->number;
   if (ids_.empty())
     return 0;
-  const auto& ids = ids_[hash_of(id) % shards];
-  const auto found = ids.find(hash_of(id));
+  const auto hash = hash_of(id);
+  const auto& ids = ids_[hash % shards];
+  const auto found = ids.find(hash);
   if (found == ids.end())
     return 0;
-  const auto one = find(found->second);
+  const auto one = peek(found->second);
   return one && one->id == id ? one->number : 0;
 }
 
 std::uint64_t ended_shelf::number_of_order(std::string_view order_id, std::string_view instrument) const {
   // Orders of others are asked for by the dozen: nothing is read unless these letters stand somewhere.
-  std::size_t seen = 0;
-  bool is_there = false;
+  const auto newest = unpacked_ ? packed_form(*unpacked_) : std::string{};
+  const bool joins_last_block = unpacked_ && !needs_block_for(newest);
+  std::size_t seen = unpacked_ ? 1 : 0;
+  bool is_there = unpacked_ && newest.find(order_id) != std::string::npos;
+  if (is_there && joins_last_block)
+    seen += blocks_.back().starts.size();
   for (auto each = blocks_.rbegin(); each != blocks_.rend() && seen < looked_through_max && !is_there; ++each) {
     is_there = ::memmem(each->bytes.data(), each->bytes.size(), order_id.data(), order_id.size()) != nullptr;
     seen += each->starts.size();
@@ -158,6 +200,8 @@ void ended_shelf::for_each(const std::function<bool(std::string_view)>& each) co
       if (const auto* where = find_place(number);
           where != nullptr && where->block == first_block_ + i && where->begin == begin && !each(bytes_at(*where)))
         return;
+  if (unpacked_)
+    each(packed_form(*unpacked_));
 }
 
 std::uint64_t ended_shelf::for_each_behind(std::uint64_t behind, const std::function<bool(const intent&)>& each) const {
@@ -173,10 +217,17 @@ std::uint64_t ended_shelf::for_each_behind(std::uint64_t behind, const std::func
       if (const auto one = unpacked(bytes_at(*where)); one && !each(*one))
         return behind;
     }
+  if (const auto last = unpacked_ ? place_of_unpacked() : 0; behind < last) {
+    each(*unpacked_);
+    return last;
+  }
   return behind;
 }
 
-std::uint64_t ended_shelf::place_before_latest(std::size_t count) const noexcept {
+std::uint64_t ended_shelf::place_before_latest(std::size_t count) const {
+  if (unpacked_ && count <= 1)
+    return place_of_unpacked() - count;
+  count -= unpacked_ ? 1 : 0;
   for (std::size_t i = blocks_.size(); i-- > 0; count -= blocks_[i].starts.size())
     if (blocks_[i].starts.size() >= count)
       return (first_block_ + i) << slot_bits | (blocks_[i].starts.size() - count);
@@ -191,6 +242,8 @@ void ended_shelf::for_latest(const std::function<bool(const intent&)>& each) con
 }
 
 void ended_shelf::for_latest_packed(const std::function<bool(std::string_view)>& each) const {
+  if (unpacked_ && !each(packed_form(*unpacked_)))
+    return;
   for (std::size_t i = blocks_.size(); i-- > 0;) {
     const auto& starts = blocks_[i].starts;
     for (auto at = starts.rbegin(); at != starts.rend(); ++at) {

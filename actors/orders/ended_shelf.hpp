@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,9 +23,22 @@ public:
   explicit ended_shelf(std::size_t max);
 
   /// Puts it on top of the others; one that is there under its number is replaced.
-  void put(const intent& one);
+  void put(intent one);
+
+  /// `put` leaves the packing to this, or to the next change, so that an answer need not wait for it. No reader can
+  /// tell.
+  void pack();
+
+  [[nodiscard]] bool has_unpacked() const noexcept { return unpacked_ != nullptr; }
 
   [[nodiscard]] std::optional<intent> find(std::uint64_t number) const;
+
+  /// As `find`, without a copy; null: there is none.
+  [[nodiscard]] std::shared_ptr<const intent> peek(std::uint64_t number) const;
+
+  [[nodiscard]] bool contains(std::uint64_t number) const {
+    return is_unpacked(number) || find_place(number) != nullptr;
+  }
 
   void erase(std::uint64_t number);
 
@@ -34,7 +48,7 @@ public:
   /// The latest of whose orders one has this id of the exchange's; 0: none. Looks through the latest few only.
   [[nodiscard]] std::uint64_t number_of_order(std::string_view order_id, std::string_view instrument = {}) const;
 
-  [[nodiscard]] std::size_t size() const noexcept { return count_; }
+  [[nodiscard]] std::size_t size() const noexcept { return count_ + (unpacked_ ? 1 : 0); }
 
   /// All of them packed, oldest first, until `each` says false.
   void for_each(const std::function<bool(std::string_view)>& each) const;
@@ -44,7 +58,7 @@ public:
   std::uint64_t for_each_behind(std::uint64_t behind, const std::function<bool(const intent&)>& each) const;
 
   /// The place behind which the latest `count` stand, or a few less.
-  [[nodiscard]] std::uint64_t place_before_latest(std::size_t count) const noexcept;
+  [[nodiscard]] std::uint64_t place_before_latest(std::size_t count) const;
 
   /// The latest first, until `each` says false.
   void for_latest(const std::function<bool(const intent&)>& each) const;
@@ -71,6 +85,14 @@ private:
   using id_map = boost::unordered_flat_map<std::uint64_t, std::uint64_t>; // by hash
 
   void add(std::uint64_t number, std::string_view id, std::string_view packed);
+
+  [[nodiscard]] bool is_unpacked(std::uint64_t number) const noexcept {
+    return unpacked_ && unpacked_->number == number;
+  }
+
+  [[nodiscard]] bool needs_block_for(std::string_view packed) const noexcept;
+  /// Where `pack` will put it.
+  [[nodiscard]] std::uint64_t place_of_unpacked() const;
   void drop_oldest();
   void for_latest_packed(const std::function<bool(std::string_view)>& each) const;
   [[nodiscard]] const place* find_place(std::uint64_t number) const;
@@ -82,6 +104,7 @@ private:
   std::uint64_t first_block_ = 0;
   std::vector<number_map> places_; // both are empty until the first order: 512 empty maps take 24 kB
   std::vector<id_map> ids_;
+  std::shared_ptr<const intent> unpacked_; // the newest; null: all are in the blocks
 };
 
 } // namespace cafnode::orders

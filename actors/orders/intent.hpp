@@ -164,7 +164,10 @@ struct intent {
 inline constexpr char key_sign = '@';
 
 [[nodiscard]] inline std::string keyed_id(std::string_view id, std::string_view key) {
-  return std::string{id}.append(1, key_sign).append(key);
+  std::string keyed(id.size() + 1 + key.size(), key_sign);
+  id.copy(keyed.data(), id.size());
+  key.copy(keyed.data() + id.size() + 1, key.size());
+  return keyed;
 }
 
 /// The key whose mark the labels of this order get; empty: none.

@@ -2,6 +2,7 @@
 
 #include "actors/old_formats/orders.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "runtime/base/deferred_work.hpp"
 
 #include <utility>
 
@@ -43,30 +44,38 @@ void kept_ledger::told(std::uint64_t number) {
     records_->write_told(name_, number);
 }
 
-applied kept_ledger::apply(const command::any& what) {
+applied kept_ledger::apply(const command::any& what, bool defers_event) {
   if (is_of_another(what, *this, *records_))
     return {};
   const auto level = records_->level();
   if (level >= newest_level)
-    return apply_and_write(what);
+    return apply_and_write(what, defers_event);
   auto fitted = what;
   if (level < features::wide_numbers.level)
     if (auto why = old_formats::fit_to_decimals(fitted, book_); !why.empty())
       return {.refusal = std::move(why)};
   if (const auto missing = command::missing_feature(fitted, level))
     return {.refusal = "a node of the cluster runs an older version, which knows no " + std::string{missing->name}};
-  return apply_and_write(fitted);
+  return apply_and_write(fitted, defers_event);
 }
 
-applied kept_ledger::apply_and_write(const command::any& what) {
+applied kept_ledger::apply_and_write(const command::any& what, bool defers_event) {
   const std::lock_guard writing{writing_};
+  publish_placed();
   auto done = book_.apply(what);
   if (!done.changed)
     return done;
   latest_record_ = done.fill ? records_->write_fill(name_, what, *done.fill) : records_->write(name_, what);
-  if (const auto& stream = records_->stream())
+  if (defers_event)
+    unpublished_ = done.intent;
+  else if (const auto& stream = records_->stream())
     stream->follow(book_, connection(), what, done);
   return done;
+}
+
+void kept_ledger::publish_placed() {
+  if (unpublished_ != 0)
+    records_->stream()->follow(book_, connection(), command::place{}, {true, std::exchange(unpublished_, 0)});
 }
 
 std::string kept_ledger::place(const command::place& what, applied& done, bool leaves_ahead) {
@@ -77,7 +86,13 @@ std::string kept_ledger::place(const command::place& what, applied& done, bool l
              ": nothing was sent";
   if (auto why = book_.why_not(what); !why.empty())
     return why;
-  done = leaves_ahead ? apply(command::place_ahead{what}) : apply(what);
+  const bool has_stream = records_->stream() != nullptr;
+  done = apply(leaves_ahead ? command::any{command::place_ahead{what}} : command::any{what}, has_stream);
+  if (has_stream)
+    base::deferred_work::defer([this, owner = records_->shared_from_this()] {
+      const std::lock_guard writing{writing_};
+      publish_placed();
+    });
   return done.refusal.empty() ? std::string{} : done.refusal + ": nothing was sent";
 }
 

@@ -32,16 +32,21 @@ public:
   // -- its own thread -------------------------------------------------------------------------------------------------
 
   /// Refuses a command that needs more than the level of its records.
-  applied apply(const command::any& what);
+  applied apply(const command::any& what) { return apply(what, false); }
 
   /// Takes in a new intent. Its user's id stands for one order of the node, whichever connection has it. The text is
-  /// why not; empty: it is in, and `done` says as what.
+  /// why not; empty: it is in, and `done` says as what. Its event may follow as base::deferred_work.
   [[nodiscard]] std::string place(const command::place& what, applied& done, bool leaves_ahead = false);
 
   /// Nothing is written: each node of a cluster does so at the same entry of the log.
   void skip_numbers(std::uint64_t count) {
     const std::lock_guard writing{writing_};
     book_.skip_number(count);
+  }
+
+  void pack_ended() {
+    const std::lock_guard writing{writing_};
+    book_.pack_ended();
   }
 
   [[nodiscard]] const ledger& book() const noexcept { return book_; }
@@ -98,7 +103,10 @@ public:
   [[nodiscard]] std::optional<intent> find(std::string_view name) const;
 
 private:
-  applied apply_and_write(const command::any& what);
+  applied apply(const command::any& what, bool defers_event);
+  applied apply_and_write(const command::any& what, bool defers_event);
+  /// Under the lock.
+  void publish_placed();
 
   std::string name_;
   order_records* records_;     // never null
@@ -108,6 +116,7 @@ private:
   mutable std::vector<command::unwanted> wishes_; // intents to cancel; under the lock above
   std::vector<told_fill> untold_;
   std::uint64_t told_ = 0;
+  std::uint64_t unpublished_ = 0; // a new order whose event is deferred; under the lock above
 };
 
 } // namespace cafnode::orders

@@ -48,20 +48,29 @@ constexpr std::uint64_t values_of(std::size_t width) noexcept {
 }
 
 std::string base32(std::uint64_t number, std::size_t digits_min) {
-  std::string text;
+  std::array<char, 13> text{};
+  std::size_t size = 0;
   do {
-    text.push_back(digits[number % digits.size()]);
+    text[text.size() - ++size] = digits[number % digits.size()];
     number /= digits.size();
-  } while (number != 0 || text.size() < digits_min);
-  std::reverse(text.begin(), text.end());
-  return text;
+  } while (number != 0 || size < digits_min);
+  return {text.end() - size, size};
 }
+
+/// By byte; the number of digits where it is none.
+constexpr auto digit_values = [] {
+  std::array<std::uint8_t, 256> values{};
+  values.fill(digits.size());
+  for (std::size_t each = 0; each < digits.size(); ++each)
+    values[static_cast<unsigned char>(digits[each])] = static_cast<std::uint8_t>(each);
+  return values;
+}();
 
 std::optional<std::uint64_t> number_in(std::string_view text) {
   std::uint64_t number = 0;
   for (const char each : text) {
-    const auto digit = digits.find(each);
-    if (digit == std::string_view::npos)
+    const auto digit = digit_values[static_cast<unsigned char>(each)];
+    if (digit == digits.size())
       return std::nullopt;
     number = number << bits_of_digit | digit;
   }
@@ -75,8 +84,18 @@ std::uint64_t hash_of(std::string_view text, std::uint64_t begin = 0xcbf29ce4842
   return begin;
 }
 
+std::uint64_t code_number_of(std::uint64_t hash, std::size_t width) noexcept {
+  return (hash ^ hash >> 40U) % values_of(width);
+}
+
 std::string code_of(std::uint64_t hash, std::size_t width) {
-  return base32((hash ^ hash >> 40U) & ((std::uint64_t{1} << (bits_of_digit * width)) - 1), width);
+  return base32(code_number_of(hash, width), width);
+}
+
+/// Whether the last `width` digits are the code of all before them.
+bool ends_with_check(std::string_view text, std::size_t width, std::uint64_t seed) {
+  const auto checked = text.substr(0, text.size() - width);
+  return number_in(text.substr(checked.size())) == code_number_of(hash_of(checked, seed), width);
 }
 
 /// FNV-1a alone leaves the last letters out of the high bits, and ids differ in their last letters.
@@ -149,7 +168,7 @@ std::string label_shape::with_direct_check(std::string text) const {
 std::optional<label_parts> label_shape::read_direct(std::string_view label) const {
   if (label.size() < direct::size || !label.starts_with(direct_head_) ||
       (label.size() > direct::size && label[direct::size] != '.') ||
-      !label.starts_with(with_direct_check(std::string{label.substr(0, direct::size - direct::check)})))
+      !ends_with_check(label.substr(0, direct::size), direct::check, hash_of(legacy_head_, system_)))
     return std::nullopt;
   const auto birth = number_in(label.substr(direct::head, direct::birth));
   const auto intent = number_in(label.substr(direct::head + direct::birth, direct::intent));
@@ -218,13 +237,16 @@ std::string label_shape::write(const label_parts& parts, std::string_view key) c
   const auto high = sign_.empty() ? parts.intent >> packed_intent_bits : 0;
   const std::array<std::uint64_t, 4> numbers{static_cast<std::uint64_t>(parts.birth_ms) | high << birth_bits,
                                              parts.intent - (high << packed_intent_bits), epoch, attempt};
-  auto label = head_;
+  std::string label;
+  label.reserve(length_max(head_.size()));
+  label.append(head_);
   for (std::size_t i = 0; i < numbers.size(); ++i) {
     const auto text = base32(numbers[i], sign_.empty() || i == 0 ? packed.parts[i] : 1);
     CAFNODE_INVARIANT(text.size() <= (sign_.empty() ? packed : spoken).parts[i], "a number too long for a label");
     label.append(text).append(sign_);
   }
-  return label + check_of(label);
+  label.append(check_of(label));
+  return label;
 }
 
 bool label_shape::can_append(std::string_view text) const noexcept {
@@ -242,13 +264,12 @@ std::optional<label_parts> label_shape::read(std::string_view label) const {
   if (const auto parts = read_direct(label))
     return parts;
   const auto check = sign_.empty() ? packed.check : spoken.check;
-  if (!label.starts_with(head_) || label.size() < head_.size() + check ||
-      label.substr(label.size() - check) != check_of(label.substr(0, label.size() - check)))
+  if (!label.starts_with(head_) || label.size() < head_.size() + check || !ends_with_check(label, check, system_))
     return std::nullopt;
   auto left = label.substr(head_.size(), label.size() - check - head_.size());
   std::array<std::uint64_t, 4> numbers{};
   for (std::size_t i = 0; i < numbers.size(); ++i) {
-    const auto width = sign_.empty() ? packed.parts[i] : left.find(sign_);
+    const auto width = sign_.empty() ? packed.parts[i] : left.find(sign_.front());
     const auto number = width <= left.size() ? number_in(left.substr(0, width)) : std::nullopt;
     if (!number)
       return std::nullopt;

@@ -333,6 +333,12 @@ std::optional<intent> ledger::find(std::uint64_t number) const {
   return found != live_.end() ? std::optional{found->second} : ended_.find(number);
 }
 
+std::shared_ptr<const intent> ledger::peek(std::uint64_t number) const {
+  const auto found = live_.find(number);
+  return found != live_.end() ? std::shared_ptr<const intent>{std::shared_ptr<void>{}, &found->second}
+                              : ended_.peek(number);
+}
+
 exposure ledger::exposure_of(std::string_view key, std::string_view instrument) const {
   auto found = exposures_.of(key, instrument);
   if (const auto held = key.empty() ? positions_.find(instrument) : positions_.end(); held != positions_.end())
@@ -349,7 +355,7 @@ std::uint64_t ledger::number_of(std::string_view name) const {
   if (const auto by_id = name.empty() ? 0 : number_of_id(name); by_id != 0)
     return by_id;
   if (const auto at = locate(name); at.intent != 0)
-    return live_.contains(at.intent) || ended_.find(at.intent) ? at.intent : 0;
+    return live_.contains(at.intent) || ended_.contains(at.intent) ? at.intent : 0;
   if (const auto order = order_ids_.find(name); order != order_ids_.end())
     return order->second.intent;
   return name.empty() || is_keyed_id(name) ? 0 : ended_.number_of_order(name); // that reads thousands of orders
@@ -366,14 +372,17 @@ bool ledger::is_shared_id(std::string_view order_id) const {
   });
 }
 
+std::string ledger::unnamed_id_of(std::string_view id) const {
+  return is_keyed_id(id) ? keyed_id(unnamed_id(direct_mark_of(id)), key_of_id(id)) : unnamed_id(labels_.mark_of(id));
+}
+
 std::optional<intent> ledger::find_unnamed(std::string_view id) const {
-  return find(number_of_id(is_keyed_id(id) ? keyed_id(unnamed_id(direct_mark_of(id)), key_of_id(id))
-                                           : unnamed_id(labels_.mark_of(id))));
+  return find(number_of_id(unnamed_id_of(id)));
 }
 
 bool ledger::has_forgotten(std::string_view label) const {
   const auto parts = labels_.read(label);
-  return parts && parts->birth_ms == birth_ms_ && parts->intent <= last_ && !find(parts->intent);
+  return parts && parts->birth_ms == birth_ms_ && parts->intent <= last_ && !peek(parts->intent);
 }
 
 const attempt* ledger::find_attempt(std::string_view label) const {

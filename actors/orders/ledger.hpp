@@ -94,6 +94,9 @@ public:
   /// Likewise for those that an earlier owner may have sent without a record.
   void skip_number(std::uint64_t count = 1) noexcept { last_ += count; }
 
+  /// See ended_shelf::pack.
+  void pack_ended() { ended_.pack(); }
+
   // -- what is known --------------------------------------------------------------------------------------------------
 
   /// Those that are not settled, by number.
@@ -105,6 +108,9 @@ public:
 
   /// The intent, settled or not.
   [[nodiscard]] std::optional<intent> find(std::uint64_t number) const;
+
+  /// As `find`, without a copy; null: there is none. Valid until the ledger changes.
+  [[nodiscard]] std::shared_ptr<const intent> peek(std::uint64_t number) const;
 
   /// The number of the intent that has this user's id, or an order with this label or id of the exchange's; 0: none.
   [[nodiscard]] std::uint64_t number_of(std::string_view name) const;
@@ -120,6 +126,9 @@ public:
 
   /// The order that was found with the mark of this user's id, and has no name yet.
   [[nodiscard]] std::optional<intent> find_unnamed(std::string_view id) const;
+
+  /// What that order is called. For the id of a key, it is the same in every ledger.
+  [[nodiscard]] std::string unnamed_id_of(std::string_view id) const;
 
   /// The label of the next attempt of this order; empty: none is left.
   [[nodiscard]] std::string next_label(const intent& one) const;

@@ -112,6 +112,10 @@ bool stands_before(const fill& one, const fill& other) noexcept {
 // -- where it is kept -------------------------------------------------------------------------------------------------
 
 ledger::place_of ledger::locate(std::string_view label) const {
+  // Most news is of the newest order, whose label need not be decoded.
+  if (const auto* newest = live_.empty() ? nullptr : &live_.rbegin()->second)
+    if (const auto& first = newest->attempts.front(); first.planned_ms != 0 && first.report.label == label)
+      return {newest->number, first.number};
   const auto parts = labels_.read(label);
   if (const auto legacy = parts ? std::nullopt : labels_.read_legacy(label))
     return {stray_number(*legacy), legacy->attempt};

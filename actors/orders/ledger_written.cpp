@@ -36,7 +36,7 @@ void ledger::shelve(std::uint64_t number) {
       at = at->second.intent == number ? order_ids_.erase(at) : std::next(at);
   if (!one.id.empty())
     ids_.erase(one.id);
-  ended_.put(one);
+  ended_.put(std::move(found->second));
   live_.erase(found);
 }
 

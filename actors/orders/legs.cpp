@@ -18,7 +18,7 @@ bool is_of_a_leg(const ledger& book, const Report& report) {
   };
   if (const auto* live = book.find_attempt(report.label))
     return is_other(live->report.instrument);
-  const auto ended = has_own_label(book, report.label) ? book.find(book.number_of(report.label)) : std::nullopt;
+  const auto ended = has_own_label(book, report.label) ? book.peek(book.number_of(report.label)) : nullptr;
   return ended && is_other(ended->asked.instrument);
 }
 

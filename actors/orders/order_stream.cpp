@@ -179,10 +179,8 @@ void order_stream::follow(const ledger& book, std::string_view connection, const
   } else if (std::holds_alternative<command::lost>(what)) {
     for (const auto& [number, one] : book.live())
       look_at(one);
-  } else if (const auto live = book.live().find(done.intent); live != book.live().end()) {
-    look_at(live->second);
-  } else if (const auto ended = book.find(done.intent)) {
-    look_at(*ended);
+  } else if (const auto one = book.peek(done.intent)) {
+    look_at(*one);
   }
   if (has_news && wake_)
     wake_();

@@ -1,4 +1,5 @@
 #include "actors/orders/ended_shelf.hpp"
+#include "runtime/base/rng.hpp"
 #include "tests/actors/orders/ledger_desk.hpp"
 
 #include <doctest/doctest.h>
@@ -79,4 +80,53 @@ SCENARIO("whoever reads the shelf in pieces gets each once, whatever goes and co
   read(end, 1);
   CHECK(shelf.find(seen.at(0)));
   CHECK_FALSE(shelf.find(seen.at(0) - 1)); // the oldest that is still there
+}
+
+SCENARIO("the newest order is read without unpacking, and not after it was erased or replaced") {
+  ended_shelf shelf{100};
+  shelf.put(ended(1, "first"));
+  const auto seen = shelf.peek(1);
+  CHECK(seen == shelf.peek(1));
+  ended_shelf other{100};
+  other.put(ended(1, "replaced"));
+  other.for_each([&shelf](std::string_view packed) { return shelf.put_packed(packed); });
+  CHECK(shelf.peek(1)->id == "replaced");
+  shelf.put(ended(2));
+  shelf.erase(2);
+  CHECK_FALSE(shelf.peek(2));
+}
+
+SCENARIO("no reader can tell whether the newest order is packed yet") {
+  const auto all_read = [](const ended_shelf& shelf) {
+    std::string read = std::to_string(shelf.size());
+    const auto note = [&read](std::uint64_t number) {
+      return !read.append(" ").append(std::to_string(number)).empty();
+    };
+    const auto note_order = [&note](const intent& one) { return note(one.number); };
+    shelf.for_each([&read](std::string_view packed) { return !read.append(packed).empty(); });
+    shelf.for_latest(note_order);
+    for (std::size_t count = 0; count < 6; ++count) {
+      note(shelf.place_before_latest(count));
+      note(shelf.for_each_behind(shelf.place_before_latest(count), note_order));
+    }
+    for (std::uint64_t number = 1; number <= 70; ++number) {
+      note(shelf.contains(number) ? shelf.peek(number)->number : 0);
+      note(shelf.number_of_id("user-" + std::to_string(number)));
+      note(shelf.number_of_order("x" + std::to_string(number)));
+    }
+    return read;
+  };
+  ended_shelf lazy{40};
+  ended_shelf eager{40};
+  base::rng chance{1};
+  int unpacked = 0;
+  for (int step = 0; step < 400; ++step) {
+    const auto number = 1 + chance.next() % 70;
+    for (auto* each : {&lazy, &eager})
+      step % 7 == 6 ? each->erase(number) : each->put(ended(number, "user-" + std::to_string(number)));
+    eager.pack();
+    unpacked += lazy.has_unpacked() ? 1 : 0;
+    REQUIRE((all_read(lazy) == all_read(eager)));
+  }
+  CHECK(unpacked > 200);
 }
