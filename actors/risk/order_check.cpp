@@ -44,14 +44,29 @@ bool lacks_instrument(const checked_request& request) {
          !CAFNODE_MUTANT(contract_size_guessed);
 }
 
+/// A scope's name in its two parts, which finds it in a table without being put together.
+struct scope_parts {
+  std::string_view prefix;
+  std::string_view name;
+
+  [[nodiscard]] int compare(std::string_view whole) const noexcept {
+    const auto start = prefix.compare(whole.substr(0, prefix.size()));
+    return start != 0 ? start : name.compare(whole.substr(prefix.size()));
+  }
+
+  friend bool operator<(const scope_parts& left, const std::string& right) noexcept { return left.compare(right) < 0; }
+
+  friend bool operator<(const std::string& left, const scope_parts& right) noexcept { return right.compare(left) > 0; }
+};
+
 /// The first refusal that `check(scope, limits)` gives.
 template<class Check>
 verdict for_limits(const rule_book& rules, const checked_request& request, Check check) {
   if (rules.limits().empty() || is_unchecked(request))
     return std::nullopt;
-  for (const auto& scope : scopes_of(request.pool, request.origin))
-    if (const auto found = rules.limits().find(scope); found != rules.limits().end())
-      if (auto refused = check(scope, found->second))
+  for (const auto scope : {scope_parts{key_prefix, request.origin.key}, scope_parts{pool_prefix, request.pool}})
+    if (const auto found = rules.limits().find(scope); found != rules.limits().end() && !scope.name.empty())
+      if (auto refused = check(found->first, found->second))
         return refused;
   return std::nullopt;
 }
@@ -328,8 +343,12 @@ verdict check_all(const rule_book& rules, const checked_request& request, const 
   auto refused = check_rules(rules, request);
   if (!refused)
     refused = check_prices(rules, request);
-  if (!refused && !CAFNODE_MUTANT(position_unchecked))
-    refused = check_position(rules, request, exposure);
+  return refused ? refused : check_totals(rules, request, exposure, rates);
+}
+
+verdict check_totals(const rule_book& rules, const checked_request& request, const exposure_source& exposure,
+                     rate_meters& rates) {
+  auto refused = CAFNODE_MUTANT(position_unchecked) ? std::nullopt : check_position(rules, request, exposure);
   return refused || CAFNODE_MUTANT(rate_unchecked) ? refused : check_rate(rules, request, rates);
 }
 

@@ -83,6 +83,10 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
 [[nodiscard]] verdict check_rate(const rule_book& rules, const checked_request& request, rate_meters& rates);
 /// Counts a request that was sent unchecked, against a reserve.
 void count_rate(const rule_book& rules, const checked_request& request, rate_meters& rates);
+/// Position and rate: the checks whose results depend on other requests.
+[[nodiscard]] verdict check_totals(const rule_book& rules, const checked_request& request,
+                                   const exposure_source& exposure, rate_meters& rates);
+
 /// All of them, for whoever applies the request to a ledger in the same step.
 [[nodiscard]] verdict check_all(const rule_book& rules, const checked_request& request, const exposure_source& exposure,
                                 rate_meters& rates);

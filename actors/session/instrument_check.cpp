@@ -26,22 +26,20 @@ std::optional<orders::checked_order> checked(const session_context& context, con
                                wanted.price.value_or(one.price), true};
 }
 
-std::optional<orders::checked_order> checked(const session_context&, const cancel_order&) {
-  return std::nullopt;
-}
-
 } // namespace
 
-std::optional<std::string> why_not(const session_context& context,
-                                   const std::variant<place_order, edit_order, cancel_order>& wanted,
-                                   base::moment now) {
+std::optional<std::string> why_not(const session_context& context, const place_order& wanted, base::moment now) {
   const auto& book = context.outside.instruments;
-  const auto terms = std::visit([&](const auto& one) { return checked(context, one); }, wanted);
-  const auto* edit = std::get_if<edit_order>(&wanted);
-  if (edit != nullptr && edit->amount && terms && terms->amount <= base::numeric{} && terms->amount < *edit->amount) {
+  return book ? book->why_not(*checked(context, wanted), now) : std::nullopt;
+}
+
+std::optional<std::string> why_not(const session_context& context, const edit_order& wanted, base::moment now) {
+  const auto& book = context.outside.instruments;
+  const auto terms = checked(context, wanted);
+  if (wanted.amount && terms && terms->amount <= base::numeric{} && terms->amount < *wanted.amount) {
     const auto& orders = context.orders->book();
     return fmt::format("{} of it are filled already, which leaves nothing to change: cancel it instead",
-                       orders.live().at(orders.number_of(edit->name)).filled.to_string());
+                       orders.live().at(orders.number_of(wanted.name)).filled.to_string());
   }
   return book && terms ? book->why_not(*terms, now) : std::nullopt;
 }

@@ -5,14 +5,14 @@
 
 #include <optional>
 #include <string>
-#include <variant>
 
 namespace cafnode::session {
 
 /// Why the exchange of this connection cannot take what is wanted, by what is known of its instruments. A sentence for
 /// whoever asked; nothing: it may take it.
-[[nodiscard]] std::optional<std::string> why_not(const session_context& context,
-                                                 const std::variant<place_order, edit_order, cancel_order>& wanted,
+[[nodiscard]] std::optional<std::string> why_not(const session_context& context, const place_order& wanted,
+                                                 base::moment now);
+[[nodiscard]] std::optional<std::string> why_not(const session_context& context, const edit_order& wanted,
                                                  base::moment now);
 
 } // namespace cafnode::session

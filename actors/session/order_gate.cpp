@@ -69,17 +69,17 @@ caf::behavior order_gate::behave() {
   parts_->edits.inherit();
   context_->orders->take_wishes();
   look();
-  const auto admit = [this](const auto& wanted) {
+  const auto admit = [this](auto&& wanted) {
     auto promise = make_response_promise();
     if (const auto wrong = gate::why_ambiguous(parts_->core.book(), wanted))
       promise.deliver(*wrong);
     else
-      parts_->admission.ask(wanted, promise);
+      parts_->admission.ask(std::forward<decltype(wanted)>(wanted), promise);
     refresh_counters();
     return promise;
   };
   return {
-      [admit](const place_order& wanted) { return admit(wanted); },
+      [admit](place_order& wanted) { return admit(std::move(wanted)); },
       [admit](const edit_order& wanted) { return admit(wanted); },
       [admit](const cancel_order& wanted) { return admit(wanted); },
       [admit](const cancel_orders& wanted) { return admit(wanted); },

@@ -89,22 +89,25 @@ admission_queue::priority admission_queue::priority_of(const turn& one) const {
                                                                                                  : priority::ordinary;
 }
 
-void admission_queue::join_line(turn one) {
+void admission_queue::join_line(turn&& one) {
   const auto own = priority_of(one);
   const auto is_behind = [&](const turn& each) { return priority_of(each) > own; };
-  line_.insert(own == priority::ordinary ? line_.end() : std::ranges::find_if(line_, is_behind), std::move(one));
+  if (own == priority::ordinary)
+    line_.push_back(std::move(one));
+  else
+    line_.insert(std::ranges::find_if(line_, is_behind), std::move(one));
 }
 
 /// Whether this order is there by its id already; then it was answered, whatever stands against new ones now.
-bool admission_queue::answer_if_known(const place_order& wanted, caf::response_promise promise) const {
+bool admission_queue::answer_if_known(const place_order& wanted, caf::response_promise& promise) const {
   const auto& book = core_.book();
-  const auto known = wanted.id.empty() ? std::nullopt : book.find(book.number_of_id(wanted.id));
+  const auto known = wanted.id.empty() ? nullptr : book.peek(book.number_of_id(wanted.id));
   if (known)
     promise.deliver(answer_again(*known, wanted));
-  return known.has_value();
+  return known != nullptr;
 }
 
-void admission_queue::ask(const place_order& wanted, caf::response_promise promise) {
+void admission_queue::ask(place_order&& wanted, caf::response_promise promise) {
   const auto asked = core_.now();
   if (!sweeper_.name_stray(wanted))
     return promise.deliver(refusal_of(
@@ -125,9 +128,17 @@ void admission_queue::ask(const place_order& wanted, caf::response_promise promi
     return promise.deliver(std::move(*wrong));
   const auto until = asked.steady + std::min<base::duration>(wanted.waits_at_most, budget_patience());
   expires_ = std::min(expires_, until);
-  join_line(new_order{wanted, std::move(promise), asked, until,
-                      wanted.id.empty() ? nullptr : core_.context.outside.record->show_waiting(wanted.id)});
+  // An order that finds the line empty is mostly sent at once, and need not be shown.
+  const auto show = [&record = *core_.context.outside.record](const std::string& id) {
+    return id.empty() ? nullptr : record.show_waiting(id);
+  };
+  const bool is_alone = line_.empty();
+  auto shown = is_alone ? nullptr : show(wanted.id);
+  join_line(new_order{std::move(wanted), std::move(promise), asked, until, std::move(shown)});
   serve();
+  for (auto at = line_.begin(); is_alone && at != line_.end(); ++at)
+    if (auto* waiting = std::get_if<new_order>(&*at))
+      waiting->shown = show(waiting->wanted.id);
 }
 
 void admission_queue::ask(const edit_order& wanted, caf::response_promise promise) {
@@ -290,7 +301,7 @@ void admission_queue::serve() {
         std::holds_alternative<new_order>(each) ? turn_away(each, gate_verdict::not_live) : line_.push_back(each);
       break;
     }
-    const auto risk = is_due && core_.is_live ? look_at_risk(line_.front()) : risk_check::preview{};
+    auto risk = is_due && core_.is_live ? look_at_risk(line_.front()) : risk_check::preview{};
     const auto verdict = is_due && !risk.refusal && !risk.may_wait ? admit(line_.front(), at) : gate_verdict::pass;
     if (risk.may_wait || verdict == gate_verdict::over_rate) {
       wake_by(at + (risk.may_wait ? base::duration{risk_check::retry_after} : core_.policy.order_wait(at)));
@@ -300,7 +311,7 @@ void admission_queue::serve() {
       line_.pop_front();
       continue;
     }
-    const auto next = std::move(line_.front());
+    auto next = std::move(line_.front());
     if (intent != nullptr)
       edits_in_line_.erase(std::get<std::uint64_t>(next));
     line_.pop_front();
@@ -309,9 +320,10 @@ void admission_queue::serve() {
     else if (verdict != gate_verdict::pass)
       turn_away(next, verdict);
     else if (is_due)
-      std::visit([this](const auto& one) { send(one); }, next);
+      std::visit([this, &risk](auto& one) { send(one, risk); }, next);
   }
-  line_.insert(line_.begin(), passed_over.begin(), passed_over.end());
+  if (!passed_over.empty())
+    line_.insert(line_.begin(), passed_over.begin(), passed_over.end());
   if (line_.empty() && edits_.size() == 0)
     expires_ = base::time_point::max();
   else if (expires_ <= at)
@@ -399,10 +411,10 @@ void admission_queue::turn_away(const turn& next, const order_outcome& why) {
 
 // -- on their way -----------------------------------------------------------------------------------------------------
 
-void admission_queue::send(const new_order& order) {
+void admission_queue::send(new_order& order, risk_check::preview& seen) {
   const auto& wanted = order.wanted;
   auto& context = core_.context;
-  auto promise = order.promise;
+  auto& promise = order.promise;
   orders::command::place what{wanted.id, terms_of(wanted), base::to_unix_ms(order.asked.wall),
                               core_.valid_until_ms(order.asked), wanted.origin};
   what.origin.is_in_label = !what.origin.key.empty() && context.can_write(orders::features::keys_in_labels);
@@ -418,7 +430,7 @@ void admission_queue::send(const new_order& order) {
   if (CAFNODE_MAYBE("gate.table_full"))
     return refuse(refusal_reason::too_many_orders, "this connection carries as many orders as it may");
   const bool has_its_label = !wanted.needs_label || core_.book().labels().can_append(wanted.origin.label);
-  auto cleared = risk_.clear(risk_.placing(wanted), wanted.may_go_ahead && has_its_label);
+  auto cleared = risk_.clear(seen, wanted.may_go_ahead && has_its_label);
   if (cleared.refusal)
     return refuse(cleared.refusal->reason, refusal_for(*cleared.refusal).text);
   const bool leaves_ahead = cleared.ahead_until_ms != 0;
@@ -439,7 +451,8 @@ void admission_queue::send(const new_order& order) {
     request.valid_until_ms = std::min(request.valid_until_ms, users_deadline_ms(core_, wanted.asked_ms));
   if (CAFNODE_MUTANT(no_valid_until))
     request.valid_until_ms = 0;
-  const auto done = [this, promise, intent = taken.intent, is_early = wanted.is_early](order_outcome answer) mutable {
+  auto done = [this, promise = std::move(promise), intent = taken.intent,
+               is_early = wanted.is_early](order_outcome&& answer) mutable {
     if (is_early)
       make_early(core_, intent, answer);
     if (answer.outcome == outcome::refused && !answer.needs_no_log)
@@ -447,18 +460,17 @@ void admission_queue::send(const new_order& order) {
     else
       promise.deliver(std::move(answer));
   };
-  in_flight_.send({in_flight_table::kind::place, taken.label, taken.intent, !leaves_ahead, done},
+  in_flight_.send({in_flight_table::kind::place, std::move(taken.label), taken.intent, !leaves_ahead, std::move(done)},
                   {0, std::move(request)});
 }
 
-void admission_queue::send(std::uint64_t intent) {
+void admission_queue::send(std::uint64_t intent, risk_check::preview& seen) {
   auto edit = *edits_.take(intent);
   const auto& one = *core_.find_live(intent);
   auto wrong = why_too_small(one, edit.amount); // it has traded while the edit waited
   // An attempt that this node has only found may be its successor's, who does not reckon with edits from here.
   const bool may_go_ahead = edit.is_early && !one.origin.key.empty() && one.latest().planned_ms != 0;
-  auto cleared =
-      wrong ? risk_check::clearance{} : risk_.clear(risk_.editing(one, edit.amount, edit.price), may_go_ahead);
+  auto cleared = wrong ? risk_check::clearance{} : risk_.clear(seen, may_go_ahead);
   if (cleared.refusal)
     wrong = refusal_for(*cleared.refusal);
   if (wrong) {
@@ -474,13 +486,13 @@ void admission_queue::send(std::uint64_t intent) {
   core_.apply(orders::command::edit{
       label, {change.amount, change.price, change.valid_until_ms}, cleared.evidence, cleared.block});
   risk_.written(std::move(cleared));
-  const auto done = [this, intent, edit = std::move(edit)](order_outcome answer) mutable {
+  auto done = [this, intent, edit = std::move(edit)](order_outcome&& answer) mutable {
     if (edit.is_early)
       make_early(core_, intent, answer);
     edit.answer(answer);
     review(intent); // the next edit may have waited for this one
   };
-  in_flight_.send({in_flight_table::kind::edit, label, intent, waits, done}, {0, std::move(change)});
+  in_flight_.send({in_flight_table::kind::edit, label, intent, waits, std::move(done)}, {0, std::move(change)});
 }
 
 } // namespace cafnode::session::gate

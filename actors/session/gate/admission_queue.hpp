@@ -20,7 +20,7 @@ public:
                   cancel_queue& cancels, block_sweeper& sweeper)
       : core_{core}, barrier_{barrier}, in_flight_{in_flight}, edits_{edits}, cancels_{cancels}, sweeper_{sweeper} {}
 
-  void ask(const place_order& wanted, caf::response_promise promise);
+  void ask(place_order&& wanted, caf::response_promise promise);
   void ask(const edit_order& wanted, caf::response_promise promise);
   void ask(const cancel_order& wanted, caf::response_promise promise);
   void ask(const cancel_orders& wanted, caf::response_promise promise);
@@ -51,8 +51,8 @@ private:
                                                            std::optional<priority> needs_room) const;
   [[nodiscard]] priority priority_of(const place_order& wanted) const;
   [[nodiscard]] priority priority_of(const turn& one) const;
-  void join_line(turn one);
-  [[nodiscard]] bool answer_if_known(const place_order& wanted, caf::response_promise promise) const;
+  void join_line(turn&& one);
+  [[nodiscard]] bool answer_if_known(const place_order& wanted, caf::response_promise& promise) const;
   [[nodiscard]] bool is_editable(std::uint64_t intent) const;
   [[nodiscard]] base::duration budget_patience() const;
   [[nodiscard]] gate_verdict admit(const turn& next, base::time_point at);
@@ -64,8 +64,8 @@ private:
   [[nodiscard]] risk_check::preview look_at_risk(const turn& next) const;
   void turn_away(const turn& next, gate_verdict why);
   void turn_away(const turn& next, const order_outcome& why);
-  void send(const new_order& order);
-  void send(std::uint64_t intent);
+  void send(new_order& order, risk_check::preview& seen);
+  void send(std::uint64_t intent, risk_check::preview& seen);
 
   gate_core& core_;
   commit_barrier& barrier_;

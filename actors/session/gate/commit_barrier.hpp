@@ -21,6 +21,8 @@ public:
   /// Publishes the fills that an earlier gate or process has left.
   void resume();
 
+  [[nodiscard]] bool is_durable(std::uint64_t record) const;
+
   /// Calls `then` once that record is durable, perhaps at once.
   void after(std::uint64_t record, action then);
 
@@ -44,7 +46,6 @@ public:
 private:
   using entry = std::variant<action, notice>;
 
-  [[nodiscard]] bool is_durable(std::uint64_t record) const;
   void add(std::uint64_t record, entry what);
   void release(entry what);
   void watch_journal();

@@ -63,9 +63,7 @@ void tell_early(const gate_core& core, const orders::command::any& what, const o
       (traded == nullptr && !std::holds_alternative<orders::command::reported>(what) &&
        !std::holds_alternative<orders::command::refused>(what)))
     return;
-  const auto* live = core.find_live(done.intent);
-  const auto ended = live == nullptr ? core.book().find(done.intent) : std::nullopt;
-  const auto* one = ended ? &*ended : live;
+  const auto one = core.book().peek(done.intent);
   if (one == nullptr || !can_be_told(core, *one))
     return;
   orders::order_event event{.order = early_view(core, *one)};
@@ -78,7 +76,7 @@ void tell_early(const gate_core& core, const orders::command::any& what, const o
 }
 
 void make_early(const gate_core& core, std::uint64_t intent, order_outcome& answer) {
-  const auto one = answer.sent == was_sent::yes ? core.book().find(intent) : std::nullopt;
+  const auto one = answer.sent == was_sent::yes ? core.book().peek(intent) : nullptr;
   if (!one || !can_be_told(core, *one) || answer.outcome == outcome::in_doubt)
     return;
   if (answer.outcome == outcome::done)

@@ -1,6 +1,7 @@
 #include "actors/session/gate/gate_core.hpp"
 
 #include "actors/session/gate/early_news.hpp"
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -28,6 +29,8 @@ const orders::intent* gate_core::find_live(std::uint64_t intent) const {
 orders::applied gate_core::apply(const orders::command::any& what) const {
   auto done = context.orders->apply(what);
   tell_early(*this, what, done);
+  if (book().ended().has_unpacked())
+    base::deferred_work::defer([ledger = context.orders] { ledger->pack_ended(); });
   return done;
 }
 
@@ -36,7 +39,7 @@ charge gate_core::charge_of(venues::endpoint what, std::uint64_t intent) const {
   return {what, one != nullptr ? std::string_view{one->asked.instrument} : std::string_view{}};
 }
 
-void gate_core::send(order_command command) const {
+void gate_core::send(order_command&& command) const {
   process::tell(self, context.client, std::move(command));
 }
 

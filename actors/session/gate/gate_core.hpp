@@ -31,7 +31,7 @@ public:
   [[nodiscard]] charge charge_of(venues::endpoint what, std::uint64_t intent) const;
 
   /// Hands a request to the client.
-  void send(order_command command) const;
+  void send(order_command&& command) const;
 
   /// Sends a question whose credits are paid, and gives its token.
   std::uint64_t ask(orders::question question) const;

@@ -116,7 +116,7 @@ void in_flight_table::send(request what, order_command command) {
     if (const auto* known = core_.book().find_attempt(added.what.label))
       added.updated_ms = known->report.updated_ms;
   }
-  if (!waits)
+  if (!waits || barrier_.is_durable(added.record))
     return leave(std::move(command), nullptr);
   const auto token = command.token;
   added.held = std::move(command);
@@ -140,7 +140,7 @@ void in_flight_table::release_cancel(std::uint64_t intent) {
     release(found->first, nullptr);
 }
 
-void in_flight_table::leave(order_command command, const char* failure) {
+void in_flight_table::leave(order_command&& command, const char* failure) {
   const auto at = open_.find(command.token);
   if (at == open_.end())
     return;
@@ -241,7 +241,7 @@ bool in_flight_table::may_have_cancelled(const request& what, const venues::requ
          one->asked.post_only && !one->latest().is_over() && core_.is_live;
 }
 
-void in_flight_table::finish(entry& one, order_outcome answer) {
+void in_flight_table::finish(entry& one, order_outcome&& answer) {
   const bool is_edit = one.what.kind == kind::edit;
   if (one.what.kind == kind::place && answer.outcome == outcome::done &&
       answer.order.state == venues::order_state::rejected && answer.code == 0)
@@ -409,7 +409,7 @@ std::optional<order_outcome> in_flight_table::reported(const entry& one) const {
   }
   if (orders::is_over(answer.order.state)) {
     // The new price may have filled it, or a cancel came just behind the edit.
-    const auto ended = core_.book().find(what.intent);
+    const auto ended = core_.book().peek(what.intent);
     const auto& last = ended ? ended->latest().report : answer.order; // the answer speaks of all attempts
     const bool has_terms = last.amount == one.amount && last.price == one.price;
     const bool was_its_end =

@@ -20,7 +20,7 @@ public:
     std::string label;
     std::uint64_t intent = 0; // 0: a relayed cancel, of which the ledger learns nothing
     bool waits_for_commit = true;
-    std::function<void(order_outcome)> done; // called once
+    std::function<void(order_outcome&&)> done; // called once
   };
 
   in_flight_table(gate_core& core, commit_barrier& barrier, ledger_writer& writer)
@@ -68,10 +68,10 @@ private:
 
   using table = std::map<std::uint64_t, entry>;
 
-  void leave(order_command command, const char* failure);
+  void leave(order_command&& command, const char* failure);
   void release(std::uint64_t token, const char* failure);
   [[nodiscard]] entry remove(table::iterator at);
-  void finish(entry& one, order_outcome answer);
+  void finish(entry& one, order_outcome&& answer);
   void settle_unsent(entry one, refusal_reason reason, const std::string& why);
   void settle_relayed(entry one, const order_news& news);
   void settle_accepted(entry one, const venues::order_accepted& accepted);

@@ -77,7 +77,7 @@ bool precedes_end(const gate_core& core, const venues::order_report& report) {
   };
   if (const auto* known = core.book().find_attempt(report.label))
     return has_ended_since(*known);
-  const auto ended = core.book().find(core.book().number_of(report.label));
+  const auto ended = core.book().peek(core.book().number_of(report.label));
   return ended && std::ranges::any_of(ended->attempts, has_ended_since);
 }
 
@@ -104,7 +104,7 @@ bool is_keyless_after_rollback(const gate_core& core, std::uint64_t number, bool
   const auto& tenure = core.context.outside.tenure;
   if (!is_adopted && (tenure ? number > tenure->given_up : orders::rolled_back_ms(core.context.orders->records()) == 0))
     return false;
-  const auto one = core.book().find(number);
+  const auto one = core.book().peek(number);
   return one && is_unplanned(*one) && one->origin.key.empty();
 }
 
@@ -261,7 +261,7 @@ void ledger_writer::learn(const venues::fill_report& fill) {
       report_uncounted_fill(core_.context, fill);
     return;
   }
-  const auto order = book.exposures().by_key().size() > 1 ? book.find(book.number_of(fill.label)) : std::nullopt;
+  const auto order = book.exposures().by_key().size() > 1 ? book.peek(book.number_of(fill.label)) : nullptr;
   orders::command::traded traded{fill, order && !order->origin.key.empty()};
   if (!order)
     traded.key = key_of_stray(core_, fill.label, is_adopted);

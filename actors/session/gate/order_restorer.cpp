@@ -145,7 +145,8 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
   const auto intent = task.intent;
   auto edit = amend(intent).value_or(waiting_edit{});
   const auto* lost = core_.find_live(intent);
-  auto cleared = lost != nullptr ? risk_.clear(risk_.restoring(*lost)) : risk_check::clearance{};
+  risk_check::preview unchecked{.request = lost != nullptr ? risk_.restoring(*lost) : risk::checked_request{}};
+  auto cleared = lost != nullptr ? risk_.clear(unchecked) : risk_check::clearance{};
   if (cleared.refusal) {
     core_.policy.unsent(at.steady);
     return refuse_restore(task, *cleared.refusal, std::move(edit));

@@ -28,10 +28,8 @@ order_outcome outcome_of(const orders::intent& one, std::string_view label, outc
 }
 
 order_outcome outcome_of(const orders::ledger& book, std::uint64_t intent, const std::string& label, outcome what) {
-  if (const auto live = book.live().find(intent); live != book.live().end())
-    return outcome_of(live->second, label, what);
-  if (const auto ended = book.find(intent))
-    return outcome_of(*ended, label, what);
+  if (const auto one = book.peek(intent))
+    return outcome_of(*one, label, what);
   order_outcome answer;
   answer.outcome = what;
   answer.order.label = label;

@@ -28,7 +28,8 @@ const std::string& risk_check::pool() const {
 }
 
 risk::checked_request risk_check::placing(const place_order& wanted) const {
-  return risk::placing(pool(), {wanted.id, terms_of(wanted), 0, 0, wanted.origin});
+  return {risk::request_kind::place, pool(),        wanted.origin,
+          terms_of(wanted),          wanted.amount, wanted.purpose == orders::purpose::hedge};
 }
 
 risk::checked_request risk_check::editing(const orders::intent& one, std::optional<base::numeric> amount,
@@ -51,6 +52,7 @@ bool risk_check::reduces(bool is_reduce_only, std::string_view instrument) const
 }
 
 bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_request& request) const {
+  request.evidence.reset();
   if (rules.limits().empty())
     return false;
   const auto& context = core_.context;
@@ -71,8 +73,8 @@ bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_reques
 risk_check::preview risk_check::look(risk::checked_request request) const {
   const auto& outside = core_.context.outside;
   if (!outside.risk)
-    return {};
-  const auto rules = outside.risk->rules();
+    return {.request = std::move(request)};
+  auto rules = outside.risk->rules();
   if (auto refused = risk::check_rules(*rules, request)) {
     const auto& origin = request.origin;
     // Another node has seen the lease or the key in the log, and this one has not read that far.
@@ -83,7 +85,7 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
   const bool is_coming = add_evidence(*rules, request);
   auto refused = risk::check_prices(*rules, request);
   if (!refused) // a reducing order waits a moment for its collar
-    return {{}, is_coming};
+    return {{}, is_coming, std::move(request), std::move(rules)};
   bool may_wait = refused->reason == refusal_reason::stale_mark && is_coming;
   if (refused->reason == refusal_reason::no_instrument_data && outside.instruments) {
     may_wait = !outside.instruments->table();
@@ -93,7 +95,8 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
   return {std::move(refused), may_wait};
 }
 
-risk_check::clearance risk_check::clear_in_pool(risk::checked_request request, bool may_go_ahead) const {
+risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead) const {
+  auto& request = seen.request;
   const auto& context = core_.context;
   auto& permit = context.outside.tenure->permit;
   const bool counts = permit.is_home() && request.kind != risk::request_kind::restore;
@@ -101,16 +104,19 @@ risk_check::clearance risk_check::clear_in_pool(risk::checked_request request, b
   if (may_go_ahead || counts) // before the rules are read: the reserves are then not older than a new limit for long
     made.lock = permit.hold();
   const auto rules = context.outside.risk ? context.outside.risk->rules() : std::make_shared<const risk::rule_book>();
-  add_evidence(*rules, request);
+  const bool has_passed = rules == seen.passed;
+  if (!has_passed)
+    add_evidence(*rules, request);
   if (request.evidence && !context.can_write(orders::features::loss_windows))
     request.evidence->unit_size = {};
   made.evidence = request.evidence;
   const auto& key = request.origin.key;
   if (request.kind == risk::request_kind::edit && CAFNODE_MUTANT(edit_growth_free))
     request.growth = {};
-  // Nobody checks it after this, and the rules or the mark price may have changed since the first look.
+  // Nobody checks it after this, and the rules may have changed since the first look.
   if (may_go_ahead && !is_position_in_question(context, request) &&
-      (key.empty() || (counts && !risk::check_rules(*rules, request) && !risk::check_prices(*rules, request)))) {
+      (key.empty() ||
+       (counts && (has_passed || (!risk::check_rules(*rules, request) && !risk::check_prices(*rules, request)))))) {
     const auto until_ms = permit.deadline_ms(made.lock, key, request.terms.instrument, risk::needs_of(*rules, request),
                                              context.orders->latest_record());
     if (until_ms >= context.exchange.ms(core_.now() + context.outside.master.way))
@@ -129,16 +135,17 @@ void risk_check::written(clearance cleared) const {
                                                std::move(cleared.draws));
 }
 
-risk_check::clearance risk_check::clear(risk::checked_request request, bool may_go_ahead) const {
+risk_check::clearance risk_check::clear(preview& seen, bool may_go_ahead) const {
   const auto& context = core_.context;
   const auto& board = context.outside.risk;
   if (context.outside.tenure)
-    return clear_in_pool(std::move(request), may_go_ahead);
+    return clear_in_pool(seen, may_go_ahead);
   if (!board)
     return {};
   auto lock = board->admit();
   const auto rules = board->rules();
-  add_evidence(*rules, request);
+  if (rules != seen.passed)
+    add_evidence(*rules, seen.request);
   const auto exposure = [&context](std::string_view key, std::string_view instrument) {
     orders::exposure sum; // a connection has a ledger for each client ID that it has had
     for (const auto& each : context.orders->records().opened())
@@ -146,7 +153,8 @@ risk_check::clearance risk_check::clear(risk::checked_request request, bool may_
         sum += each->read([&](const orders::ledger& book) { return book.exposure_of(key, instrument); });
     return sum;
   };
-  return {risk::check_all(*rules, request, exposure, board->own_rates()), {}, std::move(lock)};
+  const auto check = rules == seen.passed ? risk::check_totals : risk::check_all;
+  return {check(*rules, seen.request, exposure, board->own_rates()), {}, std::move(lock)};
 }
 
 std::chrono::milliseconds risk_check::restore_within(const orders::intent& one) const {

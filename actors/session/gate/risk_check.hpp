@@ -17,6 +17,9 @@ public:
   struct preview {
     risk::verdict refusal{};
     bool may_wait = false; // a mark price, the instrument list or the strategy's lease is on its way to this node
+    risk::checked_request request{}; // with its evidence
+    std::shared_ptr<const risk::rule_book>
+        passed{}; // the rules whose checks it has passed, apart from position and rate
   };
 
   struct clearance {
@@ -41,8 +44,9 @@ public:
 
   /// Before any budget is taken. Counts nothing.
   [[nodiscard]] preview look(risk::checked_request request) const;
-  /// Right before the request is written down.
-  [[nodiscard]] clearance clear(risk::checked_request request, bool may_go_ahead = false) const;
+  /// Right before the request is written down. What `look` has checked in this turn is checked again only if the rules
+  /// have changed.
+  [[nodiscard]] clearance clear(preview& seen, bool may_go_ahead = false) const;
   /// Right after it.
   void written(clearance cleared) const;
 
@@ -51,7 +55,7 @@ public:
 
 private:
   [[nodiscard]] const std::string& pool() const;
-  [[nodiscard]] clearance clear_in_pool(risk::checked_request request, bool may_go_ahead) const;
+  [[nodiscard]] clearance clear_in_pool(preview& seen, bool may_go_ahead) const;
   /// True: a mark price is missing, and is worth waiting for.
   bool add_evidence(const risk::rule_book& rules, risk::checked_request& request) const;
 
