@@ -30,24 +30,37 @@ void give_pool_answer(outcome_answer& answer, const session::order_outcome& said
     answer.fail(said.end, said.reason, said.text, said.end == request_end::unknown ? "" : look_at_pools);
 }
 
+void give_gate_answer(outcome_answer& answer, const session::order_outcome& said) {
+  answer.give(said);
+}
+
+/// A cancel stays in its call, since it goes another way if its gate has ended.
 template<class Order>
-void fail_down(const order_call<Order>& call) {
-  call.answer->fail(request_end::unavailable, refusal_reason::not_live,
-                    call.target +
+decltype(auto) take_order(order_call<Order>& call) {
+  if constexpr (std::is_same_v<Order, session::cancel_order>)
+    return Order{call.order};
+  else
+    return std::move(call.order);
+}
+
+template<class Order>
+void fail_down(const shared_call<Order>& call) {
+  call->answer.fail(request_end::unavailable, refusal_reason::not_live,
+                    call->target +
                         " is down, between two attempts to connect, a spare, or has no account: nothing was sent");
 }
 
 /// The answer to a cancel waits for the journal, also when the exchange has long done its part.
 template<class Order>
-std::string timeout_text(const order_call<Order>& call, const session::connection_record& connection) {
+std::string timeout_text(const shared_call<Order>& call, const session::connection_record& connection) {
   if constexpr (std::is_same_v<Order, session::cancel_order>) {
     const auto ledger = connection.orders();
-    if (const auto known = ledger ? ledger->find(call.order.name) : std::nullopt; known && !orders::may_live(*known))
+    if (const auto known = ledger ? ledger->find(call->order.name) : std::nullopt; known && !orders::may_live(*known))
       return fmt::format("the order is not open at the exchange, but the cancel was not known to be on disk within {} "
                          "ms, so a crash may bring the order back; `cafctl status` tells whether the disk is full",
-                         call.deadline.count());
+                         call->deadline.count());
   }
-  return fmt::format("the order gate did not answer within {} ms", call.deadline.count());
+  return fmt::format("the order gate did not answer within {} ms", call->deadline.count());
 }
 
 } // namespace
@@ -64,7 +77,7 @@ caf::behavior order_dispatcher::behave() {
     static_cast<void>(process::services_of(system()).names().claim(dispatcher_name, caf::actor{this}));
   return {
       [this](const dispatcher_work& work) {
-        work.what(*this);
+        std::visit([this](const auto& one) { this->dispatch(one); }, work.what);
         if (work.is_last)
           end_if_idle();
       },
@@ -83,18 +96,18 @@ caf::behavior order_dispatcher::behave() {
 // -- one order --------------------------------------------------------------------------------------------------------
 
 template<class Order>
-std::shared_ptr<session::connection_record> order_dispatcher::route(const order_call<Order>& call) {
-  const auto& name = call.target;
-  auto& answer = *call.answer;
+std::shared_ptr<session::connection_record> order_dispatcher::route(const shared_call<Order>& call) {
+  const auto& name = call->target;
+  auto& answer = call->answer;
   auto cap = open_max;
   if constexpr (std::is_same_v<Order, session::place_order>)
-    cap = session::queue_cap(open_max, call.order.reduce_only);
+    cap = session::queue_cap(open_max, call->order.reduce_only);
   if (!std::is_same_v<Order, session::cancel_order> && static_cast<std::size_t>(open_.use_count()) > cap) {
     answer.fail(request_end::busy, refusal_reason::too_many_requests,
                 "too many requests wait at this node: nothing was sent");
     return nullptr;
   }
-  if (now().steady >= call.asked.steady + call.deadline) {
+  if (now().steady >= call->asked.steady + call->deadline) {
     answer.fail(request_end::unavailable, refusal_reason::expired,
                 "the request was too old when it was read: nothing was sent");
     return nullptr;
@@ -111,28 +124,27 @@ std::shared_ptr<session::connection_record> order_dispatcher::route(const order_
   return nullptr;
 }
 
-void order_dispatcher::dispatch(const order_call<session::place_order>& call) {
+void order_dispatcher::dispatch(const shared_call<session::place_order>& call) {
   const auto connection = route(call);
   if (!connection)
     return;
   if (connection->gate())
     return ask_gate(call, connection);
   // Whoever did not hear the first answer would take "nothing was sent" for that one.
-  const auto ledger = call.order.id.empty() ? nullptr : connection->orders();
-  if (const auto known = ledger ? ledger->find(call.order.id) : std::nullopt; known && known->id == call.order.id)
-    return call.answer->give(session::answer_again(*known, call.order));
+  const auto ledger = call->order.id.empty() ? nullptr : connection->orders();
+  if (const auto known = ledger ? ledger->find(call->order.id) : std::nullopt; known && known->id == call->order.id)
+    return call->answer.give(session::answer_again(*known, call->order));
   fail_down(call);
 }
 
-void order_dispatcher::dispatch(const order_call<session::edit_order>& call) {
+void order_dispatcher::dispatch(const shared_call<session::edit_order>& call) {
   if (const auto connection = route(call))
     ask_gate(call, connection);
 }
 
-void order_dispatcher::dispatch(const order_call<session::cancel_order>& asked) {
-  auto call = asked;
-  if (const auto at = now(); at.steady >= call.asked.steady + call.deadline / 2) // a cancel is never too old
-    call.asked = at;
+void order_dispatcher::dispatch(const shared_call<session::cancel_order>& call) {
+  if (const auto at = now(); at.steady >= call->asked.steady + call->deadline / 2) // a cancel is never too old
+    call->asked = at;
   const auto connection = route(call);
   if (connection && !connection->gate() && connection->orders())
     cancel_while_down(call, connection);
@@ -140,105 +152,119 @@ void order_dispatcher::dispatch(const order_call<session::cancel_order>& asked) 
     ask_gate(call, connection);
 }
 
+template<class Order, class OnFailure>
+void order_dispatcher::ask_for_outcome(const shared_call<Order>& call, const caf::actor& whom, caf::message question,
+                                       void (*finish)(outcome_answer&, const session::order_outcome&),
+                                       OnFailure on_failure) {
+  call->answer.begin();
+  // An ask keeps both handlers until it ends. The second owns the call, so the first needs no memory of its own.
+  ask_message(
+      caf::actor_cast<caf::strong_actor_ptr>(whom), call->asked.steady + call->deadline - now().steady,
+      std::move(question),
+      [&answer = call->answer, finish](caf::type_erased_tuple& reply) {
+        const bool is_outcome = reply.match_elements<session::order_outcome>();
+        if (is_outcome)
+          finish(answer, reply.get_as<session::order_outcome>(0));
+        return is_outcome;
+      },
+      [call, open = hold_open(), on_failure = std::move(on_failure)](const caf::error& reason) { on_failure(reason); });
+}
+
 template<class Order>
-void order_dispatcher::ask_gate(const order_call<Order>& call,
+void order_dispatcher::ask_gate(const shared_call<Order>& call,
                                 const std::shared_ptr<session::connection_record>& connection) {
   const auto gate = connection->gate();
   if (!gate)
     return fail_down(call);
-  auto order = call.order;
+  auto& order = call->order;
   // Nothing is sent after its user was told that no answer came: half of the time is left for the exchange.
-  order.waits_at_most = std::min(order.waits_at_most, call.deadline / 2);
+  order.waits_at_most = std::min(order.waits_at_most, call->deadline / 2);
   if constexpr (requires { order.asked_ms; })
-    order.asked_ms = base::to_unix_ms(call.asked.wall);
-  call.answer->begin();
-  process::ask(
-      *this, gate, call.asked.steady + call.deadline - now().steady, std::move(order),
-      [answer = call.answer, open = hold_open()](const session::order_outcome& outcome) { answer->give(outcome); },
-      [this, call, connection](const caf::error& reason) {
-        // One that had read the request would have answered in its last moment.
-        const bool is_unread = reason == caf::sec::request_receiver_down;
-        if constexpr (std::is_same_v<Order, session::cancel_order>)
-          if (is_unread)
-            return cancel_while_down(call, connection);
-        if (is_unread)
-          call.answer->fail(request_end::unavailable, refusal_reason::not_live,
-                            "the order gate ended before it read this: nothing was done; try again");
-        else
-          call.answer->fail(request_end::unknown, refusal_reason::no_answer,
-                            reason == caf::sec::request_timeout
-                                ? timeout_text(call, *connection)
-                                : "the order gate did not answer: " + process::text_of(reason));
-      });
+    order.asked_ms = base::to_unix_ms(call->asked.wall);
+  ask_for_outcome(call, gate, caf::make_message(take_order(*call)), give_gate_answer,
+                  [this, call, connection](const caf::error& reason) {
+                    // One that had read the request would have answered in its last moment.
+                    const bool is_unread = reason == caf::sec::request_receiver_down;
+                    if constexpr (std::is_same_v<Order, session::cancel_order>)
+                      if (is_unread)
+                        return cancel_while_down(call, connection);
+                    if (is_unread)
+                      call->answer.fail(request_end::unavailable, refusal_reason::not_live,
+                                        "the order gate ended before it read this: nothing was done; try again");
+                    else
+                      call->answer.fail(request_end::unknown, refusal_reason::no_answer,
+                                        reason == caf::sec::request_timeout
+                                            ? timeout_text(call, *connection)
+                                            : "the order gate did not answer: " + process::text_of(reason));
+                  });
 }
 
-void order_dispatcher::cancel_while_down(const order_call<session::cancel_order>& call,
+void order_dispatcher::cancel_while_down(const shared_call<session::cancel_order>& call,
                                          const std::shared_ptr<session::connection_record>& connection) {
   const auto number = ++last_deadline_;
   const auto outcome = std::make_shared<session::order_outcome>();
-  const auto on_durable = [this, number, outcome, ledger = std::weak_ptr{connection->orders()}, name = call.order.name,
-                           answer = std::weak_ptr{call.answer}](order_dispatcher&) {
+  const auto on_durable = [this, number, outcome, ledger = std::weak_ptr{connection->orders()}, name = call->order.name,
+                           asked = std::weak_ptr{call}](order_dispatcher&) {
     // What became of the order may have become known while the disk took its time.
     const auto kept = ledger.lock();
     if (const auto known = kept ? kept->find(name) : std::nullopt; known && !orders::may_live(*known))
       *outcome = session::cancel_taken(*known, {});
-    const auto waiting = answer.lock();
+    const auto waiting = asked.lock();
     if (waiting && outcome->outcome == session::outcome::refused)
-      waiting->fail(request_end::declined, outcome->reason, outcome->text);
+      waiting->answer.fail(request_end::declined, outcome->reason, outcome->text);
     else if (waiting)
-      waiting->give(*outcome);
+      waiting->answer.give(*outcome);
     deadlines_.erase(number);
   };
-  call.answer->begin();
-  deadlines_[number] =
-      after(call.asked.steady + call.deadline - now().steady, [this, number, answer = call.answer, open = hold_open()] {
-        answer->fail(request_end::unknown, refusal_reason::not_durable, "the disk has not taken the cancel in time");
-        deadlines_.erase(number);
-      });
-  *outcome = session::cancel_while_down(*connection, call.order.name, [self = address(), on_durable] {
+  call->answer.begin();
+  deadlines_[number] = after(call->asked.steady + call->deadline - now().steady, [this, number, call,
+                                                                                  open = hold_open()] {
+    call->answer.fail(request_end::unknown, refusal_reason::not_durable, "the disk has not taken the cancel in time");
+    deadlines_.erase(number);
+  });
+  *outcome = session::cancel_while_down(*connection, call->order.name, [self = address(), on_durable] {
     if (const auto still = caf::actor_cast<caf::actor>(self))
       process::tell_anonymous(still, dispatcher_work{on_durable});
   });
 }
 
 template<class Order>
-void order_dispatcher::ask_pools(const order_call<Order>& call) {
+void order_dispatcher::ask_pools(const shared_call<Order>& call) {
   const auto keeper = process::services_of(system()).names().whereis(pool::keeper_name);
   if constexpr (std::is_same_v<Order, session::cancel_order>)
     if (!keeper && deadlines_.size() < waiting_cancels_max)
       return await_pools(call);
   if (!keeper)
-    return call.answer->fail(request_end::unavailable, refusal_reason::not_live,
+    return call->answer.fail(request_end::unavailable, refusal_reason::not_live,
                              "the pools of this node do not run now: this request has sent nothing", look_at_pools);
-  const auto until = call.asked.steady + call.deadline;
-  const auto margin = std::min(call.deadline / 4, std::chrono::milliseconds{100}); // it says why, unlike a timeout
-  call.answer->begin();
-  process::ask(
-      *this, keeper->holder, until - now().steady, pool::pool_request{call.target, call.order, until - margin},
-      [answer = call.answer, open = hold_open()](const session::order_outcome& said) {
-        give_pool_answer(*answer, said);
-      },
-      [answer = call.answer](const caf::error&) { // one that was killed says nothing in its last moment
-        answer->fail(request_end::unknown, refusal_reason::no_answer,
-                     "this node's pool service did not answer in time");
-      });
+  const auto until = call->asked.steady + call->deadline;
+  const auto margin = std::min(call->deadline / 4, std::chrono::milliseconds{100}); // it says why, unlike a timeout
+  ask_for_outcome(call, keeper->holder,
+                  caf::make_message(pool::pool_request{call->target, take_order(*call), until - margin}),
+                  give_pool_answer,
+                  [call](const caf::error&) { // one that was killed says nothing in its last moment
+                    call->answer.fail(request_end::unknown, refusal_reason::no_answer,
+                                      "this node's pool service did not answer in time");
+                  });
 }
 
-void order_dispatcher::await_pools(const order_call<session::cancel_order>& call) {
+void order_dispatcher::await_pools(const shared_call<session::cancel_order>& call) {
   const auto number = ++last_deadline_;
-  call.answer->begin();
+  call->answer.begin();
   deadlines_[number] = after(pool::pool_tick, [this, number, call] {
     const auto fired = deadlines_.extract(number);
-    const auto waited = now().steady - call.asked.steady;
-    if (waited + 2 * pool::pool_tick >= call.deadline / 2)
-      call.answer->fail(request_end::unknown, refusal_reason::no_answer,
+    const auto waited = now().steady - call->asked.steady;
+    if (waited + 2 * pool::pool_tick >= call->deadline / 2)
+      call->answer.fail(request_end::unknown, refusal_reason::no_answer,
                         "the pools of this node do not run now. It has kept the cancel, and sends it if they are back "
                         "within five minutes; cancel at another node too");
-    if (process::services_of(system()).names().whereis(pool::keeper_name))
-      ask_pools(order_call<session::cancel_order>{
-          call.target, call.order, waited < call.deadline / 2 ? call.asked : now(), call.deadline, call.answer});
-    else if (waited < cancel_waits_for)
+    if (process::services_of(system()).names().whereis(pool::keeper_name)) {
+      if (waited >= call->deadline / 2)
+        call->asked = now();
+      ask_pools(call);
+    } else if (waited < cancel_waits_for) {
       await_pools(call);
+    }
   });
 }
 

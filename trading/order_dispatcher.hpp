@@ -5,23 +5,34 @@
 #include "trading/order_service.hpp"
 
 #include <map>
+#include <variant>
 
 namespace cafnode::trading {
 
 /// What the dispatcher of each node is called.
 inline constexpr std::string_view dispatcher_name = "orders/service";
 
+/// One request, from its arrival to its answer.
 template<class Order>
 struct order_call {
+  order_call(std::string name, Order&& wanted, base::moment now, std::chrono::milliseconds within,
+             session::on_outcome finish)
+      : target{std::move(name)}, order{std::move(wanted)}, asked{now}, deadline{within}, answer{std::move(finish)} {}
+
   std::string target;
-  Order order;
+  Order order; // that of an order or an edit moves on to its gate
   base::moment asked;
   std::chrono::milliseconds deadline;
-  std::shared_ptr<outcome_answer> answer;
+  outcome_answer answer;
 };
 
+template<class Order>
+using shared_call = std::shared_ptr<order_call<Order>>;
+
 struct dispatcher_work {
-  std::function<void(order_dispatcher&)> what;
+  std::variant<std::function<void(order_dispatcher&)>, shared_call<session::place_order>,
+               shared_call<session::edit_order>, shared_call<session::cancel_order>>
+      what;
   bool is_last = false; // it ends when this is answered
 };
 
@@ -42,9 +53,9 @@ public:
   order_dispatcher(caf::actor_config& config, std::shared_ptr<const service_inputs> inputs, bool is_closed,
                    std::function<void(caf::actor_id)> on_end);
 
-  void dispatch(const order_call<session::place_order>& call);
-  void dispatch(const order_call<session::edit_order>& call);
-  void dispatch(const order_call<session::cancel_order>& asked);
+  void dispatch(const shared_call<session::place_order>& call);
+  void dispatch(const shared_call<session::edit_order>& call);
+  void dispatch(const shared_call<session::cancel_order>& call);
   void cancel_all(const cancel_all_request& wanted, base::time_point until,
                   std::shared_ptr<answer_once<cancel_all_result>> answer);
 
@@ -57,15 +68,21 @@ protected:
   void on_end(const caf::error& reason) override;
 
 private:
+  void dispatch(const std::function<void(order_dispatcher&)>& work) { work(*this); }
+
   /// The connection of this node's own that a request is for. Null: it was taken to the pools, or answered.
   template<class Order>
-  [[nodiscard]] std::shared_ptr<session::connection_record> route(const order_call<Order>& call);
+  [[nodiscard]] std::shared_ptr<session::connection_record> route(const shared_call<Order>& call);
   template<class Order>
-  void ask_pools(const order_call<Order>& call);
-  void await_pools(const order_call<session::cancel_order>& call);
+  void ask_pools(const shared_call<Order>& call);
+  /// `finish` gives the outcome to the call's answer.
+  template<class Order, class OnFailure>
+  void ask_for_outcome(const shared_call<Order>& call, const caf::actor& whom, caf::message question,
+                       void (*finish)(outcome_answer&, const session::order_outcome&), OnFailure on_failure);
+  void await_pools(const shared_call<session::cancel_order>& call);
   template<class Order>
-  void ask_gate(const order_call<Order>& call, const std::shared_ptr<session::connection_record>& connection);
-  void cancel_while_down(const order_call<session::cancel_order>& call,
+  void ask_gate(const shared_call<Order>& call, const std::shared_ptr<session::connection_record>& connection);
+  void cancel_while_down(const shared_call<session::cancel_order>& call,
                          const std::shared_ptr<session::connection_record>& connection);
   /// A request is open for as long as what this gives is held.
   [[nodiscard]] std::shared_ptr<void> hold_open();

@@ -21,7 +21,7 @@ order_service::order_service(caf::actor_system& system, service_inputs inputs)
       inputs_{std::make_shared<const service_inputs>(std::move(inputs))},
       running_{std::make_shared<running>()} {
   if (inputs_->nodes && inputs_->home == nullptr) // other nodes look for it by its name
-    post([](order_dispatcher&) {});
+    post({[](order_dispatcher&) {}});
 }
 
 order_service::~order_service() {
@@ -35,7 +35,7 @@ void order_service::close() {
     process::ask_to_stop(last);
 }
 
-void order_service::post(std::function<void(order_dispatcher&)> work) {
+void order_service::post(dispatcher_work work) {
   std::unique_lock guard{running_->mutex};
   auto dispatcher = running_->dispatcher;
   const bool is_closed = running_->is_closed;
@@ -56,22 +56,21 @@ void order_service::post(std::function<void(order_dispatcher&)> work) {
     if (stays)
       running_->dispatcher = dispatcher;
     guard.unlock();
-    process::tell_anonymous(dispatcher, dispatcher_work{std::move(work), !stays});
+    work.is_last = !stays;
+    process::tell_anonymous(dispatcher, std::move(work));
     return;
   }
   guard.unlock();
-  process::tell_anonymous(dispatcher, dispatcher_work{std::move(work)});
+  process::tell_anonymous(dispatcher, std::move(work));
 }
 
 template<class Order>
-void order_service::ask(std::string_view kind, const std::string& target, Order order, milliseconds deadline,
+void order_service::ask(std::string_view kind, const std::string& target, Order&& order, milliseconds deadline,
                         on_outcome finish) {
   if (inputs_->metrics != nullptr)
     finish = counted(*inputs_->metrics, *inputs_->board, kind, target, std::move(finish));
   const auto asked = process::services_of(system_).timers().now();
-  post([request = order_call<Order>{target, std::move(order), asked, deadline,
-                                    std::make_shared<outcome_answer>(std::move(finish))}](
-           order_dispatcher& dispatcher) { dispatcher.dispatch(request); });
+  post({std::make_shared<order_call<Order>>(target, std::forward<Order>(order), asked, deadline, std::move(finish))});
 }
 
 void order_service::place(const std::string& target, session::place_order order, milliseconds deadline,
@@ -91,16 +90,16 @@ void order_service::cancel(const std::string& target, session::cancel_order orde
 
 void order_service::cancel_all(cancel_all_request wanted, milliseconds deadline, on_cancelled finish) {
   const auto until = process::services_of(system_).timers().now().steady + deadline;
-  post([wanted = std::move(wanted), until,
-        answer = std::make_shared<answer_once<cancel_all_result>>(std::move(finish))](order_dispatcher& dispatcher) {
+  post({[wanted = std::move(wanted), until,
+         answer = std::make_shared<answer_once<cancel_all_result>>(std::move(finish))](order_dispatcher& dispatcher) {
     dispatcher.cancel_all(wanted, until, answer);
-  });
+  }});
 }
 
 void order_service::change_rules(risk::command::any what, milliseconds deadline, on_outcome finish) {
   const auto until = process::services_of(system_).timers().now().steady + deadline;
-  post([what = std::move(what), until, answer = std::make_shared<outcome_answer>(std::move(finish))](
-           order_dispatcher& dispatcher) { dispatcher.change_rules(what, until, answer); });
+  post({[what = std::move(what), until, answer = std::make_shared<outcome_answer>(std::move(finish))](
+            order_dispatcher& dispatcher) { dispatcher.change_rules(what, until, answer); }});
 }
 
 } // namespace cafnode::trading

@@ -28,6 +28,7 @@ class pool_board;
 namespace cafnode::trading {
 
 class order_dispatcher;
+struct dispatcher_work;
 
 /// What the order service reads.
 struct service_inputs {
@@ -71,9 +72,9 @@ public:
 
 private:
   template<class Order>
-  void ask(std::string_view kind, const std::string& target, Order order, milliseconds deadline, on_outcome finish);
+  void ask(std::string_view kind, const std::string& target, Order&& order, milliseconds deadline, on_outcome finish);
   /// Has the dispatcher do this, and starts one where none runs.
-  void post(std::function<void(order_dispatcher&)> work);
+  void post(dispatcher_work work);
 
   caf::actor_system& system_;
   std::shared_ptr<const service_inputs> inputs_;

@@ -1,5 +1,6 @@
 #include "trading/request_counts.hpp"
 
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/observe/metric_names.hpp"
 
 namespace cafnode::trading {
@@ -21,7 +22,9 @@ session::on_outcome counted(observe::registry& to, const session::board& board, 
   const auto record = board.find(target);
   std::string exchange = record ? record->exchange() : "pool"; // whose connection is elsewhere, or not chosen yet
   return [&to, kind, exchange = std::move(exchange), finish = std::move(finish)](const session::order_outcome& said) {
-    to.counter_of(observe::metric::order_requests, {exchange, std::string{kind}, counted_as(said)}).increment();
+    base::deferred_work::defer([&to, kind, exchange, outcome = counted_as(said)] {
+      to.counter_of(observe::metric::order_requests, {exchange, std::string{kind}, outcome}).increment();
+    });
     finish(said);
   };
 }

@@ -122,9 +122,15 @@ bool order_router::asks_home(job& one, const std::string& name) {
 
 /// For an id that the log does not know. False: no order that left ahead of its record can have it, but at its home.
 bool order_router::goes_to_stray(job& one, const std::string& id) {
+  std::string unnamed;
   for (const auto& [name, row] : at_.tables().connections_like(one.pool)) {
-    const auto stray = row.pool == one.pool ? at_.picture.state.ledger(name)->book().find_unnamed(id) : std::nullopt;
-    if (row.pool == one.pool && row.has_other_ids)
+    if (row.pool != one.pool)
+      continue;
+    const auto& book = at_.picture.state.ledger(name)->book();
+    if (unnamed.empty() || !orders::is_keyed_id(id))
+      unnamed = book.unnamed_id_of(id);
+    const auto stray = book.peek(book.number_of_id(unnamed));
+    if (row.has_other_ids)
       wait(one, name + " has to account for its orders from before the pool was changed");
     else if (stray && row.cause == move_cause::retired)
       finish(one, answer_of(request_end::unknown,
