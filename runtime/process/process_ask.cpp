@@ -1,3 +1,4 @@
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/process/fence.hpp"
 #include "runtime/process/mailbox.hpp"
 #include "runtime/process/process_parts.hpp"
@@ -29,17 +30,28 @@ void process_base::ask_message(const caf::strong_actor_ptr& to, base::duration t
       return ask_mailbox(*box, timeout, std::move(question), std::move(on_reply), std::move(on_failure));
   const auto mid = new_request_id(caf::message_priority::normal);
   const ask_id id = mid.response_id().integer_value();
-  auto& entry = open_ask(id, std::move(on_reply), std::move(on_failure));
+  open_ask(id, std::move(on_reply), std::move(on_failure));
   if (!to)
     return lose_ask(id, caf::make_error(caf::sec::request_receiver_down));
   if (state_->asks.size() > asks_max)
     return lose_ask(id, make_reason(reason_code::refused, "too many asks are open"));
-  arm_ask(entry, id, timeout);
-  if (to != ctrl())
-    entry.watching = watch(to, [this, id](const caf::error& reason) {
-      // The down came at high priority. Its sender's answer, if there is one, is already in the mailbox: let it pass.
-      lose_ask(id, reason ? reason : caf::make_error(caf::sec::request_receiver_down));
-    });
+  auto guard_ask = [this, alive = self_, to, id, timeout] {
+    if (!state_ || !state_->asks.contains(id))
+      return; // it is answered already, or this process has ended
+    auto& entry = state_->asks[id];
+    arm_ask(entry, id, timeout);
+    if (to != ctrl())
+      entry.watching = watch(to, [this, id](const caf::error& reason) {
+        // The down came at high priority. Its sender's answer, if there is one, is already in the mailbox: let it pass.
+        if (state_->asks.contains(id))
+          lose_ask(id, reason ? reason : caf::make_error(caf::sec::request_receiver_down));
+      });
+  };
+  // A watch that comes after its target's end still tells the reason, so the receiver may work first.
+  if (home_ != nullptr && base::deferred_work::is_collecting())
+    base::deferred_work::defer(std::move(guard_ask));
+  else
+    guard_ask();
   to->enqueue(caf::make_mailbox_element(ctrl(), mid, {}, std::move(question)), context());
 }
 
@@ -90,7 +102,10 @@ process_base::pending_ask process_base::take_ask(ask_id id) {
   auto node = state_->asks.extract(id);
   auto settled = std::move(node.mapped());
   settled.deadline.cancel();
-  unwatch(settled.watching);
+  if (home_ != nullptr && base::deferred_work::is_collecting())
+    base::deferred_work::defer([this, alive = self_, watching = settled.watching] { unwatch(watching); });
+  else
+    unwatch(settled.watching);
   return settled;
 }
 

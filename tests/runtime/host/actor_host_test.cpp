@@ -162,3 +162,12 @@ SCENARIO("a thread of somebody else's that has spawned a process does not keep t
   ended.set_value();
   other.join();
 }
+
+SCENARIO("a seat with a lead is on the trading thread, until that is so far ahead") {
+  host::actor_host running{{.io_threads = 2}};
+  auto& engine = running.engine();
+  std::vector<host::io_seat> seats;
+  for (int each = 0; each < 3; ++each)
+    CHECK(&seats.emplace_back(engine.take_seat(2)).unit() == &engine.trading_thread());
+  CHECK(&engine.take_seat(2).unit() == &engine.unit(1));
+}

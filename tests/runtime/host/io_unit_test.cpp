@@ -225,3 +225,65 @@ SCENARIO("timers of an I/O thread fire in due order and can be cancelled, armed 
     }
   }
 }
+
+namespace {
+
+class scripted final : public process::process_base {
+public:
+  scripted(caf::actor_config& config, std::function<caf::behavior(process_base&)> script)
+      : process_base{config, "scripted"}, script_{std::move(script)} {}
+
+private:
+  caf::behavior behave() override { return script_(*this); }
+
+  std::function<caf::behavior(process_base&)> script_;
+};
+
+} // namespace
+
+SCENARIO("slow turns end their phase long before its count is full") {
+  host::actor_host running;
+  auto& unit = running.engine().unit(0);
+  std::size_t turns = 0;
+  std::promise<std::size_t> turns_before_event;
+  boost::asio::post(unit.context(), [&] {
+    for (std::size_t each = 0; each < host::io_unit::turns_per_event; ++each)
+      process::spawn_process<scripted>(running.system(), &unit, [&turns](process::process_base& self) {
+        for (const auto until = self.now().steady + host::io_unit::phase_max; self.now().steady < until;)
+          continue;
+        ++turns;
+        self.stop({});
+        return caf::behavior{};
+      });
+    boost::asio::post(unit.context(), [&] { turns_before_event.set_value(turns); });
+  });
+  CHECK(turns_before_event.get_future().get() < 10);
+  CHECK(running.shutdown({}, 20s).clean());
+}
+
+SCENARIO("an ask on an I/O thread fails when its receiver stays silent, or ends in the same cycle") {
+  for (const bool ends : {false, true}) {
+    host::actor_host running;
+    auto& unit = running.engine().unit(0);
+    const auto receiver =
+        process::spawn_process<scripted>(running.system(), &unit, [ends](process::process_base& self) {
+          return caf::behavior{[&self, ends](int) {
+            if (ends)
+              self.stop({});
+            return self.make_response_promise();
+          }};
+        });
+    std::promise<caf::error> failure;
+    process::spawn_process<scripted>(running.system(), &unit, [&](process::process_base& self) {
+      process::ask(
+          self, receiver, ends ? 20'000ms : 10ms, 1, [](int) {},
+          [&](const caf::error& why) {
+            failure.set_value(why);
+            self.stop({});
+          });
+      return caf::behavior{};
+    });
+    CHECK((failure.get_future().get() == (ends ? caf::sec::request_receiver_down : caf::sec::request_timeout)));
+    CHECK(running.shutdown(receiver, 5s).clean());
+  }
+}
