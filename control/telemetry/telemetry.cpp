@@ -2,10 +2,12 @@
 
 #include "control/telemetry/severity.hpp"
 #include "control/telemetry/to_event.hpp"
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/observe/metric_names.hpp"
 
 #include <utility>
+#include <vector>
 
 namespace cafnode::control {
 
@@ -15,6 +17,9 @@ const observe::channel session_log{"session"};
 const observe::channel supervisor_log{"supervision"};
 const observe::channel config_log{"config"};
 const observe::channel chaos_log{"chaos"};
+
+/// Of one cycle of this thread. A node's telemetry outlives its threads.
+thread_local std::vector<std::pair<telemetry*, session::notice>> deferred_notices;
 
 observe::field_list line_of(const observe::event& happened) {
   auto fields = happened.fields;
@@ -38,12 +43,28 @@ telemetry::telemetry(std::shared_ptr<tree_view> tree, std::shared_ptr<observe::e
 }
 
 void telemetry::publish(const supervision::event& happened) {
+  put_deferred();
   tree_->publish(happened);
   counts_.count(happened);
   put(supervisor_log, severity_of(happened), to_event(happened));
 }
 
 void telemetry::publish(session::notice happened) {
+  const bool can_wait = std::holds_alternative<session::fact::order_changed>(happened.what) ||
+                        std::holds_alternative<session::fact::fill_seen>(happened.what);
+  deferred_notices.emplace_back(this, std::move(happened));
+  if (!can_wait)
+    put_deferred();
+  else if (deferred_notices.size() == 1)
+    base::deferred_work::defer(put_deferred);
+}
+
+void telemetry::put_deferred() {
+  for (auto& [sink, happened] : std::exchange(deferred_notices, {}))
+    sink->put(std::move(happened));
+}
+
+void telemetry::put(session::notice happened) {
   counts_.count(happened);
   const auto severity = severity_of(happened);
   const bool needs_person = std::holds_alternative<session::fact::order_alarm>(happened.what) ||

@@ -22,6 +22,8 @@ public:
   telemetry(std::shared_ptr<tree_view> tree, std::shared_ptr<observe::event_log> events, observe::registry& metrics);
 
   void publish(const supervision::event& happened) override;
+  /// News of orders and fills is formatted as base::deferred_work, behind the answer. A thread's notices keep their
+  /// order.
   void publish(session::notice happened) override;
   void publish(const config_news& happened);
   void publish(const faults::fault_view& fault, base::moment at);
@@ -49,6 +51,8 @@ public:
   static constexpr std::string_view role_changed = "role_changed";
 
 private:
+  static void put_deferred();
+  void put(session::notice happened);
   void put(const observe::channel& log, observe::level severity, observe::event happened);
 
   std::shared_ptr<tree_view> tree_;

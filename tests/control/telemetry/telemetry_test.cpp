@@ -1,5 +1,6 @@
 // The one sink of what happens in a node.
 #include "control/telemetry/telemetry.hpp"
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/observe/metric_names.hpp"
 #include "tests/control/api_rig.hpp"
 
@@ -141,4 +142,16 @@ SCENARIO("the lines of one change of the configuration are joined by its version
   CHECK(lines[0].at("msg").as_string() == "config_undone");
   CHECK(lines[0].at("corr").as_string() == "config-12");
   CHECK(lines[0].at("by").as_string() == "anna");
+}
+
+SCENARIO("news of an order waits for the end of the cycle, and is not overtaken") {
+  sink_rig rig;
+  base::deferred_work{}.around([&rig] {
+    rig.sink.publish(notice_of(session::fact::order_changed{}));
+    CHECK(rig.published() == 0);
+    rig.sink.publish(notice_of(session::fact::silent{}));
+    rig.sink.publish(notice_of(session::fact::order_changed{}));
+    CHECK(rig.published() == 2);
+  });
+  CHECK(rig.kinds() == std::vector<std::string>{"order_changed", "silent", "order_changed"});
 }
