@@ -17,6 +17,7 @@ cafnode_module(gateway PRECOMPILED caf
     market/handover.hpp market/overlap_filter.hpp market/read_queue.hpp market/silence_watch.hpp market/source_spec.hpp
     market/exchange_route.hpp market/feed_clock.hpp market/feed_watch.hpp market/topic_health.hpp
     backlog_table.hpp early_orders.hpp native/status_reader.hpp refused_logins.hpp status_board.hpp wait_table.hpp
+    native/rpc_responder.hpp rpc/json_buffer.hpp rpc/plain_request.hpp
   SOURCES
     client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
@@ -28,7 +29,7 @@ cafnode_module(gateway PRECOMPILED caf
     shadow/shadow_session_methods.cpp
     market/exchange_connection.cpp market/exchange_dialer.cpp market/feed_item.cpp market/feed_publisher.cpp
     market/handover.cpp market/overlap_filter.cpp market/read_queue.cpp market/exchange_route.cpp
-    market/feed_clock.cpp
+    market/feed_clock.cpp native/rpc_responder.cpp rpc/plain_request.cpp
     backlog_table.cpp early_orders.cpp refused_logins.cpp status_board.cpp wait_table.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
   POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/position_notices.cpp

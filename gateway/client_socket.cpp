@@ -203,7 +203,7 @@ void client_socket::count_fault() {
     close(close_code::policy, "too many malformed requests or failed logins");
 }
 
-std::shared_ptr<void> client_socket::open_request(const json& given) {
+std::shared_ptr<void> client_socket::open_request(std::span<const param> given) {
   const auto open = static_cast<std::size_t>(open_requests_.use_count());
   const bool is_reduce_only = open > open_requests_max && params{given}.flag("reduce_only").value_or(false);
   return open > session::queue_cap(open_requests_max, is_reduce_only) ? nullptr : open_requests_;

@@ -2,7 +2,7 @@
 
 #include "actors/orders/order_stream.hpp"
 #include "gateway/gateway_context.hpp"
-#include "gateway/rpc/json.hpp"
+#include "gateway/rpc/params.hpp"
 #include "runtime/base/token_bucket.hpp"
 #include "runtime/net/ws_session.hpp"
 
@@ -66,7 +66,7 @@ public:
   /// After the response to a malformed request or a failed login.
   void count_fault();
   /// Null: too many are open. The request with these parameters is open while this is held.
-  [[nodiscard]] std::shared_ptr<void> open_request(const json& given);
+  [[nodiscard]] std::shared_ptr<void> open_request(std::span<const param> given);
 
   void log_in(const risk::strategy_key& key);
   /// Another node, which is logged in without a key.

@@ -20,11 +20,8 @@ constexpr std::size_t ended_read_max = 1'000;         // of one connection
 
 std::optional<orders::order_view> view_in(const orders::kept_ledger& ledger, std::string_view name) {
   return ledger.read([&](const orders::ledger& book) -> std::optional<orders::order_view> {
-    const auto number = book.number_of(name);
-    if (const auto live = book.live().find(number); live != book.live().end())
-      return orders::view_of(live->second, book.labels(), ledger.connection());
-    const auto ended = book.find(number);
-    return ended ? std::optional{orders::view_of(*ended, book.labels(), ledger.connection())} : std::nullopt;
+    const auto one = book.peek(book.number_of(name));
+    return one ? std::optional{orders::view_of(*one, book.labels(), ledger.connection())} : std::nullopt;
   });
 }
 

@@ -20,6 +20,7 @@ namespace {
 
 constexpr std::chrono::milliseconds busy_tick{20};
 constexpr std::chrono::milliseconds quiet_tick{1000};
+constexpr std::size_t events_per_flush = 32;
 constexpr std::size_t socket_queue_max = std::size_t{16} << 20U; // a list of instruments is a few MB
 
 std::string_view without_slash(std::string_view path) {
@@ -192,7 +193,7 @@ void gateway::take_news() {
     context_->waits.note_change(wait_table::rules);
   context_->waits.check_changed();
   context_->ring_order_followers();
-  context_->hub->flush();
+  base::deferred_work{}.around([this] { context_->hub->flush(events_per_flush); }); // so that they share writes
   if (const auto version = context_->rules()->version(); std::exchange(rules_version_, version) != version)
     tick_sockets();
 }

@@ -41,7 +41,7 @@ public:
   void with_lease(const std::string& key, const std::string& session, milliseconds timeout, on_lease done);
 
   [[nodiscard]] bool is_asking_for(const std::string& key, const std::string& session) const {
-    return holding_.contains({key, session});
+    return !holding_.empty() && holding_.contains({key, session});
   }
 
   /// Passes on the orders that have waited long enough for a cancel of all orders.

@@ -60,11 +60,14 @@ void subscription_hub::pump() {
   flush();
 }
 
-void subscription_hub::flush() {
+void subscription_hub::flush(std::size_t rounds) {
   bool has_more = false;
   for (auto at = attended_.begin(); at != attended_.end();) {
     const auto [id, client] = *at;
-    has_more = serve(*client) || has_more;
+    bool goes_on = true;
+    for (auto left = rounds; goes_on && left > 0; --left)
+      goes_on = serve(*client);
+    has_more = has_more || goes_on;
     const bool is_open = client->to->is_open();
     const bool is_asleep = client->awake.empty() && !client->feeds.empty();
     at = is_open && !is_asleep ? std::next(at) : attended_.erase(at);

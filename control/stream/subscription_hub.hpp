@@ -66,7 +66,8 @@ public:
   void wake();
 
   /// Serves every client at once, for a publisher on the hub's own thread. Not from inside a feed or an outlet.
-  void flush();
+  /// Each feed gives up to `rounds` messages.
+  void flush(std::size_t rounds = 1);
 
   /// The same as a function for any thread. It returns at once, and may outlive the hub.
   [[nodiscard]] std::function<void()> waker();

@@ -1,14 +1,13 @@
 #include "gateway/market/market_json.hpp"
 
 #include "actors/risk/mark_board.hpp"
+#include "gateway/rpc/json_buffer.hpp"
 #include "gateway/rpc/request.hpp"
 #include "runtime/base/json_text.hpp"
-#include "runtime/base/numeric_text.hpp"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <cstring>
 #include <utility>
 
 namespace cafnode::gateway {
@@ -23,76 +22,25 @@ constexpr std::array ticker_fields{
     std::pair{"last"sv, &ticker_values::last},  std::pair{"mark"sv, &ticker_values::mark},
     std::pair{"index"sv, &ticker_values::index}};
 
-/// Writes the text of a tick. Its names are constants and its values digits, so nothing needs to be escaped.
-/// A usual tick fits into the buffer, and so costs one allocation and no call into a library for each piece.
-class tick_text {
-public:
-  [[gnu::always_inline]] tick_text& operator<<(std::string_view text) {
-    if (has_room(text.size()))
-      std::memcpy(&buffer_[std::exchange(used_, used_ + text.size())], text.data(), text.size());
-    else
-      spill(text);
-    return *this;
-  }
+json_buffer& operator<<(json_buffer& out, const price_level& level) {
+  return out << "[" << level.price << "," << level.amount << "]";
+}
 
-  tick_text& operator<<(std::integral auto number) {
-    char* at = room_for_number();
-    return written_to(std::to_chars(at, at + base::numeric_chars_max, number).ptr);
-  }
+json_buffer& operator<<(json_buffer& out, const market_trade& trade) {
+  return out << (trade.taker == venues::side::buy ? R"({"side":"buy","price":)" : R"({"side":"sell","price":)")
+             << trade.price << R"(,"amount":)" << trade.amount << R"(,"number":)" << trade.number << R"(,"at_ms":)"
+             << trade.at_ms << "}";
+}
 
-  tick_text& operator<<(numeric number) {
-    char* at = room_for_number();
-    *at = '"';
-    at = base::write_numeric(at + 1, number);
-    *at = '"';
-    return written_to(at + 1);
-  }
+template<class Item>
+json_buffer& operator<<(json_buffer& out, const std::vector<Item>& items) {
+  out << "[";
+  for (const auto& each : items)
+    (&each == items.data() ? out : out << ",") << each;
+  return out << "]";
+}
 
-  tick_text& operator<<(const price_level& level) { return *this << "[" << level.price << "," << level.amount << "]"; }
-
-  tick_text& operator<<(const market_trade& trade) {
-    return *this << (trade.taker == venues::side::buy ? R"({"side":"buy","price":)" : R"({"side":"sell","price":)")
-                 << trade.price << R"(,"amount":)" << trade.amount << R"(,"number":)" << trade.number << R"(,"at_ms":)"
-                 << trade.at_ms << "}";
-  }
-
-  template<class Item>
-  tick_text& operator<<(const std::vector<Item>& items) {
-    *this << "[";
-    for (const auto& each : items)
-      (&each == items.data() ? *this : *this << ",") << each;
-    return *this << "]";
-  }
-
-  [[nodiscard]] std::string take() {
-    spill({});
-    return std::move(spilled_);
-  }
-
-private:
-  [[nodiscard]] bool has_room(std::size_t bytes) const noexcept { return bytes < buffer_.size() - used_; }
-
-  [[gnu::noinline]] void spill(std::string_view more) {
-    spilled_.append(buffer_.data(), std::exchange(used_, 0)).append(more);
-  }
-
-  char* room_for_number() {
-    if (!has_room(base::numeric_chars_max + 2)) // in quotes
-      spill({});
-    return &buffer_[used_];
-  }
-
-  tick_text& written_to(const char* end) noexcept {
-    used_ = static_cast<std::size_t>(end - buffer_.data());
-    return *this;
-  }
-
-  std::string spilled_;
-  std::size_t used_ = 0;
-  std::array<char, 512> buffer_{};
-};
-
-void write_members(tick_text& out, const topic& of, const market_update& update) {
+void write_members(json_buffer& out, const topic& of, const market_update& update) {
   out << of.json_members() << R"(,"at_ms":)" << update.at_ms << R"(,"received_ms":)" << update.received_ms;
   if (of.name().kind == topic_kind::ticker) {
     for (const auto& [name, field] : ticker_fields) {
@@ -132,7 +80,7 @@ std::vector<price_level> levels_in(const json& list) {
 }
 
 std::string update_notification(const topic& of, const market_news& news, bool with_frame, base::time_point now) {
-  tick_text out;
+  json_buffer out;
   out << R"({"jsonrpc":"2.0","method":")" << to_string(of.name().kind) << R"(","params":{)";
   write_members(out, of, *news.update);
   if (of.name().kind == topic_kind::trades)
@@ -154,7 +102,7 @@ std::string_view to_string(topic_kind kind) noexcept {
 }
 
 void write_update(json_writer& out, const topic& of, const market_update& update) {
-  tick_text members;
+  json_buffer members;
   write_members(members, of, update);
   out.raw(members.take());
 }

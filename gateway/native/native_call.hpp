@@ -2,6 +2,7 @@
 
 #include "gateway/client_socket.hpp"
 #include "gateway/native/native_json.hpp"
+#include "gateway/native/rpc_responder.hpp"
 #include "gateway/native/status_reader.hpp"
 #include "gateway/rpc/params.hpp"
 
@@ -11,8 +12,6 @@
 #include <string>
 
 namespace cafnode::gateway {
-
-using rpc_responder = std::function<void(const rpc_reply&)>;
 
 /// What a socket of the native API has beside a login.
 struct native_state {

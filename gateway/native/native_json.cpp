@@ -1,6 +1,7 @@
 #include "gateway/native/native_json.hpp"
 
 #include "actors/venues/cancel_cause.hpp"
+#include "gateway/rpc/json_buffer.hpp"
 
 #include <algorithm>
 #include <array>
@@ -17,8 +18,28 @@ std::string_view side_word(venues::side side) {
   return side == venues::side::buy ? "buy" : "sell";
 }
 
-std::optional<std::string> unless_empty(std::string text) {
-  return text.empty() ? std::nullopt : std::optional{std::move(text)};
+void write_text_or_null(json_buffer& out, std::string_view text) {
+  if (text.empty())
+    out << "null";
+  else
+    out.quoted(text);
+}
+
+void write_number_if(json_buffer& out, bool is_known, base::numeric number) {
+  if (is_known)
+    out << number;
+  else
+    out << "null";
+}
+
+/// The members that an order and its fills share.
+void write_names(json_buffer& out, const orders::order_view& order, std::string_view pool) {
+  (out << R"("id":)").quoted(order.id);
+  (out << R"(,"order_id":)").quoted(order.order_id);
+  (out << R"(,"key":)").quoted(order.key);
+  (out << R"(,"pool":)").quoted(pool);
+  (out << R"(,"instrument":)").quoted(order.terms.instrument);
+  (out << R"(,"side":)").quoted(side_word(order.terms.side));
 }
 
 std::optional<std::string> unless_zero(base::numeric value) {
@@ -33,22 +54,17 @@ std::string error_data(std::string_view reason, session::was_sent sent, int exch
   return std::move(out.close_object()).take();
 }
 
-void open_fill(json_writer& out, const orders::order_event& event, std::string_view pool) {
+void write_fill_with(json_writer& to, const orders::order_event& event, std::string_view pool,
+                     std::string_view position_field, base::numeric position) {
   const auto& fill = event.fill->what;
-  const auto& order = event.order;
-  out.open_object()
-      .field("trade_id", fill.trade_id)
-      .field("id", order.id)
-      .field("order_id", order.order_id)
-      .field("key", order.key)
-      .field("pool", pool);
-  out.field("instrument", order.terms.instrument)
-      .field("side", side_word(order.terms.side))
-      .field("price", fill.price.to_string());
-  out.field("amount", fill.amount.to_string())
-      .field("fee", fill.fee.to_string())
-      .field("fee_currency", fill.fee_currency);
-  out.field("maker", fill.maker);
+  json_buffer out;
+  (out << R"({"trade_id":)").quoted(fill.trade_id);
+  write_names(out << ",", event.order, pool);
+  out << R"(,"price":)" << fill.price << R"(,"amount":)" << fill.amount << R"(,"fee":)" << fill.fee;
+  (out << R"(,"fee_currency":)").quoted(fill.fee_currency);
+  (out << R"(,"maker":)").truth(fill.maker);
+  (out << ",").quoted(position_field) << ":" << position << R"(,"at_ms":)" << fill.at_ms << "}";
+  to.raw(out.view());
 }
 
 } // namespace
@@ -76,35 +92,33 @@ rpc_error native_error(const session::order_outcome& outcome) {
 void write_order(json_writer& out, const orders::order_view& order, std::string_view pool) {
   const auto& terms = order.terms;
   const bool is_limit = terms.kind == venues::order_kind::limit;
-  out.open_object().field("id", order.id).field("order_id", order.order_id).field("key", order.key).field("pool", pool);
-  out.field("instrument", terms.instrument)
-      .field("side", side_word(terms.side))
-      .field("type", is_limit ? "limit" : "market");
-  out.field("tif", time_in_force_words.at(static_cast<std::size_t>(terms.tif))).field("post_only", terms.post_only);
-  out.field("reduce_only", terms.reduce_only)
-      .field("label", unless_empty(order.label))
-      .field("amount", terms.amount.to_string());
-  out.field("price", is_limit ? std::optional{terms.price.to_string()} : std::nullopt)
-      .field("filled", order.filled.to_string());
+  json_buffer text;
+  write_names(text << "{", order, pool);
+  (text << R"(,"type":)").quoted(is_limit ? "limit" : "market");
+  (text << R"(,"tif":)").quoted(time_in_force_words.at(static_cast<std::size_t>(terms.tif)));
+  (text << R"(,"post_only":)").truth(terms.post_only);
+  (text << R"(,"reduce_only":)").truth(terms.reduce_only);
+  write_text_or_null(text << R"(,"label":)", order.label);
+  text << R"(,"amount":)" << terms.amount;
+  write_number_if(text << R"(,"price":)", is_limit, terms.price);
+  text << R"(,"filled":)" << order.filled;
   const bool lacks_average = order.filled.is_zero() || order.average_price.is_zero(); // its fills may be on their way
-  out.field("average_price", lacks_average ? std::nullopt : std::optional{order.average_price.to_string()});
-  out.field("status", to_string(order.status))
-      .field("in_doubt", order.is_in_doubt)
-      .field("cancelling", order.is_cancelling);
-  out.field("reason", unless_empty(order.reason)).field("text", unless_empty(order.text));
-  out.field("created_ms", order.created_ms).field("updated_ms", order.updated_ms).close_object();
+  write_number_if(text << R"(,"average_price":)", !lacks_average, order.average_price);
+  (text << R"(,"status":)").quoted(to_string(order.status));
+  (text << R"(,"in_doubt":)").truth(order.is_in_doubt);
+  (text << R"(,"cancelling":)").truth(order.is_cancelling);
+  write_text_or_null(text << R"(,"reason":)", order.reason);
+  write_text_or_null(text << R"(,"text":)", order.text);
+  text << R"(,"created_ms":)" << order.created_ms << R"(,"updated_ms":)" << order.updated_ms << "}";
+  out.raw(text.view());
 }
 
 void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool, base::numeric position) {
-  open_fill(out, event, pool);
-  out.field("position", position.to_string()).field("at_ms", event.fill->what.at_ms).close_object();
+  write_fill_with(out, event, pool, "position", position);
 }
 
 void write_early_fill(json_writer& out, const orders::order_event& event, std::string_view pool) {
-  const auto& fill = event.fill->what;
-  open_fill(out, event, pool);
-  out.field("position_change", fill.position_change(event.order.terms.side).to_string());
-  out.field("at_ms", fill.at_ms).close_object();
+  write_fill_with(out, event, pool, "position_change", event.fill->what.position_change(event.order.terms.side));
 }
 
 void write_version(json_writer& out, const orders::order_view& order) {

@@ -1,6 +1,7 @@
 #include "gateway/native/native_socket.hpp"
 
 #include "gateway/native/native_call.hpp"
+#include "gateway/rpc/plain_request.hpp"
 #include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
@@ -19,49 +20,27 @@ const native_method* find_method(std::string_view name) {
   return nullptr;
 }
 
-/// Collects the responses to a batch, and sends them as one array in the order of the requests.
-class batch_responses {
-public:
-  batch_responses(std::weak_ptr<client_socket> socket, std::size_t size)
-      : socket_{std::move(socket)}, texts_(size), missing_{size} {}
-
-  /// `text` is empty for a notification.
-  void take(std::size_t place, std::string text) {
-    texts_[place] = std::move(text);
-    if (--missing_ != 0)
-      return;
-    std::erase(texts_, std::string{});
-    if (const auto socket = texts_.empty() ? nullptr : socket_.lock())
-      socket->send(fmt::format("[{}]", fmt::join(texts_, ",")));
-  }
-
-private:
-  std::weak_ptr<client_socket> socket_;
-  std::vector<std::string> texts_;
-  std::size_t missing_;
-};
-
 class native_socket final : public client_socket {
 public:
   using client_socket::client_socket;
 
   void on_message(std::string_view text) override {
+    plain_request_reader reader;
+    if (const auto request = reader.read(text))
+      return serve(*request, {weak_from_this()});
     auto parsed = parse_json(text, request_depth_max);
     if (!parsed)
       return refuse_frame(rpc_code::parse_error, "the message cannot be read: " + parsed.fault());
     auto& message = parsed.value();
     if (!message.is(json::kind::array))
-      return serve(read_request(std::move(message)), [self = weak_from_this()](std::string response) {
-        if (const auto socket = response.empty() ? nullptr : self.lock())
-          socket->send(std::move(response));
-      });
+      return serve(read_request(std::move(message)), {weak_from_this()});
     if (message.items.empty() || message.items.size() > batch_max)
       return refuse_frame(rpc_code::invalid_request,
                           fmt::format("a batch has 1 to {} requests: nothing was done", batch_max));
-    const auto batch = std::make_shared<batch_responses>(weak_from_this(), message.items.size());
+    const auto batch = std::make_shared<batch_responses>();
+    batch->texts.resize(batch->missing = message.items.size());
     for (std::size_t place = 0; place < message.items.size() && is_open(); ++place)
-      serve(read_request(std::move(message.items[place])),
-            [batch, place](std::string response) { batch->take(place, std::move(response)); });
+      serve(read_request(std::move(message.items[place])), {weak_from_this(), batch, place});
   }
 
   void tick() override {
@@ -103,36 +82,35 @@ private:
     return std::nullopt;
   }
 
-  void serve(const rpc_request& request, std::function<void(std::string)> deliver) {
+  void serve(const rpc_request& request, rpc_responder respond) {
+    serve(request_view{request.id, request.method, params_in(request.params), request.fault}, std::move(respond));
+  }
+
+  void serve(const request_view& request, rpc_responder respond) {
     const auto* method = request.fault.empty() ? find_method(request.method) : nullptr;
     if (method == nullptr) {
       const auto error = request.fault.empty()
                              ? native_error(rpc_code::unknown_method, "bad_request",
                                             fmt::format("there is no method {}; rpc.discover lists them",
                                                         control::shown(request.method)))
-                             : native_error(rpc_code::invalid_request, "bad_request", request.fault);
-      deliver(response_text(request.id.empty() ? "null" : request.id, base::failure{error}));
+                             : native_error(rpc_code::invalid_request, "bad_request", std::string{request.fault});
+      respond.id = request.id.empty() ? "null" : request.id;
+      respond(base::failure{error});
       return count_fault();
     }
     if (!spend(method->cost))
       return;
-    const auto open = method->is_cancel ? nullptr : open_request(request.params);
-    auto* backlogs = method->name == "instruments" ? &context().backlogs : nullptr;
-    const rpc_responder respond = [id = request.id, deliver = std::move(deliver), open,
-                                   backlogs](const rpc_reply& reply) {
-      if (backlogs != nullptr && reply && !id.empty() && !backlogs->admits(reply.value().size()))
-        return deliver(response_text(
-            id, base::failure{native_refusal(refusal_reason::too_many_requests, std::string{no_room_for_list})}));
-      deliver(id.empty() ? std::string{} : response_text(id, reply));
-    };
+    respond.id = request.id;
+    respond.open = method->is_cancel ? nullptr : open_request(request.params);
+    respond.is_long_list = method->name == "instruments";
     if (const auto denied = why_denied(*method))
       return respond(base::failure{*denied});
-    if (!open && !method->is_cancel)
+    if (!respond.open && !method->is_cancel)
       return respond(base::failure{
           native_refusal(refusal_reason::too_many_requests,
                          fmt::format("{} requests of this socket have no response yet", open_requests_max))});
     params in{request.params};
-    native_call call{shared_from_this(), state_, in, respond};
+    native_call call{shared_from_this(), state_, in, std::move(respond)};
     method->run(call);
   }
 

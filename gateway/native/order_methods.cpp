@@ -111,18 +111,22 @@ rpc_error error_with_hint(gateway_context& context, const session::order_outcome
   return error;
 }
 
-/// Answers with the order as it is after the request. `instrument` is that of a new order.
-on_outcome answering(const native_call& call, std::string pool, std::string keyed_id, std::string instrument = {},
+/// Takes the response over from `call`, and gives the order as it is after the request. `instrument` is that of a new
+/// order.
+on_outcome answering(native_call& call, std::string pool, std::string keyed_id, std::string instrument = {},
                      bool is_cancel = false) {
-  return [&context = call.context(), respond = call.respond, pool = std::move(pool), id = std::move(keyed_id),
-          instrument = std::move(instrument), is_cancel](const session::order_outcome& outcome) {
+  return [&context = call.context(), respond = std::move(call.respond), pool = std::move(pool),
+          id = std::move(keyed_id), instrument = std::move(instrument),
+          is_cancel](const session::order_outcome& outcome) {
     auto order = outcome.view                                   ? std::optional{*outcome.view}
                  : outcome.outcome == session::outcome::refused ? std::nullopt
                                                                 : context.names.find_order(pool, id);
     const bool is_taken = is_cancel && order && (order->is_cancelling || order->status > orders::order_status::filled);
     if (outcome.outcome != session::outcome::done && !is_taken)
       return respond(base::failure{error_with_hint(context, outcome, pool, id, instrument)});
+    constexpr std::size_t usual_bytes = 640;
     json_writer out;
+    out.reserve(usual_bytes);
     out.open_object().key("order");
     if (order) {
       overlay(*order, outcome.order);
@@ -204,7 +208,9 @@ void place(native_call& call) {
     return;
   auto& entry = call.context().orders;
   const bool may_repeat = !order.id.empty();
-  order.id = orders::keyed_id(may_repeat ? order.id : entry.new_id(), call.key().name);
+  if (!may_repeat)
+    order.id = entry.new_id();
+  order.id = orders::keyed_id(order.id, call.key().name);
   const auto pool = may_repeat ? pool_with(call, named, order.id) : call.pool(named);
   if (!pool || !renews_lease(call, timeout))
     return;

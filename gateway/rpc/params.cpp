@@ -17,23 +17,36 @@ bool is_scalar(const json& value) {
 
 } // namespace
 
-params::params(const json& object) : object_{object} {
-  const auto& members = object.items;
-  if (members.size() > params_max) {
-    fail("params", fmt::format("has more than {} members", params_max));
-    return;
-  }
-  for (auto at = members.begin(); at != members.end(); ++at)
-    if (std::ranges::find(members.begin(), at, at->name, &json::name) != at)
+std::vector<param> params_in(const json& object) {
+  std::vector<param> members;
+  members.reserve(object.items.size());
+  for (const auto& each : object.items)
+    members.push_back({each.type, each.name, each.text, each.items});
+  return members;
+}
+
+params::params(const json& object) : of_object_{params_in(object)}, members_{of_object_} {
+  check_names();
+}
+
+params::params(std::span<const param> members) : members_{members} {
+  check_names();
+}
+
+void params::check_names() {
+  if (members_.size() > params_max)
+    return fail("params", fmt::format("has more than {} members", params_max));
+  for (auto at = members_.begin(); at != members_.end(); ++at)
+    if (std::ranges::find(members_.begin(), at, at->name, &param::name) != at)
       fail(control::shown(at->name), "is there twice");
 }
 
-const json* params::take(std::string_view name) {
-  const json* found = nullptr;
-  for (std::size_t at = 0; at < std::min(object_.items.size(), params_max); ++at)
-    if (object_.items[at].name == name) {
-      taken_ |= std::uint64_t{1} << at;
-      found = &object_.items[at];
+const param* params::take(std::string_view name) {
+  const param* found = nullptr;
+  for (const auto& each : members_.first(std::min(members_.size(), params_max)))
+    if (each.name.size() == name.size() && (name.empty() || each.name[0] == name[0]) && each.name == name) {
+      taken_ |= std::uint64_t{1} << (&each - members_.data());
+      found = &each;
     }
   return found == nullptr || found->is(json::kind::null) ? nullptr : found;
 }
@@ -50,24 +63,24 @@ void params::refuse(std::string_view name, std::string reason) {
 
 void params::require(std::initializer_list<std::string_view> names) {
   for (const auto name : names)
-    if (object_[name].is(json::kind::null))
+    if (const auto found = std::ranges::find(members_, name, &param::name);
+        found == members_.end() || found->is(json::kind::null))
       fail(name, "is missing");
 }
 
 std::optional<param_fault> params::finish() const {
   if (fault_ && fault_->is_unsupported)
     return fault_;
-  for (std::size_t at = 0; object_.items.size() <= params_max && at < object_.items.size(); ++at)
-    if ((taken_ >> at & 1U) == 0 && !object_.items[at].is(json::kind::null))
-      return param_fault{control::shown(object_.items[at].name), "is not a parameter that this method carries out",
-                         true};
+  for (std::size_t at = 0; members_.size() <= params_max && at < members_.size(); ++at)
+    if ((taken_ >> at & 1U) == 0 && !members_[at].is(json::kind::null))
+      return param_fault{control::shown(members_[at].name), "is not a parameter that this method carries out", true};
   return fault_;
 }
 
 std::optional<std::string> params::any_text(std::string_view name, std::size_t bytes_max) {
   const auto* given = take(name);
-  if (given != nullptr && is_scalar(*given) && given->text.size() <= bytes_max)
-    return given->text;
+  if (given != nullptr && given->is_text_or_number() && given->text.size() <= bytes_max)
+    return std::string{given->text};
   if (given != nullptr)
     fail(name, fmt::format("is not a string of at most {} bytes", bytes_max));
   return std::nullopt;
@@ -77,8 +90,8 @@ std::optional<std::string> params::text(std::string_view name, text_kind kind) {
   const auto* given = take(name);
   if (given == nullptr)
     return std::nullopt;
-  const auto wrong = !is_scalar(*given) || given->text.empty() ? "is not a string with something in it"
-                                                               : control::why_not(kind, given->text);
+  const auto wrong = !given->is_text_or_number() || given->text.empty() ? "is not a string with something in it"
+                                                                        : control::why_not(kind, given->text);
   if (!wrong)
     return control::normalized(kind, given->text);
   fail(name, *wrong);
@@ -89,6 +102,8 @@ std::optional<base::numeric> params::number(std::string_view name) {
   const auto* given = take(name);
   if (given == nullptr)
     return std::nullopt;
+  if (const auto usual = base::numeric::parse(given->text))
+    return usual.value();
   const auto plain = base::normalize_number(given->text);
   const auto parsed = base::numeric::parse(plain ? plain.value() : std::string{});
   if (parsed)
@@ -112,7 +127,7 @@ std::optional<std::int64_t> params::whole(std::string_view name, std::int64_t lo
   if (given == nullptr)
     return std::nullopt;
   const std::string_view digits =
-      given->text.ends_with(".0") ? std::string_view{given->text}.substr(0, given->text.size() - 2) : given->text;
+      given->text.ends_with(".0") ? given->text.substr(0, given->text.size() - 2) : given->text;
   std::int64_t value = 0;
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
   if (error == std::errc{} && end == digits.data() + digits.size() && value >= low && value <= high)

@@ -7,6 +7,7 @@
 
 #include <initializer_list>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -20,12 +21,30 @@ struct param_fault {
   bool is_unsupported = false; // unknown, or refused
 };
 
+/// One parameter, as views of its request.
+struct param {
+  [[nodiscard]] bool is(json::kind wanted) const noexcept { return type == wanted; }
+
+  [[nodiscard]] bool is_text_or_number() const noexcept { return is(json::kind::string) || is(json::kind::number); }
+
+  json::kind type = json::kind::null;
+  std::string_view name{};
+  std::string_view text{};       // as in `json`
+  std::span<const json> items{}; // of a list or an object
+};
+
+[[nodiscard]] std::vector<param> params_in(const json& object);
+
 /// Takes the parameters of a request apart, and keeps the first fault. Numbers and truths may be strings, as they are
 /// in a query. A null counts as absent. Each reader gives none for what is absent or faulty.
 class params {
 public:
   /// `object` outlives it.
   explicit params(const json& object);
+  /// `members` outlive it.
+  explicit params(std::span<const param> members);
+  params(const params&) = delete;
+  params& operator=(const params&) = delete;
 
   [[nodiscard]] std::optional<std::string> text(std::string_view name, text_kind kind);
   /// Any string, or a number's digits, of at most so many bytes.
@@ -44,12 +63,12 @@ public:
     const auto* given = take(name);
     if (given == nullptr)
       return std::nullopt;
-    std::string known;
-    for (const auto& [spelling, value] : words) {
-      if (base::equal_ignoring_case(given->text, spelling))
+    for (const auto& [spelling, value] : words)
+      if (given->text.size() == spelling.size() && base::equal_ignoring_case(given->text, spelling))
         return value;
-      known += (known.empty() ? "" : ", ") + std::string{spelling};
-    }
+    std::string known;
+    for (const auto& each : words)
+      known.append(known.empty() ? "" : ", ").append(each.first);
     fail(name, "is not one of " + known);
     return std::nullopt;
   }
@@ -57,10 +76,12 @@ public:
   /// A fault for each of these that is absent.
   void require(std::initializer_list<std::string_view> names);
   /// Marks it as read; null: it is absent.
-  const json* take(std::string_view name);
+  const param* take(std::string_view name);
   void fail(std::string_view name, std::string reason);
   /// It is well-formed, and asks for what cannot be done here.
   void refuse(std::string_view name, std::string reason);
+
+  [[nodiscard]] std::span<const param> members() const noexcept { return members_; }
 
   /// The first fault so far.
   [[nodiscard]] const std::optional<param_fault>& fault() const noexcept { return fault_; }
@@ -69,7 +90,10 @@ public:
   [[nodiscard]] std::optional<param_fault> finish() const;
 
 private:
-  const json& object_;
+  void check_names();
+
+  std::vector<param> of_object_;
+  std::span<const param> members_;
   std::uint64_t taken_ = 0; // a bit for each member
   std::optional<param_fault> fault_;
 };

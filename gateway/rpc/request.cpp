@@ -5,7 +5,6 @@
 namespace cafnode::gateway {
 
 rpc_request read_request(json message) {
-  constexpr std::size_t id_bytes_max = 256;
   rpc_request request;
   if (!message.is(json::kind::object)) {
     request.fault = "a request is a JSON object";
@@ -13,7 +12,7 @@ rpc_request read_request(json message) {
   }
   const auto& id = message["id"];
   const bool has_id = id.is(json::kind::number) || id.is(json::kind::string);
-  if (has_id && id.text.size() <= id_bytes_max)
+  if (has_id && id.text.size() <= request_id_bytes_max)
     request.id = id.written();
   else if (!id.is(json::kind::null))
     request.fault = "id is not a number or a short string";
@@ -32,7 +31,10 @@ rpc_request read_request(json message) {
 }
 
 std::string response_text(std::string_view id, const rpc_reply& reply, std::string_view more) {
-  std::string text = R"({"jsonrpc":"2.0",)";
+  constexpr std::size_t envelope_bytes = 48;
+  std::string text;
+  text.reserve(envelope_bytes + id.size() + more.size() + (reply ? reply.value().size() : 0));
+  text.append(R"({"jsonrpc":"2.0",)");
   if (!id.empty())
     text.append(R"("id":)").append(id).append(",");
   if (reply)
@@ -45,7 +47,7 @@ std::string response_text(std::string_view id, const rpc_reply& reply, std::stri
 }
 
 json_writer begin_notification(std::string_view method) {
-  constexpr std::size_t usual_bytes = 512;
+  constexpr std::size_t usual_bytes = 1000;
   json_writer out;
   out.reserve(usual_bytes);
   out.open_object().field("jsonrpc", "2.0").field("method", method).key("params");

@@ -9,6 +9,7 @@ namespace cafnode::gateway {
 
 inline constexpr std::size_t request_bytes_max = std::size_t{64} << 10U;
 inline constexpr std::size_t request_depth_max = 8;
+inline constexpr std::size_t request_id_bytes_max = 256;
 
 /// The codes that JSON-RPC 2.0 defines.
 namespace rpc_code {

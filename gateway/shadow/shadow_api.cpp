@@ -97,7 +97,8 @@ public:
 
   void on_message(std::string_view text) override {
     const auto request = read_shadow_request(text);
-    const auto open = is_cancel(request.method) ? nullptr : open_request(request.params);
+    params in{request.params};
+    const auto open = is_cancel(request.method) ? nullptr : open_request(in.members());
     const auto deliver = [self = weak_from_this(), open](std::string response, bool) {
       if (const auto socket = self.lock())
         socket->send(std::move(response));
@@ -116,7 +117,7 @@ public:
     if (!open && !is_cancel(request.method) && spend(1))
       return respond(base::failure{
           deribit_error(deribit_code::too_many_requests, "too many requests of this socket have no response yet")});
-    params in{request.params};
+
     if (is_open())
       dispatch({context(), request.method, request.params, in, key(), shared_from_this(), state_, respond},
                [this](const shadow_call&, std::int64_t cost) { return spend(cost); });

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "gateway/rpc/params.hpp"
+#include "gateway/rpc/plain_request.hpp"
 #include "gateway/rpc/request.hpp"
 #include "runtime/base/invariant.hpp"
 
@@ -34,6 +35,25 @@ inline void check_readers(const gateway::json& object, const gateway::json& memb
   params in{object};
   const auto texts = in.texts(member.name);
   CAFNODE_INVARIANT(in.fault() || texts.size() == member.items.size(), "a list loses an entry silently");
+}
+
+/// Whether the frame is read in place. If it is, the general parser must give the same request.
+inline bool check_plain_reader(std::string_view frame) {
+  gateway::plain_request_reader reader;
+  const auto plain = reader.read(frame);
+  if (!plain)
+    return false;
+  auto parsed = gateway::parse_json(frame, gateway::request_depth_max);
+  CAFNODE_INVARIANT(parsed, "what is no JSON is read in place");
+  const auto general = gateway::read_request(std::move(parsed).value());
+  CAFNODE_INVARIANT(general.fault.empty(), "what is no request is read in place");
+  CAFNODE_INVARIANT(general.id == plain->id && general.method == plain->method, "the readers differ in the envelope");
+  const auto is_same = [](const gateway::json& one, const gateway::param& other) {
+    return one.type == other.type && one.name == other.name && one.text == other.text;
+  };
+  CAFNODE_INVARIANT(std::ranges::equal(general.params.items, plain->params, is_same),
+                    "the readers differ in a parameter");
+  return true;
 }
 
 /// Whatever a request says: its response is JSON with its ID, what is passed on is JSON, and a parameter that nobody

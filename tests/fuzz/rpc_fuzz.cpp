@@ -8,7 +8,9 @@
 // NOLINTNEXTLINE(readability-identifier-naming): libFuzzer calls it by this name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* bytes, std::size_t size) {
   namespace gateway = cafnode::gateway;
-  const auto parsed = gateway::parse_json({reinterpret_cast<const char*>(bytes), size}, gateway::request_depth_max);
+  const std::string_view text{reinterpret_cast<const char*>(bytes), size};
+  cafnode::fuzz::check_plain_reader(text);
+  const auto parsed = gateway::parse_json(text, gateway::request_depth_max);
   if (!parsed) {
     CAFNODE_INVARIANT(!parsed.fault().empty(), "a fault without words");
     return 0;
