@@ -1,5 +1,6 @@
 #include "runtime/cluster/links/socket_line.hpp"
 
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/base/descriptor.hpp"
 
 #include <boost/asio/io_context.hpp>
@@ -36,18 +37,23 @@ public:
     return got;
   }
 
-  /// True: something begins to wait for room.
+  /// Keeps a few bytes for the next write. False: they are too many.
+  bool gather(std::string_view bytes, bool& is_first) {
+    constexpr std::size_t gathered_max = 16'384; // one record of TLS
+    const std::lock_guard guard{mutex_};
+    if (gathered_.size() + bytes.size() > gathered_max)
+      return false;
+    is_first = gathered_.empty();
+    gathered_.append(bytes);
+    return true;
+  }
+
+  /// Behind what was gathered. True: something begins to wait for room.
   bool write(std::string_view bytes) {
     const std::lock_guard guard{mutex_};
-    const bool was_free = waiting_.empty();
-    if (was_free)
-      bytes.remove_prefix(push(bytes));
-    if (waiting_.size() - done_ + bytes.size() > line::waiting_max)
-      cut();
-    if (is_cut_)
-      return false;
-    waiting_.append(bytes);
-    return was_free && !bytes.empty();
+    const bool waits = push_or_queue(gathered_);
+    gathered_.clear();
+    return push_or_queue(bytes) || waits;
   }
 
   /// True: something still waits.
@@ -60,6 +66,18 @@ public:
   }
 
 private:
+  bool push_or_queue(std::string_view bytes) {
+    const bool was_free = waiting_.empty();
+    if (was_free)
+      bytes.remove_prefix(push(bytes));
+    if (waiting_.size() - done_ + bytes.size() > line::waiting_max)
+      cut();
+    if (is_cut_)
+      return false;
+    waiting_.append(bytes);
+    return was_free && !bytes.empty();
+  }
+
   std::size_t push(std::string_view bytes) {
     std::size_t done = 0;
     while (done < bytes.size() && !is_cut_) {
@@ -77,6 +95,7 @@ private:
   std::atomic<bool> is_cut_{false};
   std::mutex mutex_; // of what follows
   line_session session_;
+  std::string gathered_; // in one cycle of a thread
   std::string waiting_;
   std::size_t done_ = 0; // of that
 };
@@ -137,7 +156,7 @@ public:
   socket_line(boost::asio::io_context& loop, std::shared_ptr<shared_socket> socket)
       : loop_{loop}, socket_{std::move(socket)} {}
 
-  ~socket_line() override { socket_->cut(); }
+  ~socket_line() override { socket_line::cut(); }
 
   void start(calls wanted) override {
     auto made = std::make_shared<socket_watch>(loop_, socket_, std::move(wanted));
@@ -146,13 +165,25 @@ public:
   }
 
   void write(std::string_view bytes) override {
-    if (auto watch = socket_->write(bytes) ? watch_.lock() : nullptr)
-      boost::asio::post(loop_, [watch = std::move(watch)] { watch->wait_for_room(); });
+    if (bool is_first = false; !base::deferred_work::is_collecting() || !socket_->gather(bytes, is_first))
+      write_now(loop_, *socket_, watch_, bytes);
+    else if (is_first)
+      base::deferred_work::defer(
+          [&loop = loop_, socket = socket_, watch = watch_] { write_now(loop, *socket, watch, {}); });
   }
 
-  void cut() noexcept override { socket_->cut(); }
+  void cut() noexcept override {
+    socket_->write({}); // its last words
+    socket_->cut();
+  }
 
 private:
+  static void write_now(boost::asio::io_context& loop, shared_socket& socket,
+                        const std::weak_ptr<socket_watch>& watcher, std::string_view bytes) {
+    if (auto watch = socket.write(bytes) ? watcher.lock() : nullptr)
+      boost::asio::post(loop, [watch = std::move(watch)] { watch->wait_for_room(); });
+  }
+
   boost::asio::io_context& loop_;
   std::shared_ptr<shared_socket> socket_;
   std::weak_ptr<socket_watch> watch_;

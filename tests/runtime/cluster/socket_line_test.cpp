@@ -1,3 +1,4 @@
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/cluster/links/side_stream.hpp"
 #include "runtime/cluster/links/socket_line.hpp"
 
@@ -83,4 +84,27 @@ SCENARIO("frames arrive whole whatever their length is, those of a later version
   near.cut();
   two.loop.poll();
   CHECK(far.has_ended());
+}
+
+SCENARIO("the small writes of one cycle leave together, in order with large ones, and before a cut") {
+  two_ends two;
+  two.far->start(two.listener());
+  const auto heard = [&two] {
+    two.loop.poll();
+    return std::exchange(two.heard, {});
+  };
+  const std::string large(20'000, 'x');
+  cafnode::base::deferred_work cycle;
+  cycle.around([&] {
+    two.near->write("a");
+    CHECK(heard().empty());
+    two.near->write(large);
+    two.near->write("b");
+  });
+  CHECK((heard() == "a" + large + "b"));
+  cycle.around([&] {
+    two.near->write("bye");
+    two.near->cut();
+  });
+  CHECK(heard() == "bye");
 }
