@@ -49,6 +49,7 @@ cafnode_script_test(signals ${CAFNODE_CLIENT_PYTHON}
            a_node_that_refuses_the_configuration_says_why a_pool_is_not_healthy_during_maintenance)
 cafnode_script_test(strategy_status ${CAFNODE_CLIENT_PYTHON}
   EXTENDED a_strategy_is_told_of_its_budget_a_halt_and_an_outage hung_readers_cost_only_themselves
+    a_flood_of_requests_costs_no_heartbeat_and_no_connection
     a_blocked_handler_hears_of_its_lease_first channels_that_do_not_exist_give_up_their_places
     a_read_only_key_gets_an_order_at_any_connection_of_a_cluster)
 cafnode_script_test(direct_pool ${CAFNODE_CLIENT_PYTHON}

@@ -5,8 +5,10 @@ import http.client
 import json
 import pathlib
 import resource
+import select
 import socket
 import struct
+import threading
 import time
 import unittest
 
@@ -17,6 +19,7 @@ from real_processes import exchange, expect, node
 import cafnode
 
 HUNG_READERS = 1_000
+FLOODERS = 100  # together they saturate a node, and none exceeds its own rate
 MEMORY_MB_MAX = 256
 
 
@@ -128,8 +131,8 @@ async def a_blocked_handler_hears_of_its_lease_first(binaries):
             expect(time.time() * 1000 - ticker.received_ms < 1500, f"the ticker is from before the block: {ticker}")
 
 
-def frame_of(method, **params):
-    text = json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": params}).encode()
+def frame_of(method, number=1, /, **params):
+    text = json.dumps({"jsonrpc": "2.0", "id": number, "method": method, "params": params}).encode()
     size = bytes([0x80 | len(text)]) if len(text) < 126 else struct.pack("!BH", 0x80 | 126, len(text))
     return b"\x81" + size + bytes(4) + text
 
@@ -184,10 +187,58 @@ async def hung_readers_cost_only_themselves(binaries):
             expect(peak_mb < MEMORY_MB_MAX, "the bound has held")
 
 
+def metric_sum(nodes, name, metric):
+    lines = nodes.call(name, "GET", "/metrics")[1].splitlines()
+    return sum(float(each.split()[-1]) for each in lines if each.startswith(f"caf_node_{metric}"))
+
+
+def flood(wires, is_over):
+    """Keeps each socket full of requests that get no response. Gives how often one took no more."""
+    frames, times_full = frame_of("order.get", None, id="none@good") * 200, 0
+    unsent = dict.fromkeys(wires, b"")
+    while not is_over.is_set():
+        ready = select.select([], wires, [], 0.1)[1]
+        times_full += len(wires) - len(ready)
+        for each in ready:
+            unsent[each] = unsent[each] or frames
+            unsent[each] = unsent[each][each.send(unsent[each]):]
+    return times_full
+
+
+async def a_flood_of_requests_costs_no_heartbeat_and_no_connection(binaries):
+    with trading_nodes(binaries) as nodes:
+        flooded = nodes.master()
+        good = await Socket.open(nodes.url(flooded), "good", nodes.key("good"), lease_ms=30_000)
+        await good.place("a")
+        secret = nodes.key("hung", "--read-only")
+        wires = [hung_reader(nodes.ports[flooded], secret) for _ in range(FLOODERS)]
+        for each in wires:
+            each.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 65536)
+        answers = metric_sum(nodes, flooded, "heartbeat_answers_total")
+        await good.call("orders.subscribe")
+        is_over, slowest, began = threading.Event(), 0.0, time.monotonic()
+        flooding = asyncio.create_task(asyncio.to_thread(flood, wires, is_over))
+        try:
+            while time.monotonic() < began + 12:  # longer than a heartbeat's interval, and than four node leases
+                asked_at = time.monotonic()
+                await good.call("order.edit", id="a", price=50_001 + int(asked_at - began))
+                slowest = max(slowest, time.monotonic() - asked_at)
+                await asyncio.sleep(1)
+        finally:
+            is_over.set()
+        expect(await flooding > FLOODERS, "the node could not read all that was sent")
+        print(f"the slowest edit took {slowest * 1000:.0f} ms")
+        expect(metric_sum(nodes, flooded, "heartbeat_answers_total") > answers, "heartbeats were answered meanwhile")
+        expect(metric_sum(nodes, flooded, "heartbeats_missed_total") == 0, "no heartbeat was missed")
+        doubts = [each for method, each in good.notices if method == "order" and each["order"]["in_doubt"]]
+        expect(not doubts, f"the order was never in doubt: {doubts}")
+
+
 if __name__ == "__main__":
     check_async("strategy_status", [a_strategy_is_told_of_its_budget_a_halt_and_an_outage,
                                     a_read_only_key_sees_all_of_its_pool_and_no_other,
                                     a_read_only_key_gets_an_order_at_any_connection_of_a_cluster,
                                     channels_that_do_not_exist_give_up_their_places,
                                     a_blocked_handler_hears_of_its_lease_first,
+                                    a_flood_of_requests_costs_no_heartbeat_and_no_connection,
                                     hung_readers_cost_only_themselves])
