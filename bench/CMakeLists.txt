@@ -11,7 +11,7 @@ cafnode_program(caf-bench PRECOMPILED caf
           bare_relay.cpp gateway_bench.cpp gateway_fixture.cpp strategy_wire.cpp
           egress_bench.cpp proxy_choice_bench.cpp proxy_heartbeat_bench.cpp proxy_kill_bench.cpp
           edits_bench.cpp foresight_bench.cpp health_week.cpp stop_bench.cpp continents_bench.cpp
-          counts_bench.cpp order_round.cpp
+          counts_bench.cpp order_round.cpp wire_socket.cpp
   DEPS cafnode::chaos_run cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
        cafnode::chaos_group cafnode::chaos_processes cafnode::egress_core cafnode::pool_topology
        cafnode::venues cafnode::net cafnode::orders cafnode::store Boost::json simdjson::simdjson fmt::fmt)

@@ -5,27 +5,16 @@
 
 #include <arpa/inet.h>
 #include <array>
-#include <cerrno>
 #include <cstdint>
 #include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <poll.h>
 #include <stdexcept>
 #include <sys/socket.h>
-#include <unistd.h>
 
 namespace cafnode::bench {
 
 namespace {
 
-constexpr int patience_ms = 20'000;
 constexpr std::string_view head_end = "\r\n\r\n";
-
-void wait_for(int socket, const char* what) {
-  pollfd waits{socket, POLLIN, 0};
-  if (::poll(&waits, 1, patience_ms) <= 0)
-    throw std::runtime_error{std::string{"the benchmark's exchange waits in vain for "} + what};
-}
 
 /// What RFC 6455, 4.2.2, wants of a server.
 std::string accept_key(std::string_view request) {
@@ -45,29 +34,12 @@ std::string accept_key(std::string_view request) {
 
 } // namespace
 
-int listen_on_loopback(std::uint16_t& port) {
-  const int listener = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  sockaddr_in bound{};
-  bound.sin_family = AF_INET;
-  bound.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  socklen_t size = sizeof bound;
-  auto* address = reinterpret_cast<sockaddr*>(&bound);
-  if (::bind(listener, address, size) != 0 || ::listen(listener, SOMAXCONN) != 0 ||
-      ::getsockname(listener, address, &size) != 0)
-    throw std::runtime_error{"no port for the exchange of the benchmark"};
-  port = ntohs(bound.sin_port);
-  return listener;
-}
-
-order_wire::order_wire(int listener) {
-  wait_for(listener, "a connection");
+order_wire::order_wire(int listener, ssl_ctx_st* tls) : socket_{accept_next(listener), tls} {
   sockaddr_in from{};
   socklen_t size = sizeof from;
-  socket_ = ::accept4(listener, reinterpret_cast<sockaddr*>(&from), &size, SOCK_CLOEXEC);
+  ::getpeername(descriptor(), reinterpret_cast<sockaddr*>(&from), &size);
   std::array<char, INET_ADDRSTRLEN> address{};
   peer_ = ::inet_ntop(AF_INET, &from.sin_addr, address.data(), address.size());
-  const int on = 1;
-  ::setsockopt(socket_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
   while (in_.find(head_end) == std::string::npos)
     receive();
   const auto answer = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
@@ -76,11 +48,7 @@ order_wire::order_wire(int listener) {
   const auto target = in_.find(' ') + 1;
   path_ = in_.substr(target, in_.find(' ', target) - target);
   in_.clear();
-  ::send(socket_, answer.data(), answer.size(), MSG_NOSIGNAL);
-}
-
-order_wire::~order_wire() {
-  ::close(socket_);
+  socket_.send(answer);
 }
 
 bool order_wire::receive(bool waits) {
@@ -88,18 +56,11 @@ bool order_wire::receive(bool waits) {
     in_.clear();
     done_ = 0;
   }
-  std::array<char, 65'536> some; // not set to zeros each time
-  auto got = ::recv(socket_, some.data(), some.size(), MSG_DONTWAIT);
-  if (got < 0 && !waits && errno == EAGAIN)
-    return false;
-  if (got < 0) {
-    wait_for(socket_, "a frame");
-    got = ::recv(socket_, some.data(), some.size(), 0);
-  }
-  if (got <= 0)
-    throw std::runtime_error{"a connection of the benchmark has ended"};
-  in_.append(some.data(), static_cast<std::size_t>(got));
-  return true;
+  if (socket_.receive(in_))
+    return true;
+  if (waits)
+    socket_.wait_and_receive(in_);
+  return waits;
 }
 
 order_wire::found order_wire::take_frame() {
@@ -150,21 +111,30 @@ std::optional<std::string_view> order_wire::read_before_pong() {
 }
 
 void order_wire::ping() {
-  constexpr std::string_view frame = "\x89\x02ok";
-  ::send(socket_, frame.data(), frame.size(), MSG_NOSIGNAL);
+  socket_.send("\x89\x02ok");
 }
 
 void order_wire::write(std::string_view text) {
-  std::string frame{static_cast<char>(0x81)};
+  queue(text);
+  flush();
+}
+
+void order_wire::queue(std::string_view text) {
+  out_.push_back(static_cast<char>(0x81));
   if (text.size() < 126) {
-    frame.push_back(static_cast<char>(text.size()));
+    out_.push_back(static_cast<char>(text.size()));
   } else {
-    frame.push_back(126);
-    frame.push_back(static_cast<char>(text.size() >> 8U));
-    frame.push_back(static_cast<char>(text.size() & 0xffU));
+    out_.push_back(126);
+    out_.push_back(static_cast<char>(text.size() >> 8U));
+    out_.push_back(static_cast<char>(text.size() & 0xffU));
   }
-  frame.append(text);
-  ::send(socket_, frame.data(), frame.size(), MSG_NOSIGNAL);
+  out_.append(text);
+}
+
+void order_wire::flush() {
+  if (!out_.empty())
+    socket_.send(out_);
+  out_.clear();
 }
 
 } // namespace cafnode::bench

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "bench/wire_socket.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -8,16 +10,12 @@
 
 namespace cafnode::bench {
 
-/// A socket that listens on a free port of loopback, which it stores in `port`. Throws std::runtime_error.
-[[nodiscard]] int listen_on_loopback(std::uint16_t& port);
-
 /// The exchange's end of one WebSocket, as bare as it can be: it is not what is measured.
 class order_wire {
 public:
   /// Takes the next connection of a listening socket and answers its upgrade. Throws std::runtime_error when none comes
   /// in time, or it says no more.
-  explicit order_wire(int listener);
-  ~order_wire();
+  explicit order_wire(int listener, ssl_ctx_st* tls = nullptr);
   order_wire(const order_wire&) = delete;
   order_wire& operator=(const order_wire&) = delete;
 
@@ -31,6 +29,9 @@ public:
   [[nodiscard]] std::optional<std::string_view> read_before_pong();
 
   void write(std::string_view text);
+  /// The frame is sent with the next `write` or `flush`.
+  void queue(std::string_view text);
+  void flush();
   void ping();
 
   /// What the upgrade asked for.
@@ -39,7 +40,7 @@ public:
   /// The address that it comes from.
   [[nodiscard]] const std::string& peer() const noexcept { return peer_; }
 
-  [[nodiscard]] int descriptor() const noexcept { return socket_; }
+  [[nodiscard]] int descriptor() const noexcept { return socket_.descriptor(); }
 
 private:
   enum class found { nothing, text, pong, other };
@@ -47,12 +48,13 @@ private:
   bool receive(bool waits = true);
   found take_frame();
 
-  int socket_ = -1;
+  wire_socket socket_;
   std::string path_;
   std::string peer_;
   std::string in_;
   std::size_t done_ = 0; // bytes of it
   std::string text_;
+  std::string out_;
 };
 
 } // namespace cafnode::bench

@@ -4,32 +4,18 @@
 
 #include <fmt/format.h>
 
-#include <array>
-#include <cerrno>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <poll.h>
-#include <sys/socket.h>
+#include <algorithm>
+#include <utility>
 
 namespace cafnode::bench {
 
-strategy_wire::strategy_wire(std::uint16_t port, std::string_view path, int receive_bytes)
-    : socket_{std::make_unique<base::descriptor>(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0))} {
-  const int on = 1;
-  ::setsockopt(descriptor(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-  if (receive_bytes != 0)
-    ::setsockopt(descriptor(), SOL_SOCKET, SO_RCVBUF, &receive_bytes, sizeof receive_bytes);
-  sockaddr_in server{};
-  server.sin_family = AF_INET;
-  server.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  server.sin_port = htons(port);
-  require(::connect(descriptor(), reinterpret_cast<sockaddr*>(&server), sizeof server) == 0,
-          "a strategy cannot connect");
+strategy_wire::strategy_wire(std::uint16_t port, std::string_view path, int receive_bytes, ssl_ctx_st* tls)
+    : socket_{dial_loopback(port, receive_bytes), tls} {
   const auto upgrade =
       fmt::format("GET {} HTTP/1.1\r\nHost: 127.0.0.1:{}\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                   "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n",
                   path, port);
-  ::send(descriptor(), upgrade.data(), upgrade.size(), MSG_NOSIGNAL);
+  socket_.send(upgrade);
   constexpr std::string_view blank_line = "\r\n\r\n";
   while (in_.find(blank_line) == std::string::npos)
     wait_and_receive();
@@ -39,20 +25,12 @@ strategy_wire::strategy_wire(std::uint16_t port, std::string_view path, int rece
 
 bool strategy_wire::receive() {
   in_.erase(0, std::exchange(done_, 0));
-  std::array<char, 65'536> some; // not set to zeros each time
-  const auto got = ::recv(descriptor(), some.data(), some.size(), MSG_DONTWAIT);
-  if (got < 0 && errno == EAGAIN)
-    return false;
-  require(got > 0, "a strategy's connection has ended");
-  in_.append(some.data(), static_cast<std::size_t>(got));
-  return true;
+  return socket_.receive(in_);
 }
 
 void strategy_wire::wait_and_receive() {
-  constexpr int silence_max_ms = 20'000;
-  pollfd waits{descriptor(), POLLIN, 0};
-  require(::poll(&waits, 1, silence_max_ms) > 0, "a strategy waits in vain for a message");
-  receive();
+  in_.erase(0, std::exchange(done_, 0));
+  socket_.wait_and_receive(in_);
 }
 
 std::optional<std::string_view> strategy_wire::take() {
@@ -89,7 +67,7 @@ void strategy_wire::send_frame(unsigned char first_byte, std::string_view payloa
   if (payload.size() >= 126)
     frame.append({static_cast<char>(payload.size() >> 8U), static_cast<char>(payload.size() & 0xffU)});
   frame.append(4, '\0').append(payload); // a server does the same work for any mask
-  ::send(descriptor(), frame.data(), frame.size(), MSG_NOSIGNAL);
+  socket_.send(frame);
 }
 
 } // namespace cafnode::bench

@@ -1,9 +1,8 @@
 #pragma once
 
-#include "runtime/base/descriptor.hpp"
+#include "bench/wire_socket.hpp"
 
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -15,7 +14,7 @@ namespace cafnode::bench {
 class strategy_wire {
 public:
   /// `receive_bytes` sizes the kernel's buffer; 0 leaves that to the kernel.
-  strategy_wire(std::uint16_t port, std::string_view path, int receive_bytes = 0);
+  strategy_wire(std::uint16_t port, std::string_view path, int receive_bytes = 0, ssl_ctx_st* tls = nullptr);
 
   /// The next text message; good until the next call.
   [[nodiscard]] std::string_view read();
@@ -26,13 +25,13 @@ public:
 
   void write(std::string_view text) { send_frame(0x81, text); }
 
-  [[nodiscard]] int descriptor() const noexcept { return socket_->get(); }
+  [[nodiscard]] int descriptor() const noexcept { return socket_.descriptor(); }
 
 private:
   void wait_and_receive();
   void send_frame(unsigned char first_byte, std::string_view payload);
 
-  std::unique_ptr<base::descriptor> socket_;
+  wire_socket socket_;
   std::string in_;
   std::size_t done_ = 0; // bytes of it
 };
