@@ -17,9 +17,9 @@ bare_disk::~bare_disk() {
   ::close(file_);
 }
 
-void bare_disk::sync_one() {
-  at_ = (at_ + static_cast<off_t>(record_.size())) % (off_t{15} << 20U);
-  if (::pwrite(file_, record_.data(), record_.size(), at_) < 0 || ::fdatasync(file_) != 0)
+void bare_disk::sync(std::string_view record) {
+  at_ = (at_ + static_cast<off_t>(record.size())) % (off_t{15} << 20U);
+  if (::pwrite(file_, record.data(), record.size(), at_) < 0 || ::fdatasync(file_) != 0)
     throw std::runtime_error{"the disk of the benchmark failed"};
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <sys/types.h>
 
 namespace cafnode::bench {
@@ -14,7 +15,9 @@ public:
   bare_disk(const bare_disk&) = delete;
   bare_disk& operator=(const bare_disk&) = delete;
 
-  void sync_one();
+  void sync(std::string_view record);
+
+  void sync_one() { sync(record_); }
 
 private:
   int file_;

@@ -1,5 +1,8 @@
 #pragma once
 
+#include "bench/bare_quorum.hpp"
+#include "bench/loopback_tls.hpp"
+
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -12,8 +15,9 @@ namespace cafnode::bench {
 /// and writes from the read handler with no queue, so a client that does not read would stop it.
 class bare_relay {
 public:
-  /// Its thread dials the exchange at each path.
-  bare_relay(std::uint16_t exchange_port, std::vector<std::string> paths);
+  /// Its thread dials the exchange at each path. With a `quorum`, it commits a client's frame before it passes it on.
+  bare_relay(std::uint16_t exchange_port, std::vector<std::string> paths, const loopback_tls& tls = {},
+             std::unique_ptr<bare_quorum> quorum = {});
   ~bare_relay();
   bare_relay(const bare_relay&) = delete;
   bare_relay& operator=(const bare_relay&) = delete;

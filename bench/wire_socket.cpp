@@ -18,10 +18,9 @@ namespace cafnode::bench {
 
 namespace {
 
-bool becomes_ready(int socket, short event) {
-  constexpr int silence_max_ms = 20'000;
+bool becomes_ready(int socket, short event, int within_ms = wire_socket::silence_max_ms) {
   pollfd waits{socket, event, 0};
-  return ::poll(&waits, 1, silence_max_ms) > 0;
+  return ::poll(&waits, 1, within_ms) > 0;
 }
 
 sockaddr_in loopback_at(std::uint16_t port) {
@@ -100,9 +99,9 @@ bool wire_socket::receive(std::string& into) {
   return into.size() > before;
 }
 
-void wire_socket::wait_and_receive(std::string& into) {
+void wire_socket::wait_and_receive(std::string& into, int within_ms) {
   do
-    require(becomes_ready(descriptor(), POLLIN), "the benchmark waits in vain for a message");
+    require(becomes_ready(descriptor(), POLLIN, within_ms), "the benchmark waits in vain for a message");
   while (!receive(into));
 }
 

@@ -25,12 +25,15 @@ namespace cafnode::bench {
 /// or waits in vain. One thread at a time.
 class wire_socket {
 public:
+  static constexpr int silence_max_ms = 20'000;
+
   /// Owns `connected`. `tls` is a server's or a client's context, or null. The first read or write shakes hands.
   wire_socket(int connected, ssl_ctx_st* tls);
 
   /// Appends what has come, without waiting. False: nothing has.
   bool receive(std::string& into);
-  void wait_and_receive(std::string& into);
+  /// With -1 it waits without a limit.
+  void wait_and_receive(std::string& into, int within_ms = silence_max_ms);
   /// A failure shows at the next read.
   void send(std::string_view bytes);
 
