@@ -142,9 +142,9 @@ private:
 /// Each is logged in, has got a snapshot of the book, and waits for changes.
 bench_case idle_reader_case(gateway_fixture& fixture) {
   const auto first = connect_many(fixture, passer::ours, "book", other_readers); // they pay for what all share
-  const auto before = fixture.node_bytes();
+  const auto before = fixture.nodes().bytes();
   const auto readers = connect_many(fixture, passer::ours, "book", idle_readers);
-  const auto each = (fixture.node_bytes() - before) / idle_readers;
+  const auto each = (fixture.nodes().bytes() - before) / idle_readers;
   require(each > 0, "the readers took no memory");
   return {"idle_reader", {{"bytes", each}}, {}, {}, {{"", "bytes", 64'000}}};
 }

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 #include <unistd.h>
 
@@ -39,19 +40,50 @@ bool asks_for(std::string_view method, std::string_view request) {
 }
 
 std::string reply_to(std::string_view request) {
-  return fmt::format(R"({{"jsonrpc":"2.0","id":{},"result":{},"usIn":{},"usOut":{}}})", value_of("\"id\":", request),
-                     result_for(request), now_us(), now_us());
+  return reply_with(result_for(request), request);
+}
+
+std::string reply_with(std::string_view result, std::string_view request) {
+  return fmt::format(R"({{"jsonrpc":"2.0","id":{0},"result":{1},"usIn":{2},"usOut":{2}}})",
+                     value_of("\"id\":", request), result, now_us());
+}
+
+stub_order::stub_order(std::string_view request, std::uint64_t order_id)
+    : id{std::to_string(order_id)},
+      label{value_of("\"label\":\"", request)},
+      price{value_of("\"price\":", request)},
+      direction{asks_for("private/sell", request) ? "sell" : "buy"},
+      is_immediate{asks_for("immediate_or_cancel", request)},
+      state{is_immediate ? "cancelled" : "open"},
+      created_ms{now_us() / 1000},
+      updated_ms{created_ms} {}
+
+void stub_order::change_to(std::string_view new_state) {
+  state = new_state;
+  updated_ms = std::max(updated_ms + 1, now_us() / 1000);
+}
+
+std::string stub_order::text() const {
+  const bool is_filled = state == "filled";
+  return fmt::format(
+      R"({{"label":"{}","price":{},"amount":10.0,"direction":"{}",)"
+      R"("time_in_force":"{}","instrument_name":"BTC-PERPETUAL","order_id":"{}",)"
+      R"("creation_timestamp":{},"filled_amount":{},"last_update_timestamp":{},"post_only":false,"reduce_only":false,)"
+      R"("average_price":{},"order_state":"{}","order_type":"limit"}})",
+      label, price, direction, is_immediate ? "immediate_or_cancel" : "good_til_cancelled", id, created_ms,
+      is_filled ? "10.0" : "0.0", updated_ms, is_filled ? price : "0.0", state);
+}
+
+std::string stub_order::reply(std::string_view request) const {
+  return reply_with(asks_for("private/cancel", request) ? text() : R"({"order":)" + text() + R"(,"trades":[]})",
+                    request);
 }
 
 std::string ended_order(std::string_view order, std::uint64_t order_id) {
-  const auto now = now_us();
-  return fmt::format(
-      R"({{"jsonrpc":"2.0","id":{},"result":{{"order":{{"label":"{}","price":{},"amount":10.0,"direction":"buy",)"
-      R"("time_in_force":"immediate_or_cancel","instrument_name":"BTC-PERPETUAL","order_id":"{}",)"
-      R"("creation_timestamp":{},"filled_amount":0.0,"last_update_timestamp":{},"post_only":false,"reduce_only":false,)"
-      R"("average_price":0.0,"order_state":"cancelled","order_type":"limit"}},"trades":[]}},"usIn":{},"usOut":{}}})",
-      value_of("\"id\":", order), value_of("\"label\":\"", order), value_of("\"price\":", order), order_id, now / 1000,
-      now / 1000, now, now);
+  stub_order ended{order, order_id};
+  ended.is_immediate = true;
+  ended.state = "cancelled";
+  return ended.reply(order);
 }
 
 order_exchange::order_exchange() : listener_{listen_on_loopback(port_)} {}

@@ -17,6 +17,29 @@ namespace cafnode::bench {
 /// A plausible reply, under the request's id, to anything but an order.
 [[nodiscard]] std::string reply_to(std::string_view request);
 
+/// The reply with that result, which is JSON.
+[[nodiscard]] std::string reply_with(std::string_view result, std::string_view request);
+
+/// A limit order for an amount of 10, in Deribit's words.
+struct stub_order {
+  /// From private/buy or private/sell. It rests, unless it is immediate-or-cancel.
+  stub_order(std::string_view request, std::uint64_t order_id);
+
+  /// Each change gets a later time than the one before, since a node sorts an order's reports by it.
+  void change_to(std::string_view new_state);
+  [[nodiscard]] std::string text() const;
+  [[nodiscard]] std::string reply(std::string_view request) const;
+
+  std::string id;
+  std::string label;
+  std::string price;
+  std::string_view direction;
+  bool is_immediate;
+  std::string state;
+  std::int64_t created_ms;
+  std::int64_t updated_ms;
+};
+
 /// The reply to an order that has not traded and is over.
 [[nodiscard]] std::string ended_order(std::string_view order, std::uint64_t order_id);
 
