@@ -12,9 +12,10 @@ cafnode_program(caf-bench PRECOMPILED caf
           egress_bench.cpp proxy_choice_bench.cpp proxy_heartbeat_bench.cpp proxy_kill_bench.cpp
           edits_bench.cpp foresight_bench.cpp health_week.cpp stop_bench.cpp continents_bench.cpp
           counts_bench.cpp order_round.cpp wire_socket.cpp bare_quorum.cpp loopback_tls.cpp
-          gateway_exchange.cpp gateway_nodes.cpp
+          gateway_exchange.cpp gateway_nodes.cpp strategy_seat.cpp
   DEPS cafnode::chaos_run cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
        cafnode::chaos_group cafnode::chaos_processes cafnode::egress_core cafnode::pool_topology cafnode::sim_wire
+       cafnode::client
        cafnode::venues cafnode::net cafnode::orders cafnode::store Boost::json simdjson::simdjson fmt::fmt)
 if(CAFNODE_SANITIZE) # there it would measure the sanitizers
   set_target_properties(caf-bench PROPERTIES EXCLUDE_FROM_ALL ON)
