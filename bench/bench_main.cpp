@@ -153,10 +153,15 @@ void add_dashboard(CLI::App& app, dashboard_options* options, std::function<repo
 
 void add_gateway(CLI::App& app, gateway_options* options, std::function<report()>& bench) {
   auto* gateway = app.add_subcommand("gateway", "Market data and orders through the gateway, beside a bare relay");
-  gateway->add_option("--case", options->cases, "All unless said")
+  gateway->add_option("--case", options->cases, "All with --full")
       ->delimiter(',')
-      ->check(CLI::IsMember(gateway_options{}.cases));
-  gateway->add_option("--rounds", options->rounds, "Of each latency; a five-hundredth as many in continents")
+      ->check(CLI::IsMember(gateway_options{}.cases))
+      ->capture_default_str();
+  gateway
+      ->add_option("--other-programs", options->other_programs,
+                   "The folder of another release's caf-node, for pool_edits")
+      ->check(CLI::ExistingDirectory);
+  gateway->add_option("--rounds", options->rounds, "Of the ticks and of place; the slower cases take a share of them")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
   gateway->add_option("--blocks", options->blocks, "Of 200 changes in fan_out; a fifth as many in never_reads")

@@ -36,6 +36,16 @@ void run_in_drawn_order(const std::vector<std::function<void()>>& contestants) {
     contestants[each]();
 }
 
+std::vector<std::vector<double>> sample_in_drawn_order(const std::vector<sampler>& contestants, std::size_t rounds) {
+  std::vector<std::vector<double>> samples(contestants.size());
+  std::vector<std::function<void()>> seats;
+  for (std::size_t each = 0; each < contestants.size(); ++each)
+    seats.emplace_back([&, each] { samples[each].push_back(contestants[each]()); });
+  for (std::size_t round = 0; round < rounds; ++round)
+    run_in_drawn_order(seats);
+  return samples;
+}
+
 void require(bool holds, std::string_view problem) {
   if (!holds)
     throw std::runtime_error{fmt::format("not measured: {}", problem)};

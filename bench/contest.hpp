@@ -11,6 +11,13 @@ namespace cafnode::bench {
 /// Calls each contestant once, in an order that is drawn anew each time, so that none always goes first. One thread.
 void run_in_drawn_order(const std::vector<std::function<void()>>& contestants);
 
+/// Takes one measurement.
+using sampler = std::function<double()>;
+
+/// Each contestant's samples from so many of those rounds.
+[[nodiscard]] std::vector<std::vector<double>> sample_in_drawn_order(const std::vector<sampler>& contestants,
+                                                                     std::size_t rounds);
+
 /// Fails the run unless it measured what it claims to: throws std::runtime_error, "not measured: " and `problem`.
 void require(bool holds, std::string_view problem);
 

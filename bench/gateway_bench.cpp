@@ -4,6 +4,7 @@
 #include "bench/continents_bench.hpp"
 #include "bench/order_exchange.hpp"
 #include "bench/order_round.hpp"
+#include "bench/strategy_bench.hpp"
 #include "runtime/base/time.hpp"
 
 #include <fmt/format.h>
@@ -34,40 +35,33 @@ double microseconds_of(What what) {
 }
 
 template<class What>
-double microseconds_after_rest(What what) {
-  std::this_thread::sleep_for(gateway_rest);
+double microseconds_after_rest(What what, std::chrono::microseconds rest = gateway_rest) {
+  std::this_thread::sleep_for(rest);
   return microseconds_of(what);
-}
-
-double median_of(std::vector<double> samples) {
-  return *find_figure(percentiles(samples), "p50_us");
 }
 
 /// Each passer's samples, in an order that is drawn for each round.
 by_passer alternate(gateway_fixture& fixture, std::size_t rounds, std::size_t warm_up,
                     const std::function<double(passer)>& sample) {
   by_passer samples;
-  std::vector<std::function<void()>> seats;
+  std::vector<sampler> seats;
   for (const auto at : all_passers)
-    seats.emplace_back([&, at] { samples[at].push_back(sample(at)); });
+    seats.emplace_back([&, at] { return sample(at); });
   for (std::size_t round = 0; round < warm_up + rounds; ++round) {
     progress("rounds", round, warm_up + rounds);
-    if (round == warm_up)
-      samples.clear();
     fixture.serve();
-    run_in_drawn_order(seats);
+    const auto taken = sample_in_drawn_order(seats, 1);
+    for (std::size_t seat = 0; round >= warm_up && seat < seats.size(); ++seat)
+      samples[all_passers.at(seat)].push_back(taken[seat].front());
   }
   return samples;
 }
 
-bench_case latency_case(std::string name, by_passer times_us, double aim_p50) {
-  const auto relay = percentiles(times_us[passer::relay]);
-  return {std::move(name),
-          percentiles(times_us[passer::ours]),
-          {{"relay", relay}},
-          {{"p50_us", "p50"}, {"p99_us", "p99"}},
-          {{"relay", "p50", aim_p50}},
-          control_run{"relay", percentiles(times_us[passer::control]), relay, round_tolerance}};
+bench_case case_beside_relay(std::string name, by_passer times_us, double aim_p50) {
+  auto done = latency_case(std::move(name), times_us[passer::ours], "relay", times_us[passer::relay],
+                           times_us[passer::control]);
+  done.aims = {{"relay", "p50", aim_p50}};
+  return done;
 }
 
 std::vector<strategy_wire> connect_many(gateway_fixture& fixture, passer at, const std::string& channel,
@@ -153,11 +147,13 @@ bench_case idle_reader_case(gateway_fixture& fixture) {
 bench_case tick_case(gateway_fixture& fixture, std::string name, std::size_t rounds, std::size_t bystanders) {
   const audience idle{fixture, "book", bystanders};
   audience reader{fixture, name == "tick_book" ? "book" : "ticker", 1};
-  return latency_case(std::move(name),
-                      alternate(fixture, rounds, gateway_warm_up, [&](passer at) { return reader.tick_us(at); }), 1.2);
+  return case_beside_relay(
+      std::move(name), alternate(fixture, rounds, gateway_warm_up, [&](passer at) { return reader.tick_us(at); }), 1.2);
 }
 
-bench_case gateway_place_case(gateway_fixture& fixture, std::size_t rounds) {
+/// The strategies are bare: the client's time in both seats would bring the ratio nearer to 1.
+bench_case gateway_place_case(gateway_fixture& fixture, const order_variant& variant) {
+  const auto rounds = variant.rounds_by(1);
   std::map<passer, strategy_wire> strategies;
   for (const auto at : all_passers)
     strategies.emplace(at, fixture.connect(at, "orders"));
@@ -171,18 +167,18 @@ bench_case gateway_place_case(gateway_fixture& fixture, std::size_t rounds) {
   require_collar();
   std::uint64_t number = 0;
   auto marked = base::clock::now();
-  auto times_us = alternate(fixture, rounds, gateway_warm_up, [&](passer at) {
+  auto times_us = alternate(fixture, rounds, std::min(rounds, gateway_warm_up), [&](passer at) {
     if (base::clock::now() - marked > std::chrono::milliseconds{100}) {
       marks.tick_us(passer::ours);
       marked = base::clock::now();
     }
     order_round round{fixture, at, strategies.at(at), ++number};
-    const auto took = microseconds_after_rest([&round] { round.send(); });
+    const auto took = microseconds_after_rest([&round] { round.send(); }, variant.rest_or(gateway_rest));
     round.answer(); // it is over before the next one
     return took;
   });
   require_collar();
-  return latency_case("place", std::move(times_us), 1.5);
+  return case_beside_relay(variant.name, std::move(times_us), 1.5);
 }
 
 bench_case fan_out_case(gateway_fixture& fixture, std::size_t blocks) {
@@ -240,14 +236,25 @@ bench_case never_reads_case(gateway_fixture& fixture, std::size_t blocks) {
           control_run{"without", of("control"), of("alone"), round_tolerance}};
 }
 
-bench_case gateway_case(const std::string& name, const gateway_options& options) {
+bench_case gateway_case(const order_variant& variant, const gateway_options& options) {
+  const auto& name = variant.plain_name;
+  if (name == "pool_place" || name == "pool_place_200")
+    return pool_place_case(variant, name == "pool_place" ? 4 : 200);
+  if (name == "pool_fill")
+    return pool_fill_case(variant);
+  if (name == "pool_edits")
+    return pool_edits_case(variant, options.other_programs);
+  if (name == "direct_place")
+    return direct_place_case(variant);
+  if (name == "tick_to_trade")
+    return tick_to_trade_case(variant);
   if (name == "continents")
     return continents_case(std::max<std::size_t>(3, options.rounds / 500));
-  gateway_fixture fixture; // a node of its own, whose memory no earlier case has grown
+  gateway_fixture fixture{{}, variant.uses_tls}; // a node of its own, whose memory no earlier case has grown
   if (name == "idle_reader")
     return idle_reader_case(fixture);
   if (name == "place")
-    return gateway_place_case(fixture, options.rounds);
+    return gateway_place_case(fixture, variant);
   if (name == "fan_out")
     return fan_out_case(fixture, options.blocks);
   if (name == "never_reads")
@@ -257,11 +264,27 @@ bench_case gateway_case(const std::string& name, const gateway_options& options)
 
 } // namespace
 
+std::vector<std::string> all_gateway_cases() {
+  std::vector<std::string> all{"idle_reader", "tick",       "tick_book",  "tick_crowded",  "fan_out",
+                               "never_reads", "continents", "pool_edits", "pool_edits_tls"};
+  for (const std::string name :
+       {"place", "tick_to_trade", "direct_place", "pool_place", "pool_place_200", "pool_place_apart", "pool_fill"})
+    for (const auto* ending : {"", "_tls", "_rested", "_tls_rested"})
+      all.push_back(name + ending);
+  return all;
+}
+
 report run_gateway(const gateway_options& options) {
+  require(options.other_programs.empty() || std::filesystem::exists(options.other_programs + "/caf-node"),
+          "there is no caf-node in " + options.other_programs);
   report measured{"gateway", {}};
   for (const auto& name : options.cases) {
     progress(name);
-    measured.cases.push_back(gateway_case(name, options));
+    const order_variant variant{name, options.rounds};
+    if (variant.plain_name == "pool_place_apart")
+      std::ranges::move(pool_place_apart_cases(variant), std::back_inserter(measured.cases));
+    else
+      measured.cases.push_back(gateway_case(variant, options));
   }
   return measured;
 }

@@ -161,4 +161,21 @@ figures percentiles(std::vector<double>& samples_us) {
   return {{"p50_us", at(5000)}, {"p99_us", at(9900)}, {"p999_us", at(9990)}, {"max_us", samples_us.back()}};
 }
 
+double median_of(std::vector<double> samples) {
+  return *find_figure(percentiles(samples), "p50_us");
+}
+
+bench_case latency_case(std::string name, std::vector<double> ours_us, const std::string& peer,
+                        std::vector<double> peer_us, std::vector<double> control_us) {
+  auto ours = percentiles(ours_us);
+  const auto theirs = percentiles(peer_us);
+  ours.emplace_back("overhead_us", median_of(ours_us) - median_of(peer_us));
+  return {std::move(name),
+          std::move(ours),
+          {{peer, theirs}},
+          {{"p50_us", "p50"}, {"p99_us", "p99"}},
+          {},
+          control_run{peer, percentiles(control_us), theirs, round_tolerance}};
+}
+
 } // namespace cafnode::bench

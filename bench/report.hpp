@@ -61,4 +61,11 @@ struct report {
 /// p50, p99, p99.9 and the largest, in microseconds. Sorts `samples_us`; throws if it is empty.
 [[nodiscard]] figures percentiles(std::vector<double>& samples_us);
 
+[[nodiscard]] double median_of(std::vector<double> samples);
+
+/// Of contestants that have alternated round by round. `overhead_us` is the difference of the medians, which moves
+/// less than their ratio when the peer's time does.
+[[nodiscard]] bench_case latency_case(std::string name, std::vector<double> ours_us, const std::string& peer,
+                                      std::vector<double> peer_us, std::vector<double> control_us);
+
 } // namespace cafnode::bench

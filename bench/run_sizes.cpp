@@ -24,6 +24,9 @@ run_sizes short_sizes() {
   sizes.pools.cases = {"node_killed", "placement", "edits", "halt", "halt_exclusive", "cancel_alone"};
   sizes.pools.rounds = 2;
   sizes.dashboard = {40, 18'000};
+  sizes.gateway.cases = {"idle_reader",  "tick",        "tick_book",      "tick_crowded", "place",
+                         "fan_out",      "never_reads", "continents",     "place_tls",    "tick_to_trade",
+                         "direct_place", "pool_place",  "pool_place_200", "pool_fill",    "pool_edits"};
   sizes.gateway.rounds = 4000;
   sizes.gateway.blocks = 25;
   sizes.egress.rounds = 10'000;
