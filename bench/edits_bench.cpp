@@ -16,7 +16,8 @@ using namespace std::chrono_literals;
 
 constexpr std::size_t edits_in_flight = 64;
 constexpr std::uint32_t unlimited_per_second = 100'000;
-constexpr auto load_lasts = 3s;
+constexpr auto load_lasts = 5s;
+constexpr auto load_turn = 250ms; // long beside an edit, so that few are in flight only briefly
 
 chaos::script_stage three_near_nodes() {
   chaos::script_stage stage;
@@ -74,10 +75,11 @@ bench_case edits_case(const std::string& folder) {
   const auto next_price = [&labels](std::size_t order, std::size_t request) {
     return fmt::format(R"({{"id":"{}","price":"{}"}})", labels[order], 30'000 + request % 5'000);
   };
-  figures ours, log, stand_in;
-  run_in_drawn_order({[&] { ours = request_load(edit, next_price, edits_in_flight, load_lasts); },
-                      [&] { log = write_load(write, edits_in_flight, load_lasts); },
-                      [&] { stand_in = write_load(write, edits_in_flight, load_lasts); }});
+  // A write is committed behind what a turn has left in the log, so the next seat does not pay for that.
+  const auto settle = [&] { bed.ask(master, "POST", write.target, write.body); };
+  const auto seats =
+      load_in_turns({{edit, next_price}, {write}, {write}}, edits_in_flight, load_lasts, load_turn, settle);
+  const auto &ours = seats[0], &log = seats[1], &stand_in = seats[2];
   bed.rest(1s);
   require(edits_in(chaos::read_audit(bed.stage().audit())) == find_figure(ours, "done"),
           "the exchange has not made each acknowledged edit once");

@@ -194,7 +194,8 @@ void add_on_etcd(report& out, const std::string& name, const failover_options& o
   const std::chrono::milliseconds lasts{std::clamp<std::size_t>(200 * options.rounds, 1'000, 8'000)};
   const auto put = etcd->write_call(leader);
   const auto fenced = fenced_write(put);
-  const auto seats = write_in_turns({ours->write_call(ours->settle().place), fenced, put, fenced}, lasts);
+  const auto seats = load_in_turns({{ours->write_call(ours->settle().place)}, {fenced}, {put}, {fenced}}, 1, lasts,
+                                   std::chrono::milliseconds{100});
   bench_case made{name,
                   seats[0],
                   {{"bare", seats[1]}, {"put", seats[2]}},

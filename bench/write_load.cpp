@@ -29,6 +29,7 @@ struct tally {
   double failed = 0;
   std::chrono::duration<double> took{};
   std::vector<std::uint64_t> revisions{};
+  std::vector<std::size_t> requests{}; // of each connection, over all turns
 };
 
 /// Ours is a number and etcd's a text. 0: the answer has none.
@@ -43,7 +44,7 @@ struct writer {
     asked = base::clock::now();
     if (asked >= all.end)
       return;
-    const auto body = all.body_of(number, requests++);
+    const auto body = all.body_of(number, all.requests[number]++);
     asio::write(
         socket,
         asio::buffer(fmt::format(
@@ -74,7 +75,6 @@ struct writer {
   tally& all;
   any_stream::socket socket;
   std::size_t number = 0;
-  std::size_t requests = 0;
   base::time_point asked{};
   std::string answer{};
   std::array<char, 2'048> piece{};
@@ -86,6 +86,7 @@ void run_load(tally& all, std::size_t in_flight, std::chrono::milliseconds lasts
                          ? any_stream::endpoint{asio::ip::tcp::endpoint{asio::ip::address_v4::loopback(), call.port}}
                          : any_stream::endpoint{asio::local::stream_protocol::endpoint{call.socket}};
   asio::io_context io{1};
+  all.requests.resize(in_flight);
   std::deque<writer> writers;
   while (writers.size() < in_flight)
     writers.emplace_back(writer{all, any_stream::socket{io}, writers.size()}).socket.connect(where);
@@ -107,10 +108,13 @@ figures figures_of(tally& all) {
   return out;
 }
 
-/// Posts one call again and again, and keeps the times of all its turns.
+/// Makes one call again and again, and keeps the times of all its turns.
 class repeated_write {
 public:
-  explicit repeated_write(net::http_call call) : post_{std::move(call)} { post_.method = "POST"; }
+  explicit repeated_write(load_seat seat) : seat_{std::move(seat)} {
+    if (!seat_.body_of)
+      seat_.call.method = "POST";
+  }
 
   repeated_write(const repeated_write&) = delete;
   repeated_write& operator=(const repeated_write&) = delete;
@@ -119,6 +123,10 @@ public:
 
   [[nodiscard]] figures result() {
     auto out = figures_of(all_);
+    if (seat_.body_of) {
+      out.emplace_back("done", static_cast<double>(all_.times_us.size()));
+      return out;
+    }
     std::ranges::sort(all_.revisions);
     require(all_.revisions.front() != 0 && std::ranges::adjacent_find(all_.revisions) == all_.revisions.end(),
             "the writes were not each answered with a revision of their own");
@@ -126,42 +134,38 @@ public:
   }
 
 private:
-  net::http_call post_;
-  const body_maker same_ = [this](std::size_t, std::size_t) { return post_.body; };
-  tally all_{post_, same_};
+  load_seat seat_;
+  const body_maker same_ = [this](std::size_t, std::size_t) { return seat_.call.body; };
+  tally all_{seat_.call, seat_.body_of ? seat_.body_of : same_};
 };
 
 } // namespace
 
 figures write_load(const net::http_call& call, std::size_t in_flight, std::chrono::milliseconds lasts) {
-  repeated_write load{call};
+  repeated_write load{load_seat{call}};
   load.run(in_flight, lasts);
   return load.result();
 }
 
-std::vector<figures> write_in_turns(const std::vector<net::http_call>& calls, std::chrono::milliseconds lasts) {
-  constexpr std::chrono::milliseconds turn{100};
+std::vector<figures> load_in_turns(const std::vector<load_seat>& seats, std::size_t in_flight,
+                                   std::chrono::milliseconds lasts, std::chrono::milliseconds turn,
+                                   const std::function<void()>& settle) {
   std::deque<repeated_write> loads;
-  std::vector<std::function<void()>> seats;
-  seats.reserve(calls.size());
-  for (const auto& each : calls)
-    seats.emplace_back([&load = loads.emplace_back(each), turn] { load.run(1, turn); });
+  std::vector<std::function<void()>> turns;
+  turns.reserve(seats.size());
+  for (const auto& each : seats)
+    turns.emplace_back([&, &load = loads.emplace_back(each)] {
+      load.run(in_flight, turn);
+      if (settle)
+        settle();
+    });
   for (; lasts.count() > 0; lasts -= turn)
-    run_in_drawn_order(seats);
+    run_in_drawn_order(turns);
   std::vector<figures> results;
   results.reserve(loads.size());
   for (auto& each : loads)
     results.push_back(each.result());
   return results;
-}
-
-figures request_load(const net::http_call& call, const body_maker& body_of, std::size_t in_flight,
-                     std::chrono::milliseconds lasts) {
-  tally all{call, body_of};
-  run_load(all, in_flight, lasts);
-  auto out = figures_of(all);
-  out.emplace_back("done", static_cast<double>(all.times_us.size()));
-  return out;
 }
 
 } // namespace cafnode::bench
