@@ -187,11 +187,11 @@ std::int64_t gateway_nodes::master_epoch() const {
 }
 
 std::string gateway_nodes::make_key(const std::string& name, bool is_read_only) const {
-  constexpr std::string_view limits = R"("lease_ms":600000,"max_amount":"100","max_value":"1000",)"
+  constexpr std::string_view limits = R"("max_amount":"100","max_value":"1000",)"
                                       R"("collar_percent":"10","max_position":"1000000","max_rate":100000)";
   const auto key = chaos::json_caller{file(0, ".sock")}.call(
       "POST", "/api/v1/keys",
-      fmt::format(R"({{"name":"{}",{}{}}})", name, plan_.pool ? R"("pools":["quotes"],)" : "",
+      fmt::format(R"({{"name":"{}","lease_ms":600000,{}{}}})", name, plan_.pool ? R"("pools":["quotes"],)" : "",
                   is_read_only ? R"("read_only":true)" : limits));
   require(key.has_value(), key ? "" : "the node makes no key: " + key.fault().text);
   return chaos::text_in(key.value(), "secret");
@@ -199,7 +199,7 @@ std::string gateway_nodes::make_key(const std::string& name, bool is_read_only) 
 
 bool gateway_nodes::has_key(const std::string& name) const {
   for (std::size_t place = 0; place < ports_.size(); ++place)
-    if (const auto keys = chaos::json_caller{file(place, ".sock")}.text("GET", "/api/v1/keys");
+    if (const auto keys = chaos::json_caller{file(place, ".sock")}.text("GET", "/api/v1/strategies");
         !keys || !asks_for(fmt::format(R"("{}")", name), keys.value()))
       return false;
   return true;
