@@ -13,7 +13,7 @@ if(NOT CAFNODE_SANITIZE) # there caf-bench is not built
   set(bench_program ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/bench_program.py" $<TARGET_FILE:caf-bench>)
   add_test(NAME bench_program COMMAND ${bench_program} -k test_frames -k test_an_interrupted_run)
   add_test(NAME bench_program_all COMMAND ${bench_program})
-  set_tests_properties(bench_program bench_program_all PROPERTIES LABELS bench TIMEOUT 120)
+  set_tests_properties(bench_program bench_program_all PROPERTIES LABELS bench TIMEOUT 300)
   cafnode_extended(bench_program_all)
 
   set(other_build "")

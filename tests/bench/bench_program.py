@@ -56,6 +56,42 @@ class BenchProgram(unittest.TestCase):
         self.assertEqual(cases["proxy_killed"]["ours"]["orders_lost"], 0)
         self.assertGreater(cases["choose"]["ours"]["p50_us"], 0)
 
+    def gateway_cases(self, names, *words):
+        done = run("gateway", "--case", names, "--rounds", "100", *words)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return {each["case"]: each for each in json.loads(done.stdout)["cases"]}
+
+    def test_each_order_case_is_compared_with_its_peer(self):
+        peers = {"place_tls_rested": "relay", "tick_to_trade": "relay", "direct_place": "own",
+                 "pool_place_200": "floor", "pool_fill_tls": "owner"}
+        cases = self.gateway_cases(",".join(peers))
+        self.assertEqual([each["of"] for each in cases.values() if "of" in each], list(peers))
+        for name, peer in peers.items():
+            with self.subTest(name):
+                ours, theirs = cases[name]["ours"], cases[name]["peers"][peer]
+                self.assertAlmostEqual(cases[name]["ratio"][peer]["p50"], ours["p50_us"] / theirs["p50_us"], delta=0.01)
+                self.assertAlmostEqual(ours["overhead_us"], ours["p50_us"] - theirs["p50_us"], delta=0.01)
+        self.assertLess(cases["direct_place"]["ours"]["p50_us"], cases["direct_place"]["ours"]["logged_us"] / 2)
+
+    def test_a_pool_is_measured_at_each_node(self):
+        cases = self.gateway_cases("pool_place,pool_place_apart_rested")
+        for name in ["pool_place", *(f"pool_place_at_{role}_rested" for role in ("owner", "master", "third"))]:
+            self.assertGreater(cases[name]["ratio"]["floor"]["p50"], 0)
+            self.assertLessEqual({"wake_ups", "processor_us"}, set(cases[name]["ours"]))
+
+    def test_edits_run_beside_the_programs_of_another_folder(self):
+        done = run("gateway", "--case", "pool_edits", "--other-programs", self.folder)
+        self.assertEqual((done.returncode, done.stdout), (1, ""))
+        self.assertIn("there is no caf-node in", done.stderr)
+        other, starts = self.folder / "caf-node", self.folder / "starts"
+        ours = pathlib.Path(BENCH).resolve().with_name("caf-node")
+        other.write_text(f'#!/bin/sh\necho started >> "{starts}"\nexec "{ours}" "$@"\n')
+        other.chmod(0o700)
+        edits = self.gateway_cases("pool_edits", "--other-programs", self.folder)["pool_edits"]
+        self.assertGreater(edits["ratio"]["other"]["per_second"], 0)
+        self.assertGreater(edits["ours"]["wake_ups"], 0)
+        self.assertEqual(len(starts.read_text().split()), 6)  # three nodes each for the peer and the control
+
     def test_frames_that_give_no_event_fail_the_run(self):
         frame = json.loads((FRAMES / "book_change_2.json").read_text())  # a change without its snapshot is passed over
         (self.folder / "ticker_perpetual.json").write_text(json.dumps(frame))
