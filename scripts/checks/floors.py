@@ -112,7 +112,7 @@ EDGES = {
     SHIM: {BASE, CLUSTER, WAYS},
     "bench": {BASE, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, SUPERVISORS, NET, CLUSTER, HOST,
               IDENTITY, CONSENSUS, SESSION, POOL, CONTROL, "apps", "sim", "chaos", WAYS, RISK, GATEWAY, EGRESS,
-              SHIM},
+              WIRE, CLIENT, SHIM},
 }
 # The old formats share one folder, and each of its files is a part of the module whose records it reads.
 PARTS = {"actors/old_formats/codec.": ORDERS, "actors/old_formats/orders.": ORDERS, "actors/old_formats/risk.": RISK,
