@@ -2,51 +2,60 @@
 
 #include "runtime/base/invariant.hpp"
 
+#include <algorithm>
 #include <cstring>
-#include <utility>
 
 namespace cafnode::net {
 
-void send_queue::block::clear() {
-  if (text.capacity() > kept_bytes_max)
-    base::wiped_text{}.swap(text);
-  if (ends.capacity() * sizeof(message_end) > kept_bytes_max)
-    std::vector<message_end>{}.swap(ends);
-  text.clear();
-  ends.clear();
-  next = 0;
+namespace {
+
+constexpr std::size_t queue_block_bytes = 2048;
+
+} // namespace
+
+std::size_t send_queue::capacity() const noexcept {
+  std::size_t sum = 0;
+  for (const auto& each : blocks_)
+    sum += each.text.capacity();
+  return sum;
 }
 
 std::string_view send_queue::front() const {
-  CAFNODE_INVARIANT(front_.next < front_.ends.size(), "the front of an empty send queue was asked for");
-  const std::size_t begin = front_.next == 0 ? 0 : front_.ends[front_.next - 1].at;
-  return std::string_view{front_.text}.substr(begin, front_.ends[front_.next].at - begin);
+  CAFNODE_INVARIANT(!empty(), "the front of an empty send queue was asked for");
+  const auto& first = blocks_.front();
+  const std::size_t begin = next_ == 0 ? 0 : first.ends[next_ - 1].at;
+  return std::string_view{first.text}.substr(begin, first.ends[next_].at - begin);
 }
 
 bool send_queue::push(std::string_view text, std::uint64_t mark) {
   if (text.size() > bytes_max_ - bytes_ || messages_ == messages_max)
     return false;
-  back_.text.append(text);
-  back_.ends.push_back({back_.text.size(), mark});
+  if (blocks_.empty() || blocks_.back().text.size() + text.size() > blocks_.back().text.capacity()) {
+    if (empty())
+      blocks_.clear();
+    blocks_.emplace_back().text.reserve(std::max(text.size(), queue_block_bytes));
+  }
+  auto& last = blocks_.back();
+  last.text.append(text);
+  last.ends.push_back({last.text.size(), mark});
   bytes_ += text.size();
   ++messages_;
-  if (front_.ends.empty())
-    turn();
   return true;
 }
 
 void send_queue::pop() {
   const auto written = front();
+  auto& first = blocks_.front();
   bytes_ -= written.size();
-  ::explicit_bzero(front_.text.data() + (written.data() - front_.text.data()), written.size());
+  ::explicit_bzero(first.text.data() + (written.data() - first.text.data()), written.size());
   --messages_;
-  if (++front_.next == front_.ends.size())
-    turn();
-}
-
-void send_queue::turn() {
-  front_.clear();
-  std::swap(front_, back_);
+  if (++next_ < first.ends.size())
+    return;
+  next_ = 0;
+  first.text.clear();
+  first.ends.clear();
+  if (!empty() || first.text.capacity() + first.ends.capacity() * sizeof(message_end) > kept_bytes_max)
+    blocks_.pop_front();
 }
 
 } // namespace cafnode::net
