@@ -29,6 +29,12 @@ bool would_block(int error) {
   return error == EAGAIN || error == EWOULDBLOCK || error == EINTR;
 }
 
+/// Clearing walks the whole queue of errors, even when it is empty.
+void forget_errors() {
+  if (ERR_peek_error() != 0)
+    ERR_clear_error();
+}
+
 bool is_address(const std::string& host) {
   in6_addr scratch{};
   return inet_pton(AF_INET, host.c_str(), &scratch) == 1 || inet_pton(AF_INET6, host.c_str(), &scratch) == 1;
@@ -173,17 +179,26 @@ tls_step tls_session::handshake() {
 }
 
 tls_step tls_session::read(void* into, std::size_t size) {
-  ERR_clear_error();
+  forget_errors();
   std::size_t got = 0;
   const int returned = SSL_read_ex(ssl_, into, size, &got);
   return judge(returned, got);
 }
 
 tls_step tls_session::write(const void* from, std::size_t size) {
-  ERR_clear_error();
+  forget_errors();
   std::size_t sent = 0;
   const int returned = SSL_write_ex(ssl_, from, size, &sent);
   return judge(returned, sent);
+}
+
+void tls_session::keep_buffers(bool keeps) noexcept {
+  if (keeps)
+    SSL_clear_mode(ssl_, SSL_MODE_RELEASE_BUFFERS);
+  else
+    SSL_set_mode(ssl_, SSL_MODE_RELEASE_BUFFERS);
+  if (wire_->outer)
+    wire_->outer->keep_buffers(keeps);
 }
 
 void tls_session::say_goodbye() noexcept {

@@ -53,6 +53,10 @@ public:
   [[nodiscard]] tls_step read(void* into, std::size_t size);
   [[nodiscard]] tls_step write(const void* from, std::size_t size);
 
+  /// Whether OpenSSL keeps its two buffers between records, which saves allocating and wiping them. After `false`, the
+  /// next read and the next write give them back.
+  void keep_buffers(bool keeps) noexcept;
+
   /// Tells the peer that no more will come, if the socket takes it at once.
   void say_goodbye() noexcept;
 
