@@ -1,13 +1,12 @@
-#include "runtime/base/deferred_work.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/net/endpoint_text.hpp"
 #include "runtime/net/http_question.hpp"
 #include "runtime/net/link_core.hpp"
 #include "runtime/net/link_fault.hpp"
 #include "runtime/net/tls_source.hpp"
+#include "runtime/net/ws_keys.hpp"
 
 #include <boost/asio/post.hpp>
-#include <boost/beast/http/field.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -16,16 +15,14 @@
 namespace cafnode::net {
 
 namespace asio = boost::asio;
-namespace beast = boost::beast;
 using steady = std::chrono::steady_clock;
 
 namespace {
 
-// Orders and heartbeats fit; a longer message takes several writes of this size.
-constexpr std::size_t write_buffer_bytes = 2048;
 constexpr std::chrono::seconds close_limit{2};
 constexpr std::chrono::seconds broken_limit{1}; // for what the peer had sent before the connection broke
-constexpr std::size_t reason_bytes_max = 123;   // RFC 6455, 5.5.1
+constexpr char only_padding[frame_padding] = {};
+constexpr std::string_view no_frame{only_padding, 0};
 
 /// The query of a path may hold a secret, such as a listen key, and a server may quote it, whole or cut short.
 void hide_query(std::string& text, std::string_view path) {
@@ -45,7 +42,7 @@ void hide_query(std::string& text, std::string_view path) {
 } // namespace
 
 link_core::link_core(asio::io_context& io, dial_options options, link_limits limits, ws_link_handler& handler)
-    : io_{io}, options_{std::move(options)}, limits_{limits}, handler_{&handler}, out_{limits.queue_bytes_max} {}
+    : io_{io}, options_{std::move(options)}, limits_{limits}, handler_{&handler}, frame_{no_frame} {}
 
 void link_core::open() {
   CAFNODE_INVARIANT(phase_ == phase::idle, "a link was opened twice");
@@ -83,32 +80,26 @@ void link_core::on_dialed(dialer::outcome dialed) {
   trial_ = std::move(made.trial);
   place_ = std::move(made.place);
   allowed_ = made.allowed;
-  ws_.emplace(std::move(made.stream));
-  ws_->auto_fragment(false);
-  ws_->write_buffer_bytes(write_buffer_bytes);
-  ws_->read_message_max(limits_.frame_bytes_max);
-  ws_->set_option(beast::websocket::stream_base::decorator(
-      [](beast::websocket::request_type& request) { request.set(beast::http::field::user_agent, "caf-node"); }));
+  ws_.emplace(basic_link_stream<stream_socket>{std::move(made.stream.socket()), made.stream.take_tls()},
+              ws_role::client, limits_);
   arm(made.deadline);
-  ws_->next_layer().expect_answer();
+  const auto key = draw_ws_key();
+  answer_ = std::make_unique<upgrade_head>(ws_accept_of(key));
   upgrade_asked_at_ = steady::now();
-  ws_->async_handshake(host_field(options_.host, options_.port, options_.tls != nullptr), options_.path,
-                       [self = shared_from_this()](const error_code& error) { self->on_upgraded(error); });
+  ws_->start(shared_from_this(),
+             fmt::format("GET {} HTTP/1.1\r\nHost: {}\r\nUpgrade: websocket\r\nConnection: upgrade\r\n"
+                         "Sec-WebSocket-Key: {}\r\nSec-WebSocket-Version: 13\r\nUser-Agent: caf-node\r\n\r\n",
+                         options_.path, host_field(options_.host, options_.port, options_.tls != nullptr), key));
+  ws_->read_answer(*answer_);
 }
 
-void link_core::on_upgraded(const error_code& error) {
-  if (phase_ != phase::upgrading || declined())
+void link_core::on_answer() {
+  if (declined())
     return;
   place_ = {};
-  if (error)
-    return finish(judge(error, "during the WebSocket upgrade"));
+  answer_ = nullptr;
   timer_ = nullptr;
   upgrade_time_ = std::chrono::ceil<std::chrono::microseconds>(steady::now() - upgrade_asked_at_);
-  ws_->next_layer().carry_frames();
-  ws_->control_callback([this](beast::websocket::frame_type kind, beast::string_view) {
-    if (kind == beast::websocket::frame_type::ping && handler_ != nullptr)
-      handler_->on_link_ping();
-  });
   phase_ = phase::open;
   if (handler_ != nullptr)
     handler_->on_link_open();
@@ -116,7 +107,7 @@ void link_core::on_upgraded(const error_code& error) {
 
 /// Whether the server's answer was no, as far as it has come; the link is finished then.
 bool link_core::declined() {
-  const auto* answer = ws_->next_layer().answer();
+  const auto* answer = answer_.get();
   const bool refused = answer != nullptr && answer->where() == upgrade_head::state::refused;
   if (!refused && (answer == nullptr || answer->where() != upgrade_head::state::broken))
     return false;
@@ -141,87 +132,70 @@ void link_core::read_next() {
     return;
   CAFNODE_INVARIANT(!reading_, "a link was asked for a message while it waits for one");
   reading_ = true;
-  in_.clear();
-  // A read asks the socket at once, and mostly in vain: the answer to the last message goes first.
-  base::deferred_work::defer([self = shared_from_this()] {
-    if (self->phase_ == phase::open || self->phase_ == phase::broken)
-      self->ws_->async_read(self->in_.to_fill(),
-                            [self](const error_code& error, std::size_t) { self->on_read(error); });
-  });
+  frame_ = no_frame;
+  ws_->read_next();
 }
 
-void link_core::on_read(const error_code& error) {
+/// Text or binary: what is in it is for the reader to judge.
+void link_core::on_message(std::string_view message, bool /*is_text*/) {
   reading_ = false;
-  if (phase_ != phase::open && phase_ != phase::broken)
-    return; // a close under way sees to the rest
-  if (error) {
-    const bool silent = phase_ == phase::broken && !has_closed(error) && !is_tls_fault(error, ws_->next_layer().tls());
-    return finish(silent ? judge_break() : judge(error, "while a message was awaited"));
-  }
-  static_cast<void>(breaks()); // an answer to a ping is written by Beast alone
-  // Text or binary: what is in it is for the reader to judge.
+  frame_ = message;
   if (handler_ != nullptr)
     handler_->on_link_frame();
+}
+
+void link_core::on_ping() {
+  if (reading_ && handler_ != nullptr)
+    handler_->on_link_ping();
+}
+
+void link_core::on_ended(const ws_ending& how) {
+  if (phase_ == phase::upgrading) {
+    answer_->ended(std::chrono::system_clock::now());
+    if (!declined())
+      finish(judge(how, "during the WebSocket upgrade"));
+  } else if (phase_ == phase::closing) {
+    std::string detail = "closed by us";
+    if (how.error || how.is_violation)
+      detail += "; the peer did not close in turn: " + (how.error ? how.error.message() : how.words);
+    finish({close_cause::by_us, 0, {}, std::move(detail)});
+  } else {
+    const bool silent = phase_ == phase::broken && how.error && !is_tls_fault(how.error, ws_->tls());
+    finish(silent ? judge_break() : judge(how, "while a message was awaited"));
+  }
 }
 
 bool link_core::send(std::string_view text, std::uint64_t mark) {
   if (phase_ != phase::open)
     return false;
-  if (!out_.push(text, mark)) {
-    finish(judge_full(text.size()));
-    return false;
-  }
-  if (!writing_)
-    write_next();
-  return true;
+  if (ws_->send(text, mark))
+    return true;
+  finish(judge_full(text.size()));
+  return false;
 }
 
 close_info link_core::judge_full(std::size_t more) const {
-  if (has_closed({})) // known long since, but our answer to it waits behind what the peer does not take
-    return judge({}, {});
   return {close_cause::queue_full,
           0,
           {},
-          fmt::format("{} does not read: {} bytes wait, {} more do not fit into {}", where(), out_.bytes(), more,
+          fmt::format("{} does not read: {} bytes wait, {} more do not fit into {}", where(), queued_bytes(), more,
                       limits_.queue_bytes_max)};
 }
 
-void link_core::write_next() {
-  writing_ = true;
-  const auto text = out_.front();
-  ws_->async_write(asio::const_buffer{text.data(), text.size()},
-                   [self = shared_from_this()](const error_code& error, std::size_t) { self->on_written(error); });
+bool link_core::may_write(std::uint64_t mark) {
+  return handler_ != nullptr && handler_->may_write(mark);
 }
 
-void link_core::on_written(const error_code& error) {
-  writing_ = false;
-  if (phase_ == phase::closed)
+/// The link then ends with what the peer said before, if that was why.
+void link_core::on_write_failed() {
+  if (phase_ != phase::open)
     return;
-  if (error)
-    return finish(judge(error, "while a message was sent"));
-  if (breaks())
-    return;
-  out_.pop();
-  while (!out_.empty() && out_.front_mark() != 0 && (handler_ == nullptr || !handler_->may_write(out_.front_mark())))
-    out_.pop();
-  if (!out_.empty())
-    return write_next();
-  if (phase_ == phase::closing)
-    send_close();
-}
-
-/// Whether the socket takes nothing any more. The link then ends with what the peer said before, if that was why.
-bool link_core::breaks() {
-  if (phase_ != phase::open || !ws_->next_layer().broken())
-    return phase_ == phase::broken;
   phase_ = phase::broken;
   arm(steady::now() + broken_limit);
-  return true;
 }
 
 close_info link_core::judge_break() const {
-  const auto& stream = ws_->next_layer();
-  return judge_link_error(stream.broken(), where(), "while a message was sent", stream.tls());
+  return judge_link_error(ws_->write_error(), where(), "while a message was sent", ws_->tls());
 }
 
 void link_core::close(std::uint16_t code, std::string_view reason) {
@@ -232,19 +206,8 @@ void link_core::close(std::uint16_t code, std::string_view reason) {
   if (phase_ != phase::open)
     return finish({close_cause::by_us, 0, {}, "closed by us before the link was open"});
   phase_ = phase::closing;
-  reason = reason.substr(0, reason_bytes_max);
-  parting_ = std::make_unique<beast::websocket::close_reason>(static_cast<beast::websocket::close_code>(code));
-  parting_->reason.assign(reason.begin(), reason.end());
   arm(steady::now() + close_limit);
-  if (!writing_)
-    send_close();
-}
-
-void link_core::send_close() {
-  ws_->async_close(*parting_, [self = shared_from_this()](const error_code& error) {
-    const auto how = error ? "closed by us; the peer did not close in turn: " + error.message() : "closed by us";
-    self->finish({close_cause::by_us, 0, {}, how});
-  });
+  ws_->close(code, reason);
 }
 
 void link_core::arm(time_point at) {
@@ -263,7 +226,7 @@ void link_core::on_timer() {
   if (phase_ != phase::upgrading)
     return;
   std::string so_far;
-  if (auto* answer = ws_->next_layer().answer(); answer != nullptr && answer->where() == upgrade_head::state::reading) {
+  if (auto* answer = answer_.get(); answer != nullptr && answer->where() == upgrade_head::state::reading) {
     answer->ended(std::chrono::system_clock::now());
     if (answer->where() == upgrade_head::state::broken) // only slow, as far as is known
       so_far = ": " + answer->words();
@@ -284,7 +247,7 @@ void link_core::drop() {
   place_ = {};
   trial_ = nullptr; // unproven, it counts against the address
   if (ws_)
-    ws_->next_layer().close_in_order();
+    ws_->drop_in_order();
 }
 
 void link_core::finish(close_info info) {
@@ -308,31 +271,28 @@ std::string link_core::where() const {
   return trial_ ? target_text(options_, trial_->at()) : target_text(options_);
 }
 
-bool link_core::has_closed(const error_code& error) const {
-  return error == beast::websocket::error::closed || ws_->reason().code != beast::websocket::close_code::none;
-}
-
-close_info link_core::judge(const error_code& error, const std::string& doing) const {
-  if (!has_closed(error))
-    return judge_link_error(error, where(), doing, ws_->next_layer().tls());
-  const auto& reason = ws_->reason();
-  std::string words{reason.reason.data(), reason.reason.size()};
-  const auto code = ws_->next_layer().close_code(reason.code);
-  auto detail = fmt::format("{} closed the connection: {} {}", where(), code, words);
-  return {close_cause::by_peer, code, std::move(words), std::move(detail)};
+close_info link_core::judge(const ws_ending& how, const std::string& doing) const {
+  if (how.error)
+    return judge_link_error(how.error, where(), doing, ws_->tls());
+  if (!how.is_violation)
+    return {close_cause::by_peer, how.code, how.words,
+            fmt::format("{} closed the connection: {} {}", where(), how.code, how.words)};
+  if (how.code == ws_too_big)
+    return {close_cause::frame_too_big, 0, {}, fmt::format("{} sent {}, {}", where(), how.words, doing)};
+  return {close_cause::protocol_error, 0, {}, fmt::format("{} broke the protocol, {}: {}", where(), doing, how.words)};
 }
 
 namespace {
 
 /// What the owner holds: its end drops the connection, whatever is under way.
-class beast_ws_link final : public ws_link {
+class dialed_link final : public ws_link {
 public:
-  explicit beast_ws_link(std::shared_ptr<link_core> core) : core_{std::move(core)} {}
+  explicit dialed_link(std::shared_ptr<link_core> core) : core_{std::move(core)} {}
 
-  beast_ws_link(const beast_ws_link&) = delete;
-  beast_ws_link& operator=(const beast_ws_link&) = delete;
+  dialed_link(const dialed_link&) = delete;
+  dialed_link& operator=(const dialed_link&) = delete;
 
-  ~beast_ws_link() override { core_->abandon(); }
+  ~dialed_link() override { core_->abandon(); }
 
   void open() override { core_->open(); }
 
@@ -366,8 +326,8 @@ private:
 
 std::unique_ptr<ws_link> make_ws_link(asio::io_context& io, dial_options options, link_limits limits,
                                       ws_link_handler& handler) {
-  CAFNODE_INVARIANT(limits.frame_bytes_max > 0, "a link without a limit on its messages"); // Beast takes 0 for none
-  return std::make_unique<beast_ws_link>(std::make_shared<link_core>(io, std::move(options), limits, handler));
+  CAFNODE_INVARIANT(limits.frame_bytes_max > 0, "a link without a limit on its messages");
+  return std::make_unique<dialed_link>(std::make_shared<link_core>(io, std::move(options), limits, handler));
 }
 
 } // namespace cafnode::net

@@ -1,12 +1,8 @@
 #pragma once
 
 #include "runtime/net/dialer.hpp"
-#include "runtime/net/frame_buffer.hpp"
-#include "runtime/net/frame_stream.hpp"
-#include "runtime/net/send_queue.hpp"
 #include "runtime/net/ws_link.hpp"
-
-#include <boost/beast/websocket/stream.hpp>
+#include "runtime/net/ws_stream.hpp"
 
 #include <memory>
 #include <optional>
@@ -17,15 +13,15 @@ namespace cafnode::net {
 
 /// The state behind a ws_link. Its asynchronous steps keep it alive, so that a link can be destroyed at any stage; the
 /// handler is let go first. Includes Beast: only for this folder's own .cpp files.
-class link_core : public std::enable_shared_from_this<link_core> {
+class link_core final : public ws_stream_owner, public std::enable_shared_from_this<link_core> {
 public:
   link_core(boost::asio::io_context& io, dial_options options, link_limits limits, ws_link_handler& handler);
 
-  [[nodiscard]] std::string_view frame() const noexcept { return in_.view(); }
+  [[nodiscard]] std::string_view frame() const noexcept { return frame_; }
 
-  [[nodiscard]] std::size_t queued_bytes() const noexcept { return out_.bytes(); }
+  [[nodiscard]] std::size_t queued_bytes() const noexcept { return ws_ ? ws_->queued_bytes() : 0; }
 
-  [[nodiscard]] std::uint64_t bytes_received() const noexcept { return ws_ ? ws_->next_layer().bytes_received() : 0; }
+  [[nodiscard]] std::uint64_t bytes_received() const noexcept { return ws_ ? ws_->bytes_received() : 0; }
 
   [[nodiscard]] std::chrono::microseconds upgrade_time() const noexcept { return upgrade_time_; }
 
@@ -42,7 +38,6 @@ public:
   void abandon();
 
 private:
-  using websocket = boost::beast::websocket::stream<frame_stream, false>;
   using time_point = std::chrono::steady_clock::time_point;
 
   enum class phase {
@@ -56,21 +51,20 @@ private:
   };
 
   void on_dialed(dialer::outcome dialed);
-  void on_upgraded(const error_code& error);
+  void on_answer() override;
   [[nodiscard]] bool declined();
-  void on_read(const error_code& error);
-  void write_next();
-  void on_written(const error_code& error);
-  [[nodiscard]] bool breaks();
+  void on_message(std::string_view message, bool is_text) override;
+  void on_ping() override;
+  void on_ended(const ws_ending& how) override;
+  bool may_write(std::uint64_t mark) override;
+  void on_write_failed() override;
   [[nodiscard]] close_info judge_break() const;
   [[nodiscard]] close_info judge_full(std::size_t more) const;
-  void send_close();
   void arm(time_point at);
   void on_timer();
   void drop();
   void finish(close_info info);
-  [[nodiscard]] bool has_closed(const error_code& error) const;
-  [[nodiscard]] close_info judge(const error_code& error, const std::string& doing) const;
+  [[nodiscard]] close_info judge(const ws_ending& how, const std::string& doing) const;
 
   boost::asio::io_context& io_;
   dial_options options_;
@@ -78,18 +72,16 @@ private:
   ws_link_handler* handler_; // none once the owner has gone or heard the last call
   phase phase_ = phase::idle;
   bool reading_ = false;
-  bool writing_ = false;
   std::chrono::milliseconds allowed_{}; // what the deadline left for this address
   time_point upgrade_asked_at_{};
   std::chrono::microseconds upgrade_time_{};
   std::shared_ptr<dialer> dialer_;
   std::unique_ptr<address_trial> trial_; // once there is a connection
   handshake_gate::place place_;          // until the upgrade is done
-  std::optional<websocket> ws_;
-  std::unique_ptr<steady_timer> timer_;                            // only while there is something to time
-  std::unique_ptr<boost::beast::websocket::close_reason> parting_; // what close() was given
-  frame_buffer in_;
-  send_queue out_;
+  std::unique_ptr<upgrade_head> answer_; // likewise
+  std::optional<ws_stream> ws_;
+  std::unique_ptr<steady_timer> timer_; // only while there is something to time
+  std::string_view frame_;
 };
 
 } // namespace cafnode::net

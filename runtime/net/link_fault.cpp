@@ -1,8 +1,6 @@
 #include "runtime/net/link_fault.hpp"
 
 #include <boost/asio/error.hpp>
-#include <boost/beast/http/error.hpp>
-#include <boost/beast/websocket/error.hpp>
 #include <fmt/format.h>
 
 #include <cerrno>
@@ -10,22 +8,6 @@
 namespace cafnode::net {
 
 namespace asio = boost::asio;
-namespace http = boost::beast::http;
-namespace websocket = boost::beast::websocket;
-
-namespace {
-
-bool is_end(const boost::system::error_code& error) {
-  return error == asio::error::eof || error == http::error::end_of_stream || error == http::error::partial_message;
-}
-
-bool is_protocol(const boost::system::error_code& error) {
-  static const auto* const of_http = &boost::system::error_code{http::error::bad_version}.category();
-  static const auto* const of_ws = &boost::system::error_code{websocket::error::closed}.category();
-  return error.category() == *of_http || error.category() == *of_ws || error == boost::system::errc::protocol_error;
-}
-
-} // namespace
 
 std::string_view to_string(close_cause cause) noexcept {
   switch (cause) {
@@ -67,15 +49,8 @@ close_info judge_link_error(const boost::system::error_code& error, const std::s
                             const tls_session* tls) {
   if (is_tls_fault(error, tls))
     return {close_cause::tls_failed, 0, {}, fmt::format("TLS with {} failed, {}: {}", where, doing, tls->fault())};
-  if (is_end(error))
+  if (error == asio::error::eof)
     return {close_cause::reset, 0, {}, fmt::format("{} ended the connection without a close frame, {}", where, doing)};
-  if (error == websocket::error::message_too_big)
-    return {close_cause::frame_too_big, 0, {}, fmt::format("{} sent a message beyond the limit, {}", where, doing)};
-  if (is_protocol(error))
-    return {close_cause::protocol_error,
-            0,
-            {},
-            fmt::format("{} broke the protocol, {}: {}", where, doing, error.message())};
   return {close_cause::reset, 0, {}, fmt::format("the connection to {} broke, {}: {}", where, doing, error.message())};
 }
 

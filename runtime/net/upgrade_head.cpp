@@ -1,11 +1,11 @@
 #include "runtime/net/upgrade_head.hpp"
 
 #include "runtime/net/retry_after.hpp"
+#include "runtime/net/ws_request.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstring>
 
 namespace cafnode::net {
 
@@ -55,11 +55,6 @@ std::size_t end_of_head(std::string_view text) noexcept {
   return strict < loose ? strict + 4 : loose + 2;
 }
 
-/// Several fields of one name are one list (RFC 9110, 5.3); Beast looks at the first alone.
-void append_to(std::string& list, std::string_view value) {
-  list.append(list.empty() || value.empty() ? "" : ", ").append(value);
-}
-
 } // namespace
 
 std::span<char> upgrade_head::room() {
@@ -101,7 +96,6 @@ void upgrade_head::ended(std::chrono::system_clock::time_point now) {
 }
 
 void upgrade_head::judge(std::string_view head, bool whole, std::chrono::system_clock::time_point now) {
-  kept_.clear();
   if (!read_status(trimmed(take_line(head))))
     return;
   read_fields(whole ? head : head.substr(0, head.rfind('\n') + 1), now);
@@ -136,8 +130,10 @@ void upgrade_head::read_fields(std::string_view fields, std::chrono::system_cloc
   std::string_view date;
   std::string_view retry;
   std::string_view location;
-  std::string upgrade;
-  std::string connection;
+  // Several fields of one name are one list (RFC 9110, 5.3).
+  bool has_upgrade = false;
+  bool has_connection = false;
+  std::optional<std::string_view> accept;
   while (!fields.empty()) {
     const auto line = take_line(fields);
     const auto colon = line.find(':');
@@ -152,30 +148,30 @@ void upgrade_head::read_fields(std::string_view fields, std::chrono::system_cloc
     else if (same(name, "location"))
       location = value;
     else if (same(name, "upgrade"))
-      append_to(upgrade, value);
+      has_upgrade = has_upgrade || lists_entry(value, "websocket");
     else if (same(name, "connection"))
-      append_to(connection, value);
+      has_connection = has_connection || lists_entry(value, "upgrade");
     else if (same(name, "sec-websocket-accept"))
-      kept_.append(name).append(": ").append(value).append("\r\n");
+      accept = accept.value_or(value);
     else if (status_ == 101 && !value.empty() &&
              (same(name, "sec-websocket-extensions") || same(name, "sec-websocket-protocol")))
       return fail(fmt::format("{} with {} '{}', which was not asked for", words_, name, shown(value)));
   }
-  if (!upgrade.empty())
-    kept_ += "Upgrade: " + upgrade + "\r\n";
-  if (!connection.empty())
-    kept_ += "Connection: " + connection + "\r\n";
+  lacks_ = !has_upgrade        ? "'Upgrade: websocket'"
+           : !has_connection   ? "'Connection: upgrade'"
+           : accept != accept_ ? "the Sec-WebSocket-Accept of our key"
+                               : "";
   retry_after_ = read_retry_after(retry, date, now);
   if (status_ >= 300 && status_ < 400 && !location.empty())
     words_ += fmt::format(" to '{}': is the configured address the right one?", shown(location));
 }
 
 void upgrade_head::accept(std::string_view head, std::size_t behind) {
-  auto out = std::string{head.substr(0, status_line_bytes_min)} + " Switching Protocols\r\n" + kept_ + "\r\n";
-  frames_at_ = out.size();
-  out.append(bytes_, behind, filled_ - behind);
-  bytes_ = std::move(out);
-  kept_ = {};
+  if (!head.starts_with("HTTP/1.1"))
+    return fail(words_ + ", but not in HTTP/1.1");
+  if (!lacks_.empty())
+    return fail(fmt::format("{}, without {}", words_, lacks_));
+  frames_at_ = behind;
 }
 
 void upgrade_head::fail(std::string words) {
@@ -183,11 +179,8 @@ void upgrade_head::fail(std::string words) {
   words_ = std::move(words);
 }
 
-std::size_t upgrade_head::give(char* into, std::size_t size) {
-  const auto count = std::min(size, bytes_.size() - given_);
-  std::memcpy(into, bytes_.data() + given_, count);
-  given_ += count;
-  return count;
+std::string_view upgrade_head::frames() const noexcept {
+  return state_ == state::accepted ? std::string_view{bytes_.data() + frames_at_, filled_ - frames_at_} : "";
 }
 
 } // namespace cafnode::net

@@ -12,20 +12,21 @@ namespace cafnode::net {
 /// Reads the head of a server's answer to the WebSocket upgrade, and nothing behind it: the status line and the headers
 /// are the answer, whatever body follows or never comes. Pure: it knows no socket.
 ///
-/// Of an answer that accepts, `give` hands out a head with only what a WebSocket client has to look at, and behind it
-/// the bytes that came with it: they are the first frames. So neither 30 kB of cookies nor a Content-Length on a 101
-/// can confuse who reads on.
+/// The bytes behind a head that accepts are the first frames, even if that head has a Content-Length.
 class upgrade_head {
 public:
   enum class state : std::uint8_t {
     reading,  // more is needed
-    accepted, // 101, and nothing was taken up that we did not offer (RFC 6455, 4.1)
+    accepted, // 101 for our key, and nothing was taken up that we did not offer (RFC 6455, 4.1)
     refused,  // another status
     broken,   // no HTTP, a head beyond `bytes_max`, or a 101 that a client must not take
   };
 
   /// The longest head that is read.
   static constexpr std::size_t bytes_max = std::size_t{32} << 10U;
+
+  /// `accept` is the Sec-WebSocket-Accept that answers our key.
+  explicit upgrade_head(std::string_view accept) : accept_{accept} {}
 
   /// Where the next bytes go; never empty while the state is `reading`.
   [[nodiscard]] std::span<char> room();
@@ -47,13 +48,8 @@ public:
   /// See read_retry_after.
   [[nodiscard]] std::chrono::milliseconds retry_after() const noexcept { return retry_after_; }
 
-  /// Copies out the next bytes of an accepted answer; 0 once all were given.
-  [[nodiscard]] std::size_t give(char* into, std::size_t size);
-
-  /// The first frames, before they are given out; only of an accepted answer.
-  [[nodiscard]] std::span<char> frames() noexcept { return std::span{bytes_}.subspan(frames_at_); }
-
-  [[nodiscard]] bool has_bytes() const noexcept { return state_ == state::accepted && given_ < bytes_.size(); }
+  /// What came behind the head; empty unless it was accepted.
+  [[nodiscard]] std::string_view frames() const noexcept;
 
 private:
   void judge(std::string_view head, bool whole, std::chrono::system_clock::time_point now);
@@ -62,16 +58,16 @@ private:
   void accept(std::string_view head, std::size_t behind);
   void fail(std::string words);
 
-  std::string bytes_;      // what came; once accepted, what is given out
-  std::size_t filled_ = 0; // of bytes_, while reading
-  std::size_t passed_ = 0; // bytes of interim answers
-  std::size_t given_ = 0;
+  std::string accept_;
+  std::string bytes_;         // what came
+  std::size_t filled_ = 0;    // of bytes_
+  std::size_t passed_ = 0;    // bytes of interim answers
   std::size_t frames_at_ = 0; // in bytes_, once accepted
   state state_ = state::reading;
   std::uint16_t status_ = 0;
   std::chrono::milliseconds retry_after_{0};
   std::string words_;
-  std::string kept_; // the fields that are handed on
+  std::string_view lacks_; // a field that a 101 must have
 };
 
 } // namespace cafnode::net

@@ -11,12 +11,12 @@ namespace {
 
 constexpr std::size_t ws_key_length = 24; // 16 bytes in base64
 
+} // namespace
+
 bool lists_entry(std::string_view field, std::string_view wanted) {
   return std::ranges::any_of(header_entries(field),
                              [wanted](std::string_view entry) { return base::equal_ignoring_case(entry, wanted); });
 }
-
-} // namespace
 
 std::vector<std::string_view> header_entries(std::string_view field) {
   std::vector<std::string_view> entries;

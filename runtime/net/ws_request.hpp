@@ -15,6 +15,9 @@ namespace cafnode::net {
 /// The entries of a comma-separated header, without blanks. They point into `field`.
 [[nodiscard]] std::vector<std::string_view> header_entries(std::string_view field);
 
+/// Whether `wanted` is one of those entries, in either case.
+[[nodiscard]] bool lists_entry(std::string_view field, std::string_view wanted);
+
 /// False if a browser sent the request for a page of another host or port. Programs send no Origin, and pass.
 [[nodiscard]] bool is_same_origin(const http_request& request);
 

@@ -1,48 +1,10 @@
-#include "runtime/net/frame_buffer.hpp"
 #include "runtime/net/send_queue.hpp"
 
-#include <boost/asio/buffer.hpp>
 #include <doctest/doctest.h>
 
-#include <cstring>
 #include <string>
 
 using namespace cafnode::net;
-
-namespace {
-
-void fill(frame_buffer& buffer, const std::string& text) {
-  buffer.clear();
-  const auto room = buffer.to_fill().prepare(text.size());
-  boost::asio::buffer_copy(room, boost::asio::buffer(text));
-  buffer.to_fill().commit(text.size());
-}
-
-} // namespace
-
-TEST_CASE("a frame buffer gives back what a big message took, and keeps what small ones need") {
-  frame_buffer buffer;
-  fill(buffer, std::string(1'000'000, 'x'));
-  CHECK(buffer.view().size() == 1'000'000);
-  CHECK(buffer.capacity() >= 1'000'000);
-  fill(buffer, "small");
-  CHECK(buffer.view() == "small");
-  CHECK(buffer.capacity() <= frame_buffer::kept_bytes_max);
-  const auto kept = buffer.capacity();
-  fill(buffer, "tiny");
-  CHECK(buffer.capacity() == kept);
-}
-
-TEST_CASE("the bytes behind a frame may be read") {
-  frame_buffer buffer;
-  std::string seen(frame_padding, '\0');
-  std::memcpy(seen.data(), buffer.view().data() + buffer.view().size(), frame_padding);
-  for (const std::size_t size : {1, 511, 512, 513, 4096}) {
-    fill(buffer, std::string(size, 'x'));
-    std::memcpy(seen.data(), buffer.view().data() + buffer.view().size(), frame_padding); // a sanitizer would see
-  }
-  CHECK(buffer.view().size() == 4096);
-}
 
 TEST_CASE("a send queue keeps messages in order while others come") {
   send_queue queue{100};
@@ -95,6 +57,14 @@ TEST_CASE("a send queue gives back what a burst took") {
   CHECK(queue.capacity() <= 2 * send_queue::kept_bytes_max);
 }
 
+TEST_CASE("a long send queue holds little more memory than the bytes that wait") {
+  send_queue queue{std::size_t{1} << 20U};
+  for (int count = 0; count < 70; ++count)
+    CHECK(queue.push(std::string(10'000, 'x')));
+  for (; !queue.empty(); queue.pop())
+    CHECK(queue.capacity() <= queue.bytes() + send_queue::kept_bytes_max);
+}
+
 TEST_CASE("a message that was written does not stay behind in the queue") {
   send_queue queue{1000};
   const std::string secret(100, 's'); // longer than what a string holds without memory of its own
@@ -106,13 +76,4 @@ TEST_CASE("a message that was written does not stay behind in the queue") {
     queue.pop();
     CHECK(written == std::string(secret.size(), '\0'));
   }
-}
-
-TEST_CASE("a message that was read does not stay behind in the buffer") {
-  frame_buffer buffer;
-  fill(buffer, "a token");
-  const auto seen = buffer.view();
-  CHECK(seen == "a token");
-  buffer.clear();
-  CHECK(seen == std::string(7, '\0'));
 }

@@ -17,7 +17,7 @@ constexpr std::chrono::system_clock::time_point noon{784111777s};
 
 /// Feeds `text` in pieces of `step` bytes until the head has judged.
 upgrade_head fed(std::string_view text, std::size_t step = 4096) {
-  upgrade_head head;
+  upgrade_head head{"abc="};
   while (!text.empty() && head.where() == state::reading) {
     const auto room = head.room();
     const auto count = std::min({text.size(), step, room.size()});
@@ -28,21 +28,9 @@ upgrade_head fed(std::string_view text, std::size_t step = 4096) {
   return head;
 }
 
-std::string all_of(upgrade_head& head) {
-  std::string out(100'000, '\0');
-  std::size_t filled = 0;
-  while (const auto count = head.give(out.data() + filled, 100))
-    filled += count;
-  out.resize(filled);
-  return out;
-}
-
 constexpr std::string_view accepted =
     "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
     "Sec-WebSocket-Accept: abc=\r\n";
-constexpr std::string_view handed_on =
-    "HTTP/1.1 101 Switching Protocols\r\nSec-WebSocket-Accept: abc=\r\nUpgrade: websocket\r\n"
-    "Connection: Upgrade\r\n\r\n";
 
 } // namespace
 
@@ -57,7 +45,7 @@ TEST_CASE("a refusal is known from its head alone, however it is cut, and whatev
   }
 }
 
-TEST_CASE("what was accepted is handed on with what a client must look at, and the first frames behind it") {
+TEST_CASE("the first frames are what follows an accepting head, whatever its fields announce") {
   for (const std::size_t step : {1, 7, 4096}) {
     std::string text{accepted};
     for (int i = 0; i < 60; ++i)
@@ -65,19 +53,24 @@ TEST_CASE("what was accepted is handed on with what a client must look at, and t
     text += "Content-Length: 2147483647\r\nTransfer-Encoding: chunked\r\nSec-WebSocket-Extensions: \r\n\r\n";
     auto head = fed(text, step);
     REQUIRE(head.where() == state::accepted);
-    CHECK(all_of(head) == handed_on);
-    CHECK_FALSE(head.has_bytes());
+    CHECK(head.frames().empty());
   }
   auto head = fed(std::string{accepted} + "\r\n\x81\x02hi\n\n");
-  CHECK(all_of(head) == std::string{handed_on} + "\x81\x02hi\n\n");
+  CHECK(head.frames() == "\x81\x02hi\n\n");
 }
 
 TEST_CASE("several lines of Connection or of Upgrade are one list") {
   auto head = fed("HTTP/1.1 101 X\r\nConnection: keep-alive\r\nConnection: \r\nconnection: upgrade\r\n"
-                  "Upgrade: h2c\r\nupgrade: websocket\r\n\r\n");
-  REQUIRE(head.where() == state::accepted);
-  CHECK(all_of(head) == "HTTP/1.1 101 Switching Protocols\r\nUpgrade: h2c, websocket\r\n"
-                        "Connection: keep-alive, upgrade\r\n\r\n");
+                  "Upgrade: h2c\r\nupgrade: websocket\r\nSec-WebSocket-Accept: abc=\r\n\r\n");
+  CHECK(head.where() == state::accepted);
+}
+
+TEST_CASE("a 101 must be HTTP/1.1, name the upgrade, and answer our key") {
+  for (const std::string_view part : {"HTTP/1.1", "websocket", ": Upgrade", "Accept", "abc"}) {
+    auto text = std::string{accepted} + "\r\n";
+    text[text.find(part) + part.size() - 1] = '0';
+    CHECK_MESSAGE(fed(text).where() == state::broken, text);
+  }
 }
 
 TEST_CASE("interim answers are passed over") {
@@ -85,7 +78,7 @@ TEST_CASE("interim answers are passed over") {
   for (const std::size_t step : {1, 4096}) {
     auto head = fed(interim + std::string{accepted} + "\r\n", step);
     REQUIRE(head.where() == state::accepted);
-    CHECK(all_of(head) == handed_on);
+    CHECK(head.frames().empty());
     CHECK(fed(interim + "HTTP/1.1 502 Bad Gateway\r\n\r\n", step).status() == 502);
   }
 }

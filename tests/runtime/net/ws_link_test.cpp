@@ -28,7 +28,7 @@ TEST_CASE("a link upgrades, gets each message once, and sends text in order") {
     CHECK(probe.link->send("a"));
     CHECK(probe.link->send(std::string(5000, 'b')));
     CHECK(probe.link->send("c"));
-    CHECK(probe.link->queued_bytes() == 5002);
+    CHECK(probe.link->queued_bytes() == 5001); // the socket has the first
   };
   probe.link->open();
   REQUIRE(probe.run_until_frames(3));

@@ -1,0 +1,345 @@
+#include "runtime/net/ws_stream.hpp"
+
+#include "runtime/base/deferred_work.hpp"
+#include "runtime/net/ws_keys.hpp"
+
+#include <boost/asio/post.hpp>
+
+#include <array>
+#include <cerrno>
+#include <sys/socket.h>
+#include <utility>
+
+namespace cafnode::net {
+
+namespace {
+
+constexpr std::size_t batch_bytes = std::size_t{16} << 10U; // what a TLS record holds
+constexpr std::size_t control_bytes_max = 1024;
+constexpr std::size_t frames_per_turn = 16;
+constexpr int leftover_blocks_max = 64;
+
+// A socket is busy after so many turns with a message, each soon after the last. A login takes fewer.
+constexpr std::size_t busy_turns_min = 16;
+constexpr std::chrono::seconds busy_pause_max{1};
+
+/// What `recv` or `send` came to, in the terms of TLS.
+tls_step plain_step(ssize_t moved, tls_outcome if_not_ready) noexcept {
+  if (moved > 0)
+    return {tls_outcome::done, static_cast<std::size_t>(moved)};
+  if (moved == 0)
+    return {tls_outcome::ended, 0};
+  return {errno == EAGAIN || errno == EINTR ? if_not_ready : tls_outcome::failed, 0};
+}
+
+/// Right after the step, while `errno` is its own.
+error_code error_of_step(tls_step step, const tls_session* tls) {
+  if (step.outcome == tls_outcome::ended)
+    return boost::asio::error::eof;
+  return {tls != nullptr ? tls->fault_errno() : errno, boost::system::system_category()};
+}
+
+bool has_to_wait(tls_step step) noexcept {
+  return step.outcome == tls_outcome::wants_read || step.outcome == tls_outcome::wants_write;
+}
+
+stream_socket::wait_type wait_type_of(tls_outcome wanted) noexcept {
+  return wanted == tls_outcome::wants_read ? stream_socket::wait_read : stream_socket::wait_write;
+}
+
+std::optional<std::uint32_t> mask_for(ws_role role) {
+  return role == ws_role::client ? std::optional{draw_ws_mask()} : std::nullopt;
+}
+
+} // namespace
+
+ws_stream::ws_stream(basic_link_stream<stream_socket> link, ws_role role, link_limits limits)
+    : link_{std::move(link)},
+      tls_{link_.tls()},
+      role_{role},
+      queue_bytes_max_{limits.queue_bytes_max},
+      reader_{role, limits.frame_bytes_max},
+      queue_{limits.queue_bytes_max} {}
+
+void ws_stream::start(const std::shared_ptr<ws_stream_owner>& owner, std::string_view handshake) {
+  owner_ = owner.get();
+  weak_owner_ = owner;
+  batch_.bytes = handshake;
+  write_batch();
+}
+
+void ws_stream::drop_in_order() noexcept {
+  if (!link_.socket().is_open())
+    return;
+  link_.finish_sending();
+  std::array<char, 4096> unread{}; // it would make the close a reset
+  for (int block = 0; block < leftover_blocks_max; ++block)
+    if (::recv(link_.socket().native_handle(), unread.data(), unread.size(), MSG_DONTWAIT) <= 0)
+      break;
+  drop();
+}
+
+// -- the end of a turn ------------------------------------------------------------------------------------------------
+
+void ws_stream::end_turn_later() {
+  if (std::exchange(is_in_turn_, true))
+    return;
+  deferring_owner_ = weak_owner_.lock();
+  is_in_defer_ = true;
+  base::deferred_work::defer([this] {
+    const auto owner = std::move(deferring_owner_);
+    // Where nothing collects deferred work, this runs at once, in the middle of the turn.
+    if (is_in_defer_ || end_turn())
+      post_end_of_turn();
+  });
+  is_in_defer_ = false;
+}
+
+void ws_stream::post_end_of_turn() {
+  is_in_turn_ = true;
+  boost::asio::post(link_.get_executor(), [this, owner = weak_owner_.lock()] {
+    if (end_turn())
+      call_owner();
+  });
+}
+
+/// True: there is something to tell the owner, which only a handler may do.
+bool ws_stream::end_turn() {
+  is_in_turn_ = false;
+  flush();
+  if (!link_.socket().is_open())
+    return false;
+  note_traffic();
+  if (wants_input_ && !waits_to_read_ && reader_.needs_bytes() && (tls_ == nullptr || tls_->socket_drained()))
+    wait_to_read(tls_outcome::wants_read);
+  return (wants_input_ && !waits_to_read_) || ending_ || (owes_drained_ && !is_blocked_);
+}
+
+void ws_stream::note_traffic() {
+  if (std::exchange(has_heard_in_turn_, false))
+    heard_at_ = std::chrono::steady_clock::now();
+  if (!std::exchange(has_sent_in_turn_, false) || tls_ == nullptr)
+    return;
+  const auto now = std::chrono::steady_clock::now();
+  busy_turns_ = now - std::exchange(sent_at_, now) < busy_pause_max ? busy_turns_ + 1 : 0;
+  tls_->keep_buffers(busy_turns_ >= busy_turns_min);
+}
+
+void ws_stream::call_owner() {
+  if (ending_) {
+    // A server's last frame waits for a slow client. A client must not wait with the news that it has to reconnect.
+    if (!is_blocked_ || role_ == ws_role::client)
+      owner_->on_ended(*std::exchange(ending_, std::nullopt));
+    return;
+  }
+  if (!is_blocked_ && std::exchange(owes_drained_, false))
+    owner_->on_drained();
+  if (wants_input_ && !waits_to_read_)
+    receive();
+}
+
+// -- reading ----------------------------------------------------------------------------------------------------------
+
+void ws_stream::read_answer(upgrade_head& answer) {
+  answer_ = &answer;
+  read_next();
+}
+
+void ws_stream::read_next() {
+  reader_.release();
+  wants_input_ = true;
+  end_turn_later();
+}
+
+void ws_stream::wait_to_read(tls_outcome wanted) {
+  waits_to_read_ = true;
+  link_.socket().async_wait(wait_type_of(wanted), [this, owner = weak_owner_.lock()](const error_code& error) {
+    waits_to_read_ = false;
+    if (!error)
+      receive();
+    else if (link_.socket().is_open())
+      owner->on_ended({error});
+  });
+}
+
+/// 0: the socket is waited for, or the owner was told of its end.
+std::size_t ws_stream::read_some(std::span<char> into) {
+  const auto step = tls_ != nullptr
+                        ? tls_->read(into.data(), into.size())
+                        : plain_step(::recv(link_.socket().native_handle(), into.data(), into.size(), MSG_DONTWAIT),
+                                     tls_outcome::wants_read);
+  if (step.outcome == tls_outcome::done) {
+    received_ += step.bytes;
+    has_heard_in_turn_ = true;
+  } else if (has_to_wait(step)) {
+    wait_to_read(step.outcome);
+  } else {
+    wants_input_ = false;
+    owner_->on_ended({error_of_step(step, tls_)});
+  }
+  return step.bytes;
+}
+
+void ws_stream::receive_answer() {
+  const auto count = read_some(answer_->room());
+  if (count == 0)
+    return;
+  answer_->took(count, std::chrono::system_clock::now());
+  if (answer_->where() == upgrade_head::state::reading)
+    return end_turn_later();
+  reader_.take(std::exchange(answer_, nullptr)->frames());
+  wants_input_ = false;
+  owner_->on_answer();
+}
+
+void ws_stream::receive() {
+  if (!link_.socket().is_open())
+    return;
+  if (answer_ != nullptr)
+    return receive_answer();
+  if (reader_.needs_bytes())
+    reader_.took(read_some(reader_.room()));
+  for (auto left = frames_per_turn; left > 0 && wants_input_ && !reader_.needs_bytes(); --left) {
+    const auto input = reader_.next();
+    if (input.what == ws_input::kind::close || input.what == ws_input::kind::violation)
+      return answer_close(input);
+    if (input.what == ws_input::kind::ping) {
+      send_control(ws_opcode::pong, input.payload);
+      owner_->on_ping();
+    } else if (input.what != ws_input::kind::nothing && !is_closing_) {
+      wants_input_ = false;
+      owner_->on_message(input.payload, input.what == ws_input::kind::text);
+      if (role_ == ws_role::client) // a tick is passed on before the next tick is decoded
+        return;
+    }
+    if (!link_.socket().is_open())
+      return;
+  }
+  if (wants_input_ && !waits_to_read_)
+    read_next();
+}
+
+/// The answer takes the place of the messages that the socket has no room for.
+void ws_stream::answer_close(const ws_input& last) {
+  const bool is_violation = last.what == ws_input::kind::violation;
+  wants_input_ = false;
+  ending_ = ws_ending{{}, is_violation, last.code, std::string{last.payload}};
+  if (role_ == ws_role::server) // the responses to what came with the close frame
+    flush();
+  queue_ = send_queue{queue_bytes_max_};
+  if (!std::exchange(is_closing_, true))
+    close_payload_ = close_payload(last.code, is_violation ? std::string_view{} : last.payload);
+  flush();
+  if (link_.socket().is_open())
+    call_owner();
+}
+
+// -- writing ----------------------------------------------------------------------------------------------------------
+
+bool ws_stream::send(std::string_view text, std::uint64_t mark) {
+  if (is_closing_)
+    return true;
+  if (queued_bytes() + text.size() > std::min(batch_bytes, queue_bytes_max_))
+    flush();
+  if (queued_bytes() + text.size() > queue_bytes_max_)
+    return false;
+  if (has_sent_in_turn_ || is_blocked_) {
+    if (!queue_.push(text, mark))
+      return false;
+    if (queue_.bytes() >= batch_bytes)
+      flush();
+  } else {
+    append_frame(batch_.bytes, ws_opcode::text, text, mask_for(role_));
+    batch_.message_bytes = text.size();
+    write_batch();
+  }
+  has_sent_in_turn_ = true;
+  owes_drained_ = role_ == ws_role::server;
+  end_turn_later();
+  return true;
+}
+
+void ws_stream::send_control(ws_opcode opcode, std::string_view payload) {
+  if (is_closing_ && !close_payload_) // nothing follows a close frame
+    return;
+  if (control_frames_.size() > control_bytes_max) // only the latest ping needs an answer (RFC 6455, 5.5.3)
+    control_frames_.clear();
+  append_frame(control_frames_, opcode, payload, mask_for(role_));
+  flush();
+}
+
+void ws_stream::close(std::uint16_t code, std::string_view reason) {
+  if (std::exchange(is_closing_, true))
+    return;
+  close_payload_ = close_payload(code, reason);
+  owes_drained_ = role_ == ws_role::server;
+  flush();
+  if (!wants_input_) { // the owner may still look at its message, so reading goes on in a copy
+    retired_reader_ = std::make_unique<ws_reader>(reader_);
+    std::swap(*retired_reader_, reader_);
+  }
+  read_next();
+}
+
+void ws_stream::flush() {
+  while (!is_blocked_ && (!queue_.empty() || !control_frames_.empty() || close_payload_)) {
+    fill_batch();
+    write_batch();
+  }
+}
+
+void ws_stream::fill_batch() {
+  batch_.bytes += control_frames_;
+  control_frames_.clear();
+  for (; !queue_.empty() && batch_.bytes.size() < batch_bytes; queue_.pop()) {
+    if (queue_.front_mark() != 0 && !owner_->may_write(queue_.front_mark()))
+      continue;
+    const auto text = queue_.front();
+    append_frame(batch_.bytes, ws_opcode::text, text, mask_for(role_));
+    batch_.message_bytes += text.size();
+  }
+  if (queue_.empty() && close_payload_)
+    append_frame(batch_.bytes, ws_opcode::close, *std::exchange(close_payload_, std::nullopt), mask_for(role_));
+}
+
+/// Afterwards the batch is empty, or the stream is blocked.
+void ws_stream::write_batch() {
+  auto& socket = link_.socket();
+  while (batch_.written < batch_.bytes.size() && !write_error_ && socket.is_open()) {
+    const auto rest = std::string_view{batch_.bytes}.substr(batch_.written);
+    const auto step =
+        tls_ != nullptr
+            ? tls_->write(rest.data(), rest.size())
+            : plain_step(::send(socket.native_handle(), rest.data(), rest.size(), MSG_DONTWAIT | MSG_NOSIGNAL),
+                         tls_outcome::wants_write);
+    batch_.written += step.bytes;
+    if (has_to_wait(step)) {
+      is_blocked_ = true;
+      socket.async_wait(wait_type_of(step.outcome), [this, owner = weak_owner_.lock()](const error_code&) {
+        is_blocked_ = false;
+        write_batch();
+        flush();
+        end_turn_later();
+      });
+      if (!std::exchange(batch_.has_waited, true))
+        owner_->on_write_blocked();
+      return;
+    }
+    if (step.outcome != tls_outcome::done) {
+      write_error_ = error_of_step(step, tls_);
+      owner_->on_write_failed();
+    }
+  }
+  batch_.clear();
+}
+
+void ws_stream::batch::clear() noexcept {
+  if (bytes.capacity() > send_queue::kept_bytes_max)
+    base::wiped_text{}.swap(bytes);
+  ::explicit_bzero(bytes.data(), bytes.size()); // a mask hides no secret
+  bytes.clear();
+  written = message_bytes = 0;
+  has_waited = false;
+}
+
+} // namespace cafnode::net

@@ -1,0 +1,150 @@
+#include "runtime/base/deferred_work.hpp"
+#include "runtime/net/ws_stream.hpp"
+#include "tests/support/net_peer.hpp"
+
+#include <doctest/doctest.h>
+
+#include <numeric>
+#include <sys/socket.h>
+
+using namespace cafnode;
+using test::server_frame;
+
+namespace {
+
+using write_list = std::vector<std::string>;
+
+struct recording_owner final : net::ws_stream_owner {
+  explicit recording_owner(net::stream_socket socket)
+      : stream{{std::move(socket), nullptr}, net::ws_role::server, {}} {}
+
+  void on_message(std::string_view message, bool /*is_text*/) override {
+    last = message;
+    ++messages;
+    if (reads_on)
+      stream.read_next();
+  }
+
+  void on_ended(const net::ws_ending& how) override { ending = how; }
+
+  void on_write_failed() override { FAIL("a write failed"); }
+
+  net::ws_stream stream;
+  bool reads_on = true;
+  int messages = 0;
+  std::string_view last;
+  std::optional<net::ws_ending> ending;
+};
+
+/// A server's stream on a socket that keeps its writes apart.
+struct stream_fixture {
+  stream_fixture() {
+    std::array<int, 2> ends{};
+    REQUIRE(::socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends.data()) == 0);
+    const net::stream_socket::protocol_type local{AF_UNIX, 0};
+    client.assign(local, ends[0]);
+    owner = std::make_shared<recording_owner>(net::stream_socket{io.get_executor(), local, ends[1]});
+    owner->stream.start(owner, "");
+    owner->stream.read_next();
+    run();
+  }
+
+  void run() {
+    io.restart();
+    io.poll();
+  }
+
+  void client_sends(net::ws_opcode opcode, std::string_view payload, int times = 1) {
+    base::wiped_text frames;
+    while (times-- > 0)
+      net::append_frame(frames, opcode, payload, 1);
+    client.send(boost::asio::buffer(frames));
+  }
+
+  write_list writes() {
+    write_list all;
+    std::string block(100'000, '\0');
+    while (client.available() > 0)
+      all.push_back(block.substr(0, client.receive(boost::asio::buffer(block))));
+    return all;
+  }
+
+  void fill_socket() const {
+    while (!owner->stream.is_blocked())
+      REQUIRE(owner->stream.send(std::string(20'000, 'x')));
+  }
+
+  /// What follows the message that found the socket full.
+  std::string unblock() {
+    writes();
+    run();
+    const auto all = writes();
+    REQUIRE_FALSE(all.empty());
+    return std::accumulate(all.begin() + 1, all.end(), std::string{});
+  }
+
+  boost::asio::io_context io;
+  net::stream_socket client{io.get_executor()};
+  std::shared_ptr<recording_owner> owner;
+};
+
+} // namespace
+
+TEST_CASE_FIXTURE(stream_fixture, "the first message of a turn is written at once, and the others in one write") {
+  const auto turn = [this] {
+    for (const auto* text : {"one", "two", "three"})
+      CHECK(owner->stream.send(text));
+    CHECK(writes() == write_list{server_frame("one")});
+  };
+  const write_list others{server_frame("two") + server_frame("three")};
+  turn();
+  run();
+  CHECK(writes() == others);
+  base::deferred_work{}.around(turn);
+  CHECK(writes() == others);
+}
+
+TEST_CASE_FIXTURE(stream_fixture, "a burst of messages is read over several turns") {
+  client_sends(net::ws_opcode::text, "x", 100);
+  io.run_one();
+  CHECK(owner->messages == 16);
+  run();
+  CHECK(owner->messages == 100);
+}
+
+TEST_CASE_FIXTURE(stream_fixture, "pongs do not pile up at a full socket, and the latest goes ahead of the queue") {
+  fill_socket();
+  CHECK(owner->stream.send("queued"));
+  for (int count = 0; count < 1000; ++count) {
+    client_sends(net::ws_opcode::ping, std::to_string(count));
+    run();
+  }
+  const auto rest = unblock();
+  CHECK(rest.size() < 1200);
+  CHECK(rest.ends_with(server_frame("999", 0x8a) + server_frame("queued")));
+}
+
+TEST_CASE_FIXTURE(stream_fixture, "at a full socket the answer to a close frame takes the place of the queue") {
+  fill_socket();
+  CHECK(owner->stream.send("queued"));
+  client_sends(net::ws_opcode::close, net::close_payload(4000, "bye"));
+  run();
+  CHECK_FALSE(owner->ending);
+  CHECK(owner->stream.send("too late"));
+  CHECK(unblock() == server_frame(net::close_payload(4000, "bye"), 0x88));
+  CHECK(owner->ending.value().code == 4000);
+}
+
+TEST_CASE_FIXTURE(stream_fixture, "a stream that closes writes nothing more, and leaves its owner's message alone") {
+  owner->reads_on = false;
+  client_sends(net::ws_opcode::text, "held");
+  run();
+  owner->stream.close(1000, "");
+  client_sends(net::ws_opcode::text, "discarded");
+  client_sends(net::ws_opcode::ping, "");
+  client_sends(net::ws_opcode::close, "");
+  run();
+  CHECK(owner->ending);
+  CHECK(owner->last == "held");
+  CHECK(writes() == write_list{server_frame("\x03\xe8", 0x88)});
+}
