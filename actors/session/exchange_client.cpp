@@ -4,6 +4,7 @@
 #include "actors/session/counting.hpp"
 #include "actors/session/kept_refusal.hpp"
 #include "actors/session/position_news.hpp"
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -40,14 +41,19 @@ caf::behavior exchange_client::behave() {
   context_->spending.ended(now().steady); // of one that was given up
   find_siblings();
   wait_for_turn();
+  // CAF tries the handlers in turn, so the urgent ones come first. `delegated` saves it from preparing a response.
   return {
-      [this](link_frame_ready ready) { went_to_standby(ready) ? void() : on_frame(ready.lane); },
+      [this](link_frame_ready ready) {
+        went_to_standby(ready) ? void() : on_frame(ready.lane);
+        return caf::delegated<void>{};
+      },
+      [this](answer_heartbeat) { answer_now(false); },
+      [this](const order_command& command) { on_command(command); },
       [this](link_opened opened) { went_to_standby(opened) ? void() : on_lane_opened(opened.lane); },
       [this](link_pinged ping) { went_to_standby(ping) ? void() : on_ping(ping.lane); },
       [this](const link_gone& gone) { went_to_standby(gone) ? void() : on_gone(gone); },
       [this](const http_answered& answered) { went_to_standby(answered) ? void() : on_http_answered(answered.answer); },
       [this](instrument_link_ready) { on_instrument_link(); },
-      [this](answer_heartbeat) { answer_now(false); },
       [this](const manager_up& up) { on_manager_up(up.manager); },
       [this](const gate_up& up) { on_gate_up(up.gate); },
       [this](send_probe) {
@@ -67,19 +73,12 @@ caf::behavior exchange_client::behave() {
         if (gate_ && current_sender() && current_sender()->id() == gate_->id())
           on_reconciled(known.summary);
       },
-      [this](const order_command& command) { on_command(command); },
       [this](orders_drained) {
         awaits_gate_ = false;
         finish_if_drained();
       },
       [this](const private_stream_muted& muted) { on_stream_muted(muted); },
-      [this](orders_kept) {
-        if (!links_ || !resumed_)
-          return;
-        machine_->tick(now(), *this);
-        settle_spending();
-        arm_tick();
-      },
+      [this](orders_kept) { links_ && resumed_ ? tick() : void(); },
       [this](const clock_set_back& step) { on_clock_set_back(step); },
       [this](settings_changed) { on_settings_changed(); },
       [this](const account_request& request) { on_account_request(request); },
@@ -176,8 +175,11 @@ void exchange_client::handle(const venues::test_requested&) {
     return;
   }
   process::tell(*this, manager_, test_request_seen{});
-  // A manager that is up but stuck must not cost the connection.
-  answer_timer_ = after(context_->config.heartbeat.answer_deadline, [this] { answer_now(true); });
+  // A manager that is up but stuck must not cost the connection. Mostly it has answered when deferred work runs.
+  base::deferred_work::defer([this, alive = caf::strong_actor_ptr{ctrl()}] {
+    if (links_ && context_->answers.waits())
+      answer_timer_ = after(context_->config.heartbeat.answer_deadline, [this] { answer_now(true); });
+  });
 }
 
 void exchange_client::answer_now(bool by_ourselves) {
@@ -327,10 +329,14 @@ void exchange_client::arm_tick() {
   const auto wait = std::max<base::duration>(*due - now().steady, std::chrono::milliseconds{1});
   tick_timer_ = after(wait, [this] {
     tick_due_ = base::time_point::max();
-    machine_->tick(now(), *this);
-    settle_spending();
-    arm_tick();
+    tick();
   });
+}
+
+void exchange_client::tick() {
+  machine_->tick(now(), *this);
+  settle_spending();
+  arm_tick();
 }
 
 /// Of several addresses only one may be what fails.

@@ -166,6 +166,7 @@ private:
   void count_missed(base::moment at, base::duration late, std::string_view how);
   void count_unanswered(bool for_it);
   void arm_tick();
+  void tick();
   void tell_gate(order_news news);
   venues::request_id submit(const order_command& command);
   venues::request_id submit(const orders::question& question);

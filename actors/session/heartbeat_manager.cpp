@@ -15,8 +15,11 @@ caf::behavior heartbeat_manager::behave() {
   process::tell(*this, context_->client, manager_up{context_->manager});
   arm();
   return {
+      [this](test_request_seen) {
+        process::tell(*this, context_->client, answer_heartbeat{});
+        return caf::delegated<void>{}; // or CAF prepares a response before the client runs
+      },
       [this](limits_changed) { arm(); },
-      [this](test_request_seen) { process::tell(*this, context_->client, answer_heartbeat{}); },
   };
 }
 

@@ -1,4 +1,6 @@
 #include "actors/session/messages.hpp"
+#include "runtime/base/deferred_work.hpp"
+#include "runtime/process/tell.hpp"
 #include "supervisors/management.hpp"
 #include "tests/actors/session/session_world.hpp"
 
@@ -40,6 +42,19 @@ SCENARIO("a test request goes through the heartbeat manager and is answered and 
   CHECK(world.record->counters.heartbeats_answered == 1);
   CHECK(world.record->counters.heartbeats_by_client == 0);
   CHECK(world.record->counters.answer_time.count() == 1);
+}
+
+SCENARIO("on a thread that defers work, the client still answers at the deadline for a manager that is stuck") {
+  test::session_world world;
+  world.go_live();
+  const auto stuck = world.world.spawn_function(
+      "stuck", [](process::process_base&) { return caf::behavior{[](session::test_request_seen) {}}; });
+  process::tell_anonymous(world.process("exchange_client"), session::manager_up{stuck});
+  world.link().peer_sends("test_request");
+  base::deferred_work{}.around([&world] { world.world.run(); });
+  CHECK(world.record->counters.heartbeats_answered == 0);
+  world.world.pass(world.context->config.heartbeat.answer_deadline);
+  CHECK(world.record->counters.heartbeats_by_client == 1);
 }
 
 SCENARIO("no heartbeat is lost while the heartbeat manager is being replaced") {
