@@ -6,6 +6,7 @@ cafnode_module(beats
   HEADERS alarm_tally.hpp beat.hpp beat_figures.hpp beat_port.hpp beat_role.hpp beat_seal.hpp beat_table.hpp
           beat_thread.hpp detector.hpp introducer.hpp master_sight.hpp punctuality.hpp silence.hpp urgent_mutex.hpp
           urgent_thread.hpp beat_bell.hpp master_watch.hpp beat_dispatcher.hpp spsc_ring.hpp triple_buffer.hpp
+          loss_watch.hpp
   SOURCES ${sources}
   DEPS cafnode::base Threads::Threads
   PRIVATE_DEPS OpenSSL::Crypto)

@@ -18,7 +18,8 @@ constexpr std::size_t word_bytes = sizeof(std::uint64_t);
 
 static_assert(all_words * word_bytes + beat_seal::bytes == beat_bytes);
 
-constexpr std::uint64_t is_voter = 1, leads = 2, has_quorum = 4, misses = 8;
+constexpr std::uint64_t is_voter = 1, leads = 2, has_quorum = 4, misses = 8, reports_loss = 16;
+constexpr unsigned datagrams_shift = 32; // in the word of the flags, where older releases do not look
 
 std::uint64_t word_at(std::span<const unsigned char> datagram, std::size_t place) {
   std::uint64_t word = 0;
@@ -33,7 +34,8 @@ bool is_beat(std::span<const unsigned char> datagram) {
 std::uint64_t flags_of(const beat& what) {
   const auto& role = what.role;
   return (role.is_voter ? is_voter : 0) | (role.leads ? leads : 0) | (role.has_quorum ? has_quorum : 0) |
-         (what.misses_datagrams ? misses : 0);
+         (what.misses_datagrams ? misses : 0) | (what.reports_loss ? reports_loss : 0) |
+         std::uint64_t{what.datagrams} << datagrams_shift;
 }
 
 } // namespace
@@ -64,7 +66,8 @@ std::optional<beat> opened(std::span<const unsigned char> datagram, const beat_s
   const auto at = [&](std::size_t place) { return word_at(datagram, place); };
   const auto has = [flags = at(12)](std::uint64_t flag) { return (flags & flag) != 0; };
   const beat_role role{at(8), at(9), at(10), at(11), has(is_voter), has(leads), has(has_quorum)};
-  return beat{at(1), at(2), at(3), at(4), at(5), at(6), at(7), role, at(13), has(misses)};
+  const auto datagrams = static_cast<std::uint32_t>(at(12) >> datagrams_shift);
+  return beat{at(1), at(2), at(3), at(4), at(5), at(6), at(7), role, at(13), has(misses), datagrams, has(reports_loss)};
 }
 
 } // namespace cafnode::cluster

@@ -10,6 +10,19 @@ namespace {
 constexpr std::uint32_t near_us = 5'000; // there and back
 constexpr std::size_t urgent_max = 4;    // partners of a cluster in which nobody votes yet
 
+// The sender of fast heartbeats may stall for 7 ms, even right before a heartbeat is due.
+constexpr auto fast_limit = beat_table::fast + std::chrono::milliseconds{7};
+constexpr silence::microseconds turn_jitter{500};
+
+/// The other end waits for eight of the intervals that a heartbeat states. This makes it wait for `limit`.
+constexpr silence::microseconds stated_interval(silence::microseconds limit) {
+  return limit / static_cast<std::int64_t>(silence::beats_missed);
+}
+
+std::uint64_t due_after(std::uint64_t now_us, silence::microseconds span) {
+  return now_us + static_cast<std::uint64_t>((span - turn_jitter).count());
+}
+
 } // namespace
 
 beat_table::beat_table(std::uint64_t life_id, const beat_timing& timing) : life_id_{life_id}, timing_{timing} {}
@@ -76,6 +89,8 @@ bool beat_table::hear(std::span<const unsigned char> datagram, std::uint64_t now
   const auto what = one == nullptr ? std::nullopt : opened(datagram, one->seal);
   if (!what || what->to != life_id_ || !(way == beat_way::stream ? one->stream : one->datagrams).hear(*what, now_us))
     return false;
+  if (way == beat_way::datagram)
+    one->losses.hear(*what, now_us);
   if (what->number < one->heard_number) // the other way was quicker
     return true;
   const bool is_first = std::exchange(one->heard_number, what->number) == 0;
@@ -100,21 +115,37 @@ void beat_table::turn(std::uint64_t now_us, silence::microseconds span, bool tel
     if (one.link == 0)
       continue;
     if (span.count() > 0) {
-      one.datagrams.tick(span);
+      one.datagrams.tick(span, now_us);
       one.stream.tick(span);
     }
     judge(one, now_us, tells_all);
-    const bool is_fixed = timing_.interval.count() != 0;
-    const auto every = is_fixed ? timing_.interval : is_urgent(one) ? fast : slow * timing_.slower;
-    // A long interval is cut into equal turns, so that what others send is still read soon.
-    pace_ = std::min(pace_, is_fixed ? every / ((every + slow - silence::microseconds{1}) / slow) : every);
-    if (now_us >= one.due_us)
-      one.due_us = send(one, beat_way::datagram, every, now_us);
-    if (!one.misses_datagrams && !one.datagrams.is_silent())
+    pace_ = std::min(pace_, send_datagram(one, now_us));
+    if (!one.misses_datagrams && !one.datagrams.is_silent()) {
       one.stream = silence{timing_.least}; // that nothing comes there says nothing of that way
-    else if (now_us >= one.stream_due_us)
-      one.stream_due_us = send(one, beat_way::stream, by_stream, now_us);
+    } else if (now_us >= one.stream_due_us) {
+      send(one, beat_way::stream, by_stream, now_us);
+      one.stream_due_us = due_after(now_us, by_stream);
+    }
   }
+}
+
+/// If it is due. Gives how soon this partner needs the next turn.
+silence::microseconds beat_table::send_datagram(partner& one, std::uint64_t now_us) {
+  const bool is_fixed = timing_.interval.count() != 0;
+  if (!is_fixed && is_urgent(one)) {
+    send(one, beat_way::datagram, stated_interval(fast_limit), now_us);
+    one.due_us = 0;
+    const auto every = one.losses.may_lose() ? fastest : fast;
+    // A silence is noticed at its limit, and not up to a whole interval later.
+    return one.datagrams.is_silent() ? every : std::clamp(one.datagrams.time_left() + turn_jitter, turn_jitter, every);
+  }
+  const auto every = is_fixed ? timing_.interval : slow * timing_.slower;
+  if (now_us >= one.due_us) {
+    send(one, beat_way::datagram, is_fixed ? std::min(every, stated_interval(timing_.least)) : every, now_us);
+    one.due_us = due_after(now_us, is_fixed ? every : every - every % fast); // fast turns must not stretch it
+  }
+  // A long interval is cut into equal turns, so that what others send is still read soon.
+  return is_fixed ? every / ((every + slow - silence::microseconds{1}) / slow) : every;
 }
 
 void beat_table::judge(partner& one, std::uint64_t now_us, bool tells) {
@@ -136,21 +167,18 @@ void beat_table::judge(partner& one, std::uint64_t now_us, bool tells) {
                             static_cast<std::uint32_t>(heard.limit().count())};
 }
 
-/// Gives when the next one is due.
-std::uint64_t beat_table::send(partner& one, beat_way way, silence::microseconds every, std::uint64_t now_us) {
+void beat_table::send(partner& one, beat_way way, silence::microseconds every, std::uint64_t now_us) {
   one.number = std::max(one.number + 1, now_us);
   const auto& heard = way == beat_way::stream ? one.stream : one.datagrams;
   beat what{life_id_, one.life_id, one.number, now_us, heard.echo_us()};
   what.held_us = what.echo_us == 0 ? 0 : now_us - heard.heard_us();
-  // The other end waits for eight of these: with a configured interval, the configured timeout is to count instead.
-  const auto eighth = timing_.least / static_cast<std::int64_t>(silence::beats_missed);
-  const bool is_fixed = way == beat_way::datagram && timing_.interval.count() != 0;
-  what.every_us = static_cast<std::uint64_t>((is_fixed ? std::min(every, eighth) : every).count());
+  what.every_us = static_cast<std::uint64_t>(every.count());
   what.role = role_;
   what.least_us = static_cast<std::uint64_t>(timing_.least.count());
   what.misses_datagrams = one.datagrams.is_silent();
+  if (way == beat_way::datagram)
+    one.losses.stamp(what);
   leaving_[leaving_count_++] = {static_cast<std::size_t>(&one - seats_.data()), way, sealed(what, one.seal)};
-  return now_us + static_cast<std::uint64_t>((every - fast / 2).count());
 }
 
 } // namespace cafnode::cluster

@@ -2,6 +2,7 @@
 
 #include "runtime/cluster/beats/alarm_tally.hpp"
 #include "runtime/cluster/beats/beat.hpp"
+#include "runtime/cluster/beats/loss_watch.hpp"
 #include "runtime/cluster/beats/punctuality.hpp"
 #include "runtime/cluster/beats/silence.hpp"
 #include "runtime/cluster/members/link_number.hpp"
@@ -15,9 +16,9 @@ namespace cafnode::cluster {
 
 /// How often a partner gets heartbeats.
 enum class beat_rate : std::uint8_t {
-  by_distance, // every millisecond if it is near, and a takeover may depend on it
+  by_distance, // every 3 ms if it is near, and a takeover may depend on it
   slow,        // every 10 ms
-  fast         // every millisecond if it is near
+  fast         // every 3 ms if it is near
 };
 
 /// Heartbeats are datagrams; while those of either end are missed, they take the link's second stream as well.
@@ -40,7 +41,8 @@ class beat_table {
 public:
   static constexpr std::size_t partners_max = 128;
   static constexpr silence::microseconds slow{10'000};
-  static constexpr silence::microseconds fast{1'000};
+  static constexpr silence::microseconds fast{3'000};
+  static constexpr silence::microseconds fastest{1'000}; // in place of `fast`, while heartbeats are being lost
   static constexpr silence::microseconds by_stream{20'000};
 
   struct leaving {
@@ -85,6 +87,7 @@ private:
     beat_seal seal;
     silence datagrams{std::chrono::milliseconds{0}};
     silence stream{std::chrono::milliseconds{0}};
+    loss_watch losses;
     beat_rate rate = beat_rate::by_distance;
     beat_role role;
     std::uint64_t number = 0;       // of the last heartbeat to it
@@ -101,7 +104,8 @@ private:
   partner* of_life(std::uint64_t id);
   [[nodiscard]] bool is_urgent(const partner& one) const;
   void judge(partner& one, std::uint64_t now_us, bool tells);
-  std::uint64_t send(partner& one, beat_way way, silence::microseconds every, std::uint64_t now_us);
+  [[nodiscard]] silence::microseconds send_datagram(partner& one, std::uint64_t now_us);
+  void send(partner& one, beat_way way, silence::microseconds every, std::uint64_t now_us);
 
   std::uint64_t life_id_;
   beat_timing timing_;

@@ -171,12 +171,15 @@ private:
     has_settled_.notify_one();
     auto next_us = steady_us();
     auto second = next_us / second_us;
-    for (microseconds span = beat_table::fast; !ends_;) {
+    for (microseconds span = beat_table::fastest; !ends_;) {
       next_us += static_cast<std::uint64_t>(span.count());
       while (!ends_ && bell_.wait(next_us))
         turn(steady_us(), {}, {}, false);
       const auto now_us = steady_us();
-      const microseconds late{now_us - std::min(now_us, next_us)};
+      microseconds late{now_us - std::min(now_us, next_us)};
+      // A stall of this host may have begun early in the sleep, and that time is no silence of a near partner.
+      if (late > beat_table::fastest && span > beat_table::fastest && span <= beat_table::fast)
+        late += std::exchange(span, beat_table::fastest) - beat_table::fastest;
       if (late > span)
         next_us = now_us; // what was missed is not made up for
       span = turn(now_us, span, late, now_us / second_us != std::exchange(second, now_us / second_us));
@@ -197,7 +200,7 @@ private:
       has_dropped_news_ = !dispatcher_.post_news(each) || has_dropped_news_;
     publish(now_us);
     dispatcher_.flush();
-    return host_.is_tested() ? table_.pace() : beat_table::fast;
+    return host_.is_tested() ? table_.pace() : beat_table::fastest;
   }
 
   void hear(std::span<const unsigned char> datagram, std::uint64_t came_us) {

@@ -7,7 +7,7 @@ namespace cafnode::cluster {
 
 /// What a host can keep of its promises to be in time.
 struct beat_timing {
-  bool is_punctual = false;                 // heartbeats may go every millisecond
+  bool is_punctual = false;                 // heartbeats may go every 3 ms
   std::chrono::microseconds least{150'000}; // the shortest silence that it can tell from its own stumbling
   int slower = 1; // than every 10 ms, so many times: for simulated lives that are about something else
   std::chrono::microseconds interval{}; // between heartbeats to every partner, as configured; 0: by distance

@@ -1,6 +1,7 @@
 #include "runtime/cluster/beats/silence.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::cluster {
 
@@ -22,7 +23,7 @@ bool silence::hear(const beat& what, std::uint64_t now_us) noexcept {
                                                  beats_missed))) // before the first one there was no gap, only nobody
     longest_ = std::max(std::min(quiet_ - span_ - every_, 3 * limit()), longest_ - longest_ / fades_over);
   last_ = what.number;
-  quiet_ = {};
+  quiet_ = before_heard_ = {};
   every_ = microseconds{std::clamp<std::uint64_t>(what.every_us, 500, 100'000)};
   its_least_ = microseconds{std::min<std::uint64_t>(what.least_us, limit_max.count())};
   echo_us_ = what.sent_us;
@@ -37,7 +38,10 @@ bool silence::hear(const beat& what, std::uint64_t now_us) noexcept {
   return true;
 }
 
-void silence::tick(microseconds span) noexcept {
+void silence::tick(microseconds span, std::uint64_t now_us) noexcept {
+  const auto age_us = now_us > heard_us_ ? now_us - heard_us_ : 1;
+  if (quiet_.count() == 0 && std::cmp_less(age_us, span.count()))
+    before_heard_ = span - microseconds{age_us};
   quiet_ = std::min(quiet_ + span, 2 * limit_max);
   span_ = span;
 }

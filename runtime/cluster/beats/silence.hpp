@@ -24,11 +24,15 @@ public:
   /// An opened heartbeat of that node; false: an old one, which counts for nothing.
   bool hear(const beat& what, std::uint64_t now_us) noexcept;
 
-  /// One more tick of this node, `span` after the one before as it should be.
-  void tick(microseconds span) noexcept;
+  /// One more tick of this node, `span` after the one before as it should be. With `now_us`, the part of it
+  /// before the last heartbeat came is no silence.
+  void tick(microseconds span, std::uint64_t now_us = UINT64_MAX) noexcept;
 
   /// Never after one tick alone, however long it is: the last heartbeat may have come at its end.
-  [[nodiscard]] bool is_silent() const noexcept { return quiet_ > limit() && quiet_ > span_; }
+  [[nodiscard]] bool is_silent() const noexcept { return time_left().count() < 0 && quiet_ > span_; }
+
+  /// Until the limit is reached.
+  [[nodiscard]] microseconds time_left() const noexcept { return limit() - (quiet_ - before_heard_); }
 
   /// False until the first heartbeat: the way may be closed to datagrams.
   [[nodiscard]] bool has_heard() const noexcept { return last_ != 0; }
@@ -51,8 +55,9 @@ private:
   microseconds its_least_{};   // the same of the sender's host
   microseconds every_{10'000}; // as the sender says
   microseconds quiet_{};
-  microseconds span_{};    // of the last tick: a gap is known no better
-  microseconds longest_{}; // that a heartbeat was late and came all the same; it fades
+  microseconds before_heard_{}; // of the first tick in quiet_
+  microseconds span_{};         // of the last tick: a gap is known no better
+  microseconds longest_{};      // that a heartbeat was late and came all the same; it fades
   std::uint64_t last_ = 0;
   std::uint64_t echo_us_ = 0;
   std::uint64_t heard_us_ = 0;

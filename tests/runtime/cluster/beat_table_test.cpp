@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -71,9 +72,82 @@ struct cluster_of {
   std::vector<std::vector<beat_news>> news;
 };
 
+/// Two near nodes, each of which takes its turns at the pace that it asks for.
+struct paced_pair {
+  static constexpr std::uint64_t step_us = 100;
+
+  explicit paced_pair(std::uint64_t phase_us, const beat_timing& sender = punctual) {
+    due_us[1] += phase_us;
+    two.nodes[0]->promise(sender);
+    run(100ms);
+  }
+
+  void run(std::chrono::microseconds span) {
+    for (const auto until = two.now_us + span.count(); two.now_us < until; two.now_us += step_us)
+      for (std::size_t i = is_sender_stalled ? 1 : 0; i < 2; ++i)
+        if (two.now_us >= due_us[i])
+          turn(i);
+  }
+
+  void turn(std::size_t i) {
+    for (const auto& each : two.on_way)
+      if (each.to == i && (i == 0 || !loses()))
+        two.nodes[i]->hear(each.datagram, each.at_us);
+    std::erase_if(two.on_way, [i](const auto& each) { return each.to == i; });
+    two.turn(i, two.nodes[i]->pace());
+    due_us[i] = two.now_us + two.nodes[i]->pace().count();
+  }
+
+  [[nodiscard]] bool has_suspected() const { return std::ranges::any_of(two.news[1], &beat_news::is_silent); }
+
+  cluster_of two{2};
+  std::array<std::uint64_t, 2> due_us{two.now_us, two.now_us};
+  bool is_sender_stalled = false;
+  std::function<bool()> loses = [] { return false; };
+};
+
 } // namespace
 
-SCENARIO("heartbeats go every millisecond between nodes that are near, and every ten between others") {
+SCENARIO("whenever a stall begins, 7 ms of it raise no alarm, and 10.6 ms do") {
+  constexpr beat_timing each_millisecond{.is_punctual = true, .least = 8ms, .interval = 1ms}; // as release 0.2.0 sends
+  for (const auto& sender : {punctual, each_millisecond})
+    for (std::uint64_t phase_us = 0; phase_us < 3'000; phase_us += 400)
+      for (auto offset = 0us; offset < 3ms; offset += 300us) {
+        paced_pair pair{phase_us, sender};
+        pair.run(offset);
+        pair.is_sender_stalled = true;
+        pair.run(7ms);
+        CHECK_FALSE(pair.has_suspected());
+        pair.run(3600us);
+        CHECK(pair.has_suspected());
+      }
+}
+
+SCENARIO("a partner whose heartbeats have no count, as before 0.3.0, gets a heartbeat every millisecond") {
+  for (const std::uint32_t count : {0U, 1U}) {
+    beat_table table{1, punctual};
+    table.begin(1, 2, {});
+    const beat heard{.from = 2, .to = 1, .number = 1, .echo_us = 900, .every_us = 1'000, .datagrams = count};
+    REQUIRE(table.hear(sealed(heard, {}), 1'000));
+    table.turn(1'500, 1ms, false);
+    CHECK(table.pace() == (count == 0 ? beat_table::fastest : beat_table::fast));
+  }
+}
+
+SCENARIO("after a lost heartbeat they go every millisecond for a second, so that seven more may be lost in a row") {
+  paced_pair pair{1'500};
+  int to_lose = 1;
+  pair.loses = [&to_lose] { return to_lose-- > 0; };
+  CHECK(pair.two.nodes[0]->pace() == beat_table::fast);
+  pair.run(900ms);
+  CHECK(pair.two.nodes[0]->pace() == beat_table::fastest);
+  to_lose = 7;
+  pair.run(1100ms);
+  CHECK_FALSE(pair.has_suspected());
+  CHECK(pair.two.nodes[0]->pace() == beat_table::fast);
+}
+
+SCENARIO("heartbeats go every 3 ms between nodes that are near, and every ten between others") {
   cluster_of near{2, 1ms};
   near.turns(100);
   CHECK(near.nodes[0]->pace() == beat_table::fast);
@@ -82,7 +156,7 @@ SCENARIO("heartbeats go every millisecond between nodes that are near, and every
   CHECK(far.nodes[0]->pace() == beat_table::slow);
 }
 
-SCENARIO("once there are elections, only voters hear of each other every millisecond") {
+SCENARIO("once there are elections, only voters hear of each other every 3 ms") {
   cluster_of three{3};
   three.turns(50);
   beat_role voter{.term = 1, .is_voter = true};
@@ -105,7 +179,7 @@ SCENARIO("how often a partner gets heartbeats can be said while they go") {
   CHECK(two.nodes[0]->pace() == beat_table::fast);
 }
 
-SCENARIO("while nobody votes, only a cluster of up to five has heartbeats every millisecond") {
+SCENARIO("while nobody votes, only a cluster of up to five has heartbeats every 3 ms") {
   cluster_of five{5}, six{6};
   five.turns(100);
   six.turns(100);
@@ -151,12 +225,12 @@ SCENARIO("what a node becomes is heard at once, and told at once") {
   }
 }
 
-SCENARIO("a node that ends is noticed after eight milliseconds, however slow the heartbeats began") {
+SCENARIO("a node that ends is noticed ten milliseconds after its last heartbeat, however slow the heartbeats began") {
   cluster_of two{2};
   two.turns(50);
   two.news[1].clear();
   two.is_down = true;
-  two.turns(8);
+  two.turns(10);
   CHECK(two.news[1].empty());
   two.turns(2);
   REQUIRE(two.news[1].size() == 1);
