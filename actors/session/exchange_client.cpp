@@ -78,7 +78,7 @@ caf::behavior exchange_client::behave() {
         finish_if_drained();
       },
       [this](const private_stream_muted& muted) { on_stream_muted(muted); },
-      [this](orders_kept) { links_ && resumed_ ? tick() : void(); },
+      [this](orders_kept) { (links_ && resumed_) ? tick() : void(); },
       [this](const clock_set_back& step) { on_clock_set_back(step); },
       [this](settings_changed) { on_settings_changed(); },
       [this](const account_request& request) { on_account_request(request); },
