@@ -68,6 +68,12 @@ void ws_stream::start(const std::shared_ptr<ws_stream_owner>& owner, std::string
   write_batch();
 }
 
+void ws_stream::drop() noexcept {
+  link_.close();
+  queue_ = send_queue{queue_bytes_max_};
+  batch_.clear();
+}
+
 void ws_stream::drop_in_order() noexcept {
   if (!link_.socket().is_open())
     return;
@@ -209,7 +215,9 @@ void ws_stream::receive() {
     } else if (input.what != ws_input::kind::nothing && !is_closing_) {
       wants_input_ = false;
       owner_->on_message(input.payload, input.what == ws_input::kind::text);
-      if (role_ == ws_role::client) // a tick is passed on before the next tick is decoded
+      // A tick is passed on before the next tick is decoded. A request that was answered on the spot may have been
+      // costly, so other sockets come first.
+      if (role_ == ws_role::client || has_sent_in_turn_)
         return;
     }
     if (!link_.socket().is_open())

@@ -87,8 +87,8 @@ public:
   /// Sends what is queued and a close frame, and discards messages until the peer's close frame.
   void close(std::uint16_t code, std::string_view reason);
 
-  /// Closes the socket. The owner hears nothing more.
-  void drop() noexcept { link_.close(); }
+  /// Closes the socket and frees what was to be written. The owner hears nothing more.
+  void drop() noexcept;
 
   /// The same, but the peer sees an end and not a reset.
   void drop_in_order() noexcept;

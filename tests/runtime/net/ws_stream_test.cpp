@@ -21,6 +21,8 @@ struct recording_owner final : net::ws_stream_owner {
   void on_message(std::string_view message, bool /*is_text*/) override {
     last = message;
     ++messages;
+    if (message == "question")
+      CHECK(stream.send("answer"));
     if (reads_on)
       stream.read_next();
   }
@@ -147,4 +149,19 @@ TEST_CASE_FIXTURE(stream_fixture, "a stream that closes writes nothing more, and
   CHECK(owner->ending);
   CHECK(owner->last == "held");
   CHECK(writes() == write_list{server_frame("\x03\xe8", 0x88)});
+}
+
+TEST_CASE_FIXTURE(stream_fixture, "a request that is answered on the spot ends its socket's turn") {
+  client_sends(net::ws_opcode::text, "question", 3);
+  io.run_one();
+  CHECK(owner->messages == 1);
+  run();
+  CHECK(owner->messages == 3);
+}
+
+TEST_CASE_FIXTURE(stream_fixture, "a dropped stream frees its backlog at once") {
+  fill_socket();
+  CHECK(owner->stream.send("queued"));
+  owner->stream.drop();
+  CHECK(owner->stream.queued_bytes() == 0);
 }
