@@ -104,7 +104,7 @@ void place_orders(gateway_fixture& fixture, std::size_t count) {
 void ask_for_heartbeats(gateway_fixture& fixture, std::size_t count) {
   auto& exchange = fixture.exchange(passer::ours, "orders");
   for (std::size_t done = 0; done < count; ++done) {
-    exchange.write(R"({"jsonrpc":"2.0","method":"heartbeat","params":{"type":"test_request"}})");
+    exchange.write(R"({"params":{"type":"test_request"},"method":"heartbeat","jsonrpc":"2.0"})"); // as recorded
     for (bool is_answered = false; !is_answered;) {
       const auto request = exchange.read();
       is_answered = asks_for("public/test", request);
