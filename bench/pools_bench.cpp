@@ -25,6 +25,7 @@ namespace {
 constexpr std::size_t resting = 12;
 constexpr std::size_t big_rounds_max = 3; // each has a cluster of its own
 constexpr auto refill = 5500ms;           // of all credits
+constexpr auto demand_ends = 11s;         // a node that was busy gives the others their quotas back
 
 double quantile(std::vector<double> all, std::size_t percent) {
   std::ranges::sort(all);
@@ -36,7 +37,8 @@ double ms_of(std::int64_t us) {
 }
 
 bool has_spares(const std::string& name) {
-  return name == "node_killed" || name == "node_killed_prompt" || name == "node_killed_spares_continents";
+  return name == "node_killed" || name == "node_killed_prompt" || name == "node_killed_prompt_rested" ||
+         name == "node_killed_spares_continents";
 }
 
 chaos::script_stage stage_for(const std::string& name) {
@@ -206,7 +208,7 @@ bench_case loss_case(const std::string& name, const pools_options& options) {
     if (!name.ends_with("again"))
       even_out(bed, labels);
     const auto victim = choose_victim(bed, name, round);
-    bed.rest(refill);
+    bed.rest(name.ends_with("rested") ? demand_ends + refill : refill);
     lose(bed, victim, labels, ours, stated);
   }
   const auto figures_of = [](const loss_times& of) -> figures {

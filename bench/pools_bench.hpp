@@ -6,8 +6,9 @@ namespace cafnode::bench {
 
 struct pools_options {
   std::vector<std::string> cases{"node_killed",
-                                 "node_killed_prompt",      // the exchange cancels as soon as the socket closes
-                                 "node_killed_prompt_cold", // likewise, and there are no spares
+                                 "node_killed_prompt",        // the exchange cancels as soon as the socket closes
+                                 "node_killed_prompt_cold",   // likewise, and there are no spares
+                                 "node_killed_prompt_rested", // with spares, and no node was busy lately
                                  "master_killed",
                                  "region_lost",
                                  "node_killed_again", // before the last one has got connections back
