@@ -219,7 +219,8 @@ async def a_flood_of_requests_costs_no_heartbeat_and_no_connection(binaries):
         is_over, slowest, began = threading.Event(), 0.0, time.monotonic()
         flooding = asyncio.create_task(asyncio.to_thread(flood, wires, is_over))
         try:
-            while time.monotonic() < began + 12:  # longer than a heartbeat's interval, and than four node leases
+            while time.monotonic() < began + 12:  # four node leases
+                nodes.tell_exchange("/faults", type="test_request_storm", target="all", count=1)
                 asked_at = time.monotonic()
                 await good.call("order.edit", id="a", price=50_001 + int(asked_at - began))
                 slowest = max(slowest, time.monotonic() - asked_at)
@@ -227,9 +228,10 @@ async def a_flood_of_requests_costs_no_heartbeat_and_no_connection(binaries):
         finally:
             is_over.set()
         expect(await flooding > FLOODERS, "the node could not read all that was sent")
-        print(f"the slowest edit took {slowest * 1000:.0f} ms")
+        worst_ms = max(each["worst_answer_us"] for each in nodes.market.ask("/heartbeats")) // 1000
+        print(f"the slowest edit took {slowest * 1000:.0f} ms, and the slowest heartbeat {worst_ms} ms")
         expect(metric_sum(nodes, flooded, "heartbeat_answers_total") > answers, "heartbeats were answered meanwhile")
-        expect(metric_sum(nodes, flooded, "heartbeats_missed_total") == 0, "no heartbeat was missed")
+        expect(worst_ms < 2_000, "the exchange got each heartbeat in time")
         doubts = [each for method, each in good.notices if method == "order" and each["order"]["in_doubt"]]
         expect(not doubts, f"the order was never in doubt: {doubts}")
 
