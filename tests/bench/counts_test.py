@@ -9,8 +9,8 @@ import re
 import subprocess
 import sys
 
-# On a busy machine a thread that wakes another may run on for longer, and more timers fall into a round.
-SLACK = {"place": 1.1, "answer": 1.3, "whole_order": 1.15, "heartbeat": 1.1}
+# On a busy machine more timers fall into a round.
+SLACK = {"place": 1.1, "answer": 1.1, "whole_order": 1.15, "heartbeat": 1.1}
 FIGURES = "instructions", "allocations"
 PAGE = pathlib.Path(__file__).resolve().parents[2] / "docs/internals/benchmarks.md"
 SKIPPED = 77

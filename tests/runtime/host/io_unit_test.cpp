@@ -248,7 +248,7 @@ SCENARIO("slow turns end their phase long before its count is full") {
   std::promise<std::size_t> turns_before_event;
   boost::asio::post(unit.context(), [&] {
     for (std::size_t each = 0; each < host::io_unit::turns_per_event; ++each)
-      process::spawn_process<scripted>(running.system(), &unit, [&turns](process::process_base& self) {
+      std::ignore = process::spawn_process<scripted>(running.system(), &unit, [&turns](process::process_base& self) {
         for (const auto until = self.now().steady + host::io_unit::phase_max; self.now().steady < until;)
           continue;
         ++turns;
@@ -274,7 +274,7 @@ SCENARIO("an ask on an I/O thread fails when its receiver stays silent, or ends 
           }};
         });
     std::promise<caf::error> failure;
-    process::spawn_process<scripted>(running.system(), &unit, [&](process::process_base& self) {
+    std::ignore = process::spawn_process<scripted>(running.system(), &unit, [&](process::process_base& self) {
       process::ask(
           self, receiver, ends ? 20'000ms : 10ms, 1, [](int) {},
           [&](const caf::error& why) {
