@@ -5,6 +5,8 @@ from decimal import Decimal
 from conformance_rig import FAR, prepared, reason_of, scenario, trading
 from real_processes import expect, wait_for
 
+CANCEL_RESERVE = 480  # of Binance's credits at the default rate; orders cannot use them
+
 
 @scenario(is_basic=True)
 def an_order_is_placed_edited_filled_and_cancelled(binaries, venue):
@@ -97,6 +99,11 @@ def instrument_rules_refuse_before_sending(binaries, venue):
 def a_burst_stays_within_the_rate_limit_and_every_cancel_is_taken(binaries, venue):
     with trading(binaries, venue) as (rig, market), ThreadPoolExecutor(60) as threads:
         rig.place("first")
+
+        def credits():
+            return rig.request("GET", "/connections")[1]["connections"][0]["orders"]["matching_left"]
+        if venue.has_budget_for_60:  # a new node has no credits, and the first order has taken the first one
+            wait_for("the node has saved credits for the burst", lambda: credits() >= CANCEL_RESERVE + 60)
         answers = list(threads.map(lambda number: rig.request("POST", "/orders", rig.order_body(f"o{number}")),
                                    range(60)))
         taken = [f"o{number}" for number, (status, _) in enumerate(answers) if status in (200, 202)]
