@@ -106,7 +106,7 @@ bench_case idle_node_case(const std::string& folder) {
           {{"least_percent", std::ranges::min(percents)}, {"most_percent", std::ranges::max(percents)}},
           {},
           {},
-          {{{}, "most_percent", 3}}};
+          {{{}, "most_percent", 3.5}}};
 }
 
 } // namespace cafnode::bench

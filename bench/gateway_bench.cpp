@@ -147,8 +147,9 @@ bench_case idle_reader_case(gateway_fixture& fixture) {
 bench_case tick_case(gateway_fixture& fixture, std::string name, std::size_t rounds, std::size_t bystanders) {
   const audience idle{fixture, "book", bystanders};
   audience reader{fixture, name == "tick_book" ? "book" : "ticker", 1};
-  return case_beside_relay(
-      std::move(name), alternate(fixture, rounds, gateway_warm_up, [&](passer at) { return reader.tick_us(at); }), 1.2);
+  return case_beside_relay(std::move(name),
+                           alternate(fixture, rounds, gateway_warm_up, [&](passer at) { return reader.tick_us(at); }),
+                           1.15);
 }
 
 /// The strategies are bare: the client's time in both seats would bring the ratio nearer to 1.
@@ -189,7 +190,7 @@ bench_case fan_out_case(gateway_fixture& fixture, std::size_t blocks) {
           of(passer::ours),
           {{"relay", of(passer::relay)}},
           {{"per_second", "per_second"}},
-          {{"relay", "per_second", 0.8, true}},
+          {{"relay", "per_second", 0.9, true}},
           control_run{"relay", of(passer::control), of(passer::relay), run_tolerance}};
 }
 

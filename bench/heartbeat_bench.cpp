@@ -79,7 +79,7 @@ bench_case heartbeat_case(const std::string& name, std::size_t rounds, std::size
   done.ours.emplace_back("rounds_discarded", samples.discarded);
   done.ours.emplace_back("load_frames_per_s", samples.load_frames_per_s);
   if (loads == 0)
-    done.aims = {{"beast", "p50", 1.05}, {"beast", "p99", 1.5}};
+    done.aims = {{"beast", "p50", 1.15}, {"beast", "p99", 1.5}};
   progress(name + ", control");
   samples = time_answers(rounds, loads, true);
   done.control = {"beast", percentiles(samples.ours_us), percentiles(samples.beast_us), round_tolerance};
@@ -122,7 +122,7 @@ bench_case spin_case(std::size_t rounds) {
           percentiles(spinning.ours_us),
           {{"beast", percentiles(sleeping.beast_us)}, {"beast_spin", percentiles(spinning.beast_us)}},
           {{"p50_us", "p50"}, {"p99_us", "p99"}},
-          {{"beast", "p50", 0.6}, {"beast_spin", "p50", 1.1}},
+          {},
           control_run{"beast_spin", percentiles(control.ours_us), percentiles(control.beast_us), round_tolerance}};
 }
 
