@@ -1,6 +1,7 @@
 # Strategy keys, leases, limits and halts, and the checks of orders against them.
 cafnode_module(risk
-  HEADERS lease_timers.hpp mark_board.hpp order_check.hpp rate_meters.hpp risk_board.hpp rule_book.hpp rule_codec.hpp
+  HEADERS lease_timers.hpp
+    limit_cache.hpp mark_board.hpp order_check.hpp rate_meters.hpp risk_board.hpp rule_book.hpp rule_codec.hpp
     rule_command.hpp rule_fields.hpp position_book.hpp position_rules.hpp cancel_counts.hpp ../old_formats/risk.hpp
     reserve.hpp reserve_rules.hpp
   SOURCES lease_timers.cpp mark_board.cpp rate_meters.cpp risk_board.cpp rule_codec.cpp

@@ -20,7 +20,7 @@ void lease_timers::start(const std::string& key, const std::string& session, std
 
 bool lease_timers::renew(const std::string& key, const std::string& session, base::time_point now) {
   const std::lock_guard guard{mutex_};
-  const auto found = countdowns_.find({key, session});
+  const auto found = countdowns_.find(by_names::names{key, session});
   if (found == countdowns_.end() || found->second.until <= now || found->second.is_inherited)
     return false;
   found->second.until = now + found->second.timeout;
@@ -29,7 +29,7 @@ bool lease_timers::renew(const std::string& key, const std::string& session, bas
 
 void lease_timers::stop(const std::string& key, const std::string& session) {
   const std::lock_guard guard{mutex_};
-  if (const auto found = countdowns_.find({key, session}); found != countdowns_.end())
+  if (const auto found = countdowns_.find(by_names::names{key, session}); found != countdowns_.end())
     found->second.until = {};
 }
 
@@ -39,7 +39,7 @@ std::vector<command::any> lease_timers::due(const rule_book& rules, const std::s
   std::vector<command::any> commands;
   for (const auto& [number, lease] : rules.leases()) {
     const bool is_held = std::ranges::count(lease.holders, node) != 0;
-    auto found = countdowns_.find({lease.key, lease.session});
+    auto found = countdowns_.find(by_names::names{lease.key, lease.session});
     if (found == countdowns_.end() && is_held) {
       const std::chrono::milliseconds timeout{lease.timeout_ms};
       const auto rest = timeout - node_loss_grace;

@@ -36,9 +36,16 @@ private:
     bool is_inherited = false; // from a lost node
   };
 
+  struct by_names {
+    using is_transparent = void;
+    using names = std::pair<std::string_view, std::string_view>;
+
+    bool operator()(const names& left, const names& right) const noexcept { return left < right; }
+  };
+
   std::mutex mutex_;
   bool has_looked_ = false; // what it holds at its first look, it held before a restart
-  std::map<std::pair<std::string, std::string>, countdown> countdowns_; // by key and session
+  std::map<std::pair<std::string, std::string>, countdown, by_names> countdowns_; // by key and session
 };
 
 } // namespace cafnode::risk

@@ -64,11 +64,16 @@ template<class Check>
 verdict for_limits(const rule_book& rules, const checked_request& request, Check check) {
   if (rules.limits().empty() || is_unchecked(request))
     return std::nullopt;
-  for (const auto scope : {scope_parts{key_prefix, request.origin.key}, scope_parts{pool_prefix, request.pool}})
-    if (const auto found = rules.limits().find(scope); found != rules.limits().end() && !scope.name.empty())
-      if (auto refused = check(found->first, found->second))
-        return refused;
-  return std::nullopt;
+  const auto first_refusal = [&check](const std::array<applied_limits, 2>& scopes) -> verdict {
+    for (const auto& each : scopes)
+      if (each.scope != nullptr)
+        if (auto refused = check(*each.scope, each))
+          return refused;
+    return std::nullopt;
+  };
+  const auto& resolved = request.resolved;
+  return resolved && resolved->rules.get() == &rules ? first_refusal(resolved->scopes)
+                                                     : first_refusal(limits_of(rules, request));
 }
 
 verdict check_origin(const rule_book& rules, std::string_view pool, const orders::order_origin& origin) {
@@ -164,8 +169,10 @@ verdict check_collar(const std::string& scope, numeric percent, const checked_re
                                   terms.price.to_string(), percent.to_string(), mark.to_string(), scope_words(scope))};
 }
 
-numeric reserved_of(const checked_request& request, const reserve& limit) {
-  return request.reserved && !CAFNODE_MUTANT(reserve_not_counted) ? request.reserved(limit) : numeric{};
+numeric reserved_of(const checked_request& request, const std::string& scope, reserve_kind kind) {
+  if (!request.reserved || CAFNODE_MUTANT(reserve_not_counted))
+    return {};
+  return request.reserved({scope, kind == reserve_kind::requests ? std::string{} : request.terms.instrument, kind});
 }
 
 checked_request changing(request_kind kind, std::string pool, const orders::intent& one) {
@@ -177,6 +184,16 @@ checked_request changing(request_kind kind, std::string pool, const orders::inte
 }
 
 } // namespace
+
+std::array<applied_limits, 2> limits_of(const rule_book& rules, const checked_request& request) {
+  const auto of = [&](scope_parts scope) -> applied_limits {
+    const auto found = rules.limits().find(scope);
+    if (found == rules.limits().end() || scope.name.empty())
+      return {};
+    return {&found->first, found->second.of(request.terms.instrument), found->second.rate};
+  };
+  return {of({key_prefix, request.origin.key}), of({pool_prefix, request.pool})};
+}
 
 orders::command::risk_evidence evidence_of(const venues::instrument_rules* listed) {
   if (listed == nullptr || !listed->unusable.empty())
@@ -240,8 +257,8 @@ verdict check_rules(const rule_book& rules, const checked_request& request) {
     return refused;
   if (auto refused = check_certainty(rules, request.pool, request.origin, request.terms))
     return refused;
-  return for_limits(rules, request, [&request](const std::string& scope, const scope_limits& all) -> verdict {
-    const auto limit = all.of(request.terms.instrument).amount;
+  return for_limits(rules, request, [&request](const std::string& scope, const applied_limits& all) -> verdict {
+    const auto limit = all.limits.amount;
     if (!limit || request.terms.amount <= *limit)
       return std::nullopt;
     return risk_refusal{refusal_reason::limit_amount,
@@ -252,17 +269,16 @@ verdict check_rules(const rule_book& rules, const checked_request& request) {
 
 bool needs_mark(const rule_book& rules, const checked_request& request) {
   return for_limits(rules, request,
-                    [&request](const std::string&, const scope_limits& all) {
-                      return wants_mark(all.of(request.terms.instrument), request) ? verdict{risk_refusal{}}
-                                                                                   : std::nullopt;
+                    [&request](const std::string&, const applied_limits& all) {
+                      return wants_mark(all.limits, request) ? verdict{risk_refusal{}} : std::nullopt;
                     })
       .has_value();
 }
 
 verdict check_prices(const rule_book& rules, const checked_request& request) {
   const auto mark = request.evidence ? request.evidence->mark : std::nullopt;
-  return for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
-    const auto limits = all.of(request.terms.instrument);
+  return for_limits(rules, request, [&](const std::string& scope, const applied_limits& all) -> verdict {
+    const auto& limits = all.limits;
     const bool can_be_valued = !limits.value || !lacks_instrument(request);
     if (!can_be_valued && !is_reducing(request))
       return risk_refusal{refusal_reason::no_instrument_data,
@@ -286,9 +302,9 @@ verdict check_prices(const rule_book& rules, const checked_request& request) {
 verdict check_position(const rule_book& rules, const checked_request& request, const exposure_source& exposure) {
   if (is_reducing(request) || (request.kind == request_kind::edit && request.growth.is_zero()))
     return std::nullopt;
-  return for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
+  return for_limits(rules, request, [&](const std::string& scope, const applied_limits& all) -> verdict {
     const auto& terms = request.terms;
-    const auto limit = all.of(terms.instrument).position;
+    const auto limit = all.limits.position;
     if (!limit)
       return std::nullopt;
     const auto key = scope.starts_with(key_prefix) ? std::string_view{request.origin.key} : std::string_view{};
@@ -296,8 +312,8 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
     if (!CAFNODE_MUTANT(position_set_unchecked))
       held.position += rules.positions().correction(scope, request.pool, terms.instrument);
     const auto worst = held.at_worst(terms.side) + request.growth;
-    const auto kept = reserved_of(
-        request, {scope, terms.instrument, terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell});
+    const auto kept =
+        reserved_of(request, scope, terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell);
     if (worst + kept <= *limit)
       return std::nullopt;
     if (worst <= *limit)
@@ -316,9 +332,9 @@ verdict check_rate(const rule_book& rules, const checked_request& request, rate_
   if (request.kind == request_kind::restore || !request.evidence || is_reducing(request))
     return std::nullopt;
   const auto at_ms = request.evidence->at_ms;
-  auto refused = for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) -> verdict {
+  auto refused = for_limits(rules, request, [&](const std::string& scope, const applied_limits& all) -> verdict {
     if (all.rate == 0 ||
-        numeric::whole(rates.left(scope, all.rate, at_ms)) > reserved_of(request, {scope, {}, reserve_kind::requests}))
+        numeric::whole(rates.left(scope, all.rate, at_ms)) > reserved_of(request, scope, reserve_kind::requests))
       return std::nullopt;
     return risk_refusal{refusal_reason::limit_rate,
                         fmt::format("{} allows {} orders and edits a second", scope_words(scope), all.rate)};
@@ -331,7 +347,7 @@ verdict check_rate(const rule_book& rules, const checked_request& request, rate_
 void count_rate(const rule_book& rules, const checked_request& request, rate_meters& rates) {
   if (!request.evidence || is_reducing(request))
     return;
-  for_limits(rules, request, [&](const std::string& scope, const scope_limits& all) {
+  for_limits(rules, request, [&](const std::string& scope, const applied_limits& all) {
     if (all.rate != 0)
       rates.count(scope, all.rate, request.evidence->at_ms);
     return verdict{};

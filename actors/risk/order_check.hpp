@@ -8,7 +8,9 @@
 #include "actors/venues/instrument.hpp"
 #include "actors/venues/refusal_reason.hpp"
 
+#include <array>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -19,6 +21,19 @@ class ledger;
 namespace cafnode::risk {
 
 enum class request_kind : std::uint8_t { place, edit, restore };
+
+/// What one scope allows in one instrument.
+struct applied_limits {
+  const std::string* scope = nullptr; // in the rule book; null: it has no limits
+  instrument_limits limits{};
+  std::uint32_t rate = 0;
+};
+
+/// The limits of a key and of its pool in one instrument, looked up once for many requests.
+struct resolved_limits {
+  std::shared_ptr<const rule_book> rules;
+  std::array<applied_limits, 2> scopes;
+};
 
 /// A request that would put an order, or new terms, on the exchange.
 struct checked_request {
@@ -34,7 +49,11 @@ struct checked_request {
   bool has_older_readers = false;
   /// How much of a limit is kept for homes, and is not this request's to use. Empty: nothing.
   std::function<base::numeric(const reserve& limit)> reserved{};
+  std::shared_ptr<const resolved_limits> resolved{}; // if null or of other rules, each check looks its limits up
 };
+
+/// Those of the request's key, then those of its pool.
+[[nodiscard]] std::array<applied_limits, 2> limits_of(const rule_book& rules, const checked_request& request);
 
 /// What the instrument list adds to the evidence. `listed` is null if the node has no list, or the list lacks it.
 [[nodiscard]] orders::command::risk_evidence evidence_of(const venues::instrument_rules* listed);

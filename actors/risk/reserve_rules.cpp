@@ -22,6 +22,7 @@ std::optional<numeric> limit_of(const rule_book& rules, const reserve& limit) {
 reserves draws_of(const checked_request& request, numeric growth) {
   const auto side = request.terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell;
   reserves draws;
+  draws.reserve(4);
   const auto add = [&](const std::string& scope) {
     draws.push_back({scope, {}, reserve_kind::requests, numeric::whole(1)});
     if (growth > numeric{})
@@ -33,18 +34,17 @@ reserves draws_of(const checked_request& request, numeric growth) {
   return draws;
 }
 
-reserves needs_of(const rule_book& rules, const checked_request& request) {
+reserves needs_of(const rule_book& rules, const checked_request& request, reserves draws) {
   // No limit refuses an order that reduces. But its fill takes room from later orders, which a successor would not
   // know.
   const bool is_reducing = request.evidence && request.evidence->is_reducing;
   if (rules.limits().empty() || (is_reducing && CAFNODE_MUTANT(reducing_without_reserve)) ||
       CAFNODE_MUTANT(ahead_without_reserve))
     return {};
-  auto needs = draws_of(request, request.growth);
-  std::erase_if(needs, [&](const reserve& each) {
+  std::erase_if(draws, [&](const reserve& each) {
     return !limit_of(rules, each) || (is_reducing && each.kind == reserve_kind::requests);
   });
-  return needs;
+  return draws;
 }
 
 std::optional<numeric> room_in(const rule_book& rules, std::string_view pool, const reserve& limit,

@@ -10,7 +10,7 @@ namespace cafnode::risk {
 [[nodiscard]] reserves draws_of(const checked_request& request, base::numeric growth);
 
 /// Those of its draws without which it would pass a limit unchecked.
-[[nodiscard]] reserves needs_of(const rule_book& rules, const checked_request& request);
+[[nodiscard]] reserves needs_of(const rule_book& rules, const checked_request& request, reserves draws);
 
 /// What the orders and fills in the log leave of that limit at this time of the exchange's clock, whatever is reserved.
 /// None: there is no such limit.

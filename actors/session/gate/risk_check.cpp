@@ -75,6 +75,8 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
   if (!outside.risk)
     return {.request = std::move(request)};
   auto rules = outside.risk->rules();
+  if (!rules->limits().empty())
+    request.resolved = limits_.of(rules, request);
   if (auto refused = risk::check_rules(*rules, request)) {
     const auto& origin = request.origin;
     // Another node has seen the lease or the key in the log, and this one has not read that far.
@@ -113,19 +115,20 @@ risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead
   const auto& key = request.origin.key;
   if (request.kind == risk::request_kind::edit && CAFNODE_MUTANT(edit_growth_free))
     request.growth = {};
+  if (may_go_ahead || counts)
+    made.draws = risk::draws_of(request, request.growth);
   // Nobody checks it after this, and the rules may have changed since the first look.
   if (may_go_ahead && !is_position_in_question(context, request) &&
       (key.empty() ||
        (counts && (has_passed || (!risk::check_rules(*rules, request) && !risk::check_prices(*rules, request)))))) {
-    const auto until_ms = permit.deadline_ms(made.lock, key, request.terms.instrument, risk::needs_of(*rules, request),
-                                             context.orders->latest_record());
+    const auto until_ms =
+        permit.deadline_ms(made.lock, key, request.terms.instrument, risk::needs_of(*rules, request, made.draws),
+                           context.orders->latest_record());
     if (until_ms >= context.exchange.ms(core_.now() + context.outside.master.way))
       made.ahead_until_ms = until_ms;
   }
-  if (counts) {
+  if (counts)
     made.block = {made.ahead_until_ms != 0, request.growth};
-    made.draws = risk::draws_of(request, request.growth);
-  }
   return made;
 }
 

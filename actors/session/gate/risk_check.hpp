@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/risk/order_check.hpp"
+#include "actors/risk/limit_cache.hpp"
 #include "actors/session/gate/gate_core.hpp"
 
 #include <mutex>
@@ -60,6 +60,7 @@ private:
   bool add_evidence(const risk::rule_book& rules, risk::checked_request& request) const;
 
   const gate_core& core_;
+  mutable risk::limit_cache limits_;
 };
 
 [[nodiscard]] order_outcome refusal_for(const risk::risk_refusal& why);

@@ -1,6 +1,6 @@
 #include "actors/orders/ledger_archive.hpp"
 #include "actors/risk/cancel_counts.hpp"
-#include "actors/risk/order_check.hpp"
+#include "actors/risk/limit_cache.hpp"
 #include "tests/actors/risk/risk_samples.hpp"
 
 namespace cafnode::risk {
@@ -62,6 +62,28 @@ TEST_CASE_FIXTURE(check_fixture, "an order needs a key that may trade in its poo
   CHECK(check(request) == "not_permitted");
   accept(rules, command::revoke_key{"maker"});
   CHECK(check(buy("1")) == "not_permitted");
+}
+
+TEST_CASE_FIXTURE(check_fixture, "limits that were looked up hold only for their rules, key and instrument") {
+  accept(rules, command::set_limits{"key:maker", "BTC", {.amount = dec("5")}});
+  const auto before = std::make_shared<const rule_book>(rules);
+  limit_cache cache;
+  auto request = buy("6");
+  const auto first = request.resolved = cache.of(before, request);
+  CHECK(check_rules(*before, request));
+  CHECK(cache.of(before, request) == first);
+  accept(rules, command::set_limits{"key:maker", "BTC", {.amount = dec("7")}});
+  CHECK(check(request) == "passes");
+  auto other = request;
+  other.origin.key = "other";
+  CHECK(cache.of(before, other)->scopes[0].scope == nullptr);
+  other = request;
+  for (std::size_t each = 0; each < limit_cache::entries_max; ++each) {
+    other.terms.instrument = std::to_string(each);
+    REQUIRE_FALSE(cache.of(before, other)->scopes[0].limits.amount);
+  }
+  CHECK(cache.of(before, request) != first); // the cache was full
+  CHECK(cache.of(std::make_shared<const rule_book>(rules), request)->scopes[0].limits.amount == dec("7"));
 }
 
 TEST_CASE_FIXTURE(check_fixture, "a halt stops its scope, and a reduce-only halt lets reduce-only orders pass") {
