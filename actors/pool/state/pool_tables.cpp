@@ -75,7 +75,8 @@ std::string pool_tables::other_pool_of(const std::string& pool, const std::strin
 }
 
 const claim_row* pool_tables::claim_of(const std::string& pool, const std::string& id) const {
-  return row_of(claims, pool + "/" + id);
+  thread_local std::string key; // keeps its memory
+  return row_of(claims, key.assign(pool).append(1, '/').append(id));
 }
 
 bool pool_tables::is_withdrawn(std::string_view id) const {

@@ -9,6 +9,7 @@
 #include "runtime/base/unknown_fields.hpp"
 
 #include <map>
+#include <unordered_map>
 
 namespace cafnode::pool {
 
@@ -159,7 +160,7 @@ struct pool_tables {
   by_name<pool_row> pools;
   by_name<node_row> nodes;
   by_name<connection_row> connections;
-  by_name<claim_row> claims; // by "POOL/ID"
+  std::unordered_map<std::string, claim_row> claims; // by "POOL/ID"
   claim_ages claim_order;
   std::map<std::uint64_t, cover_row> covers;
   std::uint64_t last_cover = 0;
