@@ -11,6 +11,7 @@ using consensus::node_role;
 const observe::channel master_log{"master"};
 
 constexpr std::chrono::milliseconds look_every{100};
+constexpr std::chrono::seconds long_watch{5}; // many turns come before its end
 
 consensus::sight sight_from(const beat_news& news) {
   const auto& role = news.role;
@@ -37,13 +38,15 @@ void log_host::wake() {
     call();
 }
 
-bool log_host::post(errand what, std::size_t bytes) {
+bool log_host::post(errand what, std::size_t bytes, std::optional<consensus::log_index> idle_until) {
   {
     const std::lock_guard guard{mutex_};
     if (errands_.size() >= errands_max || errand_bytes_ >= errand_bytes_max || !wake_)
       return false;
     errands_.push_back(std::move(what));
     errand_bytes_ += bytes;
+    if (revision_ != 0 && idle_until == revision_)
+      return true;
   }
   wake();
   return true;
@@ -103,15 +106,17 @@ void log_host::ask(consensus::wish wanted, consensus::on_answer answered) {
     answered(behind);
 }
 
+/// A watcher that has read everything asks again after each commit. That need not wake the log's thread.
 void log_host::watch(log_watch wanted) {
-  if (!post([this, wanted](base::time_point at) {
-        if (watches_.size() >= watches_max) { // the oldest may have hung up; if not, it asks again
-          const auto& oldest = watches_.front().second;
-          oldest.told(consensus::changes{{}, oldest.after});
-          watches_.erase(watches_.begin());
-        }
-        watches_.emplace_back(at + wanted.patience, wanted);
-      }))
+  const auto add = [this, wanted](base::time_point at) {
+    if (watches_.size() >= watches_max) { // the oldest may have hung up; if not, it asks again
+      const auto& oldest = watches_.front().second;
+      oldest.told(consensus::changes{{}, oldest.after});
+      watches_.erase(watches_.begin());
+    }
+    watches_.emplace_back(at + wanted.patience, wanted);
+  };
+  if (!post(add, 0, wanted.patience >= long_watch ? std::optional{wanted.after} : std::nullopt))
     wanted.told(std::nullopt);
 }
 
@@ -189,7 +194,18 @@ base::time_point log_host::take_turn() {
   if (const auto own = says(); std::exchange(said_, own) != own)
     beats_->say(role_from(own));
   show(looks);
+  note_revision();
   return serve_watches() ? now() : due;
+}
+
+/// A watch that has come during this turn may be behind now.
+void log_host::note_revision() {
+  const auto revision = values().revision();
+  std::unique_lock guard{mutex_};
+  const bool has_work = std::exchange(revision_, revision) != revision && !errands_.empty();
+  guard.unlock();
+  if (has_work)
+    wake();
 }
 
 void log_host::take_ways(std::map<link_number, way> latest) {
@@ -247,7 +263,7 @@ void log_host::show(bool is_due) {
   inputs_.on_change(status, std::get<node_role>(before), is_takeover);
 }
 
-/// A few pages a turn: the same thread renews the lease. True: there may be more.
+/// A few pages a turn: the same thread renews the lease. True: there is more.
 bool log_host::serve_watches() {
   constexpr int pages_max = 4;
   int pages = 0;
@@ -261,7 +277,7 @@ bool log_host::serve_watches() {
       std::exchange(one.told, nullptr)(std::move(page));
   }
   std::erase_if(watches_, [](const auto& each) { return !each.second.told; });
-  return pages != 0;
+  return std::ranges::any_of(watches_, [&values](const auto& each) { return each.second.after < values.revision(); });
 }
 
 // -- what the backend does --------------------------------------------------------------------------------------------

@@ -74,13 +74,15 @@ private:
     beat_news news;
   };
 
-  bool post(errand what, std::size_t bytes = 0);
+  /// If the log is not beyond `idle_until`, the work waits for a turn that has another cause.
+  bool post(errand what, std::size_t bytes = 0, std::optional<consensus::log_index> idle_until = {});
   [[nodiscard]] base::time_point take_turn();
   void take_ways(std::map<link_number, way> latest);
   void look_around();
   void show(bool is_due);
   void fall_silent();
   [[nodiscard]] bool serve_watches();
+  void note_revision();
   void fail(const std::string& why);
 
   log_inputs inputs_;
@@ -92,6 +94,7 @@ private:
   std::map<link_number, way> links_;
   bool have_links_changed_ = false;
   bool is_woken_ = false;
+  consensus::log_index revision_ = 0; // as of the last turn
   std::function<void()> wake_;
 
   std::uint64_t keeper_ = 0;

@@ -86,3 +86,29 @@ SCENARIO("so are those who watch, and each of them hears of the next change") {
   CHECK(refused == 1);
   CHECK(told == cluster::log_desk::watches_max);
 }
+
+SCENARIO("a watcher that has read everything does not wake the keeper, and misses no change") {
+  lone_desk node;
+  int wakes = 0;
+  node.desk.open(1, node, [&wakes] { ++wakes; });
+  consensus::log_index read = 0;
+  const auto watch = [&](consensus::log_index after) {
+    node.desk.watch({after, "a", 10s, [&read](const auto& page) { read = page->resume; }});
+  };
+  const auto write = [&node] {
+    node.desk.ask({consensus::act::write, {}, {0, "a", "1"}}, [](const auto&) {});
+    node.work_for(20ms);
+  };
+  watch(0);
+  write();
+  const auto first = read;
+  REQUIRE(first != 0);
+  wakes = 0;
+  watch(first);
+  CHECK(wakes == 0);
+  write();
+  CHECK(read > first);
+  wakes = 0;
+  watch(first);
+  CHECK(wakes == 1);
+}
