@@ -49,11 +49,14 @@ std::optional<session::order_share> order_quota_of(const keeper_context& at, con
     return std::nullopt;
   const auto offer = std::ranges::find_if(at.offers, [&](const auto& each) { return each.spec.account == account; });
   const auto share = own->share_of(orders_of(account));
+  // Where the exchange counts requests in windows, there is nothing to save.
+  const bool sizes_bucket =
+      lends_credits(at.tables(), account) || (offer != at.offers.end() && !offer->spec.limits.rules.empty());
   if (offer == at.offers.end() || !has_spare_slots(at, *offer))
-    return session::order_share{share, false};
+    return session::order_share{share, false, sizes_bucket};
   const auto kept =
       std::min(share, held_back(at, *offer)); // a small share has its one slot, and times are scaled by it
-  return session::order_share{std::max(share - kept, kept), true};
+  return session::order_share{std::max(share - kept, kept), true, sizes_bucket};
 }
 
 std::vector<command::grant> order_grants(const keeper_context& at) {

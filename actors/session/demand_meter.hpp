@@ -11,6 +11,7 @@ namespace cafnode::session {
 class demand_meter {
 public:
   static constexpr std::chrono::seconds window{5};
+  static constexpr std::int64_t unhindered_max = 950; // so that all of the rate stands for a wait
 
   void count(bool is_taken, base::time_point now) noexcept {
     roll(now);
@@ -24,7 +25,7 @@ public:
     roll(now);
     const auto used =
         std::max(current_, before_) * 1'000'000 / (window.count() * std::max<std::int64_t>(per_kilosecond, 1));
-    return now < short_until_ ? 1000 : static_cast<std::uint32_t>(std::min<std::int64_t>(2 * used, 1000));
+    return now < short_until_ ? 1000 : static_cast<std::uint32_t>(std::min<std::int64_t>(2 * used, unhindered_max));
   }
 
 private:

@@ -108,7 +108,11 @@ std::uint32_t rate_budget::demand(base::time_point now) {
   const std::lock_guard guard{mutex_};
   const auto by_credits = 1000 * whole_.matching.per_second;
   const auto by_rules = endpoint_budget::per_kilosecond(whole_.rules, venues::endpoint_place);
-  return demand_.permille(by_rules != 0 ? std::min(by_rules, by_credits) : by_credits, latest(now));
+  const auto used = demand_.permille(by_rules != 0 ? std::min(by_rules, by_credits) : by_credits, latest(now));
+  const auto full = limits_.matching.pool;
+  const bool saves =
+      whole_.rules.empty() && !order_share_.sizes_bucket && matching_.available(latest_) < full - full / 10;
+  return saves ? std::max(used, std::min<std::uint32_t>(leased_, demand_meter::unhindered_max)) : used;
 }
 
 /// A node that is alone sends no orders, so all of `matching` is for its cancels.
@@ -117,7 +121,8 @@ void rate_budget::resize(base::time_point now) const {
   share_ = is_alone_ ? floor_ : leased_;
   const auto matching_share = is_alone_ ? std::max(floor_, cancels_.alone) : order_share_.leased;
   limits_ = pools_of(whole_, share_);
-  limits_.matching = pools_of(whole_, matching_share).matching;
+  if (is_alone_ || order_share_.sizes_bucket)
+    limits_.matching = pools_of(whole_, matching_share).matching;
   endpoints_.share(is_alone_ ? floor_ : order_share_.leased, now, order_share_.rounds_up);
   cancel_endpoints_.share(is_alone_ ? cancels_.alone : cancels_.leased, now, cancels_.rounds_up);
   matching_.resize(limits_.matching, now, std::max(matching_share, 1U));
@@ -353,7 +358,7 @@ std::int64_t rate_budget::requests_left(venues::endpoint what, base::time_point 
 std::int64_t rate_budget::requests_left_of_all(venues::endpoint what, base::time_point now) const {
   const auto left = requests_left(what, now);
   const std::lock_guard guard{mutex_};
-  return left * 1000 / std::max(order_share_.leased, 1U);
+  return left * 1000 / std::max(order_share_.sizes_bucket ? order_share_.leased : leased_, 1U);
 }
 
 std::int64_t rate_budget::matching_left(base::time_point now) const {

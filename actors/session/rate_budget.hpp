@@ -49,7 +49,8 @@ struct cancel_share {
 /// Where cancels have no limit of their own, they spend from this too.
 struct order_share {
   std::uint32_t leased = 0;
-  bool rounds_up = false; // see endpoint_budget::share
+  bool rounds_up = false;    // see endpoint_budget::share
+  bool sizes_bucket = false; // else it sets only the refill, and the node saves credits up to its usual share
 };
 
 /// The pools of a share of `whole`: none so small that a request does not fit. The refills are left as they are.
@@ -77,7 +78,7 @@ public:
   void hold_share(std::uint32_t share, base::time_point until, std::uint32_t floor, base::time_point now,
                   std::optional<cancel_share> cancels = {}, std::optional<order_share> orders = {});
 
-  /// The share for orders that this node could use: see demand_meter.
+  /// The share for orders that this node could use: see demand_meter. While it saves credits, at least its usual share.
   [[nodiscard]] std::uint32_t demand(base::time_point now);
 
   /// One request that makes or changes an order: leaves the reserve alone.

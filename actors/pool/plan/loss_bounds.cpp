@@ -50,7 +50,7 @@ struct inheritance {
 };
 
 /// The time that the credits take, from full pools or from empty ones.
-loss_bound paid(const pool_spec& pool, std::uint32_t share, std::uint32_t order_share, const inheritance& gets,
+loss_bound paid(const pool_spec& pool, std::uint32_t share, session::order_share of_orders, const inheritance& gets,
                 bool is_at_rest, const venue_terms& terms) {
   const auto own = session::pools_of(pool.limits, share);
   const auto wait = [&](const base::token_bucket_config& of, std::int64_t cost) {
@@ -70,10 +70,11 @@ loss_bound paid(const pool_spec& pool, std::uint32_t share, std::uint32_t order_
   const auto ruled = terms.places_per_kilosecond * std::max(share, 1U);
   const microseconds by_rule{ruled != 0 ? gets.load.orders * 1'000'000'000'000 / ruled : 0};
   auto matching = own.matching;
-  matching.pool = session::pools_of(pool.limits, std::min(share, order_share)).matching.pool;
+  if (of_orders.sizes_bucket)
+    matching.pool = session::pools_of(pool.limits, std::min(share, of_orders.leased)).matching.pool;
   const auto placing = std::max(wait(matching, gets.load.orders + reserve), by_rule);
   // What it has lent to a busy node comes back when it is short itself, at the latest with the shares of the lost.
-  const auto lent = order_share < share && placing > microseconds{} ? gets.later : microseconds{};
+  const auto lent = of_orders.leased < share && placing > microseconds{} ? gets.later : microseconds{};
   return {sooner(proven), lent + sooner(proven + placing)};
 }
 
@@ -148,6 +149,8 @@ std::optional<loss_bounds> plain_bounds(const pool_state& state, const lookout& 
   for (auto& [name, gets] : heirs) {
     const auto& node = tables.nodes.at(name);
     const auto& way = *node.reach_of(pool.exchange);
+    const session::order_share of_orders{tables.order_share_of(node, pool.account), false,
+                                         lends_credits(tables, pool.account) || terms.places_per_kilosecond != 0};
     const microseconds trip{way.round_trip_us + way.jitter_us}, voters{node.said.voter_trip_us},
         lease{node.said.master_lease_us};
     const auto commit = std::max(2 * voters, microseconds{node.said.commit_us}) + lease / 5;
@@ -163,11 +166,10 @@ std::optional<loss_bounds> plain_bounds(const pool_state& state, const lookout& 
       const auto trips =
           waves * terms.costs.setup_trips + 1 + (terms.adopts ? more_pages : load.pages) + lookups / asked_at_once;
       const auto asking = notice + (2 * waves - 1) * commit + trips * trip + own_work + rows * work_of_row;
-      raise(
-          is_at_rest ? worst.at_rest : worst.at_worst,
-          paid(pool, node.share_of(pool.account), tables.order_share_of(node, pool.account), proves, is_at_rest, terms),
-          is_at_rest ? asking : asking + unheard,
-          (1 + load.orders / asked_at_once) * (terms.cancels_absent && !is_at_rest ? 2 * round : round));
+      raise(is_at_rest ? worst.at_rest : worst.at_worst,
+            paid(pool, node.share_of(pool.account), of_orders, proves, is_at_rest, terms),
+            is_at_rest ? asking : asking + unheard,
+            (1 + load.orders / asked_at_once) * (terms.cancels_absent && !is_at_rest ? 2 * round : round));
     }
   }
   return worst;

@@ -98,7 +98,12 @@ std::vector<command::grant> next_order_grants(const pool_tables& tables, const l
                                               const std::string& account, std::uint32_t least) {
   constexpr std::uint32_t by_rounding = 2;
   auto parts = parts_in(tables, seen, account);
-  const auto wants_more = [&](const node_row& node) { return node.said.demand_of(account) > node.share_of(account); };
+  // A node that has lent its rate is slower to take over. So only a wait starts the lending.
+  const auto wants_more = [&](const node_row& node) {
+    const auto demand = node.said.demand_of(account);
+    const auto usual = node.share_of(account);
+    return demand > usual && (demand == 1000 || tables.order_share_of(node, account) > usual + by_rounding);
+  };
   std::uint32_t busy = 0;
   std::uint32_t unused = 0;
   for (auto& [name, part] : parts) {
@@ -117,6 +122,13 @@ std::vector<command::grant> next_order_grants(const pool_tables& tables, const l
   std::vector<command::grant> grants;
   deal(tables, orders_of(account), parts, by_rounding, grants);
   return grants;
+}
+
+bool lends_credits(const pool_tables& tables, std::string_view account) {
+  return std::ranges::any_of(tables.pools, [account](const auto& each) {
+    const auto& pool = each.second.spec;
+    return pool.account == account && pool.count != 0 && is_direct(pool);
+  });
 }
 
 std::string cancels_of(std::string_view account) {

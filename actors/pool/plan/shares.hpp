@@ -14,10 +14,15 @@ namespace cafnode::pool {
 /// that has said so, or its lease is over. Pure.
 [[nodiscard]] std::vector<command::grant> next_grants(const pool_tables& tables, const lookout& seen);
 
-/// As `next_grants`, for `orders_of(account)`. While a node wants more than its share of the account, it gets what the
-/// others leave unused. Those keep the floors of their shares, and `least` where their shares have that much.
+/// As `next_grants`, for `orders_of(account)`. A node whose requests wait gets what the others leave unused, for as
+/// long as it wants more than its share of the account. Those keep the floors of their shares, and `least` where their
+/// shares have that much.
 [[nodiscard]] std::vector<command::grant> next_order_grants(const pool_tables& tables, const lookout& seen,
                                                             const std::string& account, std::uint32_t least);
+
+/// Whether a node that lends its rate for orders also gives up its saved credits. It keeps them for a takeover, unless
+/// the home of a direct pool needs them for its bursts.
+[[nodiscard]] bool lends_credits(const pool_tables& tables, std::string_view account);
 
 /// The name under which an account's limits for cancels are dealt out, where they follow the orders.
 [[nodiscard]] std::string cancels_of(std::string_view account);

@@ -156,4 +156,13 @@ TEST_CASE_FIXTURE(demand_rig, "a busy node gets the order rate that the others l
   CHECK(share_at("c1") == 333);
 }
 
+TEST_CASE_FIXTURE(demand_rig, "only a wait starts lending, and use keeps it up") {
+  for (const auto& [demand, is_lent] :
+       {std::pair{950U, false}, {1'000U, true}, {600U, true}, {300U, false}, {600U, false}}) {
+    up["a1"].demands = {{spec.account, demand}};
+    deal();
+    CHECK((share_at("b1") < 330) == is_lent);
+  }
+}
+
 } // namespace cafnode::pool

@@ -224,3 +224,19 @@ SCENARIO("the requests that are left leave out the reserve, and go by the fulles
   CHECK(budget.requests_left(venues::endpoint_edit, time_point{900ms}) == 1);
   CHECK(budget.requests_left(venues::endpoint_edit, time_point{2s}) == 2);
 }
+
+SCENARIO("a node that lends its rate keeps its saved credits, and wants the rate back until it has saved them again") {
+  using cafnode::session::order_share;
+  rate_budget budget{{{20, 5}, {1000, 100}, 20}, long_ago};
+  budget.hold_share(300, time_point{1h}, 60, time_point{}, {}, order_share{60});
+  CHECK(budget.matching_left(time_point{}) == 6);
+  CHECK(budget.demand(time_point{}) == 0);
+  REQUIRE(budget.take_order(time_point{}));
+  budget.answered({1, 0, 0}, time_point{});
+  CHECK(budget.demand(time_point{3s}) == 300);
+  CHECK(budget.demand(time_point{4s}) < 100);
+  budget.hold_share(300, time_point{1h}, 60, time_point{5s}, {}, order_share{60, false, true});
+  CHECK(budget.matching_left(time_point{5s}) == 1);
+  budget.hold_share(300, time_point{1h}, 60, time_point{5s}, {}, order_share{880});
+  CHECK(budget.matching_left(time_point{1min}) == 6);
+}
