@@ -9,7 +9,7 @@ cafnode_module(gateway PRECOMPILED caf
     client_socket.hpp directory.hpp event_loop.hpp gateway.hpp gateway_context.hpp market/exchange_market.hpp
     market/exchange_read.hpp market/exchange_source.hpp market/market_json.hpp market/market_service.hpp
     market/order_book.hpp market/read_cache.hpp market/relay_source.hpp market/topic.hpp market/topic_table.hpp
-    native/native_call.hpp native/native_json.hpp native/native_socket.hpp
+    native/native_call.hpp native/native_json.hpp native/native_socket.hpp slot_table.hpp
     native/position_notices.hpp operator_routes.hpp order_entry.hpp
     rpc/credentials.hpp rpc/json.hpp rpc/params.hpp rpc/request.hpp shadow/http_input.hpp shadow/shadow_api.hpp
     shadow/shadow_call.hpp shadow/shadow_json.hpp

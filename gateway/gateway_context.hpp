@@ -7,8 +7,10 @@
 #include "gateway/directory.hpp"
 #include "gateway/early_orders.hpp"
 #include "gateway/market/market_service.hpp"
+#include "gateway/native/rpc_responder.hpp"
 #include "gateway/order_entry.hpp"
 #include "gateway/refused_logins.hpp"
+#include "gateway/slot_table.hpp"
 #include "gateway/status_board.hpp"
 #include "gateway/wait_table.hpp"
 
@@ -38,6 +40,15 @@ struct gateway_inputs {
   std::function<void(observe::event)> publish{}; // of refused logins; may be empty
 };
 
+/// An order, an edit or a cancel of the native API, until its response.
+struct open_order_request {
+  rpc_responder respond;
+  std::string pool;
+  std::string keyed_id;
+  std::string instrument; // of a new order
+  bool is_cancel = false;
+};
+
 /// What the sockets and the requests of one gateway share. Of its thread.
 struct gateway_context {
   gateway_context(gateway_inputs given, relay_finder find_relay);
@@ -61,6 +72,7 @@ struct gateway_context {
   directory names;
   market_service market;
   early_orders early;
+  slot_table<open_order_request> open_requests;
   order_entry orders;
   wait_table waits{loop};
   status_board status;

@@ -111,31 +111,43 @@ rpc_error error_with_hint(gateway_context& context, const session::order_outcome
   return error;
 }
 
-/// Takes the response over from `call`, and gives the order as it is after the request. `instrument` is that of a new
-/// order.
-on_outcome answering(native_call& call, std::string pool, std::string keyed_id, std::string instrument = {},
-                     bool is_cancel = false) {
-  return [&context = call.context(), respond = std::move(call.respond), pool = std::move(pool),
-          id = std::move(keyed_id), instrument = std::move(instrument),
-          is_cancel](const session::order_outcome& outcome) {
-    auto order = outcome.view                                   ? std::optional{*outcome.view}
-                 : outcome.outcome == session::outcome::refused ? std::nullopt
-                                                                : context.names.find_order(pool, id);
-    const bool is_taken = is_cancel && order && (order->is_cancelling || order->status > orders::order_status::filled);
-    if (outcome.outcome != session::outcome::done && !is_taken)
-      return respond(base::failure{error_with_hint(context, outcome, pool, id, instrument)});
-    constexpr std::size_t usual_bytes = 640;
-    json_writer out;
-    out.reserve(usual_bytes);
-    out.open_object().key("order");
-    if (order) {
-      overlay(*order, outcome.order);
-      write_order(out, *order, pool);
-      write_version(out, *order);
-    } else {
-      out.null();
-    }
-    respond(finished(out));
+/// The order as it is after the request.
+rpc_reply reply_to(gateway_context& context, const open_order_request& asked, const session::order_outcome& outcome) {
+  auto order = outcome.view                                   ? std::optional{*outcome.view}
+               : outcome.outcome == session::outcome::refused ? std::nullopt
+                                                              : context.names.find_order(asked.pool, asked.keyed_id);
+  const bool is_taken =
+      asked.is_cancel && order && (order->is_cancelling || order->status > orders::order_status::filled);
+  if (outcome.outcome != session::outcome::done && !is_taken)
+    return base::failure{error_with_hint(context, outcome, asked.pool, asked.keyed_id, asked.instrument)};
+  constexpr std::size_t usual_bytes = 640;
+  json_writer out;
+  out.reserve(usual_bytes);
+  out.open_object().key("order");
+  if (order) {
+    overlay(*order, outcome.order);
+    write_order(out, *order, asked.pool);
+    write_version(out, *order);
+  } else {
+    out.null();
+  }
+  return finished(out);
+}
+
+/// Takes the response over from `call`. `instrument` is that of a new order.
+on_outcome answering(native_call& call, const std::string& pool, const std::string& keyed_id,
+                     const std::string& instrument = {}, bool is_cancel = false) {
+  auto& context = call.context();
+  auto& slot = context.open_requests.take();
+  slot.respond = std::move(call.respond);
+  slot.pool = pool;
+  slot.keyed_id = keyed_id;
+  slot.instrument = instrument;
+  slot.is_cancel = is_cancel;
+  return [&context, &slot](const session::order_outcome& outcome) {
+    const auto respond = std::move(slot.respond);
+    respond(reply_to(context, slot, outcome));
+    context.open_requests.give_back(slot);
   };
 }
 

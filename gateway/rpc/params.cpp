@@ -11,6 +11,11 @@ namespace {
 
 constexpr std::size_t params_max = 64;
 
+/// Two names may have the same.
+std::uint64_t bit_of(std::string_view name) noexcept {
+  return std::uint64_t{1} << (name.empty() ? 0 : (5 * name.size() + static_cast<unsigned char>(name.front())) % 64);
+}
+
 bool is_scalar(const json& value) {
   return value.is(json::kind::string) || value.is(json::kind::number);
 }
@@ -34,14 +39,20 @@ params::params(std::span<const param> members) : members_{members} {
 }
 
 void params::check_names() {
-  if (members_.size() > params_max)
+  if (members_.size() > params_max) {
+    name_bits_ = UINT64_MAX;
     return fail("params", fmt::format("has more than {} members", params_max));
-  for (auto at = members_.begin(); at != members_.end(); ++at)
-    if (std::ranges::find(members_.begin(), at, at->name, &param::name) != at)
+  }
+  for (auto at = members_.begin(); at != members_.end(); ++at) {
+    if ((name_bits_ & bit_of(at->name)) != 0 && std::ranges::find(members_.begin(), at, at->name, &param::name) != at)
       fail(control::shown(at->name), "is there twice");
+    name_bits_ |= bit_of(at->name);
+  }
 }
 
 const param* params::take(std::string_view name) {
+  if ((name_bits_ & bit_of(name)) == 0)
+    return nullptr;
   const param* found = nullptr;
   for (const auto& each : members_.first(std::min(members_.size(), params_max)))
     if (each.name.size() == name.size() && (name.empty() || each.name[0] == name[0]) && each.name == name) {

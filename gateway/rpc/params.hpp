@@ -94,7 +94,8 @@ private:
 
   std::vector<param> of_object_;
   std::span<const param> members_;
-  std::uint64_t taken_ = 0; // a bit for each member
+  std::uint64_t name_bits_ = 0; // tells at once of most absent names
+  std::uint64_t taken_ = 0;     // a bit for each member
   std::optional<param_fault> fault_;
 };
 
