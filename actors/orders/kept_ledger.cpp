@@ -78,7 +78,7 @@ void kept_ledger::publish_placed() {
     records_->stream()->follow(book_, connection(), command::place{}, {true, std::exchange(unpublished_, 0)});
 }
 
-std::string kept_ledger::place(const command::place& what, applied& done, bool leaves_ahead) {
+std::string kept_ledger::place(command::place what, applied& done, bool leaves_ahead) {
   const auto claim = what.id.empty() ? std::unique_lock<std::mutex>{} : records_->claim();
   if (claim.owns_lock())
     if (const auto* other = records_->holder_of(what.id, *this); other != nullptr)
@@ -87,7 +87,8 @@ std::string kept_ledger::place(const command::place& what, applied& done, bool l
   if (auto why = book_.why_not(what); !why.empty())
     return why;
   const bool has_stream = records_->stream() != nullptr;
-  done = apply(leaves_ahead ? command::any{command::place_ahead{what}} : command::any{what}, has_stream);
+  done = apply(leaves_ahead ? command::any{command::place_ahead{std::move(what)}} : command::any{std::move(what)},
+               has_stream);
   if (has_stream)
     base::deferred_work::defer([this, owner = records_->shared_from_this()] {
       const std::lock_guard writing{writing_};

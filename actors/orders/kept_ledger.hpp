@@ -36,7 +36,7 @@ public:
 
   /// Takes in a new intent. Its user's id stands for one order of the node, whichever connection has it. The text is
   /// why not; empty: it is in, and `done` says as what. Its event may follow as base::deferred_work.
-  [[nodiscard]] std::string place(const command::place& what, applied& done, bool leaves_ahead = false);
+  [[nodiscard]] std::string place(command::place what, applied& done, bool leaves_ahead = false);
 
   /// Nothing is written: each node of a cluster does so at the same entry of the log.
   void skip_numbers(std::uint64_t count) {

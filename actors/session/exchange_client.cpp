@@ -176,7 +176,10 @@ void exchange_client::handle(const venues::test_requested&) {
   }
   process::tell(*this, manager_, test_request_seen{});
   // A manager that is up but stuck must not cost the connection. Mostly it has answered when deferred work runs.
-  base::deferred_work::defer([this, alive = caf::strong_actor_ptr{ctrl()}] {
+  if (std::exchange(deferring_self_, ctrl()))
+    return;
+  base::deferred_work::defer([this] {
+    const auto alive = std::move(deferring_self_);
     if (links_ && context_->answers.waits())
       answer_timer_ = after(context_->config.heartbeat.answer_deadline, [this] { answer_now(true); });
   });

@@ -205,7 +205,8 @@ private:
   bool resumed_ = false;                               // the machine has everything subscribed
   frame_role role_ = frame_role::news;                 // of the frame that is being read
   process::timer answer_timer_;
-  base::time_point got_on_at_{}; // when something last happened in this phase
+  caf::strong_actor_ptr deferring_self_; // until deferred work has run; a closure with it would be allocated
+  base::time_point got_on_at_{};         // when something last happened in this phase
   process::timer phase_timer_;
   bool held_ = false;         // waits after a refusal of its predecessor
   process::timer turn_timer_; // until the next look at the budget, or until the turn is given back

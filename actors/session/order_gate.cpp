@@ -5,6 +5,7 @@
 #include "actors/session/gate/outcomes.hpp"
 #include "actors/session/gate/position_monitor.hpp"
 #include "actors/session/gate/reconciler.hpp"
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -75,7 +76,7 @@ caf::behavior order_gate::behave() {
       promise.deliver(*wrong);
     else
       parts_->admission.ask(std::forward<decltype(wanted)>(wanted), promise);
-    refresh_counters();
+    refresh_counters_later();
     return promise;
   };
   return {
@@ -189,7 +190,7 @@ void order_gate::attend() {
   is.admission.serve();
   attends_ = false;
   is.reconciler.announce();
-  refresh_counters();
+  refresh_counters_later();
 }
 
 void order_gate::look() {
@@ -205,6 +206,17 @@ void order_gate::look() {
   parts_->positions.compare();
   if (parts_->reconciler.check_stream())
     attend();
+}
+
+void order_gate::refresh_counters_later() {
+  // An ended gate may have no owner left to keep it alive.
+  if (!context_->gate || is_replaced(*context_, *this))
+    return refresh_counters();
+  if (!std::exchange(deferring_self_, ctrl()))
+    base::deferred_work::defer([this] {
+      const auto alive = std::move(deferring_self_);
+      refresh_counters();
+    });
 }
 
 void order_gate::refresh_counters() {

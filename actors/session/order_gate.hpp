@@ -42,10 +42,13 @@ private:
   void look();
   void end_if_idle();
   void tell_if_drained();
+  /// Behind the writes of this cycle, and once for all its messages.
+  void refresh_counters_later();
   void refresh_counters();
 
   std::shared_ptr<session_context> context_;
   std::unique_ptr<parts> parts_;
+  caf::strong_actor_ptr deferring_self_; // until that has run
   bool attends_ = false;
   bool drains_ = false; // the client waits for orders_drained
   process::timer look_timer_;

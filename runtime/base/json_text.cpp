@@ -123,7 +123,11 @@ std::size_t utf8_length(std::string_view text) noexcept {
 }
 
 bool is_utf8(std::string_view text) noexcept {
-  text.remove_prefix(plain_bytes(text));
+  constexpr auto word = sizeof(std::uint64_t);
+  const auto plain = plain_bytes(text);
+  if (plain != 0 && text.size() - plain < word && plain_bytes(text.substr(text.size() - word)) != 0)
+    return true; // the last word covers the rest
+  text.remove_prefix(plain);
   while (!text.empty()) {
     const auto length = utf8_length(text);
     if (length == 0)

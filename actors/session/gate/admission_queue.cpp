@@ -440,8 +440,8 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
   if (leaves_ahead && what.block)
     what.block->shows_label = wanted.needs_label;
   orders::applied taken;
-  if (auto why = context.orders->place(what, taken, leaves_ahead); !why.empty()) {
-    const bool is_full = !core_.book().why_not({{}, what.terms}).empty();
+  if (auto why = context.orders->place(std::move(what), taken, leaves_ahead); !why.empty()) {
+    const bool is_full = !core_.book().why_not({{}, terms_of(wanted)}).empty();
     return refuse(is_full ? refusal_reason::too_many_orders : refusal_reason::id_taken, std::move(why));
   }
   risk_.written(std::move(cleared));

@@ -7,10 +7,13 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 namespace cafnode::deribit {
 
 namespace {
+
+using namespace std::string_view_literals;
 
 constexpr std::size_t frame_bytes_usual = 4096;
 
@@ -29,12 +32,13 @@ std::string_view word_of(venues::time_in_force tif) noexcept {
 }
 
 /// `post_only` has two documented defaults, so it is always sent. Spot orders may not name `reduce_only`.
-void write_flags(frame_writer& to, bool post_only, bool reduce_only) {
-  to.flag("post_only", post_only);
-  if (post_only)
-    to.flag("reject_post_only", true);
+std::string_view finish_with_flags(frame_writer& to, bool post_only, bool reduce_only, std::int64_t valid_until_ms) {
+  to.raw(post_only ? R"(,"post_only":true,"reject_post_only":true)"sv : R"(,"post_only":false)"sv);
   if (reduce_only)
-    to.flag("reduce_only", true);
+    to.raw(R"(,"reduce_only":true)");
+  if (valid_until_ms != 0)
+    to.whole("valid_until", valid_until_ms);
+  return to.finish();
 }
 
 } // namespace
@@ -43,16 +47,35 @@ frame_writer::frame_writer() {
   frame_.reserve(frame_bytes_usual);
 }
 
+frame_writer& frame_writer::start(venues::request_id id) {
+  frame_.clear();
+  raw(R"({"jsonrpc":"2.0","id":)");
+  digits(id);
+  first_ = false;
+  return *this;
+}
+
+frame_writer& frame_writer::raw(std::string_view json) {
+  frame_.append(json);
+  return *this;
+}
+
+frame_writer& frame_writer::value(std::string_view text) {
+  quoted(text);
+  return *this;
+}
+
+frame_writer& frame_writer::value(base::numeric number) {
+  std::array<char, base::numeric_chars_max> text{};
+  return raw({text.data(), base::write_numeric(text.data(), number)});
+}
+
 std::string_view frame_writer::bare(venues::request_id id, std::string_view behind_id) {
-  frame_.assign(R"({"jsonrpc":"2.0","id":)");
-  digits(id, 1);
-  return frame_.append(behind_id);
+  return start(id).raw(behind_id).frame_;
 }
 
 void frame_writer::begin(venues::request_id id, request_kind kind) {
-  frame_.assign(R"({"jsonrpc":"2.0","id":)");
-  digits(id, 1);
-  frame_.append(R"(,"method":")").append(method_of(kind)).append(R"(","params":{)");
+  start(id).raw(R"(,"method":")").raw(method_of(kind)).raw(R"(","params":{)");
   first_ = true;
 }
 
@@ -63,15 +86,14 @@ void frame_writer::text(std::string_view name, std::string_view value) {
 
 void frame_writer::number(std::string_view name, base::numeric value) {
   key(name);
-  std::array<char, base::numeric_chars_max> text{};
-  frame_.append(text.data(), static_cast<std::size_t>(base::write_numeric(text.data(), value) - text.data()));
+  this->value(value);
 }
 
 void frame_writer::whole(std::string_view name, std::int64_t value) {
   key(name);
   if (value < 0)
     frame_.push_back('-');
-  digits(value < 0 ? 0 - static_cast<std::uint64_t>(value) : static_cast<std::uint64_t>(value), 1);
+  digits(value < 0 ? 0 - static_cast<std::uint64_t>(value) : static_cast<std::uint64_t>(value));
 }
 
 void frame_writer::flag(std::string_view name, bool value) {
@@ -122,42 +144,31 @@ void frame_writer::quoted(std::string_view value) {
   frame_.push_back('"');
 }
 
-void frame_writer::digits(std::uint64_t value, int places_min) {
+void frame_writer::digits(std::uint64_t value) {
   std::array<char, 20> text{};
-  std::size_t count = 0;
-  for (; value != 0 || static_cast<int>(count) < places_min; value /= 10)
-    text[text.size() - ++count] = static_cast<char>('0' + value % 10);
-  frame_.append(text.end() - count, count);
+  raw({text.data(), std::to_chars(text.begin(), text.end(), value).ptr});
 }
 
 std::string_view write_place(frame_writer& to, venues::request_id id, const venues::order_request& order) {
-  const bool limit = order.kind == venues::order_kind::limit;
-  to.begin(id, order.side == venues::side::buy ? request_kind::buy : request_kind::sell);
-  to.text("instrument_name", order.instrument);
-  to.number("amount", order.amount);
-  to.text("type", limit ? "limit" : "market");
+  to.start(id).raw(order.side == venues::side::buy ? R"(,"method":"private/buy","params":{"instrument_name":)"sv
+                                                   : R"(,"method":"private/sell","params":{"instrument_name":)"sv);
+  to.value(order.instrument).raw(R"(,"amount":)").value(order.amount);
   // A market order is refused with a price, or with a time in force.
-  if (limit) {
-    to.number("price", order.price);
-    to.text("time_in_force", word_of(order.tif));
+  if (order.kind == venues::order_kind::limit) {
+    to.raw(R"(,"type":"limit","price":)").value(order.price);
+    to.raw(R"(,"time_in_force":")").raw(word_of(order.tif)).raw("\"");
+  } else {
+    to.raw(R"(,"type":"market")");
   }
   if (!order.label.empty())
-    to.text("label", order.label);
-  write_flags(to, order.post_only, order.reduce_only);
-  if (order.valid_until_ms != 0)
-    to.whole("valid_until", order.valid_until_ms);
-  return to.finish();
+    to.raw(R"(,"label":)").value(order.label);
+  return finish_with_flags(to, order.post_only, order.reduce_only, order.valid_until_ms);
 }
 
 std::string_view write_edit(frame_writer& to, venues::request_id id, const venues::edit_request& change) {
-  to.begin(id, request_kind::edit);
-  to.text("order_id", change.order_id);
-  to.number("amount", change.amount);
-  to.number("price", change.price);
-  write_flags(to, change.post_only, change.reduce_only);
-  if (change.valid_until_ms != 0)
-    to.whole("valid_until", change.valid_until_ms);
-  return to.finish();
+  to.start(id).raw(R"(,"method":"private/edit","params":{"order_id":)").value(change.order_id);
+  to.raw(R"(,"amount":)").value(change.amount).raw(R"(,"price":)").value(change.price);
+  return finish_with_flags(to, change.post_only, change.reduce_only, change.valid_until_ms);
 }
 
 std::string_view write_subscriptions(frame_writer& to, venues::request_id id, request_kind kind,

@@ -27,6 +27,12 @@ public:
   void flag(std::string_view key, bool value);
   void texts(std::string_view key, std::span<const std::string_view> values);
 
+  // For orders and edits: prepared JSON, and the values between its parts.
+  frame_writer& start(venues::request_id id);
+  frame_writer& raw(std::string_view json);
+  frame_writer& value(std::string_view text);
+  frame_writer& value(base::numeric number);
+
   /// Ends the request. The frame stands until the next `begin`.
   [[nodiscard]] std::string_view finish();
 
@@ -36,7 +42,7 @@ public:
 private:
   void key(std::string_view name);
   void quoted(std::string_view value);
-  void digits(std::uint64_t value, int places_min);
+  void digits(std::uint64_t value);
 
   base::wiped_text frame_;
   bool first_ = true;
