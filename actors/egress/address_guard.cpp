@@ -231,6 +231,8 @@ public:
 
   void read_next() override { link_->read_next(); }
 
+  void read_backlog() override { link_->read_backlog(); }
+
   [[nodiscard]] std::string_view frame() const noexcept override { return link_->frame(); }
 
   bool send(std::string_view text) override { return link_->send(text); }

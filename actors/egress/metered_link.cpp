@@ -38,6 +38,11 @@ public:
       link_->read_next();
   }
 
+  void read_backlog() override {
+    if (is_open_ && !is_over_)
+      link_->read_backlog();
+  }
+
   [[nodiscard]] std::string_view frame() const noexcept override { return link_->frame(); }
 
   bool send(std::string_view text) override { return send_marked(text, 0); }

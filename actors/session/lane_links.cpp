@@ -139,6 +139,7 @@ void lane_links::read_all() {
 void lane_links::read_next(venues::lane lane) {
   lines_[lane]->has_frame = false;
   lines_[lane]->link->read_next();
+  lines_[lane]->link->read_backlog(); // a line only puts messages into the mailbox
 }
 
 std::string_view lane_links::frame(venues::lane lane) const {

@@ -136,6 +136,11 @@ void link_core::read_next() {
   ws_->read_next();
 }
 
+void link_core::read_backlog() {
+  if (phase_ == phase::open && reading_)
+    ws_->read_backlog();
+}
+
 /// Text or binary: what is in it is for the reader to judge.
 void link_core::on_message(std::string_view message, bool /*is_text*/) {
   reading_ = false;
@@ -301,6 +306,8 @@ public:
   void acquit() override { core_->acquit(); }
 
   void read_next() override { core_->read_next(); }
+
+  void read_backlog() override { core_->read_backlog(); }
 
   [[nodiscard]] std::string_view frame() const noexcept override { return core_->frame(); }
 

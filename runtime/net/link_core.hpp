@@ -31,6 +31,7 @@ public:
   void proven();
   void acquit();
   void read_next();
+  void read_backlog();
   bool send(std::string_view text, std::uint64_t mark);
   void close(std::uint16_t code, std::string_view reason);
 

@@ -96,6 +96,10 @@ public:
   /// Asks for the next message. Once for each on_link_open or on_link_frame.
   virtual void read_next() = 0;
 
+  /// After `read_next()`, for an owner whose handler may be called from inside this call. While the link works off a
+  /// backlog, it then delivers at once what has arrived already.
+  virtual void read_backlog() {}
+
   /// The message last delivered. At least `frame_padding` bytes behind its end may be read (their content is
   /// arbitrary).
   [[nodiscard]] virtual std::string_view frame() const noexcept = 0;
@@ -126,8 +130,8 @@ public:
 /// What a JSON parser may read behind the end of a frame.
 inline constexpr std::size_t frame_padding = 64;
 
-/// Makes a link on `io`, whose calls go to `handler`; both outlive the link. The implementation is Beast's,
-/// behind this header, so that its templates are compiled once.
+/// Makes a link on `io`, whose calls go to `handler`; both outlive the link. The implementation is
+/// behind this header, so that Asio's templates are compiled once.
 [[nodiscard]] std::unique_ptr<ws_link> make_ws_link(boost::asio::io_context& io, dial_options options,
                                                     link_limits limits, ws_link_handler& handler);
 

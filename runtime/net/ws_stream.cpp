@@ -47,6 +47,10 @@ stream_socket::wait_type wait_type_of(tls_outcome wanted) noexcept {
   return wanted == tls_outcome::wants_read ? stream_socket::wait_read : stream_socket::wait_write;
 }
 
+bool has_backlog(const ws_reader& reader, const tls_session* tls) {
+  return !reader.needs_bytes() || (tls != nullptr && !tls->socket_drained());
+}
+
 std::optional<std::uint32_t> mask_for(ws_role role) {
   return role == ws_role::client ? std::optional{draw_ws_mask()} : std::nullopt;
 }
@@ -112,11 +116,12 @@ void ws_stream::post_end_of_turn() {
 /// True: there is something to tell the owner, which only a handler may do.
 bool ws_stream::end_turn() {
   is_in_turn_ = false;
+  backlog_reads_left_ = 0;
   flush();
   if (!link_.socket().is_open())
     return false;
   note_traffic();
-  if (wants_input_ && !waits_to_read_ && reader_.needs_bytes() && (tls_ == nullptr || tls_->socket_drained()))
+  if (wants_input_ && !waits_to_read_ && !has_backlog(reader_, tls_))
     wait_to_read(tls_outcome::wants_read);
   return (wants_input_ && !waits_to_read_) || ending_ || (owes_drained_ && !is_blocked_);
 }
@@ -140,8 +145,10 @@ void ws_stream::call_owner() {
   }
   if (!is_blocked_ && std::exchange(owes_drained_, false))
     owner_->on_drained();
-  if (wants_input_ && !waits_to_read_)
+  if (wants_input_ && !waits_to_read_) {
+    backlog_reads_left_ = frames_per_turn - 1;
     receive();
+  }
 }
 
 // -- reading ----------------------------------------------------------------------------------------------------------
@@ -155,6 +162,14 @@ void ws_stream::read_next() {
   reader_.release();
   wants_input_ = true;
   end_turn_later();
+}
+
+void ws_stream::read_backlog() {
+  if (backlog_reads_left_ == 0 || !wants_input_ || waits_to_read_ || !link_.socket().is_open() ||
+      !has_backlog(reader_, tls_))
+    return;
+  --backlog_reads_left_;
+  receive();
 }
 
 void ws_stream::wait_to_read(tls_outcome wanted) {

@@ -76,6 +76,10 @@ public:
   /// Asks for one message.
   void read_next();
 
+  /// Delivers that message from inside this call, if it has arrived behind others. The first message of a read has a
+  /// turn to itself, and a few of the later ones share each turn.
+  void read_backlog();
+
   /// False: the queue is full. Does nothing once either end has begun to close.
   [[nodiscard]] bool send(std::string_view text, std::uint64_t mark = 0);
 
@@ -147,6 +151,7 @@ private:
   std::unique_ptr<ws_reader> retired_reader_; // has the message that the owner held at `close`
   bool wants_input_ = false;
   bool waits_to_read_ = false;
+  std::size_t backlog_reads_left_ = 0; // in this turn
   bool has_heard_in_turn_ = false;
   std::uint64_t received_ = 0;
   time_point heard_at_ = std::chrono::steady_clock::now();

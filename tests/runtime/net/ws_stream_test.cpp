@@ -165,3 +165,19 @@ TEST_CASE_FIXTURE(stream_fixture, "a dropped stream frees its backlog at once") 
   owner->stream.drop();
   CHECK(owner->stream.queued_bytes() == 0);
 }
+
+TEST_CASE_FIXTURE(stream_fixture, "the first message of a read has its own turn, and a backlog shares bounded turns") {
+  owner->reads_on = false;
+  const auto take_all_that_come_at_once = [this] {
+    for (int before = -1; std::exchange(before, owner->messages) != owner->messages;) {
+      owner->stream.read_next();
+      owner->stream.read_backlog();
+    }
+  };
+  client_sends(net::ws_opcode::text, "x", 20);
+  for (const int so_far : {1, 17, 20}) {
+    run();
+    take_all_that_come_at_once();
+    CHECK(owner->messages == so_far);
+  }
+}
