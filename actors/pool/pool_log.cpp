@@ -1,6 +1,7 @@
 #include "actors/pool/pool_log.hpp"
 
 #include "actors/orders/order_records.hpp"
+#include "runtime/base/idle_work.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/consensus/log/bytes.hpp"
@@ -41,6 +42,7 @@ pool_log::pool_log(keeper_context& context, std::function<void(const batch&, poo
     : at_{context}, applied_{std::move(applied)} {}
 
 void pool_log::tick() {
+  batching_ = batching::is_due; // in case that call was lost
   if (!is_watching_)
     watch();
   if (std::exchange(has_failed_, false) || at_.out.is_overdue(at_.lease_now()))
@@ -87,7 +89,20 @@ void pool_log::publish_fills(std::size_t fresh) {
   }
 }
 
+/// A batch costs every node a wake-up and a sync. The first leaves at once. What comes behind it would wait for the
+/// disks anyway, and takes the rest of this thread's burst along.
+bool pool_log::waits_for_more() {
+  if (batching_ == batching::is_due)
+    batching_ = batching::none;
+  else if (batching_ == batching::none && at_.out.has_unsent() && at_.out.has_uncommitted_batch() &&
+           base::idle_work::add([this, post = at_.post] { post([this] { batching_ = batching::is_due; }); }))
+    batching_ = batching::waits;
+  return batching_ == batching::waits;
+}
+
 void pool_log::send() {
+  if (waits_for_more())
+    return;
   while (auto bytes = at_.out.next(at_.tables().applied, at_.lease_now(), at_.tables().agreed_level))
     at_.inputs.log->ask({consensus::act::write, {}, {0, std::string{pool_queue}, std::move(bytes)}},
                         [this, post = at_.post](const consensus::wish_answer& answer) {

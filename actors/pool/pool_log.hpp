@@ -23,6 +23,7 @@ public:
   void note_published();
 
 private:
+  [[nodiscard]] bool waits_for_more();
   void watch();
   void read(const consensus::changes& page);
   [[nodiscard]] bool take(std::uint64_t number, batch entry);
@@ -36,6 +37,8 @@ private:
   queue_reader reader_;
   consensus::log_index cursor_ = 0;
   bool is_watching_ = false;
+  enum class batching : std::uint8_t { none, waits, is_due };
+  batching batching_ = batching::none;     // of commands that have come behind an uncommitted batch
   bool has_failed_ = false;                // since the last tick
   std::optional<std::uint64_t> published_; // the number of a fill; none: this run has not caught up
   std::optional<std::uint64_t> noted_;     // what the node's journal has of that

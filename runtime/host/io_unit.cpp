@@ -1,6 +1,7 @@
 #include "runtime/host/io_unit.hpp"
 
 #include "runtime/base/deferred_work.hpp"
+#include "runtime/base/idle_work.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/host/io_timers.hpp"
 #include "runtime/host/last_words.hpp"
@@ -18,7 +19,6 @@
 #include <pthread.h>
 #include <thread>
 #include <utility>
-#include <vector>
 
 namespace cafnode::host {
 
@@ -53,7 +53,7 @@ struct io_unit::machinery {
   void run(io_unit& self);
   template<class Work>
   bool guarded(const Work& work);
-  void run_some_events();
+  void run_some_events(base::idle_work& idle);
   [[nodiscard]] bool spin();
   void poll_some();
   void drain(io_unit& self) noexcept;
@@ -152,8 +152,9 @@ bool io_unit::is_here() const noexcept {
 
 void io_unit::machinery::run(io_unit& self) {
   runs_on.store(std::this_thread::get_id(), std::memory_order_relaxed);
+  base::idle_work idle;
   const auto cycle = [&] {
-    guarded([this] { run_some_events(); });
+    guarded([&] { run_some_events(idle); });
     drain(self);
   };
   while (!context.stopped())
@@ -180,10 +181,14 @@ bool io_unit::machinery::guarded(const Work& work) {
   return false;
 }
 
-void io_unit::machinery::run_some_events() {
+void io_unit::machinery::run_some_events(base::idle_work& idle) {
+  if (!idle.is_empty() && idle.is_overdue(base::clock::now()))
+    return idle.run();
   if (!ready.empty())
-    poll_some();
-  else if (spin_for.count() == 0 || !spin())
+    return poll_some();
+  if (!idle.is_empty())
+    return context.poll_one() == 0 ? idle.run() : void();
+  if (spin_for.count() == 0 || !spin())
     context.run_one();
 }
 

@@ -38,6 +38,8 @@ public:
   /// The place of the last command that the log has.
   [[nodiscard]] std::uint64_t committed() const noexcept { return committed_; }
 
+  [[nodiscard]] bool has_uncommitted_batch() const noexcept { return !open_.empty(); }
+
   [[nodiscard]] bool has_unsent() const noexcept { return !waiting_.empty(); }
 
   [[nodiscard]] std::uint64_t backlog() const noexcept { return pushed_ - committed_; }

@@ -1,3 +1,4 @@
+#include "runtime/base/idle_work.hpp"
 #include "runtime/host/actor_host.hpp"
 #include "runtime/host/io_unit.hpp"
 #include "runtime/process/ask.hpp"
@@ -285,5 +286,32 @@ SCENARIO("an ask on an I/O thread fails when its receiver stays silent, or ends 
     });
     CHECK((failure.get_future().get() == (ends ? caf::sec::request_receiver_down : caf::sec::request_timeout)));
     CHECK(running.shutdown(receiver, 5s).clean());
+  }
+}
+
+TEST_CASE("idle work runs behind the events that are ready, and also if those never end") {
+  CHECK_FALSE(base::idle_work::add([] {}));
+  for (const bool is_endless : {false, true}) {
+    std::promise<int> ran_after;
+    int events = 0;
+    bool has_run = false;
+    std::function<void()> event;
+    host::actor_host host{host::host_options{}};
+    auto& loop = host.engine().unit(0).context();
+    event = [&] {
+      if ((++events < 3 || is_endless) && !has_run)
+        boost::asio::post(loop, event);
+    };
+    const auto began = base::clock::now();
+    boost::asio::post(loop, [&] {
+      CHECK(base::idle_work::add([&] {
+        has_run = true;
+        ran_after.set_value(events);
+      }));
+      event();
+    });
+    const auto seen = ran_after.get_future().get();
+    const bool was_overdue = base::clock::now() - began >= base::idle_work::wait_max;
+    CHECK((was_overdue || (!is_endless && seen == 3)));
   }
 }
