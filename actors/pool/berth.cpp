@@ -38,6 +38,7 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   tenure_->positions = at_.picture.state.positions(pool_.account);
   tenure_->budget = std::move(budget);
   tenure_->master = {lease_, at_.inputs.depot.master.way};
+  tenure_->forward_fill = at_.forward_fill;
   tenure_->unswept = row.unswept;
   tenure_->planned = row.planned;
   tenure_->given_up = row.given_up;

@@ -33,6 +33,8 @@ struct keeper_context {
   base::time_point lease_end{};                   // by the lease clock
   std::vector<pool_offer> offers = inputs.offers; // as they are now
   base::time_point acts_older_until = draw_older_version(now());
+  /// Sends an early fill to the other nodes of its key. A copy can be called from any thread.
+  std::function<void(const orders::order_event&)> forward_fill{};
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return picture.tables(); }
 

@@ -105,6 +105,11 @@ std::shared_ptr<const orders::kept_ledger> connection_record::orders() const {
   return orders_;
 }
 
+bool connection_record::is_live() const {
+  const std::lock_guard guard{mutex_};
+  return view_.phase == phase::live;
+}
+
 connection_view connection_record::view() const {
   const std::lock_guard guard{mutex_};
   return view_;

@@ -130,6 +130,7 @@ public:
   [[nodiscard]] const std::string& exchange() const noexcept { return view_.exchange; } // never changes
 
   [[nodiscard]] connection_view view() const;
+  [[nodiscard]] bool is_live() const;
   [[nodiscard]] caf::actor client() const; // null when it is not running
   [[nodiscard]] caf::actor gate() const;   // null when it is not running
 

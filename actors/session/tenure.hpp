@@ -6,6 +6,7 @@
 #include "runtime/base/numeric.hpp"
 
 #include <atomic>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -16,6 +17,7 @@
 namespace cafnode::orders {
 class account_positions;
 class order_records;
+struct order_event;
 } // namespace cafnode::orders
 
 namespace cafnode::session {
@@ -40,8 +42,9 @@ struct tenure {
   std::shared_ptr<orders::account_positions> positions;
   std::shared_ptr<rate_budget> budget; // this node's share
   mastery master;
-  label_block unswept;               // of those who had it before
-  std::uint64_t planned = 0;         // the number of their latest order that the log has
+  std::function<void(const orders::order_event&)> forward_fill; // takes an early fill to other nodes; may be empty
+  label_block unswept;                                          // of those who had it before
+  std::uint64_t planned = 0;                                    // the number of their latest order that the log has
   std::vector<inherited_edit> edits; // set before the session starts; from then on only its gate touches them
 
   ahead_permit permit;

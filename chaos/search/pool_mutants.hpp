@@ -217,6 +217,9 @@ inline constexpr std::array pool_mutants{
         .from_seed(direct_seeds_from),
     pool_mutant{"home_numbers_fills", "gateway/native/order_methods.cpp", "numbers an early fill", "stream_gap"}
         .from_seed(direct_seeds_from),
+    pool_mutant{"logged_fill_told_early", "trading/pools/fill_forwarder.cpp",
+                "tells another node's fill as early although its own log has it", "early_fill_late"}
+        .from_seed(direct_seeds_from),
     pool_mutant{"config_unstaged", "control/rollout/rules.cpp", "lets all nodes take a new version at once",
                 "config_spread"},
     pool_mutant{"config_failure_ignored", "control/rollout/rules.cpp", "goes on with a rollout that failed on a node",

@@ -44,6 +44,7 @@ public:
     for (const auto& each : run_.history.early) {
       check_truth(each);
       check_confirmed(each);
+      check_ahead(each);
     }
     for (const auto& each : run_.history.merged)
       check_progress(each);
@@ -98,6 +99,17 @@ private:
                                : std::ranges::none_of(events, has_trade)))
       run_.blame("early_unconfirmed", order, told.at_us, "the numbered stream lacks " + told_text(told),
                  excuse_if(order != nullptr && order->may_be_unlisted, excuse::unlogged_order_unlisted));
+  }
+
+  /// A client that has begun with a snapshot in between cannot tell that it has the fill already.
+  void check_ahead(const told_order& told) {
+    const auto is_earlier_copy = [&told](const auto& each) {
+      return each.at_us < told.at_us && each.what->fill && each.what->fill->what.trade_id == told.trade_id &&
+             each.what->order.order_id == told.view.order_id;
+    };
+    if (!told.trade_id.empty() && std::ranges::any_of(run_.history.readings.at(told.session).events, is_earlier_copy))
+      run_.blame("early_fill_late", traced(told.view.order_id), told.at_us,
+                 "it follows its numbered event: " + told_text(told));
   }
 
   void check_progress(const told_order& told) {

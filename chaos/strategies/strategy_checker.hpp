@@ -33,8 +33,9 @@ inline constexpr auto strategy_teeth =
 
 /// Likewise for runs of a direct pool.
 inline constexpr auto direct_teeth = std::to_array<std::string_view>(
-    {"sent_ahead", "early_fill", "timed_at_home", "found_open", "found_ended", "found_filled", "edit_in_doubt",
-     "refused_for_reserve", "told_beside_successor", "lost_in_sweep", "halt_in_sweep", "lease_ended_in_sweep"});
+    {"sent_ahead", "early_fill", "fill_forwarded", "timed_at_home", "found_open", "found_ended", "found_filled",
+     "edit_in_doubt", "refused_for_reserve", "told_beside_successor", "lost_in_sweep", "halt_in_sweep",
+     "lease_ended_in_sweep"});
 
 /// A time in which some nodes had a logged-in session that the exchange answered.
 struct cancel_window {

@@ -124,10 +124,14 @@ void strategy_session::on_event(std::size_t node, const boost::json::object& par
     ++history_.teeth["not_permitted"];
 }
 
-void strategy_session::on_notice(std::size_t, std::string_view method, const boost::json::object& params) {
+void strategy_session::on_notice(std::size_t node, std::string_view method, const boost::json::object& params) {
   if (!method.starts_with("early_"))
     return;
   history_.teeth["early_fill"] += params.contains("fill") ? 1 : 0;
+  if (const auto* picture = params.contains("fill") ? picture_of(world_) : nullptr) {
+    const auto is_here = [&](const auto& each) { return each.second.node == world_.computers()[node]->name(); };
+    history_.teeth["fill_forwarded"] += std::ranges::none_of(picture->tables().connections, is_here) ? 1 : 0;
+  }
   merge(params, true);
 }
 

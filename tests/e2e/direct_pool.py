@@ -107,6 +107,22 @@ async def early_events_come_before_the_numbered_ones(binaries):
         expect(f"home      {home}" in shown and "only the exchange" in shown and f"the way to {home}" in shown, shown)
 
 
+async def a_fill_is_told_early_at_another_node(binaries):
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        away = next(name for name in ALL if name != home_of(nodes))
+        bot = await Socket.open(nodes.url(away), "bot", nodes.key("bot"), lease_ms=30_000, early=True)
+        await bot.call("orders.subscribe")
+        # The home has to hear of the lease first, and between near nodes the log may be the quicker one.
+        for number in itertools.count():
+            name = f"taken-{number}"
+            await bot.place(name, None, type="market", first=True)
+            numbered = await bot.notice("fill", lambda each: each["order"]["id"] == name)
+            if early := [params["fill"] for method, params in bot.notices if method == "early_fill"]:
+                break
+            expect(number < 10, "no fill is told early")
+        expect([each["trade_id"] for each in early] == [numbered["fill"]["trade_id"]], f"early were {early}")
+
+
 async def a_deribit_bot_is_told_of_each_state_and_fill_once(binaries):
     trades = "user.trades.any.any.raw"
     with trading_nodes(binaries, changes=DIRECT) as nodes:
@@ -403,7 +419,7 @@ async def a_quoter_outlives_its_homes(binaries):
 
 
 if __name__ == "__main__":
-    check_async("direct_pool", [early_events_come_before_the_numbered_ones,
+    check_async("direct_pool", [early_events_come_before_the_numbered_ones, a_fill_is_told_early_at_another_node,
                                 a_deribit_bot_is_told_of_each_state_and_fill_once,
                                 the_home_is_lost_with_orders_that_the_log_lacks, a_halt_recalls_the_home,
                                 a_quoter_outlives_its_homes, a_retry_at_three_nodes_is_one_order,

@@ -31,8 +31,10 @@ std::optional<order_outcome> over_position(const pool_state& state, const berth&
   request.reserved = [&](const risk::reserve& limit) {
     return tables.reserved(request.pool, limit, &tables.connections.at(connection));
   };
-  const auto why = risk::check_rules(rules, request) ? std::nullopt : risk::check_position(rules, request, exposure);
-  return why ? std::optional{answer_of(request_end::answered, why->reason, why->text + ": nothing was sent")}
+  const auto why = risk::check_position(rules, request, exposure);
+  // The gate gives the reasons that come before this one.
+  return why && !risk::check_rules(rules, request)
+             ? std::optional{answer_of(request_end::answered, why->reason, why->text + ": nothing was sent")}
              : std::nullopt;
 }
 
@@ -109,7 +111,7 @@ std::optional<order_outcome> order_desk::why_not_now(const routed_wish& wanted, 
   // An edit waits in the gate, so that a lost order is placed again with the new terms.
   const bool is_edit = std::holds_alternative<session::edit_order>(wanted.wish);
   const bool may_wait = is_edit && here->pool().rules.when_unavailable != conf::pool_wait::refuse;
-  if ((here->record->view().phase != session::phase::live && !may_wait) || !here->record->gate())
+  if ((!here->record->is_live() && !may_wait) || !here->record->gate())
     return not_now(refusal_reason::not_live, name + " is not live");
   if (here->tenure()->is_swept || is_edit || passes_sweep(here->tenure()->unswept, wanted.wish))
     return std::nullopt;
@@ -192,7 +194,7 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
   if (auto why = claim == nullptr && takes_room ? why_full(here) : ""; !why.empty())
     return answer(one, answer_of(request_end::answered, session::refusal_reason::too_many_orders,
                                  why + ": nothing was sent; cancel some first"));
-  const auto request = risk::placing(pool.name, {order.id, session::terms_of(order), 0, 0, order.origin});
+  const auto request = risk::placing(pool.name, {{}, session::terms_of(order), 0, 0, order.origin});
   // Whether it is held to reducing, its gate knows.
   const bool may_reduce = order.reduce_only && at_.tables().level() >= orders::features::reducing_orders.level;
   if (const auto why = claim == nullptr && !may_reduce
@@ -207,7 +209,7 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
     order.may_go_ahead = one.holds_block = here.block().enter(order.origin.key, order.instrument);
   if (const auto waited_ms = one.wanted.edit.age_ms; waited_ms > 0) // at the node that routed it
     order.asked_ms = base::to_unix_ms(at_.self.now().wall) - waited_ms;
-  ask_gate(one, here, order);
+  ask_gate(one, here, std::move(order));
 }
 
 void order_desk::begin(open_wish& one, berth& here, const session::edit_order& order) {
@@ -240,9 +242,9 @@ void order_desk::begin(open_wish& one, berth& here, close_wish) {
 }
 
 template<class Order>
-void order_desk::ask_gate(open_wish& one, berth& here, const Order& order) {
+void order_desk::ask_gate(open_wish& one, berth& here, Order order) {
   process::ask(
-      at_.self, here.record->gate(), desk_patience, order,
+      at_.self, here.record->gate(), desk_patience, std::move(order),
       [this, &one](const session::order_outcome& outcome) { answer(one, outcome); },
       [this, &one, is_enough = here.exchange().orders.answer_deadline < desk_patience / 2](const caf::error&) {
         const bool is_stuck = at_.now() - one.asked > desk_patience - pool_tick;

@@ -54,7 +54,7 @@ private:
   void begin(open_wish& one, berth& here, reconcile_wish);
   void begin(open_wish& one, berth& here, close_wish);
   template<class Order>
-  void ask_gate(open_wish& one, berth& here, const Order& order);
+  void ask_gate(open_wish& one, berth& here, Order order);
   void answer(open_wish& one, order_outcome with);
   void await_log(open_wish& one, berth& here, const session::order_outcome& said);
   [[nodiscard]] bool could_be_undone(const open_wish& one, const berth& here) const;

@@ -68,7 +68,7 @@ void fields(Archive& all, routed_answer& of) {
 
 namespace {
 
-constexpr std::uint16_t wish_kind = 1, answer_kind = 2;
+constexpr std::uint16_t wish_kind = 1, answer_kind = 2, fill_kind = 3;
 constexpr std::uint16_t old_version = 1, format_7_version = 2;
 
 template<class Content>
@@ -102,6 +102,18 @@ cluster::parcel parcel_of(const routed_wish& what, std::uint32_t level) {
 
 cluster::parcel parcel_of(const routed_answer& what, std::uint16_t version) {
   return packed(what, answer_kind, version);
+}
+
+cluster::parcel parcel_of(const orders::order_event& fill) {
+  return {cluster::parcel_schema::pool, fill_kind, format_7_version, orders::record_of(fill)};
+}
+
+std::optional<orders::order_event> early_fill_in(const cluster::parcel& what) {
+  if (what.schema != cluster::parcel_schema::pool || what.kind != fill_kind || what.version != format_7_version)
+    return std::nullopt;
+  orders::order_event event;
+  const bool is_read = orders::read_record(what.bytes, event) && event.fill && event.number == 0;
+  return is_read ? std::optional{std::move(event)} : std::nullopt;
 }
 
 std::optional<routed_wish> wish_in(const cluster::parcel& what) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/orders/order_stream.hpp"
 #include "actors/pool/pool_messages.hpp"
 #include "runtime/cluster/links/parcel.hpp"
 #include "trading/pools/edit_guard.hpp"
@@ -28,8 +29,12 @@ struct routed_answer {
 [[nodiscard]] cluster::parcel parcel_of(const routed_wish& what, std::uint32_t level);
 /// `version` is that of the request's parcel.
 [[nodiscard]] cluster::parcel parcel_of(const routed_answer& what, std::uint16_t version);
+/// An early fill, which gets no answer. Needs features::early_events.
+[[nodiscard]] cluster::parcel parcel_of(const orders::order_event& fill);
+
 // None: it is something else, or of a later version.
 [[nodiscard]] std::optional<routed_wish> wish_in(const cluster::parcel& what);
 [[nodiscard]] std::optional<routed_answer> answer_in(const cluster::parcel& what);
+[[nodiscard]] std::optional<orders::order_event> early_fill_in(const cluster::parcel& what);
 
 } // namespace cafnode::pool

@@ -4,7 +4,6 @@
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
 #include "runtime/base/points.hpp"
-#include "runtime/cluster/remote_name.hpp"
 #include "runtime/process/ask.hpp"
 #include "trading/pools/edit_retry.hpp"
 
@@ -36,15 +35,16 @@ bool is_cut_off_since(const keeper_context& at, base::time_point since) {
 }
 
 /// Of the order that a wish is about; empty: of none.
-std::string name_in(const order_wish& wish) {
+const std::string& name_in(const order_wish& wish) {
+  static const std::string none;
   return std::visit(
-      [](const auto& one) -> std::string {
+      [](const auto& one) -> const std::string& {
         if constexpr (requires { one.id; })
           return one.id;
         else if constexpr (requires { one.name; })
           return one.name;
         else
-          return {};
+          return none;
       },
       wish);
 }
@@ -67,7 +67,7 @@ void order_router::ask(pool_request wanted, on_answer done) {
     return done(answer_of(request_end::answered, refusal_reason::bad_request,
                           fmt::format("in a pool an id has {} characters at most, and no '{}': nothing was sent",
                                       id_bytes_max, own_id_sign)));
-  if (const auto name = name_in(wanted.wish);
+  if (const auto& name = name_in(wanted.wish);
       name.starts_with(hedge_id_prefix) && holders_of({}, name).empty()) // is not to be barred
     return done(answer_of(request_end::not_found, "there is no " + name));
   if (jobs_.size() >= session::queue_cap(jobs_max, is_reduce_only(wanted.wish)) &&
@@ -199,7 +199,7 @@ void order_router::step(job& one) {
   }
   if (auto* order = std::get_if<session::place_order>(&one.wanted.wish))
     place(one, *order);
-  else if (const auto name = name_in(one.wanted.wish); !name.empty())
+  else if (const auto& name = name_in(one.wanted.wish); !name.empty())
     change(one, name);
   else if (target != one.pool)
     send(one, target);
@@ -249,17 +249,18 @@ void order_router::send(job& one, const std::string& connection) {
   ++in_flight_[connection];
   one.hindrance = row.node + " has not answered";
   const bool is_remote = row.node != at_.inputs.node;
-  send_to(row.node, wanted, [this, is_remote, number = one.number, which = ++one.tries](routed_answer answer) {
-    auto* still = row_of(jobs_, number);
-    if (still == nullptr || still->tries != which || !still->out_under)
-      return;
-    end_try(*still);
-    still->ticket = answer.ticket;
-    still->heard = std::move(answer);
-    ready_.insert(number);
-    if (is_remote) // the desk answers just before `settle`, or within it
-      at_.post({});
-  });
+  send_to(row.node, std::move(wanted),
+          [this, is_remote, number = one.number, which = ++one.tries](routed_answer answer) {
+            auto* still = row_of(jobs_, number);
+            if (still == nullptr || still->tries != which || !still->out_under)
+              return;
+            end_try(*still);
+            still->ticket = answer.ticket;
+            still->heard = std::move(answer);
+            ready_.insert(number);
+            if (is_remote) // the desk answers just before `settle`, or within it
+              at_.post({});
+          });
 }
 
 /// An edit that waits here is not sent after a newer one of the same order, unless it changes what that one leaves
@@ -337,10 +338,10 @@ void order_router::log_for_new_owner(job& one) {
   one.is_doubtful = true;
 }
 
-void order_router::send_to(const std::string& node, const routed_wish& wanted, const order_desk::on_routed& done) {
+void order_router::send_to(const std::string& node, routed_wish wanted, order_desk::on_routed done) {
   if (node == at_.inputs.node)
-    return desk_.serve(wanted, done, true);
-  if (const auto* keeper = row_of(keepers_, node))
+    return desk_.serve(std::move(wanted), std::move(done), true);
+  if (const auto* keeper = keepers_.find(node))
     return process::ask(
         at_.self, *keeper, owner_patience, parcel_of(wanted, at_.tables().level()),
         [done, node](const cluster::parcel& said) {
@@ -348,16 +349,12 @@ void order_router::send_to(const std::string& node, const routed_wish& wanted, c
               answer_in(said).value_or(routed_answer{answer_of(request_end::unknown, node + " runs another version")}));
         },
         [done, node](const caf::error&) { done({answer_of(request_end::unknown, node + " did not answer")}); });
-  cluster::find_process(
-      at_.self, {node, 0, std::string{keeper_name}},
-      [this, node, wanted, done](const cluster::remote_process& found) {
-        if (keepers_.try_emplace(node, found.handle).second)
-          at_.self.watch(found.handle, [this, node](const caf::error&) { keepers_.erase(node); });
-        send_to(node, wanted, done);
-      },
-      [done, node](const caf::error&) {
-        done({answer_of(request_end::unavailable, "this node has no way to the pools of " + node)});
-      });
+  keepers_.look_up(node, [this, node, wanted, done](bool is_found) {
+    if (is_found)
+      send_to(node, wanted, done);
+    else
+      done({answer_of(request_end::unavailable, "this node has no way to the pools of " + node)});
+  });
 }
 
 /// After a try that has no outcome.
@@ -380,7 +377,7 @@ void order_router::conclude(job& one, order_outcome answer) {
   auto& what = answer;
   if (!answer.is_answered())
     return try_again(one, answer, is_place || is_cancel || is_edit);
-  const auto name = name_in(one.wanted.wish);
+  const auto& name = name_in(one.wanted.wish);
   const auto* claim = is_place ? at_.tables().claim_of(one.pool, name) : claim_on(one.pool, name);
   const bool is_refused = what.outcome == session::outcome::refused;
   const bool is_barred = claim != nullptr && claim->connection.empty() && claim->parts.empty();
@@ -520,7 +517,7 @@ std::string_view order_router::without_master() const {
 }
 
 void order_router::give_up(job& one) {
-  const auto name = name_in(one.wanted.wish);
+  const auto& name = name_in(one.wanted.wish);
   const bool is_place = std::holds_alternative<session::place_order>(one.wanted.wish);
   const auto why = one.hindrance.empty() ? "the request was too old when it was read" : one.hindrance;
   if (outlasts_answer(one, why.substr(0, why.find(": nothing was sent"))))

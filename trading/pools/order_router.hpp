@@ -1,6 +1,7 @@
 #pragma once
 
 #include "trading/pools/cancel_relay.hpp"
+#include "trading/pools/keeper_directory.hpp"
 #include "trading/pools/order_desk.hpp"
 #include "trading/pools/wait_list.hpp"
 
@@ -22,8 +23,9 @@ public:
   static constexpr std::size_t kept_cancels_max = 2'048;
   static constexpr std::chrono::hours cancel_kept_for{1};
 
-  order_router(keeper_context& context, tenancy& sessions, order_desk& desk, cancel_relay& relay)
-      : at_{context}, sessions_{sessions}, desk_{desk}, relay_{relay}, ids_{context.run} {}
+  order_router(keeper_context& context, tenancy& sessions, order_desk& desk, cancel_relay& relay,
+               keeper_directory& keepers)
+      : at_{context}, sessions_{sessions}, desk_{desk}, relay_{relay}, keepers_{keepers}, ids_{context.run} {}
 
   /// Whoever waits is answered.
   ~order_router();
@@ -80,7 +82,7 @@ private:
   void step(job& one);
   void end_try(job& one);
   void send(job& one, const std::string& connection);
-  void send_to(const std::string& node, const routed_wish& wanted, const order_desk::on_routed& done);
+  void send_to(const std::string& node, routed_wish wanted, order_desk::on_routed done);
   void try_again(job& one, const order_outcome& what, bool is_repeatable);
   void conclude(job& one, order_outcome answer);
   [[nodiscard]] bool waits_for_quota(const job& one, const order_outcome& refusal) const;
@@ -114,6 +116,7 @@ private:
   tenancy& sessions_;
   order_desk& desk_;
   cancel_relay& relay_;
+  keeper_directory& keepers_;
   base::rng ids_;
   std::map<std::uint64_t, job> jobs_;
   std::uint64_t last_ = 0;
@@ -125,7 +128,6 @@ private:
   by_name<std::uint32_t> in_flight_;                      // tries without an answer, by connection
   std::set<std::pair<std::string, std::string>> kept_;    // the targets and names of kept cancels
   bool is_stopping_ = false;
-  by_name<caf::actor> keepers_;     // of other nodes
   by_name<std::string> incumbents_; // by pool
 };
 

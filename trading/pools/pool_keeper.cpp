@@ -8,12 +8,12 @@
 #include "actors/pool/pool_log.hpp"
 #include "actors/pool/self_report.hpp"
 #include "runtime/cluster/master/master_board.hpp"
-#include "runtime/cluster/remote_name.hpp"
 #include "runtime/process/system_config.hpp"
 #include "runtime/process/tell.hpp"
 #include "trading/pools/bulk_canceller.hpp"
 #include "trading/pools/cancel_monitor.hpp"
 #include "trading/pools/cover_holder.hpp"
+#include "trading/pools/fill_forwarder.hpp"
 #include "trading/pools/hedge_announcer.hpp"
 #include "trading/pools/hedge_placer.hpp"
 #include "trading/pools/rule_writer.hpp"
@@ -107,7 +107,9 @@ struct pool_keeper::parts {
   cancel_relay relay{at, sessions, [this](const std::string& connection, const std::string& label) {
                        router.keep_cancel(connection, label);
                      }};
-  order_router router{at, sessions, desk, relay};
+  keeper_directory keepers{at.self};
+  fill_forwarder fills{at, keepers};
+  order_router router{at, sessions, desk, relay, keepers};
   cancel_monitor overdue{at, relay};
   cover_holder cover{at, router};
   hedge_announcer hedge_rules{at};
@@ -133,9 +135,10 @@ caf::behavior pool_keeper::behave() {
   begun_ = now().steady;
   log_id_ = inputs_->master->latest().owner.id;
   tick();
-  const auto asked = [this](auto& desk, const auto& wanted) {
+  const auto asked = [this](auto& desk, auto&& wanted) {
     auto promise = make_response_promise();
-    desk.ask(wanted, [promise](order_outcome answer) mutable { promise.deliver(std::move(answer)); });
+    desk.ask(std::forward<decltype(wanted)>(wanted),
+             [promise](order_outcome answer) mutable { promise.deliver(std::move(answer)); });
     wake();
     return promise;
   };
@@ -151,7 +154,7 @@ caf::behavior pool_keeper::behave() {
         parts_->at.needs_review = true;
         wake();
       },
-      [this, asked](const pool_request& wanted) { return asked(parts_->router, wanted); },
+      [this, asked](pool_request& wanted) { return asked(parts_->router, std::move(wanted)); },
       [this, asked](const bulk_cancel_request& wanted) { return asked(parts_->cancels, wanted); },
       [this, asked](const rule_request& wanted) { return asked(parts_->rules, wanted); },
       [this](const cluster::parcel& what) {
@@ -161,6 +164,8 @@ caf::behavior pool_keeper::behave() {
                              [promise, version = what.version](const routed_answer& answer) mutable {
                                promise.deliver(parcel_of(answer, version));
                              });
+        else if (auto fill = early_fill_in(what))
+          parts_->fills.receive(std::move(*fill));
         else
           promise.deliver(cluster::not_known(what));
         return promise;
@@ -222,6 +227,7 @@ void pool_keeper::tick() {
   parts_->desk.tick();
   parts_->relay.tick();
   parts_->overdue.tick();
+  parts_->fills.tick();
   parts_->rules.tick();
   parts_->offers.tick();
   parts_->sessions.tend_spares();

@@ -59,9 +59,12 @@ bool has_ended_for_good(const gate_core& core, const orders::intent& one) {
 void tell_early(const gate_core& core, const orders::command::any& what, const orders::applied& done) {
   const auto& outside = core.context.outside;
   const auto* traded = done.fill ? std::get_if<orders::command::traded>(&what) : nullptr;
-  if (!done.changed || !outside.tenure || !outside.risk || !outside.risk->early()->has_readers() ||
-      (traded == nullptr && !std::holds_alternative<orders::command::reported>(what) &&
-       !std::holds_alternative<orders::command::refused>(what)))
+  if (!done.changed || !outside.tenure || !outside.risk)
+    return;
+  const bool has_readers = outside.risk->early()->has_readers();
+  const bool is_state =
+      std::holds_alternative<orders::command::reported>(what) || std::holds_alternative<orders::command::refused>(what);
+  if (traded == nullptr && !(is_state && has_readers))
     return;
   const auto one = core.book().peek(done.intent);
   if (one == nullptr || !can_be_told(core, *one))
@@ -71,7 +74,9 @@ void tell_early(const gate_core& core, const orders::command::any& what, const o
                                                     event.order.status == orders::order_status::open);
   if (traded != nullptr)
     event.fill = {done.fill->what, traded->fill.trade_seq, traded->fill.market, {}};
-  if (event.fill || is_certain)
+  if (event.fill && outside.tenure->forward_fill)
+    outside.tenure->forward_fill(event);
+  if (has_readers && (event.fill || is_certain))
     outside.risk->early()->publish(std::move(event));
 }
 

@@ -1,5 +1,6 @@
 #include "runtime/cluster/links/line_scribe.hpp"
 
+#include "runtime/base/deferred_work.hpp"
 #include "runtime/cluster/links/parcel.hpp"
 #include "runtime/process/reason.hpp"
 
@@ -71,9 +72,10 @@ private:
       line_->cut();
   }
 
+  /// At once: orders, answers and fills must not wait behind the log lines and events of the thread's cycle.
   void write() {
     if (loop_.has_home())
-      line_->write({out_.data(), out_.size()});
+      base::deferred_work{}.around([this] { line_->write({out_.data(), out_.size()}); });
     out_.clear();
     flushed_ = 0;
   }

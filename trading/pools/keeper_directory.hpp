@@ -1,0 +1,24 @@
+#pragma once
+
+#include "actors/pool/keeper_context.hpp"
+#include "runtime/cluster/remote_name.hpp"
+
+namespace cafnode::pool {
+
+/// The keepers of other nodes, each for as long as it and the link to it last.
+class keeper_directory {
+public:
+  explicit keeper_directory(process::process_base& self) : self_{self} {}
+
+  /// Null: it has to be looked up.
+  [[nodiscard]] const caf::actor* find(std::string_view node) const { return row_of(keepers_, node); }
+
+  /// Asks that node. `done` is told later whether `find` has its keeper now.
+  void look_up(const std::string& node, const std::function<void(bool is_found)>& done);
+
+private:
+  process::process_base& self_;
+  by_name<caf::actor> keepers_;
+};
+
+} // namespace cafnode::pool
