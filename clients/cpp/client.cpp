@@ -23,6 +23,12 @@ struct client::parts {
 
 namespace {
 
+/// A call may outlive its client: a loop that was stopped destroys its coroutines last.
+template<class Value>
+task<Value> keeping([[maybe_unused]] std::shared_ptr<void> state, task<Value> work) {
+  co_return co_await std::move(work);
+}
+
 template<class Value>
 auto field_reader(const char* name) {
   return [name](const json::value& result) { return read_field<Value>(result, name); };
@@ -31,18 +37,18 @@ auto field_reader(const char* name) {
 } // namespace
 
 client::client(boost::asio::any_io_executor executor, client_options options)
-    : parts_{std::make_unique<parts>(std::move(executor), std::move(options))} {}
+    : parts_{std::make_shared<parts>(std::move(executor), std::move(options))} {}
 
 client::~client() {
   parts_->link->fail({error_kind::refused, "not_live", "the client is closed"});
 }
 
 task<outcome<done>> client::connect() {
-  return parts_->link->start();
+  return keeping(parts_, parts_->link->start());
 }
 
 task<void> client::close() {
-  return parts_->link->stop();
+  return keeping(parts_, parts_->link->stop());
 }
 
 task<outcome<event>> client::next_event() {
@@ -56,13 +62,14 @@ task<outcome<event>> client::next_event() {
 }
 
 task<outcome<std::optional<event>>> client::next_event(std::chrono::milliseconds within) {
+  const auto own = parts_;
   constexpr std::chrono::milliseconds slow_handler{500}; // after that, unread messages may outdate the inbox
-  auto& link = *parts_->link;
-  auto& renewer = *parts_->renewer;
+  auto& link = *own->link;
+  auto& renewer = *own->renewer;
   if (link.login().node.empty() && !link.failure())
     co_return base::failure{error{error_kind::refused, "not_live", "the client is not connected: await connect()"}};
   const auto began = steady::now();
-  if (began - std::exchange(parts_->event_given_at, std::nullopt).value_or(began) > slow_handler)
+  if (began - std::exchange(own->event_given_at, std::nullopt).value_or(began) > slow_handler)
     co_await renewer.catch_up();
   renewer.renew_if_due();
   if (!link.events().empty() || within.count() <= 0) // the socket is read and written between two events
@@ -77,43 +84,45 @@ task<outcome<std::optional<event>>> client::next_event(std::chrono::milliseconds
   }
   if (link.failure())
     co_return base::failure{*link.failure()};
-  parts_->event_given_at = steady::now();
+  own->event_given_at = steady::now();
   co_return std::optional{link.events().take()};
 }
 
 task<outcome<done>> client::renew() {
-  return parts_->renewer->renew(parts_->link->options().timeout);
+  return keeping(parts_, parts_->renewer->renew(parts_->link->options().timeout));
 }
 
 task<outcome<order>> client::place(new_order wanted) {
-  return parts_->orders.place(std::move(wanted));
+  return keeping(parts_, parts_->orders.place(std::move(wanted)));
 }
 
 task<outcome<order>> client::edit(std::string id, std::optional<number> price, std::optional<number> amount) {
-  return parts_->orders.edit(std::move(id), price, amount);
+  return keeping(parts_, parts_->orders.edit(std::move(id), price, amount));
 }
 
 task<outcome<std::optional<order>>> client::cancel(std::string id) {
-  return parts_->orders.cancel(std::move(id));
+  return keeping(parts_, parts_->orders.cancel(std::move(id)));
 }
 
 task<outcome<std::uint64_t>> client::cancel_all(std::string instrument, std::optional<order_side> side) {
-  return parts_->orders.cancel_all(std::move(instrument), side);
+  return keeping(parts_, parts_->orders.cancel_all(std::move(instrument), side));
 }
 
 task<outcome<done>> client::subscribe(subscription wanted) {
+  const auto own = parts_;
   const auto params = params_of(wanted);
   const auto result = co_await call("market.subscribe", params);
   co_return read_result(result, [&](const json::value& said) {
     const topic which{wanted.channel, read_field<std::string>(said, "exchange"),
                       read_field<std::string>(said, "instrument")};
-    parts_->link->subscribed().markets[which] = params;
+    own->link->subscribed().markets[which] = params;
     return done{};
   });
 }
 
 task<outcome<done>> client::unsubscribe(subscription which) {
-  auto& markets = parts_->link->subscribed().markets;
+  const auto own = parts_;
+  auto& markets = own->link->subscribed().markets;
   std::vector<topic> topics;
   for (const auto& [each, params] : markets)
     if (each.channel == which.channel && (which.exchange.empty() || each.exchange == which.exchange) &&
@@ -124,18 +133,19 @@ task<outcome<done>> client::unsubscribe(subscription which) {
     auto params =
         params_of({{"channel", name_of(each.channel)}, {"exchange", each.exchange}, {"instrument", each.instrument}});
     const auto result = co_await call("market.unsubscribe", std::move(params));
-    if (!result)
-      co_return base::failure{result.fault()};
-    parts_->link->events().market().forget(each);
+    if (!result || own->link->failure()) // the client may be gone
+      co_return base::failure{result ? *own->link->failure() : result.fault()};
+    own->link->events().market().forget(each);
   }
   co_return done{};
 }
 
 task<outcome<done>> client::subscribe_budget() {
+  const auto own = parts_;
   json::object params;
   params["budget"] = true;
   const auto result = co_await call("status.subscribe", std::move(params));
-  parts_->link->subscribed().has_budget |= result.has_value();
+  own->link->subscribed().has_budget |= result.has_value();
   co_return read_result(result, [](const json::value&) { return done{}; });
 }
 
@@ -146,12 +156,13 @@ task<outcome<order>> client::get_order(std::string id) {
 }
 
 task<outcome<std::vector<fill>>> client::fills() {
+  const auto own = parts_;
   const auto result = co_await call("fills", json::object());
-  co_return read_result(result, [this](const json::value& said) {
+  co_return read_result(result, [&own](const json::value& said) {
     auto listed = read_field<std::vector<fill>>(said, "fills");
     for (std::size_t each = 0; each < listed.size(); ++each) {
       listed[each].position = read_field<number>(field_in(said, "fills").at(each), "position");
-      parts_->state().orders.name(listed[each]);
+      own->state().orders.name(listed[each]);
     }
     return listed;
   });
@@ -193,8 +204,9 @@ task<outcome<by_name<number>>> client::account_positions(std::string pool) {
 }
 
 task<outcome<json::value>> client::call(std::string method, json::object params) {
-  repeated_call what{std::move(method), std::move(params), parts_->link->options().timeout};
-  co_return co_await parts_->link->call(what);
+  const auto own = parts_;
+  repeated_call what{std::move(method), std::move(params), own->link->options().timeout};
+  co_return co_await own->link->call(what);
 }
 
 const std::string& client::node() const noexcept {

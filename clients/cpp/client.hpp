@@ -12,8 +12,8 @@ namespace cafnode::strategy {
 
 /// A strategy's connection to a cluster. It moves on when a node fails, and repeats open requests with the same IDs.
 ///
-/// Use it from the one thread or strand of its executor. It must outlive the tasks that it gives, and several of them
-/// may run at once. What the accessors give changes at each co_await.
+/// Use it from the one thread or strand of its executor. Several calls may run at once, and those that have
+/// begun fail when it is destroyed. What the accessors give changes at each co_await.
 class client {
 public:
   client(boost::asio::any_io_executor executor, client_options options);
@@ -24,7 +24,7 @@ public:
 
   /// Checks the options, and logs in at the first node that answers.
   [[nodiscard]] task<outcome<done>> connect();
-  /// Logs out, which cancels the strategy's orders.
+  /// Logs out, which cancels the strategy's orders. It does not wait until they are gone; `cancel_all` does.
   [[nodiscard]] task<void> close();
 
   /// Own orders and fills, each once and in order, and the newest market data. An error is final.
@@ -41,7 +41,8 @@ public:
   /// `amount` includes what is filled.
   [[nodiscard]] task<outcome<order>> edit(std::string id, std::optional<number> price,
                                           std::optional<number> amount = {});
-  /// For good. If the order says `cancelling`, the node keeps trying. None: the ID had no order, and will get none.
+  /// For good. If the order says `cancelling`, the node keeps trying. None: it was taken back before it
+  /// was recorded. An ID without an order is refused as `not_found`.
   [[nodiscard]] task<outcome<std::optional<order>>> cancel(std::string id);
   /// The key's orders, of all its sessions. Gives how many there were. The error is `unknown` if one may still live.
   [[nodiscard]] task<outcome<std::uint64_t>> cancel_all(std::string instrument = {},
@@ -84,7 +85,7 @@ public:
 private:
   struct parts;
 
-  std::unique_ptr<parts> parts_;
+  std::shared_ptr<parts> parts_; // shared with the calls that are open
 };
 
 } // namespace cafnode::strategy

@@ -1,10 +1,13 @@
 #include "clients/cpp/login.hpp"
 
+#include "clients/cpp/params.hpp"
+#include "clients/cpp/request_tries.hpp"
 #include "runtime/base/spelling.hpp"
 
 #include <openssl/hmac.h>
 #include <openssl/rand.h>
 
+#include <deque>
 #include <span>
 
 namespace cafnode::strategy {
@@ -70,6 +73,31 @@ task<bool> log_out(connection& at) {
   connection::request logout{at, "logout", {}};
   const auto result = co_await logout.response(limit);
   co_return result.has_value();
+}
+
+task<bool> log_out_at(const node_address& where, const tls_context& tls, const client_options& as,
+                      std::span<const order> to_cancel) {
+  constexpr std::chrono::milliseconds cancel_wait{2'000};
+  const auto executor = co_await boost::asio::this_coro::executor;
+  const auto at = std::make_shared<connection>(executor, where, tls, [](std::string_view, const json::value&) {});
+  const on_exit closing{[&at] { at->close("the client is closed"); }};
+  const auto login = co_await log_in(*at, as);
+  if (!login)
+    co_return false;
+  std::deque<connection::request> cancels;
+  for (const auto& each : to_cancel) {
+    auto params = params_of({{"id", each.id}, {"pool", each.pool}});
+    params["timeout_ms"] = cancel_wait.count();
+    cancels.emplace_back(*at, "order.cancel", params);
+  }
+  bool is_done = login.value().ready;
+  auto limit = time_limit::patient(cancel_wait + login_wait);
+  for (auto& each : cancels) {
+    const auto result = co_await each.response(limit);
+    is_done = is_done && (result || (result.fault().kind == error_kind::refused && !is_inconclusive(result.fault())));
+  }
+  const bool is_logged_out = co_await log_out(*at);
+  co_return is_done&& is_logged_out;
 }
 
 } // namespace cafnode::strategy

@@ -3,6 +3,8 @@
 #include "clients/cpp/connection.hpp"
 #include "clients/cpp/options.hpp"
 
+#include <span>
+
 namespace cafnode::strategy {
 
 inline constexpr std::chrono::seconds login_wait{3};
@@ -15,5 +17,9 @@ inline constexpr std::chrono::seconds login_wait{3};
 
 /// Gives false if the node has not confirmed it.
 [[nodiscard]] task<bool> log_out(connection& at);
+
+/// Logs in at a node, cancels these orders, and logs out. True: a node that is ready has done all of it.
+[[nodiscard]] task<bool> log_out_at(const node_address& where, const tls_context& tls, const client_options& as,
+                                    std::span<const order> to_cancel = {});
 
 } // namespace cafnode::strategy

@@ -51,6 +51,10 @@ task<outcome<order>> order_calls::edit(std::string id, std::optional<number> pri
   auto what = call_of("order.edit", params_about(id));
   add_param(what.params, "price", price);
   add_param(what.params, "amount", amount);
+  for (const auto* each : changes_) // it is not repeated, so this one carries its change
+    if (each->method == what.method && !each->is_superseded && each->params.at("id") == what.params.at("id"))
+      for (const auto& param : each->params)
+        what.params.emplace(param.key(), param.value());
   supersede("order.edit", {{"id", id}});
   co_return co_await change(what, id, false);
 }

@@ -54,13 +54,20 @@ std::optional<error> session::read_options() {
 
 task<outcome<done>> session::start() {
   if (std::exchange(is_started_, true))
-    co_return base::failure{bad_option("a client connects once, and changes nodes by itself")};
+    co_return base::failure{bad_option(failure_ ? "this client has ended: make a new one"
+                                                : "a client connects once, and changes nodes by itself")};
+  bool is_through = false;
+  const on_exit cancelled{[this, &is_through] {
+    if (!is_through)
+      fail({error_kind::login_failed, "not_live", "connect() was cancelled: make a new client"});
+  }};
   if (auto why = read_options())
     fail(std::move(*why));
   const bool is_found = co_await find_node(false);
   if (!is_found)
     fail({error_kind::login_failed, "not_live", "no node can be reached: " + faults_});
   co_await go_home();
+  is_through = true;
   if (failure_)
     co_return base::failure{*failure_};
   start_task(executor_, keep_connected(shared_from_this()));
@@ -94,25 +101,40 @@ task<void> session::stop() {
   const auto holders = nodes_.holders_besides(is_lost ? "" : login_.node, steady::now());
   for (const auto index : was_rejected ? node_list::indexes{} : holders) {
     ++logouts_;
-    start_task(executor_, log_out_at(shared_from_this(), index));
+    start_task(executor_, log_out_beside(shared_from_this(), index));
   }
   bool is_confirmed = false;
   if (!is_lost)
     is_confirmed = co_await log_out(*last);
   co_await changed_.within(login_wait, [this] { return logouts_ == 0; });
-  if (!inbox_.state().orders.open().empty() && login_.lease_ms != 0 && !(is_confirmed && login_.ready) && !was_rejected)
+  is_confirmed = is_confirmed && login_.ready;
+  if ((is_confirmed && logouts_ == 0 && !has_lost_holder_) || was_rejected || inbox_.state().orders.open().empty() ||
+      login_.lease_ms == 0)
+    co_return;
+  const bool are_cancelled = co_await cancel_own_orders(!is_confirmed);
+  if (!are_cancelled)
     warn("no node could confirm the logout: orders may rest until the cluster ends the lease");
 }
 
-task<void> session::log_out_at(std::shared_ptr<session> self, std::size_t index) {
-  const auto at = std::make_shared<connection>(self->executor_, self->nodes_.address(index), self->tls_,
-                                               [](std::string_view, const json::value&) {});
-  const auto login = co_await log_in(*at, self->options_);
-  if (login)
-    co_await log_out(*at);
-  at->close("the client is closed");
+task<void> session::log_out_beside(std::shared_ptr<session> self, std::size_t index) {
+  const bool is_confirmed = co_await log_out_at(self->nodes_.address(index), self->tls_, self->options_);
+  self->has_lost_holder_ |= !is_confirmed;
   --self->logouts_;
   self->changed_.notify_all();
+}
+
+/// A node that is lost cannot let go of the lease, and its successor would place the orders again.
+task<bool> session::cancel_own_orders(bool is_node_lost) {
+  std::vector<order> own;
+  for (const auto& [id, each] : inbox_.state().orders.open())
+    if (placed_.find(id) != nullptr)
+      own.push_back(each);
+  bool is_done = false;
+  for (std::size_t turn = 0; turn < nodes_.size() && !own.empty() && !is_done; ++turn) {
+    const auto index = (login_index_ + turn + (is_node_lost ? 1 : 0)) % nodes_.size();
+    is_done = co_await log_out_at(nodes_.address(index), tls_, options_, own);
+  }
+  co_return is_done;
 }
 
 task<outcome<json::value>> session::call(repeated_call& what) {
@@ -120,6 +142,8 @@ task<outcome<json::value>> session::call(repeated_call& what) {
     co_return base::failure{error{error_kind::refused, "not_live", "the client is not connected: await connect()"}};
   const auto deadline = steady::now() + what.timeout;
   const auto* id = what.params.if_contains("id");
+  if (what.method == "order.place" && id != nullptr && id->is_string())
+    placed_[std::string{id->get_string()}] = true;
   request_tries tries{id != nullptr && id->is_string() ? std::string{id->get_string()} : ""};
   for (auto limit = time_limit::at(deadline); steady::now() < deadline;) {
     // A new order that loses its response must be repeated, and a repetition waits for the sweep of a new home.

@@ -56,6 +56,8 @@ public:
   [[nodiscard]] wakeup& changed() noexcept { return changed_; }
 
 private:
+  static constexpr std::size_t placed_kept = 100'000;
+
   using link = std::shared_ptr<connection>;
 
   [[nodiscard]] std::optional<error> read_options();
@@ -68,7 +70,8 @@ private:
   [[nodiscard]] task<outcome<bool>> enter(std::size_t index, bool only_if_ready, std::string only_at = {});
   [[nodiscard]] task<void> leave();
   [[nodiscard]] task<outcome<done>> subscribe(connection& at, const welcome& as);
-  [[nodiscard]] static task<void> log_out_at(std::shared_ptr<session> self, std::size_t index);
+  [[nodiscard]] static task<void> log_out_beside(std::shared_ptr<session> self, std::size_t index);
+  [[nodiscard]] task<bool> cancel_own_orders(bool is_node_lost);
   void mark_markets_stale();
   void warn(const std::string& text) const;
 
@@ -86,8 +89,10 @@ private:
   link candidate_;     // that is being entered
   std::string faults_; // of the last round over the nodes
   std::optional<error> failure_;
-  std::size_t first_tries_ = 0; // of new orders, without a response
-  std::size_t logouts_ = 0;     // under way at former nodes
+  std::size_t first_tries_ = 0;                       // of new orders, without a response
+  std::size_t logouts_ = 0;                           // under way at former nodes
+  recent_map<std::string, bool> placed_{placed_kept}; // the latest IDs
+  bool has_lost_holder_ = false;                      // a former node has not confirmed the logout
   bool is_started_ = false;
   bool is_stopped_ = false;
   bool is_leaving_ = false;

@@ -56,7 +56,9 @@ cafnode_script_test(direct_pool ${CAFNODE_CLIENT_PYTHON}
   EXTENDED a_quoter_outlives_its_homes a_halt_recalls_the_home the_home_is_lost_with_orders_that_the_log_lacks
     a_retry_at_three_nodes_is_one_order a_client_that_lies_about_first_harms_only_its_own_orders
     a_filled_order_is_repeated_without_a_wait a_client_that_follows_its_home_repeats_no_new_order
-    a_home_that_thaws_cancels_nothing exits_wait_for_the_rate_where_other_orders_are_refused)
+    a_home_that_thaws_cancels_nothing
+    a_client_that_closes_at_a_dead_node_leaves_no_order_behind
+    exits_wait_for_the_rate_where_other_orders_are_refused)
 cafnode_script_test(strategy_failover ${CAFNODE_CLIENT_PYTHON}
   EXTENDED two_nodes_share_the_last_room a_lease_ends_with_its_node a_halt_outlives_the_cluster
            the_client_leaves_a_frozen_node the_client_renews_only_for_a_live_loop

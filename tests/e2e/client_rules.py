@@ -336,6 +336,18 @@ class Repetitions(unittest.IsolatedAsyncioTestCase):
                 await earlier
             self.assertTrue(self.node.requests.empty())
 
+    async def test_an_edit_carries_the_change_of_the_edit_that_it_supersedes(self):
+        client = await self.connect()
+        edits, requests = [], []
+        for name, change in (("a", {"amount": 5, "price": 1}), ("a", {"price": 2}), ("b", {"price": 3})):
+            edits.append(asyncio.create_task(client.edit(name, **change)))
+            requests.append(await self.node.next())
+        self.assertEqual([(each["params"].get("amount"), each["params"]["price"]) for each in requests],
+                         [("5", "1"), ("5", "2"), (None, "3")])
+        for each in requests:
+            await self.node.answer(each, {"order": order(each["params"]["id"]), "epoch": 1, "record": 1})
+        await asyncio.gather(*edits)
+
     async def test_a_request_over_the_limit_is_not_sent(self):
         client = await self.connect()
         with self.assertRaisesRegex((ValueError, cafnode.Refused), "a node takes 65536"):

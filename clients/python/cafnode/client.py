@@ -178,6 +178,9 @@ class Client:
     async def edit(self, id: str, *, price: Number | None = None, amount: Number | None = None) -> Order:
         """`amount` includes what is filled."""
         params = given(id=id, price=digits_of(price), amount=digits_of(amount), pool=self._pool_of(id))
+        for method, open_params in self._requests.values():  # it is not repeated, so this one carries its change
+            if method == "order.edit" and open_params["id"] == id:
+                params = open_params | params
         self._supersede(lambda method, earlier: method == "order.edit" and earlier["id"] == id)
         return await self._change("order.edit", params)
 

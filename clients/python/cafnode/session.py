@@ -1,5 +1,6 @@
 """Keeps a login at one of several nodes, and repeats requests at the next one when it is lost."""
 import asyncio
+import collections
 import contextlib
 import hashlib
 import hmac
@@ -13,19 +14,25 @@ from .connection import Connection, Fields, url_of
 from .errors import Disconnected, Error, LoginFailed, Refused, Unknown
 from .inbox import Inbox, Topic
 from .patience import patience
-from .records import Stale
+from .records import Order, Stale
 
 LOGIN_SECONDS = 3.0
 PAUSE_SECONDS = 0.25  # between two tries of a request, and two rounds over the nodes
 MOVE_WAIT_SECONDS = 3.0  # for the responses to new orders, before a change of nodes; the budget may take 2 s
 HOME_PAUSE_SECONDS = 5.0  # between two tries to reach the same home
 RESPONSE_GRACE_SECONDS = 0.5  # a node answers by timeout_ms; this is for the way back
+LAST_CANCEL_SECONDS = 2  # at each node, where a logout is not enough
+PLACED_KEPT = 100_000
 # Refusals that leave open what an earlier try of the same request has done.
 INCONCLUSIVE = frozenset({"not_master", "not_live", "lease_ended", "expired", "over_budget", "too_many_requests",
                           "config_changing", "not_durable", "order_in_doubt"})
 PLACED_BEFORE = "this order was placed before"  # how a node begins its answer to a repetition
 
 log = logging.getLogger("cafnode")
+
+
+def is_conclusive(result: Fields | BaseException) -> bool:
+    return isinstance(result, dict) or (isinstance(result, Refused) and result.reason not in INCONCLUSIVE)
 
 
 class Session:
@@ -47,6 +54,7 @@ class Session:
         self._stays = asyncio.Event()  # clear during a change of nodes
         self._stays.set()
         self._holders: dict[str, float] = {}  # by address: until when that node may count the lease down
+        self._placed: collections.OrderedDict[str, None] = collections.OrderedDict()  # the latest IDs
         self._keeper: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
@@ -72,15 +80,25 @@ class Session:
                 await asyncio.wait_for(connection.call("logout", {}), LOGIN_SECONDS)
                 is_logged_out = self.welcome["ready"]
             await connection.close()
-        await logouts
-        if self.inbox.orders and self.welcome["lease_ms"] and not is_logged_out and not was_rejected:
-            log.warning("no node could confirm the logout: orders may rest until the cluster ends the lease")
+        is_ended = all(await logouts) and is_logged_out
+        if is_ended or was_rejected or not self.inbox.orders or not self.welcome["lease_ms"]:
+            return
+        # A node that is lost cannot let go of the lease, and its successor would place the orders again.
+        own = [each for each in self.inbox.orders.values() if each.id in self._placed]
+        for url in sorted(self._urls, key=lambda url: (url == self._url) != is_logged_out) if own else []:
+            if await self._log_out_at(url, own):
+                return
+        log.warning("no node could confirm the logout: orders may rest until the cluster ends the lease")
 
     async def call(self, method: str, params: Fields, seconds: float,
                    is_wanted: Callable[[], bool] = lambda: True) -> Fields:
         """Tries until there is an outcome, the time is over, or a later request has made this one unwanted."""
         deadline = time.monotonic() + seconds
         may_be_done, problem = False, Error("not_live", "no node can be reached")
+        if method == "order.place":
+            self._placed[str(params.get("id"))] = None
+        if len(self._placed) > PLACED_KEPT:
+            self._placed.popitem(last=False)
         if params.get("first"):
             await self._stays.wait()
         while (left := deadline - time.monotonic()) > 0 and (connection := await self._connected(left)):
@@ -154,16 +172,22 @@ class Session:
             return None
         return self._connection
 
-    async def _log_out_at(self, url: str) -> None:
-        """A lease ends only when each node that has taken a login has let go of it."""
+    async def _log_out_at(self, url: str, to_cancel: Sequence[Order] = ()) -> bool:
+        """A lease ends only when each node that has taken a login has let go of it. True: this node has done all."""
         with contextlib.suppress(Disconnected, Error, TimeoutError):
-            async with asyncio.timeout(LOGIN_SECONDS):
+            async with asyncio.timeout(LOGIN_SECONDS + (LAST_CANCEL_SECONDS if to_cancel else 0)):
                 connection = await Connection.open(url, self._tls, lambda *_: None)
                 try:
-                    await self._log_in(connection)
+                    welcome = await self._log_in(connection)
+                    cancels = [{"id": each.id, "pool": each.pool, "timeout_ms": 1000 * LAST_CANCEL_SECONDS}
+                               for each in to_cancel]
+                    results = await asyncio.gather(*(connection.call("order.cancel", each) for each in cancels),
+                                                   return_exceptions=True)
                     await connection.call("logout", {})
+                    return bool(welcome["ready"]) and all(map(is_conclusive, results))
                 finally:
                     await connection.close()
+        return False
 
     def _note_holder(self, url: str, welcome: Fields) -> None:
         if welcome.get("lease"):

@@ -13,6 +13,9 @@ cafnode_script_test(cpp_client ${CAFNODE_CLIENT_PYTHON}
     channels_that_do_not_exist_give_up_their_places a_blocked_handler_hears_of_its_lease_first
     the_home_is_lost_with_orders_that_the_log_lacks a_filled_order_is_repeated_without_a_wait
     a_home_that_thaws_cancels_nothing a_client_that_follows_its_home_repeats_no_new_order
-    exits_wait_for_the_rate_where_other_orders_are_refused a_quoter_outlives_its_homes)
+    exits_wait_for_the_rate_where_other_orders_are_refused a_quoter_outlives_its_homes
+    a_client_that_closes_at_a_dead_node_leaves_no_order_behind no_request_overtakes_an_order)
 set_tests_properties(cpp_client cpp_client_extended cpp_client_rules PROPERTIES TIMEOUT 600 COST 1000
   ENVIRONMENT "CAFNODE_CPP_CLIENT=${CMAKE_BINARY_DIR}/tests")
+
+cafnode_test(client_lifetime_tests PRECOMPILED net SOURCES lifetime_test.cpp DEPS cafnode::client)
