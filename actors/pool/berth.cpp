@@ -15,6 +15,13 @@ namespace {
 constexpr std::chrono::seconds idle_after{5};
 constexpr std::chrono::minutes wait_max{1};
 
+/// Why a risk rule has cancelled the order, so that its early event gives that reason too. Empty: none has.
+std::string note_of_rule(const orders::intent& one) {
+  using enum venues::refusal_reason;
+  const auto is_cause = [&one](auto reason) { return one.note.starts_with(risk::risk_refusal{reason, {}}.note()); };
+  return is_cause(halted) || is_cause(lease_ended) || is_cause(not_permitted) ? one.note : std::string{};
+}
+
 } // namespace
 
 berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
@@ -118,7 +125,8 @@ void berth::cancel(const std::vector<std::uint64_t>& intents) const {
   session::cancels_committed cancels;
   for (const auto number : intents)
     if (const auto one = at_.picture.state.ledger(said_.connection)->book().find(number))
-      if (const auto marked = orders->cancel_later(one->latest().report.label, [] {}))
+      if (const auto marked = orders->cancel_later(
+              one->latest().report.label, [] {}, note_of_rule(*one)))
         cancels.intents.push_back(marked->number);
   // Where the exchange tells no cause, a node that has not read the halt yet would take the mass cancel for a fault.
   cancels.is_account_wide = exchange().orders.exclusive_account &&

@@ -105,6 +105,12 @@ async def early_events_come_before_the_numbered_ones(binaries):
         expect(again["order_id"] == numbered["order"]["order_id"], f"a repetition is the same order: {again}")
         shown = nodes.ask(home, "pool", "show", "quotes")[1]
         expect(f"home      {home}" in shown and "only the exchange" in shown and f"the way to {home}" in shown, shown)
+        await bot.place("left", first=True)
+        nodes.ctl("halt --key bot --reason drill", next(name for name in ALL if name != home))
+        await bot.notice("order", lambda each: each["order"]["id"] == "left" and each["order"]["reason"])
+        reasons = {params["order"]["reason"] for method, params in bot.notices
+                   if method == "early_order" and params["order"]["id"] == "left"}
+        expect(reasons <= {None, "halted"}, f"the early reasons of a halt are {reasons}")
 
 
 async def a_fill_is_told_early_at_another_node(binaries):
@@ -269,6 +275,22 @@ async def a_client_that_has_gone_to_the_home_leaves_no_order_behind(binaries):
         await eventually("no order rests", lambda: not nodes.book(), 10)
 
 
+async def a_client_that_closes_at_a_dead_node_leaves_no_order_behind(binaries):
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        secret = nodes.key("bot", "--lease 120s")
+        away = next(name for name in ALL if name != home_of(nodes))
+        other = await Socket.open(nodes.url(home_of(nodes)), "bot", secret, lease_ms=120_000)
+        await other.place("of-another-session", 48_000)
+        urls = [nodes.url(name) for name in sorted(ALL, key=lambda name: name != away)]
+        async with cafnode.Client(urls, "bot", secret, lease=120, early=False) as client:
+            await client.place(BTC, "buy", 10, 49_000)
+            expect(len(nodes.book()) == 2, "both orders rest")
+            nodes.kill(client.node)
+        await eventually("one order is left", lambda: len(nodes.book()) == 1, 20)
+        left = (await other.call("order.get", id="of-another-session"))["order"]
+        expect(left["status"] == "open" and not left["cancelling"], f"the other session has {left}")
+
+
 async def a_home_that_thaws_cancels_nothing(binaries):
     with trading_nodes(binaries, changes=DIRECT) as nodes:
         async with cafnode.Client([nodes.url(name) for name in ALL], "bot", nodes.key("bot"), lease=5) as client:
@@ -426,6 +448,7 @@ if __name__ == "__main__":
                                 a_client_that_lies_about_first_harms_only_its_own_orders,
                                 a_filled_order_is_repeated_without_a_wait,
                                 a_client_that_has_gone_to_the_home_leaves_no_order_behind,
+                                a_client_that_closes_at_a_dead_node_leaves_no_order_behind,
                                 a_home_that_thaws_cancels_nothing,
                                 exits_wait_for_the_rate_where_other_orders_are_refused,
                                 a_client_that_follows_its_home_repeats_no_new_order])

@@ -82,10 +82,15 @@ void tell_rejected(order_outcome& answer) {
   answer.text = fmt::format("the exchange took the request; the order is over{}{}", why.empty() ? "" : ": ", why);
 }
 
-/// The refusal of an edit whose order is over.
-void tell_order_gone(order_outcome& answer) {
+/// The refusal of an edit whose attempt is over. A strategy that took a lost order for cancelled would replace it.
+void tell_order_gone(order_outcome& answer, const orders::intent* live) {
   const auto& why = answer.order.cancel_reason;
   answer.outcome = outcome::refused;
+  if (live != nullptr && (orders::wants_again(*live) || (live->is_wanted && orders::may_live(*live)))) {
+    answer.reason = refusal_reason::order_in_doubt;
+    answer.text = "the edit failed: the exchange has dropped the order, which is being placed again; edit it once more";
+    return;
+  }
   answer.reason =
       answer.order.state == venues::order_state::filled ? refusal_reason::filled : refusal_reason::cancelled;
   answer.text = fmt::format("the edit failed, and the order is over: {}{}{}",
@@ -248,7 +253,7 @@ void in_flight_table::finish(entry& one, order_outcome&& answer) {
     tell_rejected(answer);
   if (is_edit && answer.outcome != outcome::done && orders::is_over(answer.order.state) &&
       (answer.outcome == outcome::refused || answer.order.cause() == venues::cancel_cause::edit))
-    tell_order_gone(answer);
+    tell_order_gone(answer, core_.find_live(one.what.intent));
   if (answer.sent == was_sent::yes && one.left)
     answer.round_trip = core_.now().steady - *one.left;
   one.what.done(std::move(answer));

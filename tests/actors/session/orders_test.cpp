@@ -194,6 +194,22 @@ SCENARIO("an order is edited and cancelled by its label or its id") {
   CHECK(world.book().live().size() == 0);
 }
 
+SCENARIO("an edit that meets the loss of its order does not call the order cancelled") {
+  test::session_world world;
+  world.go_live();
+  const auto label = rest_one(world);
+  const auto edited = world.ask_gate(session::edit_order{label, numeric::whole(20), wanted().price});
+  auto lost = report(label, order_state::cancelled);
+  lost.cancel_reason = "cancel_on_disconnect";
+  lost.updated_ms = world.book().live().begin()->second.latest().planned_ms;
+  world.peer_says(venues::order_updated{lost});
+  world.peer_says(venues::request_failed{world.request("edit"), 11044, disposition::gone, "not_open_order"});
+  REQUIRE(*edited);
+  CHECK((*edited)->outcome == outcome::refused);
+  CHECK((*edited)->reason == session::refusal_reason::order_in_doubt);
+  CHECK(world.book().live().size() == 1);
+}
+
 SCENARIO("a cancel that lost the race does not end the order by itself: the exchange is asked") {
   test::session_world world;
   world.go_live();
