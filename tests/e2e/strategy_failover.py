@@ -284,10 +284,24 @@ async def quote_through_the_loss_of_a_region(binaries, command, **environment):
         print(f"the book was clear {time.monotonic() - killed_at:.1f} s after the kill; the lease is 5 s")
 
 
+async def no_request_overtakes_an_order(binaries):
+    with trading_nodes(binaries) as nodes:
+        secret = nodes.key("bot")
+        for name in ALL:
+            async with cafnode.Client(nodes.url(name), "bot", secret, lease=30, timeout=20) as client:
+                placed, _ = await asyncio.gather(client.place(**BUY, id=f"gone-{name}"), client.cancel_all(),
+                                                 return_exceptions=True)
+                expect(not nodes.book(), f"an order rests behind cancel_all: {placed}")
+                await asyncio.gather(client.place(**BUY, id=f"moved-{name}"),
+                                     client.edit(f"moved-{name}", price=49_000))
+                expect(client.orders[f"moved-{name}"].price == 49_000, f"after the edit: {client.orders}")
+                await client.cancel_all()
+
+
 if __name__ == "__main__":
     check_async("strategy_failover", [
         two_nodes_share_the_last_room, a_stream_resumes_at_another_node, a_lease_ends_with_its_node,
         a_halt_outlives_the_cluster, the_client_cancels_all_truly_and_spares_the_exit,
         the_client_leaves_a_frozen_node, the_client_renews_only_for_a_live_loop,
         the_client_reads_the_account_and_the_market, the_client_is_current_and_cancels_without_a_majority,
-        the_example_quotes_through_the_loss_of_a_region])
+        no_request_overtakes_an_order, the_example_quotes_through_the_loss_of_a_region])

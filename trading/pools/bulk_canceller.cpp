@@ -9,6 +9,14 @@ bulk_canceller::~bulk_canceller() {
 
 void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
   const auto singles = std::make_shared<std::size_t>(0);
+  const auto cancel_one = [&](const std::string& target, const std::string& name) {
+    ++*singles;
+    router_.ask_own({target, session::cancel_order{name}, wanted.until}, {},
+                    [singles, post = at_.post](const order_outcome&) {
+                      if (--*singles == 0)
+                        post({});
+                    });
+  };
   const bool has_entry = at_.tables().level() >= 2;
   command::cancel_matching entry{wanted.filter, {}};
   for (const auto& name : wanted.connections) {
@@ -22,14 +30,11 @@ void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
         break;
       if (!one.is_wanted || !wanted.filter.matches(one))
         continue;
-      ++*singles;
-      router_.ask_own({name, session::cancel_order{one.latest().report.label}, wanted.until}, {},
-                      [singles, post = at_.post](const order_outcome&) {
-                        if (--*singles == 0)
-                          post({});
-                      });
+      cancel_one(name, one.latest().report.label);
     }
   }
+  for (const auto& [pool, id] : router_.overtaken_by(wanted))
+    cancel_one(pool, id);
   const auto is_meant = [&wanted](const std::string&, const orders::intent& one) {
     return wanted.filter.matches(one) ? std::optional{std::string{}} : std::nullopt;
   };

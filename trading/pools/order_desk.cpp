@@ -188,9 +188,7 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
   if (claim == nullptr && at_.tables().is_withdrawn(order.id))
     return answer(one, answer_of(request_end::answered, "this cover is not needed any more: nothing was sent"));
   // The way out of a position is never full.
-  const bool takes_room = order.kind != venues::order_kind::market &&
-                          order.tif != venues::time_in_force::immediate_or_cancel &&
-                          order.tif != venues::time_in_force::fill_or_kill && order.purpose != orders::purpose::hedge;
+  const bool takes_room = may_rest(order) && order.purpose != orders::purpose::hedge;
   if (auto why = claim == nullptr && takes_room ? why_full(here) : ""; !why.empty())
     return answer(one, answer_of(request_end::answered, session::refusal_reason::too_many_orders,
                                  why + ": nothing was sent; cancel some first"));

@@ -108,6 +108,26 @@ bool order_router::keep_cancel(const std::string& target, const std::string& nam
   return true;
 }
 
+std::vector<std::pair<std::string, std::string>> order_router::overtaken_by(const bulk_cancel_request& cancel) const {
+  std::vector<std::pair<std::string, std::string>> found;
+  for (const auto& [number, one] : jobs_) {
+    const auto* order = std::get_if<session::place_order>(&one.wanted.wish);
+    if (order == nullptr || order->origin.key.empty() || !may_rest(*order) ||
+        at_.tables().claim_of(one.pool, order->id) != nullptr)
+      continue;
+    orders::intent like;
+    like.asked = session::terms_of(*order);
+    like.origin = order->origin;
+    const auto may_take_it = [&routed = one](const std::string& connection) {
+      return routed.connection.empty() ? orders::pool_of_connection(connection) == routed.pool
+                                       : connection == routed.connection;
+    };
+    if (cancel.filter.matches(like) && std::ranges::any_of(cancel.connections, may_take_it))
+      found.emplace_back(one.pool, order->id);
+  }
+  return found;
+}
+
 void order_router::review() {
   for_commit_.clear();
   for_entry_.clear();
@@ -139,6 +159,9 @@ void order_router::advance(std::uint64_t number) {
     end_try(one);
     if (const auto* edit = std::get_if<session::edit_order>(&one.wanted.wish))
       edits_.erase({edit->name, number});
+    else if (const auto* order = std::get_if<session::place_order>(&one.wanted.wish)) // edits may have waited for it
+      for (auto at = edits_.lower_bound({order->id, 0}); at != edits_.end() && at->first == order->id; ++at)
+        ready_.insert(at->second);
     jobs_.erase(number);
   } else if (one.heard) {
     for_entry_.add(one.heard->seen, number);

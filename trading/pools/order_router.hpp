@@ -36,6 +36,9 @@ public:
   void ask_own(pool_request wanted, std::string preferred, on_answer done);
   /// Tries a cancel until the order's owner or the log has it. False: too many are kept.
   bool keep_cancel(const std::string& target, const std::string& name);
+  /// The pools and IDs of the strategies' orders that are still on their way, and could rest behind this cancel.
+  [[nodiscard]] std::vector<std::pair<std::string, std::string>> overtaken_by(const bulk_cancel_request& cancel) const;
+
   /// Gets on with the requests that are new, or have what they waited for: an answer, a commit, an entry or a time.
   void settle();
   /// The next `settle` looks at all requests: their deadlines may have passed, or their connections changed.

@@ -259,6 +259,14 @@ void order_router::change(job& one, const std::string& name) {
                                    holders[0].first, holders[1].first, name)));
   if (holders.empty() && asks_home(one, name))
     return;
+  const auto places_it = [&name](const auto& each) {
+    const auto* order = std::get_if<session::place_order>(&each.second.wanted.wish);
+    return order != nullptr && order->id == name;
+  };
+  if (holders.empty() && !is_cancel && std::any_of(jobs_.begin(), jobs_.find(one.number), places_it)) {
+    one.hindrance = "the order itself is still on its way";
+    return;
+  }
   if (holders.empty() && one.command == 0) { // another node may have placed it a moment ago
     one.hindrance = no_master;
     one.command = at_.out.push(command::sign{});
