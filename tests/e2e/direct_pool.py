@@ -157,7 +157,8 @@ async def a_deribit_bot_is_told_of_each_state_and_fill_once(binaries):
 async def order_after_sweep(client, name):
     for _ in range(100):
         try:
-            return await client.order(name)
+            if not (order := await client.order(name)).in_doubt:  # the sweep finds its trade before its amount
+                return order
         except cafnode.Refused as why:
             expect(why.reason == "order_in_doubt", f"the order is denied: {why}")
         await asyncio.sleep(0.2)
