@@ -11,8 +11,35 @@ namespace cafnode::control {
 
 namespace {
 
+/// Readings that are taken under the lock of the pools, and registered after it: a scrape takes the two locks in the
+/// opposite order.
+class reading_list {
+public:
+  void add(const observe::metric_spec& spec, std::vector<std::string> labels, double value) {
+    values_.emplace_back(&spec, std::move(labels), value);
+  }
+
+  void add(const observe::metric_spec& spec, std::vector<std::string> labels, observe::histogram_figures figures) {
+    histograms_.emplace_back(&spec, std::move(labels), std::move(figures));
+  }
+
+  void register_at(observe::registry& to) const {
+    for (const auto& [spec, labels, value] : values_)
+      to.add_reading(*spec, labels, [kept = value] { return kept; });
+    for (const auto& [spec, labels, figures] : histograms_)
+      to.add_histogram_reading(*spec, labels, [kept = figures] { return kept; });
+  }
+
+private:
+  template<class Value>
+  using rows = std::vector<std::tuple<const observe::metric_spec*, std::vector<std::string>, Value>>;
+
+  rows<double> values_;
+  rows<observe::histogram_figures> histograms_;
+};
+
 /// A rule and the one that it has replaced count together where their instruments are the same.
-void add_hedge_readings(observe::registry& to, const pool::hedge_tables& hedges, const std::string& pool) {
+void add_hedge_readings(reading_list& to, const pool::hedge_tables& hedges, const std::string& pool) {
   constexpr std::array states{"owed", "open", "hedged"};
 
   struct sums {
@@ -31,32 +58,29 @@ void add_hedge_readings(observe::registry& to, const pool::hedge_tables& hedges,
   }
   for (const auto& [ends, sum] : all) {
     for (std::size_t state = 0; state < states.size(); ++state)
-      to.add_reading(observe::metric::pool_hedge, {pool, ends.first, ends.second, states.at(state)},
-                     [value = sum.amounts.at(state)] { return value; });
-    to.add_reading(observe::metric::pool_hedge_stuck, {pool, ends.first, ends.second},
-                   [value = sum.is_stuck ? 1.0 : 0.0] { return value; });
+      to.add(observe::metric::pool_hedge, {pool, ends.first, ends.second, states.at(state)}, sum.amounts.at(state));
+    to.add(observe::metric::pool_hedge_stuck, {pool, ends.first, ends.second}, sum.is_stuck ? 1.0 : 0.0);
   }
 }
 
-void add_forecast_readings(observe::registry& to, const pool::pool_tables& tables, const pool::pool_spec& pool) {
+void add_forecast_readings(reading_list& to, const pool::pool_tables& tables, const pool::pool_spec& pool) {
   for (const auto& [node, row] : tables.nodes)
     for (const auto& each : row.said.outlook.forecasts)
       if (!row.has_lapsed && each.concerns(pool.exchange))
-        to.add_reading(observe::metric::pool_forecast, {pool.name, node, std::string{word_of(each.kind)}},
-                       [value = static_cast<double>(each.seconds_left)] { return value; });
+        to.add(observe::metric::pool_forecast, {pool.name, node, std::string{word_of(each.kind)}},
+               static_cast<double>(each.seconds_left));
 }
 
-void add_cancel_readings(observe::registry& to, const pool::pool_picture& picture, const pool::pool_spec& pool) {
+void add_cancel_readings(reading_list& to, const pool::pool_picture& picture, const pool::pool_spec& pool) {
   using seconds = std::chrono::duration<double>;
   const seconds bound = pool::cancel_bound(picture.state, pool, picture.terms_of(pool.name));
-  to.add_reading(observe::metric::pool_cancel_bound, {pool.name}, [bound] { return bound.count(); });
+  to.add(observe::metric::pool_cancel_bound, {pool.name}, bound.count());
   const pool::cancel_times none;
   const auto* found = pool::row_of(picture.cancels_timed, pool.name);
   const auto& times = found != nullptr ? *found : none;
-  to.add_reading(observe::metric::pool_cancels_overdue, {pool.name},
-                 [count = static_cast<double>(times.overdue())] { return count; });
+  to.add(observe::metric::pool_cancels_overdue, {pool.name}, static_cast<double>(times.overdue()));
   const observe::histogram_figures gone{{times.counts().begin(), times.counts().end()}, seconds{times.sum()}.count()};
-  to.add_histogram_reading(observe::metric::pool_cancel, {pool.name}, [gone] { return gone; });
+  to.add(observe::metric::pool_cancel, {pool.name}, gone);
 }
 
 } // namespace
@@ -67,17 +91,19 @@ void renew_pool_metrics(observe::registry& to, const node_views& views) {
                       &metric::pool_hedge, &metric::pool_hedge_stuck, &metric::pool_forecast, &metric::pool_cancel,
                       &metric::pool_cancel_bound, &metric::pool_cancels_overdue});
   const auto log = views.master->latest();
+  reading_list readings;
   views.pools->read([&](const pool::pool_picture& picture) {
     for (const auto& [name, pool] : picture.tables().pools) {
-      const auto put = [&to, &name = name](const observe::metric_spec& spec, const std::string& label, double value) {
-        to.add_reading(spec, {name, label}, [value] { return value; });
+      const auto put = [&readings, &name = name](const observe::metric_spec& spec, const std::string& label,
+                                                 double value) {
+        readings.add(spec, {name, label}, value);
       };
-      add_cancel_readings(to, picture, pool.spec); // also without a master
+      add_cancel_readings(readings, picture, pool.spec); // also without a master
       const auto how = health_of(picture, pool, views.clock->now().steady);
       if (how.state == "unknown" || how.total == 0)
         continue;
-      add_hedge_readings(to, picture.tables().hedges, name);
-      add_forecast_readings(to, picture.tables(), pool.spec);
+      add_hedge_readings(readings, picture.tables().hedges, name);
+      add_forecast_readings(readings, picture.tables(), pool.spec);
       put(metric::pool_connections, "total", how.total);
       put(metric::pool_connections, "healthy", how.healthy);
       put(metric::pool_connections, "failed", how.total - how.healthy);
@@ -96,6 +122,7 @@ void renew_pool_metrics(observe::registry& to, const node_views& views) {
         put(metric::pool_fitness, each.node, each.veto.empty() ? std::exp(each.fit.log) : 0);
     }
   });
+  readings.register_at(to);
 }
 
 } // namespace cafnode::control
