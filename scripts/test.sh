@@ -163,6 +163,7 @@ run_part() {
     build-sanitized-tests) build asan-ubsan ;;
     linters) build release page && python3 scripts/lint.py && python3 scripts/lint_test.py ;;
     otp) held_against_otp ;;
+    threads) build release programs && scripts/build_sanitized_caf.sh && build tsan caf-node && scripts/find_races.sh ;;
     fuzzers) fuzz_all ;;
     *) select_tests "$1" && build "$preset" && run_tests "$preset" "${selection[@]}" ;;
   esac

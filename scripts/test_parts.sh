@@ -26,6 +26,7 @@ PARTS=(
   "sanitized-e2e:the quick tests of real processes with sanitizers"
   "sanitized-others:the other quick tests with sanitizers, most of them simulation runs"
   "sanitized-extended:the part extended with sanitizers"
+  "threads:strategies and pools on nodes with the thread sanitizer"
   "fuzzers:each fuzz target for 30 s"
 )
 
