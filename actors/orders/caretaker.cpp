@@ -91,12 +91,15 @@ std::int64_t dear_repeat_ms(std::int64_t began_ms, std::int64_t asked_ms) noexce
 
 /// The wait for a marker begins after the proof's other steps, or when markers are no longer withheld. The first poll
 /// after each marker does not wait. Nor does a poll while no marker is out, since the marker would wait behind it.
-std::int64_t dear_poll_ms(const evidence& known) noexcept {
+/// An edit in doubt needs a marker only once it can no longer show.
+std::int64_t dear_poll_ms(const attempt& which, const evidence& known, const proof_rules& rules) noexcept {
   constexpr std::int64_t dated_within_ms = 500;
   const bool has_failed = known.closed_ms + dated_within_ms < known.polled_ms; // so it has shown no lag
   if (has_failed || known.marked_ms == 0 || known.polled_ms <= known.marked_ms)
     return 0;
-  return dear_repeat_ms(std::max({known.traded_ms, known.label_cancelled_ms, known.withheld_ms}), known.polled_ms);
+  const auto edit_ms = which.edit && which.clear_from_ms > 0 ? which.clear_from_ms + extra_lag_ms(rules) : 0;
+  return dear_repeat_ms(std::max({known.traded_ms, known.label_cancelled_ms, known.withheld_ms, edit_ms}),
+                        known.polled_ms);
 }
 
 /// Whether the next step for this order is a marker, or a poll for one.
@@ -268,7 +271,7 @@ void caretaker::plan(const intent& one, base::moment now, base::duration after) 
   }
   auto wait = std::max({after, until(what->from_ms, now), *refused_for});
   if (what->seeks_marker && are_queries_dear(limits_))
-    wait = std::max(wait, until(dear_poll_ms(of.known), now));
+    wait = std::max(wait, until(dear_poll_ms(one.latest(), of.known, limits_.proof), now));
   if (is_alike(*what, of.last))
     wait = std::max<base::duration>(wait, of.rests_until - now.steady);
   if (what->ask.kind == question_kind::fills_of_order && !is_in_doubt(one) && is_listed_ && unheard_.empty())

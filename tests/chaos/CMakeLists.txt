@@ -182,7 +182,7 @@ foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 b
     okx-7400159 okx-7400229 binance-7400276 binance-7400287 binance-7500307 binance-7500661
     binance-7500843 okx-7500066 okx-7500671 binance-10000011 okx-7900332 binance-7900734
     okx-7900524 okx-7900734 binance-7901420 binance-7901816 okx-7901655 binance-7960428 binance-7960617
-    binance-216 deribit-7961878 binance-7963884 bybit-7962026 okx-7962390
+    binance-216 deribit-7961878 binance-7963884 binance-7967427 bybit-7962026 okx-7962390
     binance-7964243 binance-7964711 binance-7965730 bybit-7964879 okx-7964387
     bybit-12000035 deribit-12000198 deribit-12000466 okx-12001039 bybit-12001060 bybit-7966359 binance-7966359
     deribit-30000094 okx-30000071 binance-6800102 binance-6901036 binance-7200982 binance-7300901 okx-792 bybit-604)
