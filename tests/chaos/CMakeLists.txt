@@ -83,6 +83,7 @@ set_tests_properties(lives_of_pools pool_mutants lives lives_of_clusters lives_o
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 add_test(NAME some_etcd COMMAND caf-chaos etcd --seeds 20)
 add_test(NAME etcd_claim_not_seen COMMAND caf-chaos etcd --first 661 --seeds 1)
+add_test(NAME halted_before_its_entry COMMAND caf-chaos etcd --first 47 --seeds 1)
 add_test(NAME push_while_catching_up COMMAND caf-chaos etcd --first 2005 --seeds 1)
 add_test(NAME many_etcd COMMAND caf-chaos etcd --seeds 1000)
 add_test(NAME etcd_mutants COMMAND caf-chaos etcd --mutants)

@@ -339,9 +339,12 @@ void pool_state::take(const command::unwanted& what) {
   const bool is_past_owner = checked_level() >= orders::features::cancels_of_others.level;
   if (row == nullptr || (!row->node.empty() && !is_past_owner))
     return;
-  // The reason of whoever came first stays.
-  const auto* one = row_of(shelf_->ledgers.at(what.connection).book().live(), what.intent);
-  auto note = is_past_owner && one != nullptr && one->is_wanted ? what.note : std::string{};
+  // The reason of whoever came first stays. But a node that halts without a master also asks the owner for a plain
+  // cancel, and the record of that may be here first.
+  const auto one = shelf_->ledgers.at(what.connection).book().find(what.intent);
+  const bool lacks_reason =
+      one && (one->is_wanted ? !orders::is_settled(*one) : one->note.empty() && what.note.starts_with("halted: "));
+  auto note = is_past_owner && lacks_reason ? what.note : std::string{};
   if (change(what.connection, orders::command::unwanted{what.intent, std::move(note)}).changed && !row->node.empty())
     news_.cancelled.push_back({what.connection, row->epoch, {what.intent}});
 }
