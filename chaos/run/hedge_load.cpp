@@ -161,6 +161,8 @@ void hedge_load::resume() {
     return lift_halt();
   lifted_us_ = lifted_us_.value_or(world_.age_us());
   change_rules(world_, risk::command::set_limits{.scope = risk::pool_scope(target_pool), .clears = true});
+  // Under a halt no marker ends a doubt, so the run would wait in vain before it asks again.
+  world_.time().agenda().at(world_.time().now() + 3s, [this] { lift_halt(); });
 }
 
 void hedge_load::lift_halt() {
