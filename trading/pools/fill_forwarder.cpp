@@ -39,7 +39,7 @@ private:
   table keepers_;
 };
 
-fill_forwarder::fill_forwarder(keeper_context& context, keeper_directory& keepers)
+fill_forwarder::fill_forwarder(keeper_context& context, peer_directory& keepers)
     : at_{context}, keepers_{keepers}, receivers_{std::make_shared<receivers>()} {
   at_.forward_fill = [to = receivers_](const orders::order_event& fill) { to->send(fill); };
 }

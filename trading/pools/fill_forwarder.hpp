@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/orders/order_stream.hpp"
-#include "trading/pools/keeper_directory.hpp"
+#include "trading/pools/peer_directory.hpp"
 
 namespace cafnode::pool {
 
@@ -10,7 +10,7 @@ namespace cafnode::pool {
 class fill_forwarder {
 public:
   /// Sets the context's `forward_fill`.
-  fill_forwarder(keeper_context& context, keeper_directory& keepers);
+  fill_forwarder(keeper_context& context, peer_directory& keepers);
   ~fill_forwarder();
   fill_forwarder(const fill_forwarder&) = delete;
   fill_forwarder& operator=(const fill_forwarder&) = delete;
@@ -25,7 +25,7 @@ private:
   class receivers;
 
   keeper_context& at_;
-  keeper_directory& keepers_;
+  peer_directory& keepers_;
   std::shared_ptr<receivers> receivers_;
   by_name<base::time_point> next_look_up_; // by node
 };

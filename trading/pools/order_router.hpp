@@ -1,8 +1,8 @@
 #pragma once
 
 #include "trading/pools/cancel_relay.hpp"
-#include "trading/pools/keeper_directory.hpp"
 #include "trading/pools/order_desk.hpp"
+#include "trading/pools/peer_directory.hpp"
 #include "trading/pools/wait_list.hpp"
 
 namespace cafnode::pool {
@@ -24,7 +24,7 @@ public:
   static constexpr std::chrono::hours cancel_kept_for{1};
 
   order_router(keeper_context& context, tenancy& sessions, order_desk& desk, cancel_relay& relay,
-               keeper_directory& keepers)
+               peer_directory& keepers)
       : at_{context}, sessions_{sessions}, desk_{desk}, relay_{relay}, keepers_{keepers}, ids_{context.run} {}
 
   /// Whoever waits is answered.
@@ -119,7 +119,7 @@ private:
   tenancy& sessions_;
   order_desk& desk_;
   cancel_relay& relay_;
-  keeper_directory& keepers_;
+  peer_directory& keepers_;
   base::rng ids_;
   std::map<std::uint64_t, job> jobs_;
   std::uint64_t last_ = 0;

@@ -107,7 +107,7 @@ struct pool_keeper::parts {
   cancel_relay relay{at, sessions, [this](const std::string& connection, const std::string& label) {
                        router.keep_cancel(connection, label);
                      }};
-  keeper_directory keepers{at.self};
+  peer_directory keepers{at.self};
   fill_forwarder fills{at, keepers};
   order_router router{at, sessions, desk, relay, keepers};
   cancel_monitor overdue{at, relay};

@@ -1,10 +1,10 @@
-#include "trading/pools/keeper_directory.hpp"
+#include "trading/pools/peer_directory.hpp"
 
 #include "actors/pool/pool_messages.hpp"
 
 namespace cafnode::pool {
 
-void keeper_directory::look_up(const std::string& node, const std::function<void(bool is_found)>& done) {
+void peer_directory::look_up(const std::string& node, const std::function<void(bool is_found)>& done) {
   cluster::find_process(
       self_, {node, 0, std::string{keeper_name}},
       [this, node, done](const cluster::remote_process& found) {

@@ -6,9 +6,9 @@
 namespace cafnode::pool {
 
 /// The keepers of other nodes, each for as long as it and the link to it last.
-class keeper_directory {
+class peer_directory {
 public:
-  explicit keeper_directory(process::process_base& self) : self_{self} {}
+  explicit peer_directory(process::process_base& self) : self_{self} {}
 
   /// Null: it has to be looked up.
   [[nodiscard]] const caf::actor* find(std::string_view node) const { return row_of(keepers_, node); }
