@@ -6,63 +6,52 @@
 #include "runtime/process/tell.hpp"
 #include "trading/pools/order_parcels.hpp"
 
-#include <mutex>
-
 namespace cafnode::pool {
 
 namespace {
 
 constexpr std::chrono::seconds look_up_every{1};
 
-} // namespace
-
-/// Any thread, so that a gate sends its fill without a turn of the keeper.
-class fill_forwarder::receivers {
-public:
-  using table = by_name<by_name<caf::actor>>; // by key and node
-
-  void use(table latest) {
-    const std::lock_guard guard{mutex_};
-    keepers_.swap(latest);
-  }
-
-  /// Without a sender, so that nothing comes back.
-  void send(const orders::order_event& fill) {
-    const std::lock_guard guard{mutex_};
-    if (const auto* of_key = row_of(keepers_, fill.order.key))
-      for (const auto& [node, keeper] : *of_key)
-        process::tell_anonymous(keeper, parcel_of(fill));
-  }
-
-private:
-  std::mutex mutex_;
-  table keepers_;
-};
-
-fill_forwarder::fill_forwarder(keeper_context& context, peer_directory& keepers)
-    : at_{context}, keepers_{keepers}, receivers_{std::make_shared<receivers>()} {
-  at_.forward_fill = [to = receivers_](const orders::order_event& fill) { to->send(fill); };
+/// The nodes that hold a lease of this key, or of any key if it is empty.
+std::set<std::string> other_holders(const risk::rule_book& rules, std::string_view key, std::string_view own_node) {
+  std::set<std::string> nodes;
+  for (const auto& [number, lease] : rules.leases())
+    if (key.empty() || lease.key == key)
+      for (const auto& each : lease.holders)
+        if (each != own_node)
+          nodes.insert(each);
+  return nodes;
 }
 
-/// A session may outlive its keeper, and must not hold on to other nodes' actors.
-fill_forwarder::~fill_forwarder() {
-  receivers_->use({});
+} // namespace
+
+fill_forwarder::fill_forwarder(keeper_context& context, peer_directory& keepers) : at_{context}, keepers_{keepers} {
+  at_.forward_fill = [this, post = at_.post, risk = at_.inputs.depot.risk,
+                      node = at_.inputs.node](const orders::order_event& fill) {
+    if (risk && !other_holders(*risk->rules(), fill.order.key, node).empty())
+      post([this, fill] { send(fill); });
+  };
+}
+
+bool fill_forwarder::is_heard(std::string_view node) const {
+  const auto* sight = row_of(at_.picture.seen.nodes, node);
+  return sight != nullptr && sight->link.is_heard;
 }
 
 void fill_forwarder::tick() {
   std::erase_if(next_look_up_, [this](const auto& each) { return each.second <= at_.now(); });
-  receivers::table latest;
-  for (const auto& [number, lease] : at_.tables().rules.leases())
-    for (const auto& node : lease.holders) {
-      const auto* sight = row_of(at_.picture.seen.nodes, node);
-      if (node == at_.inputs.node || sight == nullptr || !sight->link.is_heard)
-        continue;
-      if (const auto* keeper = keepers_.find(node))
-        latest[lease.key].try_emplace(node, *keeper);
-      else if (next_look_up_.try_emplace(node, at_.now() + look_up_every).second)
-        keepers_.look_up(node, [](bool) {});
-    }
-  receivers_->use(std::move(latest));
+  for (const auto& node : other_holders(at_.tables().rules, {}, at_.inputs.node))
+    if (keepers_.find(node) == nullptr && is_heard(node) &&
+        next_look_up_.try_emplace(node, at_.now() + look_up_every).second)
+      keepers_.look_up(node, [](bool) {});
+}
+
+/// Without a sender, so that nothing comes back.
+void fill_forwarder::send(const orders::order_event& fill) {
+  const auto encoded = parcel_of(fill);
+  for (const auto& node : other_holders(at_.tables().rules, fill.order.key, at_.inputs.node))
+    if (const auto* keeper = keepers_.find(node); keeper != nullptr && is_heard(node))
+      process::tell_anonymous(*keeper, encoded);
 }
 
 /// The log may have been quicker. A client whose snapshot includes the fill would then count it twice.
