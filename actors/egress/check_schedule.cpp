@@ -154,7 +154,7 @@ void check_schedule::checked(route& on, base::time_point now) {
   --under_way_;
   ++on.checks;
   on.is_being_checked = false;
-  on.is_check_due = false;
+  on.is_check_due = on.is_check_due && on.checks < on.checks_asked;
   // A small budget is not spent on checks: they get a quarter of it at most.
   const auto per_second_micro = on.budget->limits().per_second_milli * on.budget->part().permille;
   const std::chrono::milliseconds affordable{
@@ -164,7 +164,7 @@ void check_schedule::checked(route& on, base::time_point now) {
   // Up to a tenth early, so that checks drift apart.
   const auto usual = every - every / 1000 * static_cast<std::int64_t>(chance_.next() % 100);
   const auto soon = doubled(first_recheck, failures - 1, usual) / 2;
-  on.check_at = on.checks < on.checks_needed
+  on.check_at = on.checks < on.checks_needed || on.is_check_due
                     ? now
                     : now + (failures == 1 || (failures > 1 && !on.health.has_passed() && failures < 4) ? soon : usual);
 }
@@ -263,6 +263,7 @@ void check_schedule::abandon() {
 void check_schedule::hurry(route& on) {
   on.check_at = {};
   on.is_check_due = true;
+  on.checks_asked = on.checks + (on.is_being_checked ? 2 : 1);
   for (auto& [key, login] : on.logins) {
     login.is_due = true;
     keys_[key].next = {};

@@ -48,7 +48,8 @@ struct route {
   base::time_point check_at{};
   bool is_dial_uncounted = false; // the last one ended at the proxy, so the exchange has not seen it
   bool is_being_checked = false;
-  bool is_check_due = false; // an operator waits
+  bool is_check_due = false;      // an operator waits
+  std::uint64_t checks_asked = 0; // a check that began before the operator asked is no answer
 
   // As of the last ranking.
   proxy_state state = proxy_state::checking;

@@ -160,6 +160,20 @@ TEST_CASE("an operator's check logs in again where the key was accepted") {
   CHECK(says(rig.refusal("alpha"), "13004"));
 }
 
+TEST_CASE("a check that was already under way does not answer an operator") {
+  egress_rig rig{1};
+  rig.start();
+  auto& checks = rig.state().checks;
+  auto& route = rig.route_of("p1");
+  REQUIRE(checks.due(rig.now()).size() == 1);
+  REQUIRE(rig.proxies->check("p1").has_value());
+  checks.checked(route, rig.now());
+  CHECK(route.is_check_due);
+  REQUIRE(checks.due(rig.now()).size() == 2);
+  checks.checked(route, rig.now());
+  CHECK(!route.is_check_due);
+}
+
 TEST_CASE("a proxy that has never passed is ejected like any other, but is no last resort") {
   egress_rig rig{1};
   rig.apply();
