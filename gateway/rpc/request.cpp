@@ -1,8 +1,20 @@
 #include "gateway/rpc/request.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace cafnode::gateway {
+
+namespace {
+
+/// Without its parameters, a request such as `order.cancel_all` would do more than was meant.
+bool is_mistyped_params(const json& member) {
+  return member.is(json::kind::object) &&
+         std::ranges::any_of(std::array{"par", "Par", "PAR", "pram", "arg"},
+                             [&member](const char* start) { return member.name.starts_with(start); });
+}
+
+} // namespace
 
 rpc_request read_request(json message) {
   rpc_request request;
@@ -21,6 +33,8 @@ rpc_request read_request(json message) {
   request.method = message["method"].text;
   if (const auto params = std::ranges::find(message.items, "params", &json::name); params != message.items.end())
     request.params = std::move(*params);
+  else if (std::ranges::any_of(message.items, is_mistyped_params))
+    request.fault = "the parameters go in a member with the name params";
   const bool has_none =
       request.params.is(json::kind::null) || (request.params.is(json::kind::array) && request.params.items.empty());
   if (has_none)
