@@ -107,10 +107,10 @@ async def early_events_come_before_the_numbered_ones(binaries):
         expect(f"home      {home}" in shown and "only the exchange" in shown and f"the way to {home}" in shown, shown)
         await bot.place("left", first=True)
         nodes.ctl("halt --key bot --reason drill", next(name for name in ALL if name != home))
-        await bot.notice("order", lambda each: each["order"]["id"] == "left" and each["order"]["reason"])
+        await bot.notice("order", lambda each: (each["order"]["id"], each["order"]["status"]) == ("left", "cancelled"))
         reasons = {params["order"]["reason"] for method, params in bot.notices
                    if method == "early_order" and params["order"]["id"] == "left"}
-        expect(reasons <= {None, "halted"}, f"the early reasons of a halt are {reasons}")
+        expect(reasons - {None} == {"halted"}, f"the early reasons of a halt are {reasons}")
 
 
 async def a_fill_is_told_early_at_another_node(binaries):
