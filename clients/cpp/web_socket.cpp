@@ -121,7 +121,11 @@ public:
     socket_.async_close(boost::beast::websocket::close_code::normal,
                         [self = shared_from_this()](error_code) { self->abort(); });
     close_timer_.expires_after(close_wait);
-    close_timer_.async_wait([self = shared_from_this()](error_code) { self->abort(); });
+    close_timer_.async_wait([self = shared_from_this()](error_code fault) {
+      // The node is silent. A request that is not delivered yet must never arrive.
+      self->socket_.next_layer().next_layer().set_option(boost::asio::socket_base::linger{true, 0}, fault);
+      self->abort();
+    });
   }
 
   /// Starts nothing, so that it is safe while the event loop is being destroyed.

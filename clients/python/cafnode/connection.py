@@ -1,11 +1,14 @@
 """One WebSocket to one node: requests with their responses, and notifications."""
 import asyncio
+import contextlib
 import itertools
 import json
 import re
 import ssl
+import struct
 import time
 import urllib.parse
+from socket import SO_LINGER, SOL_SOCKET
 from typing import Any, Callable
 
 import websockets
@@ -111,6 +114,8 @@ class Connection:
             except TimeoutError:  # after a busy time the pong may still lie behind messages that are being read
                 was_busy = time.monotonic() - asked_at > 2 * PONG_SECONDS
                 self._is_silent = not (was_busy and self._messages != messages)
+        with contextlib.suppress(OSError, AttributeError):  # a request that is not delivered yet must never arrive
+            self._socket.transport.get_extra_info("socket").setsockopt(SOL_SOCKET, SO_LINGER, struct.pack("ii", 1, 0))
         self._socket.transport.abort()
 
     async def _read(self) -> None:
