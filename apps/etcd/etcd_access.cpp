@@ -17,6 +17,11 @@ base::failure<std::string> wrong(const std::string& key, const std::string& why)
   return {"cluster.etcd." + key + ": " + why};
 }
 
+auto tls_of(const conf::etcd_config& config) {
+  return config.certificate.empty() ? net::make_tls_client({config.ca_file})
+                                    : net::make_tls_client({config.ca_file}, config.certificate, config.key);
+}
+
 base::result<net::dial_options, std::string> endpoint_of(const std::string& entry, const conf::etcd_config& config) {
   const auto parsed = conf::parse_endpoint(entry); // check_etcd() has passed it
   net::dial_options where;
@@ -24,8 +29,7 @@ base::result<net::dial_options, std::string> endpoint_of(const std::string& entr
   where.port = parsed.value().port != 0 ? parsed.value().port : etcd_port;
   if (!conf::is_etcd_over_tls(config, entry, where.host))
     return where;
-  const auto tls = config.certificate.empty() ? net::make_tls_client({config.ca_file})
-                                              : net::make_tls_client({config.ca_file}, config.certificate, config.key);
+  const auto tls = tls_of(config);
   if (!tls)
     return wrong("tls", tls.fault());
   where.tls = tls.value();
@@ -51,6 +55,14 @@ base::result<etcd_access, std::string> etcd_access_of(const conf::etcd_config& c
       return wrong("password", password.fault());
     access.client.password = std::move(password).value();
   }
+  access.client.read_password = [place = config.password] {
+    auto read = conf::resolve_secret(place);
+    return read ? std::move(read).value() : base::secret{};
+  };
+  access.client.read_tls = [config] {
+    const auto read = tls_of(config);
+    return read ? read.value() : nullptr;
+  };
   if (access.prefix.empty())
     access.prefix = "/caf-node/" + (cluster_name.empty() ? "insecure-dev" : cluster_name);
   if (!access.prefix.ends_with('/'))

@@ -1,6 +1,7 @@
 # Skipped where etcd is not installed. CAFNODE_ETCD names another build of it.
 foreach(part IN ITEMS contract operator outage quota restore_of_etcd restore_with_login change_of_backend
-    stored_format_1 cancel_at_a_node_without_the_log tls_and_login chaos_scripts)
+    stored_format_1 cancel_at_a_node_without_the_log tls_and_login logins_change a_node_far_behind short_transactions
+    chaos_scripts)
   add_test(NAME etcd_${part} COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/etcd.py"
                                      --bin $<TARGET_FILE_DIR:caf-node> --only ${part})
   set_tests_properties(etcd_${part} PROPERTIES LABELS "e2e;full" TIMEOUT 900 SKIP_RETURN_CODE 77

@@ -254,8 +254,13 @@ def tls_and_login(binaries, _):
                     f"tls: {{ca_file: {at}/ca.crt, certificate: {at}/client.crt, key: {at}/client.key}}")
             with nodes_on(binaries, etcd) as cluster:
                 wrong_settings(cluster, etcd, good)
-                cluster.use(etcd, good)
-                cluster.start_all()
+                cluster.use(etcd, good.replace("/ca.crt", "/renewed.crt"))
+                shutil.copy(at / "other-ca.crt", at / "renewed.crt")
+                for name in ALL:
+                    cluster.start(name)
+                says(cluster, TOKYO, "status", "no master is known", "certificate")
+                shutil.copy(at / "ca.crt", at / "renewed.crt")  # without a restart
+                says(cluster, TOKYO, "pool ls", "healthy")
                 cluster.place(TOKYO, "a")
                 for number in MEMBERS:  # a member forgets its tokens
                     etcd.kill(number)
@@ -268,6 +273,63 @@ def tls_and_login(binaries, _):
                 cluster.start(FRANKFURT)
                 says(cluster, TOKYO, "status", f"etcd refuses {FRANKFURT}")
                 expect(all("pass-" not in cluster.log(name) for name in ALL), "no password is logged")
+
+
+def write_value(cluster, name, key, value="x"):
+    return cluster.call(name, "POST", f"/api/v1/log/value?key=user/{key}&timeout_ms=10000", {"value": value})[0] == 200
+
+
+def master_view(cluster, name):
+    return json.loads(cluster.call(name, "GET", "/api/v1/master", None)[1])
+
+
+def logins_change(binaries, _):
+    with tempfile.TemporaryDirectory() as own:
+        at = pathlib.Path(own)
+        (at / "jwt.key").write_text("a key for this test")
+        with Etcd(f"--auth-token=jwt,priv-key={at}/jwt.key,sign-method=HS256,ttl=10m", "--bcrypt-cost=4") as etcd:
+            for line in ("user add root:root", "user grant-role root root", "user add node:first", "role add node",
+                         "role grant-permission --prefix node readwrite /caf-node/", "user grant-role node node"):
+                etcd.control(*line.split())
+            (password := at / "password").touch(0o600)
+            password.write_text("first")
+            with nodes_on(binaries, etcd, f", username: node, password: {{from: file, path: {password}}}") as cluster:
+                cluster.start_all()
+                for number, line in enumerate(("auth enable", "role add one", "role add two", "user passwd node",
+                                               "role add three", "auth disable")):
+                    password.write_text("first" if number < 2 else "second")
+                    more = ["--interactive=false"] if "passwd" in line else []
+                    subprocess.run(["etcdctl", f"--endpoints={etcd.plan.urls[0]}", "--user=root:root", *line.split(),
+                                    *more], input=b"second\n", check=True, capture_output=True, env=etcd.environment)
+                    expect(all(write_value(cluster, name, "a") for name in ALL), f"a write fails after {line}")
+                    cluster.place(SINGAPORE, f"after-{number}")
+                expect(all("etcd refuses" not in cluster.log(name) for name in ALL), "a node says that it is refused")
+
+
+def a_node_far_behind(binaries, _):
+    with Etcd() as etcd, nodes_on(binaries, etcd) as cluster:
+        cluster.start_all()
+        master, behind, _ = sorted(ALL, key=lambda name: master_view(cluster, name)["role"] != "MASTER")
+        cluster.signal(behind, signal.SIGSTOP)
+        for number in MEMBERS:  # so that its watch ends, and has to be resumed
+            etcd.kill(number)
+            etcd.start(number)
+            etcd.await_health()
+        for number in range(1100):
+            wait_for("a write", lambda number=number: write_value(cluster, master, number % 16, f"{number:08}" * 4000))
+        goal = master_view(cluster, master)["log"]["commit"]
+        cluster.signal(behind, signal.SIGCONT)
+        wait_for("it catches up", lambda: master_view(cluster, behind)["log"]["commit"] >= goal)
+
+
+def short_transactions(binaries, _):
+    with Etcd("--max-txn-ops=8") as etcd, nodes_on(binaries, etcd) as cluster:
+        expect("--max-txn-ops" in doctor(cluster), doctor(cluster))
+        cluster.start_all()
+        with concurrent.futures.ThreadPoolExecutor(30) as pool:
+            list(pool.map(lambda key: wait_for("a write", lambda: write_value(cluster, TOKYO, key)), range(600)))
+        expect(any("--max-txn-ops" in str(master_view(cluster, name)) for name in ALL), "no node names the cause")
+        cluster.place(TOKYO, "a")
 
 
 def wrong_settings(cluster, etcd, good):
@@ -351,4 +413,5 @@ def chaos_scripts(binaries, _):
 if __name__ == "__main__":
     need_etcd()
     check("etcd", [contract, operator, outage, quota, restore_of_etcd, restore_with_login, change_of_backend,
-                   stored_format_1, cancel_at_a_node_without_the_log, tls_and_login, chaos_scripts])
+                   stored_format_1, cancel_at_a_node_without_the_log, tls_and_login, logins_change, a_node_far_behind,
+                   short_transactions, chaos_scripts])

@@ -34,6 +34,14 @@ etcd::outcome read_head_at(etcd::client& member, const etcd::key_layout& keys, b
   return answer->get_future().get();
 }
 
+bool refuses_long_batches(etcd::client& member, const etcd::key_layout& keys, base::duration timeout) {
+  const auto answer = std::make_shared<std::promise<bool>>();
+  const etcd::operation read{etcd::operation::kind::get, keys.absent};
+  member.transact({{}, std::vector(etcd::transaction::operations_max, read)}, timeout,
+                  [answer](const etcd::outcome& said) { answer->set_value(!said && said.fault().is_too_long()); });
+  return answer->get_future().get();
+}
+
 finding check_member(const examined_host& host, node::etcd_access access, const std::string& cluster_name) {
   const etcd::key_layout keys{access.prefix};
   const auto member = cluster::etcd_gateway::make_client(std::move(access.client));
@@ -58,6 +66,8 @@ finding check_member(const examined_host& host, node::etcd_access access, const 
   if (stored == nullptr && node::why_bound_to_etcd(host.state_folder) && !ran_elsewhere)
     return {"log", verdict::warn, text + "; but this node has run on it before",
             "if the log was deleted, run `cafctl log recover` on a node that still runs, before you restart any"};
+  if (refuses_long_batches(*member, keys, host.timeout))
+    return {"log", verdict::warn, text + "; but it refuses a full batch", "start etcd with --max-txn-ops=128 or more"};
   if (3 * took > lease)
     return {"log", verdict::warn, text, "raise cluster.etcd.lease to three times a commit"};
   return {"log", verdict::ok, text};

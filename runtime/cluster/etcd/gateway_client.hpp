@@ -12,6 +12,10 @@ struct client_options {
   std::vector<net::dial_options> endpoints; // one at least
   std::string username{};                   // empty: no login
   base::secret password{};
+  /// Reads the password anew, before each login. An empty one: it cannot be read now. May be empty.
+  std::function<base::secret()> read_password{};
+  /// Reads the certificates anew, after a member was not reached. Null: they cannot be read now. May be empty.
+  std::function<std::shared_ptr<const net::tls_context>()> read_tls{};
 };
 
 /// "https://etcd-1:2379"

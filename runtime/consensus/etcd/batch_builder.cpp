@@ -6,14 +6,14 @@
 
 namespace cafnode::consensus::etcd {
 
-batch_builder::batch_builder(const key_layout& keys, value_table& ahead, head next)
-    : keys_{keys}, ahead_{ahead}, top_{std::move(next)} {
+batch_builder::batch_builder(const key_layout& keys, value_table& ahead, head next, std::size_t operations_max)
+    : keys_{keys}, ahead_{ahead}, top_{std::move(next)}, operations_max_{operations_max} {
   ++top_.sequence;
   top_.steps.clear();
 }
 
 bool batch_builder::has_room() const noexcept {
-  return std::max(operations_.size(), top_.steps.size()) + 1 < transaction::operations_max && bytes_ < bytes_wanted;
+  return std::max(operations_.size(), top_.steps.size()) + 1 < operations_max_ && bytes_ < bytes_wanted;
 }
 
 bool batch_builder::is_touched(const std::string& key) const {

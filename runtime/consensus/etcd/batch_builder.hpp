@@ -13,7 +13,8 @@ public:
   static constexpr std::size_t bytes_wanted = 65'536; // orders wait behind a batch
 
   /// `next` is the head before, with the epoch of the batch. The first two outlive this.
-  batch_builder(const key_layout& keys, value_table& ahead, head next);
+  batch_builder(const key_layout& keys, value_table& ahead, head next,
+                std::size_t operations_max = transaction::operations_max);
 
   /// None: it has to wait for the next batch, and nothing was changed.
   [[nodiscard]] std::optional<effect> add(const command& what);
@@ -39,6 +40,7 @@ private:
   const key_layout& keys_;
   value_table& ahead_;
   head top_;
+  std::size_t operations_max_;
   std::vector<command> commands_;
   std::vector<operation> operations_;
   std::set<std::string> stored_;

@@ -41,7 +41,7 @@ struct operation {
   std::int64_t limit = 0;       // of the keys that a get gives; 0: none
 };
 
-/// etcd refuses more than `operations_max`, and a put of a key that another operation puts or erases.
+/// By default etcd refuses more than `operations_max`, and a put of a key that another operation puts or erases.
 struct transaction {
   static constexpr std::size_t operations_max = 128;
 
@@ -70,6 +70,11 @@ struct failure {
 
   kind is = kind::unreachable;
   std::string text{}; // for the operator
+
+  [[nodiscard]] bool says(std::string_view words) const noexcept { return text.find(words) != std::string::npos; }
+
+  /// The transaction is above `--max-txn-ops`.
+  [[nodiscard]] bool is_too_long() const noexcept { return says("too many operations"); }
 };
 
 using outcome = base::result<reply, failure>;

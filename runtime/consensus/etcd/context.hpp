@@ -24,10 +24,11 @@ struct context {
   participant_options who;
   key_layout keys;
   client& etcd;
-  std::function<time_point()> now;       // by the lease's clock
-  std::optional<failure> last_failure{}; // since the last answer or commit
-  bool is_full = false;                  // until a write is seen again
-  bool has_known_master = false;         // since this node started
+  std::function<time_point()> now;                          // by the lease's clock
+  std::optional<failure> last_failure{};                    // since the last answer or commit
+  bool is_full = false;                                     // until a write is seen again
+  bool has_known_master = false;                            // since this node started
+  std::size_t operations_max = transaction::operations_max; // of a batch; lower once etcd has refused one
 
   [[nodiscard]] bool is_denied() const noexcept { return last_failure && last_failure->is == failure::kind::denied; }
 };

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <array>
+
 namespace cafnode::consensus::etcd {
 
 namespace {
@@ -23,10 +25,23 @@ std::string describe_stranger(const peer& other, const std::string& policy) {
 std::string remedy_for(const failure& why) {
   if (why.is == failure::kind::full)
     return std::string{quota_advice};
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 7> by_words{
+      {{"permission denied", "the login works; give the user's role read and write access to the prefix"},
+       {"user name is empty", "etcd has its users switched on: set cluster.etcd.username and cluster.etcd.password"},
+       {"CommonName",
+        "with users switched on, etcd's JSON gateway takes only a client certificate without a common name"},
+       {"authentication failed", "check cluster.etcd.username and its password"},
+       {"too many operations", "start etcd with --max-txn-ops=128 or more"},
+       {"JSON gateway", "if etcd runs with --listen-client-http-urls, cluster.etcd.endpoints must name those URLs"},
+       {"certificate",
+        "check the files of cluster.etcd.tls, and the CA that etcd trusts; a node reads them again by itself"}}};
+  for (const auto& [words, remedy] : by_words)
+    if (why.says(words))
+      return std::string{remedy};
   if (why.is == failure::kind::denied)
-    return "check cluster.etcd.username, its password, and that its role may read and write the prefix; a node reads "
-           "the password only when it starts";
-  return "check `etcdctl endpoint health`, cluster.etcd.endpoints and cluster.etcd.tls";
+    return "check cluster.etcd.username, its password, and that its role may read and write the prefix";
+  return "check `etcdctl endpoint health`, cluster.etcd.endpoints and cluster.etcd.tls; with "
+         "--listen-client-http-urls, the endpoints are those URLs";
 }
 
 const peer* diagnosis::awaited_restore() const {
@@ -79,6 +94,8 @@ std::string diagnosis::trouble() const {
   if (const auto* other = peers.first_in(peer_state::other_backup))
     return fmt::format("{0} has a backup of another log, and takes no requests: see `cafctl status` on {0}",
                        other->node);
+  if (shared.operations_max < transaction::operations_max)
+    return "etcd has refused a batch for its length, which cost an election: start etcd with --max-txn-ops=128 or more";
   if (mirror.lacks_compaction())
     return "etcd does not compact its history, and will reach its quota: start it with --auto-compaction-retention=5m";
   return {};

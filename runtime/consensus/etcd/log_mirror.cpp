@@ -73,19 +73,23 @@ mirror_state log_mirror::judge(const prefix_content& found, std::uint64_t sequen
   return top->name == top_.name && went_back ? mirror_state::rolled_back : mirror_state::following;
 }
 
-/// Whether a watch from where the last one ended will bring all that differs.
+/// Whether a watch from where the last one ended will bring all that differs. One that has brought nothing is not
+/// tried again: etcd sends up to 1,000 revisions in one message, which may be too large or too slow.
 bool log_mirror::can_resume(const prefix_content& found) const {
   const auto is_known = [this](revision_number read, revision_number known) {
     return read == known || read > watched_;
   };
-  return is_following() && !needs_values_ && found.revision >= watched_ && found.top && found.top->name == top_.name &&
-         is_known(found.master.revision, master_key_.revision) && is_known(found.head_key.revision, head_revision_);
+  return is_following() && !needs_values_ && resumed_from_ != watched_ && found.revision >= watched_ && found.top &&
+         found.top->name == top_.name && is_known(found.master.revision, master_key_.revision) &&
+         is_known(found.head_key.revision, head_revision_);
 }
 
 void log_mirror::take_content(const prefix_content& found, mirror_state verdict) {
   last_read_ = found.top;
-  if (verdict == mirror_state::following && !found.is_complete)
+  if (verdict == mirror_state::following && !found.is_complete) {
+    resumed_from_ = found.head_key.revision > watched_ ? watched_ : 0;
     return watch();
+  }
   const bool is_newer = found.top && (found.top->name != top_.name || found.top->sequence > top_.sequence);
   const bool is_intact = verdict == mirror_state::following && found.is_intact();
   state_ = verdict == mirror_state::following && is_newer && !is_intact ? mirror_state::damaged : verdict;

@@ -91,6 +91,7 @@ private:
   std::optional<head> last_read_;
   revision_number head_revision_ = 0;
   revision_number watched_ = 0;
+  revision_number resumed_from_ = 0; // `watched_` when a watch was last resumed with changes to catch up on
   std::set<std::string> tampered_;
   bool needs_values_ = false;
   time_point read_due_{};

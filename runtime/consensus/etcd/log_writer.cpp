@@ -123,7 +123,7 @@ void log_writer::begin_batch() {
   auto next = mirror_.top();
   next.at.term = own_.epoch;
   next.ranking = ranking_;
-  batch_builder builder{shared_.keys, ahead_, std::move(next)};
+  batch_builder builder{shared_.keys, ahead_, std::move(next), shared_.operations_max};
   batch made;
   made.first_sent = shared_.now();
   made.until = waiting_.empty() ? time_point::max() : waiting_.front().until;
@@ -160,6 +160,15 @@ void log_writer::send_batch() {
 void log_writer::on_written(const outcome& answer) {
   if (!batch_)
     return;
+  if (!answer && answer.fault().is_too_long()) {
+    // What is ahead of the log has this batch, so the term ends. The next one writes smaller batches.
+    constexpr std::size_t operations_min = 4;
+    shared_.operations_max = std::max(operations_min, batch_->wanted.on_success.size() / 2);
+    is_over_ = true;
+    if (batch_->attempts == 1)
+      settle_batch(wish_answer{fate::unavailable, "the batch was above etcd's --max-txn-ops: try again"});
+    return;
+  }
   if (!answer) {
     batch_->send_due = shared_.now() + resend_after * (1U << std::min(batch_->attempts - 1, resend_doublings_max));
     return;
