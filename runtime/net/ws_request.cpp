@@ -36,7 +36,9 @@ std::optional<http_response> why_no_websocket(const http_request& request) {
     refusal.headers = {{"Upgrade", "websocket"}, {"Sec-WebSocket-Version", "13"}};
     return refusal;
   }
-  if (request.header("sec-websocket-key").size() != ws_key_length)
+  constexpr std::string_view base64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+  if (const auto key = request.header("sec-websocket-key");
+      key.size() != ws_key_length || !key.ends_with("==") || key.find_first_not_of(base64) != ws_key_length - 2)
     return http_error(400, "bad_request", "Sec-WebSocket-Key is not 16 bytes in base64");
   return std::nullopt;
 }
