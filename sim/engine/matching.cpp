@@ -35,9 +35,14 @@ void matching::take(order& taker, numeric limit, base::moment now) {
     if (maker == nullptr)
       return;
     const bool own = !taker.account.empty() && maker->account == taker.account;
-    if (own && options_.self_trades == self_trade_mode::cancel_maker)
+    const auto usual =
+        options_.self_trades == self_trade_mode::cancel_maker ? self_match::cancel_maker : self_match::usual;
+    const auto rule = !own ? self_match::usual : taker.on_self_match == self_match::usual ? usual : taker.on_self_match;
+    if (rule == self_match::cancel_maker || rule == self_match::cancel_both)
       cancel(*maker, cancel_reason::self_trade, now);
-    else
+    if (rule == self_match::cancel_taker || rule == self_match::cancel_both)
+      return cancel(taker, cancel_reason::self_trade, now, false);
+    if (rule == self_match::usual)
       fill(taker, *maker, std::min(taker.left(), maker->left()), now);
   }
 }

@@ -12,6 +12,9 @@
 
 namespace cafnode::sim {
 
+/// What an order asks for when it would take another of its account. `usual`: as the exchange is set.
+enum class self_match : std::uint8_t { usual, cancel_maker, cancel_taker, cancel_both };
+
 enum class side : std::uint8_t { buy, sell };
 enum class order_type : std::uint8_t { limit, market, market_limit, stop_limit, stop_market, take_limit, take_market };
 enum class time_in_force : std::uint8_t { good_til_cancelled, good_til_day, fill_or_kill, immediate_or_cancel };
@@ -62,6 +65,8 @@ struct order {
   bool reject_post_only = false;
   bool reduce_only = false;
   bool mmp = false;
+  self_match on_self_match = self_match::usual;
+  std::int64_t edits = 0;
   bool replaced = false;
   bool is_liquidation = false; // the exchange has placed it, to close a position
   numeric trigger_price;
@@ -124,5 +129,15 @@ struct user_trade {
 
 /// The average price that a cost means for an amount; zero for none.
 [[nodiscard]] numeric average_of(const instrument& on, numeric amount, numeric cost);
+
+/// By a dialect's word, which ends with maker, taker or both in any case. Any other is `usual`.
+[[nodiscard]] constexpr self_match self_match_named(std::string_view word) noexcept {
+  if (word.ends_with("oth") || word.ends_with("OTH"))
+    return self_match::cancel_both;
+  if (!word.ends_with("aker") && !word.ends_with("AKER"))
+    return self_match::usual;
+  word.remove_suffix(4);
+  return word.ends_with('m') || word.ends_with('M') ? self_match::cancel_maker : self_match::cancel_taker;
+}
 
 } // namespace cafnode::sim

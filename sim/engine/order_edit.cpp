@@ -46,6 +46,7 @@ order_result order_entry::edit(order& changing, const edit_request& asked, base:
   changing.reduce_only = wish.reduce_only;
   changing.replaced = true;
   changing.updated_ms = base::to_unix_ms(now.wall);
+  ++changing.edits;
   requeue(changing, wish.amount, wish.price, now);
   return order_outcome{&changing, trades_since(before, changing)};
 }
@@ -66,6 +67,13 @@ check_result order_entry::refuse_edit(const order& changing, order_request& wish
     return why;
   if (wish.amount <= changing.filled)
     return refusal{refusal_kind::already_filled};
+  if (rules_.cuts_reducing_edits && wish.amount > changing.amount) {
+    auto unfilled = wish;
+    unfilled.amount = wish.amount - changing.filled;
+    if (auto why = check_reduce_only(unfilled))
+      return why;
+    wish.amount = unfilled.amount + changing.filled;
+  }
   const bool moves = wish.price != changing.price || wish.amount > changing.amount;
   if (!moves || changing.state != order_state::open)
     return {};

@@ -49,6 +49,7 @@ order_result order_entry::place(order_request asked, base::moment now) {
   created.reject_post_only = asked.reject_post_only || rules_.cancels_crossing_post_only;
   created.reduce_only = asked.reduce_only;
   created.mmp = asked.mmp;
+  created.on_self_match = asked.on_self_match;
   created.trigger_price = asked.trigger_price;
   created.trigger = asked.trigger;
   created.created_ms = created.updated_ms = base::to_unix_ms(now.wall);

@@ -26,6 +26,7 @@ struct order_request {
   bool reject_post_only = false;
   bool reduce_only = false;
   bool mmp = false;
+  self_match on_self_match = self_match::usual;
   std::optional<std::int64_t> valid_until_ms;
   std::string id; // reserved before; empty: the next one
 };

@@ -21,7 +21,7 @@ refusal_words audit_words(const refusal& why) {
 backend::backend(host_services& host, const exchange_options& market)
     : host_{host},
       options_{settings_of(host)},
-      symbols_{listed_symbols()},
+      symbols_{listed_symbols(settings_of(host))},
       audit_{host.audit, audit_words},
       engine_{market_for(market, options_), rules_for(symbols_, options_), *this, audit_},
       book_ids_(symbols_.size(), last_book_id_) {

@@ -39,9 +39,10 @@ void explain_cancel(order_row& row, cancel_reason reason, const settings& option
 
 } // namespace
 
-std::vector<symbol_row> listed_symbols() {
+std::vector<symbol_row> listed_symbols(const settings& options) {
   return {{"BTCUSDT", "BTC", "USDT", figure("0.1"), figure("0.001"), whole(1'000), 0},
-          {"ETHUSDT", "ETH", "USDT", figure("0.01"), figure("0.001"), whole(10'000), 1},
+          {options.lists_chinese_symbol ? "测试USDT" : "ETHUSDT", "ETH", "USDT", figure("0.01"), figure("0.001"),
+           whole(10'000), 1},
           {"BTCUSDC", "BTC", "USDC", figure("0.1"), figure("0.001"), whole(800), 2}};
 }
 
@@ -79,6 +80,7 @@ order_request request_of(const order_row& row, listing& at) {
   asked.price = row.price;
   asked.label = row.label;
   asked.post_only = asked.reject_post_only = row.time_in_force == "GTX";
+  asked.on_self_match = row.on_self_match;
   asked.reduce_only = row.reduce_only;
   return asked;
 }

@@ -11,7 +11,7 @@ namespace cafnode::sim::binance {
 
 inline constexpr numeric funding_rate = numeric::scaled(1, 4); // 0.01 %
 
-[[nodiscard]] std::vector<symbol_row> listed_symbols();
+[[nodiscard]] std::vector<symbol_row> listed_symbols(const settings& options);
 [[nodiscard]] venue_rules rules_for(const std::vector<symbol_row>& symbols, const settings& options);
 [[nodiscard]] exchange_options market_for(exchange_options market, const settings& options);
 

@@ -52,6 +52,7 @@ api_status error_of(int code) {
       {-5000, "Path or method is invalid."},
       {-5021, "Due to the order could not be filled immediately, the FOK order has been rejected."},
       {-5022, "Due to the order could not be executed as maker, the Post Only order will be rejected."},
+      {-5026, "Exceed maximum modify order limit."},
       {-5027, "No need to modify the order."},
       {-5028, "Timestamp for this request is outside of the ME recvWindow."},
       {-5047, "The original order is not a reduce-only order."}};

@@ -80,6 +80,8 @@ api_reply order_actions::modify(const order_sender& by, const order_name& named,
 api_status order_actions::check_change(const order& open, const order_change& change) const {
   if (change.is_buy != (open.direction == side::buy))
     return error_of(-1117);
+  if (open.edits >= options_.edits_max)
+    return error_of(-5026);
   if (change.reduce_only && !open.reduce_only)
     return error_of(-5047);
   if (change.qty == open.amount && change.price == open.price)

@@ -60,6 +60,8 @@ order_row read_new_order(request_params& given, const backend& exchange, bool is
   row.is_buy = read_word(given, "side", {"BUY", "SELL"}, -1117) == "BUY";
   read_type(given, row);
   row.qty = read_required(given, "quantity");
+  row.on_self_match = self_match_named(
+      given.word("selfTradePreventionMode", {"NONE", "EXPIRE_MAKER", "EXPIRE_TAKER", "EXPIRE_BOTH"}, false));
   row.reduce_only = given.flag("reduceOnly");
   const std::string_view held = given.word("positionSide", {"BOTH", "LONG", "SHORT"}, false);
   row.position_idx = held == "BOTH" ? 0 : held == "LONG" ? 1 : 2;

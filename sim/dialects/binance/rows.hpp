@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sim/engine/number.hpp"
+#include "sim/engine/order.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -32,6 +33,7 @@ struct order_row {
   std::string label{};
   bool is_buy = true;
   bool reduce_only = false;
+  self_match on_self_match = self_match::usual;
   int position_idx = 0;
   std::string_view type = "LIMIT";
   std::string_view time_in_force = "GTC";

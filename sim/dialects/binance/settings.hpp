@@ -42,6 +42,9 @@ struct settings final : host_settings {
   std::int64_t history_lag_ms = 0;
   std::int64_t unfilled_history_ms = 259'200'000;
   bool shared_order_ids = true;
+  std::int64_t edits_max = 10'000;
+  bool needs_events = false;
+  bool lists_chinese_symbol = false;
   bool allows_self_trades = false;
   std::int64_t countdown_delay_ms = 0;
   std::int64_t countdown_cancel_every_ms = 0;

@@ -53,6 +53,8 @@ std::unique_ptr<session> stream_socket::open(client& from, const http_call& call
   made->client_name = call.path.substr(0, call.path.size() - path.size());
   request_params given{query_object(call.query), bad_parameter};
   made->events = given.text("events");
+  if (made->events.empty() && !given.text("listenKey").empty() && settings_of(host_).needs_events)
+    made->events = "none";
   for (const std::string_view list : {path, given.text("streams"), given.text("listenKey")})
     add_names(*made, list);
   const auto is_unknown = [this](const std::string& key) { return users_.owner_of(key).empty(); };

@@ -77,13 +77,13 @@ std::string encode_ticker(const symbol_row& on, const ticker_fields& fields, con
   return text + '}';
 }
 
-std::string encode_instrument(const symbol_row& on, numeric market_qty_max) {
+std::string encode_instrument(const symbol_row& on, numeric market_qty_max, std::string_view status) {
   if (on.group == category::spot)
     return encode_spot_instrument(on);
   const std::string tick = padded(on.tick, numeric::scaled(1, 2));
   const std::string most = padded(on.qty_max, on.qty_step);
   return fmt::format(
-      R"({{"symbol":"{}","symbolId":{},"contractType":"{}Perpetual","status":"Trading","baseCoin":"{}",)"
+      R"({{"symbol":"{}","symbolId":{},"contractType":"{}Perpetual","status":"{}","baseCoin":"{}",)"
       R"("quoteCoin":"{}","launchTime":"1585526400000","deliveryTime":"0","deliveryFeeRate":"",)"
       R"("priceScale":"2","leverageFilter":{{"minLeverage":"1","maxLeverage":"100.00","leverageStep":"0.01"}},)"
       R"("priceFilter":{{"minPrice":"{}","maxPrice":"1999999.00","tickSize":"{}"}},"lotSizeFilter":{{)"
@@ -92,8 +92,8 @@ std::string encode_instrument(const symbol_row& on, numeric market_qty_max) {
       R"("copyTrading":"none","upperFundingRate":"0.005","lowerFundingRate":"-0.005","isPreListing":false,)"
       R"("preListingInfo":null,"riskParameters":{{"priceLimitRatioX":"0.015","priceLimitRatioY":"0.015"}},)"
       R"("symbolType":""}})",
-      on.symbol, on.number + 1, on.group == category::linear ? "Linear" : "Inverse", on.base, on.quote, tick, tick,
-      most, on.qty_step.to_string(), on.qty_step.to_string(), most, padded(market_qty_max, on.qty_step),
+      on.symbol, on.number + 1, on.group == category::linear ? "Linear" : "Inverse", status, on.base, on.quote, tick,
+      tick, most, on.qty_step.to_string(), on.qty_step.to_string(), most, padded(market_qty_max, on.qty_step),
       on.value_min.to_string(), on.settle);
 }
 

@@ -20,6 +20,6 @@ using ticker_fields = std::vector<std::pair<std::string_view, std::string>>;
 [[nodiscard]] std::string encode_ticker(const symbol_row& on, const ticker_fields& fields,
                                         const ticker_fields& before = {});
 
-[[nodiscard]] std::string encode_instrument(const symbol_row& on, numeric market_qty_max);
+[[nodiscard]] std::string encode_instrument(const symbol_row& on, numeric market_qty_max, std::string_view status);
 
 } // namespace cafnode::sim::bybit

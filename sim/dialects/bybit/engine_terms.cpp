@@ -59,6 +59,9 @@ void explain_cancel(order_row& row, const order& from, const settings& options) 
   case cancel_reason::edit_post_only:
     row.reject_reason = "EC_PostOnlyWillTakeLiquidity";
     return;
+  case cancel_reason::self_trade:
+    row.cancel_type = "CancelBySmp";
+    return;
   case cancel_reason::by_exchange:
     row.cancel_type = cancel_type_named(from.cancel_note);
     return;

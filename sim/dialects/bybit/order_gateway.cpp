@@ -250,6 +250,11 @@ order_gateway::decision order_gateway::amend(order_call& call, const target& nam
   asked.price = call.given.number("price");
   if (call.given.mistake().failed())
     return {call.given.mistake()};
+  if (asked.price && row.is_buy && row.on->group != category::spot && options_.edit_band_percent != 0) {
+    const auto edge =
+        scale(exchange_.listing_of(*row.on).mark, numeric::whole(options_.edit_band_percent), numeric::whole(100));
+    asked.price = std::min(*asked.price, floor_to(edge, row.on->tick));
+  }
   edit_request total = asked;
   if (asked.amount && !options_.amend_qty_includes_fills)
     total.amount = *asked.amount + row.filled;

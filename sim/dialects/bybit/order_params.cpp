@@ -26,6 +26,8 @@ order_row read_new_order(params& given, const symbol_row& on, numeric mark) {
   row.is_buy = given.word("side", {"Buy", "Sell"}, true) == "Buy";
   row.is_market = given.word("orderType", {"Limit", "Market"}, true) == "Market";
   row.time_in_force = given.word("timeInForce", {"GTC", "IOC", "FOK", "PostOnly"}, false);
+  row.on_self_match =
+      self_match_named(given.word("smpType", {"None", "CancelMaker", "CancelTaker", "CancelBoth"}, false));
   row.reduce_only = given.flag("reduceOnly") && on.group != category::spot;
   row.position_idx = static_cast<int>(std::clamp<std::int64_t>(given.integer("positionIdx").value_or(0), -1, 3));
   row.qty = given.number("qty").value_or(numeric{});
@@ -54,6 +56,7 @@ order_request request_of(const order_row& row, listing& at) {
   asked.price = row.price;
   asked.label = row.label;
   asked.post_only = asked.reject_post_only = row.time_in_force == "PostOnly";
+  asked.on_self_match = row.on_self_match;
   asked.reduce_only = row.reduce_only && row.position_idx == 0; // the engine knows only the net position
   return asked;
 }

@@ -96,13 +96,15 @@ std::string list_instruments(query& asked) {
   std::string all;
   for (const symbol_row& each : asked.exchange.symbols()) {
     const std::uint64_t key = asked.exchange.symbols().size() - each.number;
-    if (!filter.takes(each) || (!state.empty() && state != "Trading"))
+    const std::string_view own_state =
+        is_paged && each.symbol == settings_of(asked.host).pre_market ? "PreLaunch" : "Trading";
+    if (!filter.takes(each) || (state.empty() ? "Trading" : state) != own_state)
       continue;
     const auto market_qty_max = asked.exchange.listing_of(each).what.max_market_amount;
     if (!is_paged)
-      all.append(all.empty() ? "" : ",").append(encode_instrument(each, market_qty_max));
+      all.append(all.empty() ? "" : ",").append(encode_instrument(each, market_qty_max, own_state));
     else if (rows.wants(key))
-      rows.add(key, encode_instrument(each, market_qty_max));
+      rows.add(key, encode_instrument(each, market_qty_max, own_state));
   }
   return is_paged ? rows.finish(name_of(filter.group)) : fmt::format(R"({{"category":"spot","list":[{}]}})", all);
 }

@@ -3,6 +3,7 @@
 #include "sim/dialects/common/api_status.hpp"
 #include "sim/dialects/common/holdings.hpp"
 #include "sim/dialects/common/market_view.hpp"
+#include "sim/engine/order.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -49,6 +50,7 @@ struct order_row {
   bool is_buy = true;
   bool is_market = false;
   bool reduce_only = false;
+  self_match on_self_match = self_match::usual;
   int position_idx = 0;
   std::string_view time_in_force = "GTC";
   std::string_view status = "New";

@@ -32,6 +32,9 @@ struct settings final : host_settings {
   bool crossing_amend_cancels = true;
   bool failed_amend_is_told = true;
   bool post_only_is_rejected = false;
+  bool has_trade_socket = true;
+  std::int64_t edit_band_percent = 0;
+  std::string pre_market;
   bool double_filled = true;
   bool shared_order_ids = false;
   std::int64_t realtime_lag_ms = 0;

@@ -44,7 +44,7 @@ std::unique_ptr<socket_session> socket_api::open(client& from, const http_call& 
   params given = params::from_query(call.query);
   const std::string_view active_time = given.text("max_active_time");
   const auto idle_max = read_active_time(active_time);
-  const bool is_known = group || path == "/v5/trade" || path == "/v5/private";
+  const bool is_known = group || (path == "/v5/trade" && settings_of(host_).has_trade_socket) || path == "/v5/private";
   if (!is_known || (!active_time.empty() && !idle_max)) {
     from.line->refuse(is_known ? 400 : 404);
     return nullptr;

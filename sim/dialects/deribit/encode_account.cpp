@@ -139,10 +139,10 @@ json::object encoder::portfolio_object(const ledger& money, const account& who, 
                     {"margin_model", "segregated_sm"},
                     {"portfolio_margining_enabled", false},
                     {"cross_collateral_enabled", false}};
-  for (const auto* name :
-       {"session_rpl", "futures_session_rpl", "options_session_rpl", "options_session_upl", "options_pl",
-        "options_value", "options_delta", "options_gamma", "options_vega", "options_theta", "delta_total",
-        "projected_delta_total", "spot_reserve", "additional_reserve", "fee_balance", "locked_balance"})
+  for (const auto* name : {"session_rpl", "futures_session_rpl", "options_session_rpl", "options_session_upl",
+                           "options_pl", "options_value", "options_delta", "options_gamma", "options_vega",
+                           "options_theta", "delta_total", "projected_delta_total", "spot_reserve",
+                           "additional_reserve", "fee_balance", "locked_balance", "estimated_liquidation_ratio"})
     made[name] = number({});
   for (const auto* name : {"delta_total_map", "options_gamma_map", "options_vega_map", "options_theta_map",
                            "estimated_liquidation_ratio_map"})

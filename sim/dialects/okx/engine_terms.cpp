@@ -80,6 +80,7 @@ venue_rules rules_for(const std::vector<instrument_row>& rows, const settings& o
                        const instrument&, std::uint64_t) { return std::to_string(++*last); };
   rules.trade_id = [](const instrument&, std::uint64_t number) { return std::to_string(242'000'000 + number); };
   rules.cancels_crossing_post_only = true;
+  rules.cuts_reducing_edits = true;
   return rules;
 }
 
@@ -130,6 +131,7 @@ order_request request_of(const order_row& row, listing& at) {
   asked.price = row.price;
   asked.label = row.label;
   asked.post_only = asked.reject_post_only = row.type == "post_only";
+  asked.on_self_match = row.on_self_match;
   asked.reduce_only = row.reduce_only && row.position_idx == 0; // the engine knows only the net position
   return asked;
 }

@@ -62,6 +62,8 @@ order_row params::new_order(const instrument_row& on, numeric mark) {
   row.type = word("ordType", {"limit", "post_only", "market", "ioc", "fok", "optimal_limit_ioc"}, true);
   row.mode = word("tdMode", {"cross", "isolated", "cash"}, true);
   row.size = number("sz").value_or(numeric{});
+  if (!text("stpMode").empty())
+    row.on_self_match = self_match_named(word("stpMode", {"cancel_maker", "cancel_taker", "cancel_both"}, false));
   row.reduce_only = flag("reduceOnly");
   const std::string_view held = word("posSide", {"net", "long", "short"}, false);
   row.position_idx = on.is_spot() || held == "net" ? 0 : held == "long" ? 1 : 2;

@@ -218,7 +218,8 @@ std::string read_config(query& asked) {
                     {"perm", "read_only,trade"},
                     {"roleType", "0"},
                     {"type", "0"}},
-                   "ip levelTmp", R"("autoLoan":false,"enableSpotBorrow":false)");
+                   "ip levelTmp",
+                   fmt::format(R"("autoLoan":{},"enableSpotBorrow":false)", settings_of(asked.host).auto_borrow));
 }
 
 std::string list_currencies(query& asked) {

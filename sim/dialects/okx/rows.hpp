@@ -2,6 +2,7 @@
 
 #include "sim/dialects/common/api_status.hpp"
 #include "sim/engine/number.hpp"
+#include "sim/engine/order.hpp"
 
 #include <string>
 #include <string_view>
@@ -67,6 +68,7 @@ struct order_row {
   std::string tag{};
   bool is_buy = true;
   bool reduce_only = false;
+  self_match on_self_match = self_match::usual;
   int position_idx = 0; // 0 net, 1 long, 2 short
   std::string_view type = "limit";
   std::string_view mode = "cross";

@@ -37,6 +37,7 @@ std::vector<setting> settings::rows() {
        "a post-only amend that would trade cancels the order; else it fails late"},
       {"crossing_post_only_goes_live", &crossing_post_only_goes_live,
        "a post-only order that would trade is pushed as live before its cancel"},
+      {"auto_borrow", &auto_borrow, "what the account's configuration says of autoLoan"},
       {"prevents_self_trades", &prevents_self_trades,
        "an account's own resting order is cancelled, not traded with; read at the start"},
       {"liquidation_is_pushed", &liquidation_is_pushed, "a liquidation is on the orders channel, too"},

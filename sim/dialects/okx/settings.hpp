@@ -39,6 +39,7 @@ struct settings final : host_settings {
   std::int64_t amends_under_way_max = 3;
   bool crossing_amend_cancels = true;
   bool crossing_post_only_goes_live = false;
+  bool auto_borrow = false;
   bool prevents_self_trades = true;
   bool liquidation_is_pushed = true;
   std::int64_t repeat_percent = 0;
