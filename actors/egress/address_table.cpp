@@ -85,7 +85,7 @@ void tell_of(event_queue& events, std::string_view kind, const outgoing_address&
 } // namespace
 
 std::optional<ban_view> address_table::view(const outgoing_address& from, base::time_point now) const {
-  const venue_ban* last = nullptr;
+  const ban* last = nullptr;
   for (const auto name : from.names)
     if (const auto* one = bans_.latest(name);
         one != nullptr && one->runs_at(now) && (last == nullptr || one->until > last->until))
@@ -316,7 +316,7 @@ void address_table::banned(const outgoing_address& from, base::duration retry_af
                            std::uint16_t status) {
   const bool is_new = !view(from, now.steady);
   for (const auto name : from.names)
-    bans_.add(name, from.rules, retry_after, now, status);
+    bans_.add(name, status, retry_after, now, from.rules);
   if (auto running = view(from, now.steady); running && is_new)
     tell_of(events_, happened::banned, from, std::move(running->cause),
             {observe::kv("status", running->status), observe::kv("retry_in_ms", running->left_ms)});
@@ -325,7 +325,7 @@ void address_table::banned(const outgoing_address& from, base::duration retry_af
 bool address_table::lift(const outgoing_address& from, base::moment now) {
   bool was_banned = false;
   for (const auto name : from.names)
-    was_banned = bans_.lift(name, now) || was_banned;
+    was_banned = (bans_.latest(name) != nullptr && bans_.lift(name, now)) || was_banned;
   if (was_banned)
     events_.add(happened::changed, from.proxy.empty() ? "direct" : from.proxy,
                 fmt::format("an operator has lifted the ban of {}", address_text(from)),

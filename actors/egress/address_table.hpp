@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/egress/ban_table.hpp"
 #include "actors/egress/event_queue.hpp"
 #include "actors/egress/outgoing_address.hpp"
-#include "actors/egress/venue_bans.hpp"
 #include "actors/egress/views.hpp"
 
 #include <deque>
@@ -33,7 +33,7 @@ struct hold_up {
 class address_table {
 public:
   /// Both outlive it.
-  address_table(venue_bans& bans, event_queue& events) : bans_{bans}, events_{events} {}
+  address_table(ban_table& bans, event_queue& events) : bans_{bans}, events_{events} {}
 
   /// Nothing leaves before that time, since the cluster's log may have a ban; a time that is past ends the wait.
   void await_log(base::time_point until) noexcept { log_awaited_until_ = until; }
@@ -65,7 +65,7 @@ public:
   /// `has_passed`: the exchange has answered it with something other than a ban.
   void end_first_try(const outgoing_address& from, bool has_passed, base::time_point now);
 
-  /// `status` as for `venue_bans::add`.
+  /// `status` as for `ban_table::add`.
   void banned(const outgoing_address& from, base::duration retry_after, base::moment now, std::uint16_t status = 0);
 
   /// The exchange has counted so much weight of everybody at this address, in the window in which a request left at
@@ -115,7 +115,7 @@ private:
   [[nodiscard]] std::optional<hold_up> during_outage(const outgoing_address& from, address_use use,
                                                      base::time_point now) const;
 
-  venue_bans& bans_;
+  ban_table& bans_;
   event_queue& events_;
   std::map<window_key, std::deque<base::time_point>> windows_; // when each use stops counting; at most its limit
   std::map<budget_id, exchange_count> counts_;

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/egress/address_budget.hpp"
+#include "actors/egress/ban.hpp"
 #include "actors/egress/refusal_table.hpp"
-#include "actors/egress/venue_bans.hpp"
 
 #include <map>
 #include <set>
@@ -12,11 +12,6 @@
 
 namespace cafnode::egress {
 
-/// Whether an answer to an upgrade is a ban or a refusal.
-[[nodiscard]] constexpr bool is_ban_status(std::uint16_t status) noexcept {
-  return status == 429 || status == 418 || status == 403 || status == 451;
-}
-
 /// What must outlast a process and hold on every node: bans of addresses, refused logins, and proxies that an operator
 /// has drained. Copies merge in any order. Pure.
 class ban_table {
@@ -24,12 +19,20 @@ public:
   static constexpr std::size_t written_bytes_max = 30'000;
   static constexpr std::size_t drains_max = 128;
 
-  /// Without `retry_after` a ban lasts 30 s and a refusal 10 min, doubling to an hour. False: it was banned already,
-  /// and for as long.
-  bool add(budget_id budget, std::uint16_t status, base::duration retry_after, base::moment now);
+  /// A ban lasts from now, as the venue's rules or the exchange say; twice as long, up to an hour, each time that it is
+  /// met again. Where neither says it, that is 30 s, and 10 min for a refusal. `status` 0: it was told in a message,
+  /// and is a warning if it ends within the rules' window. False: it was running already.
+  bool add(budget_id budget, std::uint16_t status, base::duration retry_after, base::moment now,
+           const venues::address_rules& rules = {});
 
-  /// A person has asked for another try.
-  void lift(budget_id budget, base::moment now);
+  /// A person has asked for another try. False: no ban is running.
+  bool lift(budget_id budget, base::moment now);
+
+  /// The latest ban by the venue's rules, even if it is over; null: there was none within an hour.
+  [[nodiscard]] const ban* latest(budget_id budget) const;
+
+  /// Nothing while a ban is running, or once a try has passed.
+  void set_tried(budget_id budget, first_try how, base::time_point now);
 
   /// Null: it is not banned now.
   [[nodiscard]] const ban* find(budget_id budget, base::time_point now) const;
@@ -55,12 +58,7 @@ public:
   bool merge(std::string_view bytes, base::moment now, base::duration clock_error = {});
 
   /// Grows with each change.
-  [[nodiscard]] std::uint64_t version() const noexcept { return version_ + by_rule_.version() + refusals_.version(); }
-
-  /// These are part of what `find`, `awaited_by` and `written` give.
-  [[nodiscard]] venue_bans& by_rule() noexcept { return by_rule_; }
-
-  [[nodiscard]] const venue_bans& by_rule() const noexcept { return by_rule_; }
+  [[nodiscard]] std::uint64_t version() const noexcept { return version_ + refusals_.version(); }
 
   /// These are part of what `written` gives.
   [[nodiscard]] refusal_table& refusals() noexcept { return refusals_; }
@@ -71,12 +69,11 @@ private:
     bool is_drained = false;
   };
 
-  void merge_ban(budget_id budget, ban other, base::duration clock_error);
   void trim_drains();
 
   std::map<budget_id, ban> bans_;
   std::map<std::string, drain, std::less<>> drains_;
-  venue_bans by_rule_;
+
   refusal_table refusals_;
   std::uint64_t version_ = 1;
 };

@@ -119,9 +119,9 @@ std::vector<outgoing_address> egress_state::ruled_addresses() const {
 
 void egress_state::merge_bans(std::string_view bytes, base::moment now) {
   constexpr std::chrono::milliseconds clock_error{250}; // another node's clock is known to half a round trip
-  const auto before = bans.by_rule().version();
+  const auto before = bans.version();
   bans.merge(bytes, now, clock_error);
-  if (bans.by_rule().version() != before)
+  if (bans.version() != before)
     for (const auto& each : ruled_addresses())
       addresses.follow_lift(each, now);
 }

@@ -54,7 +54,7 @@ public:
   route_table routes;
   hold_table holds;
   check_schedule checks{routes, bans.refusals(), events, node};
-  address_table addresses{bans.by_rule(), events};
+  address_table addresses{bans, events};
   std::optional<share_ledger> shares;          // none: the node is in no cluster
   std::function<void(std::string bytes)> save; // does not wait; may be empty
   std::function<void(bool)> share_refusal;     // has the bans written to the log now; does not wait; may be empty

@@ -150,7 +150,7 @@ route_ptr route_set::choose(const way_request& request, tier worst, const route*
     if (one.get() == except || !fits(*one, request, now))
       continue;
     // After a ban another node tries the address first, and this one would wait for seconds.
-    const auto* over = bans_.by_rule().latest(one->budget_name);
+    const auto* over = bans_.latest(one->budget_name);
     if (!one->is_spent_for(request.purpose, now) && (over == nullptr || over->tries_from <= now))
       return one;
     spent = spent ? spent : one;

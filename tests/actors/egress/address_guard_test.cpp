@@ -260,7 +260,7 @@ TEST_CASE("format 2 of bans and claims stays readable, and what is written of ba
   CHECK(read_claims("\x02\x09\x00\x00\x01\x01q"sv) == node_claims{2, 9, {}, {}, {"q"}});
   CHECK(!bans.merge("\x02\x00\x00\x01\x05"sv, at));
   for (budget_id name = 1; name < 2000; ++name) {
-    bans.by_rule().add(name << 36U, {.ban_status = 403, .ban_lasts = 10min}, {}, at);
+    bans.add(name << 36U, 0, {}, at, {.ban_status = 403, .ban_lasts = 10min});
     bans.add_waiting(name << 36U, std::string(60, 'x'), at.steady);
   }
   CHECK(bans.written(at).size() <= ban_table::written_bytes_max);
