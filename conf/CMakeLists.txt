@@ -7,9 +7,9 @@ cafnode_module(conf
           egress_check.hpp egress_decoder.hpp egress_keys.hpp proxy_check.hpp proxy_ids.hpp proxy_lines.hpp
           hedge_check.hpp hedge_keys.hpp hedge_size.hpp
           proxy_spelling.hpp proxy_url.hpp tuning_keys.hpp venue_check.hpp venue_keys.hpp venue_profile.hpp
-          etcd_check.hpp etcd_keys.hpp table_row.hpp
+          etcd_check.hpp etcd_keys.hpp table_row.hpp proxy_variables.hpp
   SOURCES check.cpp control_check.cpp decoder.cpp describe.cpp diff.cpp document.cpp excerpt.cpp fault.cpp field.cpp
-          fingerprint.cpp
+          fingerprint.cpp proxy_variables.cpp
           pool_check.cpp json_schema.cpp loader.cpp loopback.cpp node_config.cpp print.cpp scalar.cpp schema.cpp
           secret_source.cpp source.cpp endpoint_url.cpp variables.cpp places.cpp cluster_document.cpp
           section_merge.cpp egress_check.cpp egress_decoder.cpp egress_keys.cpp egress_source.cpp proxy_check.cpp

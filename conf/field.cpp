@@ -6,6 +6,7 @@
 #include "conf/places.hpp"
 #include "conf/scalar.hpp"
 #include "runtime/base/spelling.hpp"
+#include "runtime/base/symbol_text.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -40,10 +41,9 @@ bool is_host_character(unsigned char c) {
 
 /// Channel names carry letters, digits and `._-`; braces, colons and `@` for venues that put a topic there.
 bool is_channel(std::string_view text) {
-  return !text.empty() && text.size() <= channel_bytes_max &&
-         std::all_of(text.begin(), text.end(), [](unsigned char c) {
-           return is_host_character(c) || c == '_' || c == '{' || c == '}' || c == '@';
-         });
+  return !text.empty() && text.size() <= channel_bytes_max && base::is_symbol_text(text, [](char c) {
+    return is_host_character(static_cast<unsigned char>(c)) || c == '_' || c == '{' || c == '}' || c == '@';
+  });
 }
 
 std::string_view kind_name(const document_node& node) {

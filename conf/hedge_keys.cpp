@@ -4,6 +4,7 @@
 #include "conf/hedge_size.hpp"
 #include "conf/scalar.hpp"
 #include "runtime/base/spelling.hpp"
+#include "runtime/base/symbol_text.hpp"
 
 #include <fmt/format.h>
 
@@ -26,7 +27,7 @@ constexpr std::array<std::string_view, 5> hedge_rule_keys{"instrument", "to_pool
                                                           "order_max"};
 
 bool is_hedged_name(std::string_view text) {
-  return !text.empty() && text.size() <= hedged_name_max && std::ranges::all_of(text, [](char c) {
+  return !text.empty() && text.size() <= hedged_name_max && base::is_symbol_text(text, [](char c) {
     return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' || c == '-' ||
            c == '_';
   });

@@ -90,6 +90,11 @@ const std::vector<std::string_view>& words_of(okx_trade_mode) noexcept {
   return words;
 }
 
+const std::vector<std::string_view>& words_of(self_trade_rule) noexcept {
+  static const std::vector<std::string_view> words{"usual", "cancel_maker", "cancel_taker", "cancel_both", "allow"};
+  return words;
+}
+
 const std::vector<std::string_view>& words_of(order_durability) noexcept {
   static const std::vector<std::string_view> words{"local", "none"};
   return words;

@@ -108,6 +108,8 @@ struct rate_config {
 /// When an order may leave: `local`, once the node's own disk will remember it; `none`, at once.
 enum class order_durability : std::uint8_t { local = 0, none = 1 };
 
+enum class self_trade_rule : std::uint8_t { usual = 0, cancel_maker = 1, cancel_taker = 2, cancel_both = 3, allow = 4 };
+
 struct order_config {
   std::uint32_t in_flight_max = 8;                  // requests without an answer, per connection
   std::chrono::milliseconds valid_for{5'000};       // the exchange refuses an order that reaches it later than this
@@ -118,6 +120,8 @@ struct order_config {
   bool exclusive_account = false;         // nothing but this node or cluster trades on the account
   std::chrono::milliseconds query_lag{0}; // how far the exchange's queries may be behind its book; 0: as its venue says
   bool markers = true;                    // the node may send an order of its own to prove another absent
+  self_trade_rule self_trade = self_trade_rule::usual;
+  bool by_rest = false;
 };
 
 /// More than `intensity` crashes of our own within `period` end the connection's supervisor. An unreachable exchange
@@ -154,6 +158,7 @@ struct okx_config {
   okx_market market = okx_market::swap;
   okx_trade_mode trade_mode = okx_trade_mode::cross;
   bool demo = false;
+  std::string quote_currency{}; // that orders on USD books spend; empty: USD
 };
 
 /// What only Binance knows.
@@ -172,6 +177,7 @@ struct connection_config {
   bool is_pool = false;
   pool_config pool;
   std::string egress{}; // the group of proxies that it uses, or no_egress; empty: as its exchange
+  std::string record{}; // the file for its frames; empty: they are not recorded
 };
 
 struct exchange_config {
@@ -370,6 +376,7 @@ struct node_config {
 [[nodiscard]] const std::vector<std::string_view>& words_of(bybit_category) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(okx_market) noexcept;
 [[nodiscard]] const std::vector<std::string_view>& words_of(okx_trade_mode) noexcept;
+[[nodiscard]] const std::vector<std::string_view>& words_of(self_trade_rule) noexcept;
 
 template<class Choice>
 [[nodiscard]] std::string_view word_of(Choice value) noexcept {

@@ -2,6 +2,7 @@
 #include "conf/etcd_keys.hpp"
 #include "conf/loader.hpp"
 #include "conf/tuning_keys.hpp"
+#include "conf/venue_keys.hpp"
 #include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
@@ -88,8 +89,8 @@ private:
       return false;
     if (key.path == "orders.query_lag")
       return objects.exchange->orders.query_lag.count() != 0;
-    if (key.path == "orders.markers") // older nodes refuse the key
-      return !objects.exchange->orders.markers;
+    if (is_unset_new_key(key, objects)) // older nodes refuse it
+      return false;
     if (key.form == value_form::hedge_list)
       return !objects.connection->pool.hedges.empty();
     if (key.form == value_form::endpoint)

@@ -74,7 +74,7 @@ using field = std::variant<bool*, std::uint16_t*, std::uint32_t*, std::uint64_t*
                            placement*, pool_balance*, pool_strategy*, pool_durability*, pool_loss*, pool_cover*,
                            pool_wait*, std::vector<std::string>*, secret_reference*, text_source*, proxy_type*,
                            proxy_role*, bybit_category*, endpoint_field, okx_market*, okx_trade_mode*,
-                           std::vector<hedge_rule>*, pool_predict*, io_wait*, log_backend*>;
+                           std::vector<hedge_rule>*, pool_predict*, io_wait*, log_backend*, self_trade_rule*>;
 
 /// The objects that keys are looked up in; those that a key does not belong to may be null.
 struct scopes {

@@ -75,7 +75,8 @@ void check_hosts(const exchange_config& exchange, const std::string& path, std::
           venue_fault(path + ".url.host", fmt::format("is not where {} has its streams", venue.title),
                       fmt::format("write wss://{}; the other hosts follow from it", family.sockets)));
     for (const auto& each : exchange.url.hosts)
-      if (own != nullptr && own->is_test != family.is_test && has(family, each.host) && !has(*own, each.host))
+      if (own != nullptr && own->is_test != family.is_test && has(family, each.host) && !has(*own, each.host) &&
+          (each.name != "public" || each.host != own->market_data))
         faults.push_back(venue_fault(
             fmt::format("{}.url.{}", path, each.name),
             fmt::format("is a host for {}, unlike the url", family.is_test ? "tests" : "real money"), "leave it out"));
@@ -181,6 +182,9 @@ std::vector<fault> check_venue(const exchange_config& exchange, const std::strin
     if (connection.own_auth)
       check_login(connection.auth, venue, below, faults);
     check_channels(connection, venue, below, faults);
+    if (!connection.record.empty() && !connection.record.ends_with(".jsonl"))
+      faults.push_back(venue_fault(below + ".record", "is not the name of a recording",
+                                   "name a file that ends with .jsonl, as in /var/lib/caf-node/frames.jsonl"));
   }
   if (exchange.venue == venue::bybit)
     check_bybit(exchange, path, faults);
@@ -190,6 +194,10 @@ std::vector<fault> check_venue(const exchange_config& exchange, const std::strin
     check_binance(exchange, path, faults);
   if (market_of(exchange) == "spot")
     check_spot(exchange, path, faults);
+  if (exchange.orders.self_trade == self_trade_rule::allow &&
+      (exchange.venue == venue::okx || exchange.venue == venue::binance))
+    faults.push_back(venue_fault(path + ".orders.self_trade", fmt::format("cannot be 'allow' at {}", venue.title),
+                                 "write cancel_maker, cancel_taker or cancel_both"));
   check_hosts(exchange, path, faults);
   return faults;
 }

@@ -45,6 +45,17 @@ constexpr std::array venue_keys{
       false, [](const scopes& o) -> field { return &o.exchange->orders.markers; },
       "Whether the node may send a marker, an order of its own far from the market, to prove another order absent. "
       "With `false`, an order in doubt waits until some later order ends in its instrument."},
+  key{scope::exchange, "orders.self_trade", value_form::choice, 0, 0, apply_effect::restart_child, pushed_by::operate,
+      false, [](const scopes& o) -> field { return &o.exchange->orders.self_trade; },
+      "What the exchange does when an order would trade with another one of the account. `usual` is `cancel_maker` at "
+      "Bybit, and the account's setting elsewhere. Only Bybit has `allow`. Not for Deribit."},
+  key{scope::exchange, "orders.by_rest", value_form::boolean, 0, 0, apply_effect::restart_child, pushed_by::operate,
+      false, [](const scopes& o) -> field { return &o.exchange->orders.by_rest; },
+      "Whether orders go by REST instead of the socket, at Bybit and OKX. At Bybit's demo trading they always do."},
+  key{scope::connection, "record", value_form::text, 1, 4096, apply_effect::restart_child, pushed_by::owner, false,
+      [](const scopes& o) -> field { return &o.connection->record; },
+      "A file that gets the connection's frames, without secrets, for a bug report. Its name ends with `.jsonl`.",
+      "none"},
   key{scope::exchange, "bybit.category", value_form::choice, 0, 0, apply_effect::restart_child, pushed_by::operate,
       false, [](const scopes& o) -> field { return &o.exchange->bybit.category; },
       "The market of this entry; another one needs its own entry. Entries with one key share its limits, so their "
@@ -57,8 +68,12 @@ constexpr std::array venue_keys{
       "The market of this entry; another one needs its own entry. Only where `venue` is `okx`."},
   key{scope::exchange, "okx.trade_mode", value_form::choice, 0, 0, apply_effect::restart_child, pushed_by::operate,
       false, [](const scopes& o) -> field { return &o.exchange->okx.trade_mode; },
-      "The `tdMode` of orders. Spot takes `cash`, or `cross` on an account with multi-currency margin. Only where "
-      "`venue` is `okx`.", "`cross`; spot: `cash`"},
+      "The `tdMode` of orders. On spot, `cash` follows the account's level, and `cross` also accepts auto-borrow. "
+      "Only where `venue` is `okx`.", "`cross`; spot: `cash`"},
+  key{scope::exchange, "okx.quote_currency", value_form::text, 1, 16, apply_effect::restart_child, pushed_by::owner,
+      false, [](const scopes& o) -> field { return &o.exchange->okx.quote_currency; },
+      "The coin that orders on spot books such as `BTC-USD` spend and receive, as in `USDC`. Only where `venue` is "
+      "`okx`.", "`USD`"},
   key{scope::exchange, "okx.demo", value_form::boolean, 0, 0, apply_effect::restart_child, pushed_by::owner, false,
       [](const scopes& o) -> field { return &o.exchange->okx.demo; },
       "Whether REST requests are for demo trading. Only where `venue` is `okx`.", "by `url.host`"},
@@ -104,6 +119,16 @@ key key_at(venue which, key general) noexcept {
       general.high = range.high.count();
     }
   return general;
+}
+
+bool is_unset_new_key(const key& which, const scopes& of) {
+  constexpr std::array<std::string_view, 5> paths{"orders.markers", "orders.self_trade", "orders.by_rest",
+                                                  "okx.quote_currency", "record"};
+  if (std::ranges::count(paths, which.path) == 0)
+    return false;
+  exchange_config exchange;
+  connection_config connection;
+  return write_value(which.at(of)) == write_value(which.at({nullptr, &exchange, &connection}));
 }
 
 } // namespace cafnode::conf

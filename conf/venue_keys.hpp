@@ -18,4 +18,7 @@ namespace cafnode::conf {
 /// The key with the range that it has at this venue.
 [[nodiscard]] key key_at(venue which, key general) noexcept;
 
+/// Whether this is a key that version 0.2.0 does not know, with its default.
+[[nodiscard]] bool is_unset_new_key(const key& which, const scopes& of);
+
 } // namespace cafnode::conf

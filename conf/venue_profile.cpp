@@ -1,6 +1,7 @@
 #include "conf/venue_profile.hpp"
 
 #include "runtime/base/spelling.hpp"
+#include "runtime/base/symbol_text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -12,9 +13,14 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::string_view one_socket = "it has one socket for everything: leave the key out";
-constexpr std::array deribit_refused{refused_key{"url.rest", one_socket}, refused_key{"url.public", one_socket},
-                                     refused_key{"url.market", one_socket}, refused_key{"url.private", one_socket},
-                                     refused_key{"url.trade", one_socket}};
+constexpr std::array deribit_refused{
+    refused_key{"url.rest", one_socket},
+    refused_key{"url.public", one_socket},
+    refused_key{"url.market", one_socket},
+    refused_key{"url.private", one_socket},
+    refused_key{"url.trade", one_socket},
+    refused_key{"orders.by_rest", one_socket},
+    refused_key{"orders.self_trade", "it is a setting of the account: change it at Deribit"}};
 constexpr std::array deribit_hosts{host_family{"test.deribit.com", "test.deribit.com", "test.deribit.com", true}};
 
 std::string same_host(std::string_view host) {
@@ -22,7 +28,8 @@ std::string same_host(std::string_view host) {
 }
 
 bool is_made_of(std::string_view text, std::string_view characters) {
-  return !text.empty() && text.find_first_not_of(characters) == std::string_view::npos;
+  return !text.empty() &&
+         base::is_symbol_text(text, [characters](char c) { return characters.find(c) != std::string_view::npos; });
 }
 
 /// Whether the channel is one of the topics, followed by a symbol in capitals.
@@ -48,7 +55,9 @@ constexpr std::array bybit_refused{
 constexpr std::array bybit_ranges{venue_range{"heartbeat.interval", 1s, 20s}};
 constexpr std::array bybit_hosts{
     host_family{"stream.bybit.com", "api.bybit.com", "stream.bybit.com"},
-    host_family{"stream-testnet.bybit.com", "api-testnet.bybit.com", "stream-testnet.bybit.com", true}};
+    host_family{"stream-testnet.bybit.com", "api-testnet.bybit.com", "stream-testnet.bybit.com", true},
+    host_family{"stream-demo.bybit.com", "api-demo.bybit.com", "stream-demo.bybit.com", true, "stream.bybit.com",
+                false}};
 
 // Bybit's lowest tier. A bucket lets its burst and its refill through one window, so each sum is Bybit's limit: 50
 // queries of 500 credits in a second, and 600 requests of an address in five.
@@ -130,6 +139,7 @@ std::string okx_channel_hint(std::string_view channel) {
 constexpr std::array binance_refused{
     refused_key{"url.path",
                 "the node knows the path of each socket: give only the host, as in wss://fstream.binance.com"},
+    refused_key{"orders.by_rest", "all of its sites have the socket for orders: leave the key out"},
     refused_key{"rate.matching.burst", counts_in_windows}};
 constexpr std::array binance_ranges{venue_range{"heartbeat.interval", 1s, 60s},
                                     venue_range{"orders.valid_for", 100ms, 60s}};
@@ -272,6 +282,8 @@ std::string_view refusal_of(const exchange_config& exchange, std::string_view pa
       return each.hint;
   if (path == "bybit.settle_coins" && exchange.bybit.category != bybit_category::linear)
     return "it goes with 'category: linear' alone: leave it out";
+  if (path == "okx.quote_currency" && exchange.okx.market != okx_market::spot)
+    return "it goes with 'market: spot' alone: leave it out";
   if (path == "cancel_after" && !profile_of(exchange.venue).has_cancel_timer)
     return "it has no timer that the node renews: leave the key out";
   if (path == "cancel_after" && !exchange.cancel_on_disconnect)
@@ -289,8 +301,10 @@ host_override endpoint_of(const exchange_config& exchange, std::string_view name
   const auto& url = exchange.url;
   if (const auto set = std::ranges::find(url.hosts, name, &host_override::name); set != url.hosts.end())
     return {set->name, set->host, set->port == 0 ? url.port : set->port};
-  if (const auto* family = family_of(exchange.venue, url.host);
-      family != nullptr && (name == rest_endpoint || name == "trade"))
+  const auto* family = family_of(exchange.venue, url.host);
+  if (family != nullptr && name == "public" && !family->market_data.empty())
+    return {std::string{name}, std::string{family->market_data}, url.port};
+  if (family != nullptr && (name == rest_endpoint || name == "trade"))
     return {std::string{name}, std::string{name == rest_endpoint ? family->rest : family->trade}, url.port};
   return {std::string{name}, name == rest_endpoint ? profile_of(exchange.venue).rest_host(url.host) : url.host,
           url.port};

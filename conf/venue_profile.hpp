@@ -30,6 +30,8 @@ struct host_family {
   std::string_view rest;
   std::string_view trade; // of the socket for orders
   bool is_test = false;
+  std::string_view market_data{}; // empty: `sockets`
+  bool has_order_socket = true;
 };
 
 /// What a configuration must know of a venue: one row each.

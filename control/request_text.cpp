@@ -2,6 +2,7 @@
 
 #include "runtime/base/json_text.hpp"
 #include "runtime/base/spelling.hpp"
+#include "runtime/base/symbol_text.hpp"
 
 #include <fmt/format.h>
 
@@ -58,8 +59,10 @@ std::optional<std::string> why_not(text_kind kind, std::string_view text) {
   const auto is_allowed = [&holds](char letter) {
     return is_alphanumeric(letter) || holds.marks.find(letter) != std::string_view::npos;
   };
-  const bool fits = text.size() <= holds.most &&
-                    (kind == text_kind::path ? is_line_of_text(text) : std::ranges::all_of(text, is_allowed));
+  const bool fits =
+      text.size() <= holds.most && (kind == text_kind::path         ? is_line_of_text(text)
+                                    : kind == text_kind::instrument ? base::is_symbol_text(text, is_allowed)
+                                                                    : std::ranges::all_of(text, is_allowed));
   return fits ? std::nullopt : std::optional{fmt::format("must be at most {} {}", holds.most, holds.says)};
 }
 

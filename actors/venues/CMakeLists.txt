@@ -22,7 +22,7 @@ cafnode_module(venues
     rest/request_queue.cpp rest/signature.cpp rest/client.cpp rest/connection.cpp rest/fields.cpp rest/json_params.cpp
     rest/cancel_batches.cpp rest/history.cpp rest/order_calls.cpp rest/query_calls.cpp
     wire/exact_number.cpp wire/json_index.cpp wire/json_reader.cpp wire/json_text.cpp
-    bybit/queries.cpp
+    bybit/queries.cpp error_table.cpp binance/error_codes.cpp bybit/error_codes.cpp okx/error_codes.cpp
     okx/account_news.cpp okx/decode_frame.cpp okx/decode_market.cpp okx/decode_rest.cpp okx/encode.cpp okx/handshake.cpp
     okx/instrument_codes.cpp okx/machine.cpp okx/market_news.cpp okx/mass_cancel.cpp okx/paged_list.cpp okx/queries.cpp
     okx/rest_client.cpp okx/venue.cpp

@@ -72,6 +72,7 @@ struct request_failed {
   std::string text;                             // for a person
   bool breaks_a_rule = false;                   // one of the instrument's: it is closed, or its ticks are others
   refusal_reason reason = refusal_reason::none; // none: the disposition says all that is known
+  bool is_unlisted = false;                     // the exchange has answered with a code that this version does not know
 };
 
 /// How many orders a cancel by label has cancelled.
@@ -138,6 +139,7 @@ struct instruments_listed {
 /// News of an order, from its own channel; may overtake the answer to its request.
 struct order_updated {
   order_report order;
+  bool confirms_edit = false; // the exchange says that this is the result of the latest edit, whatever its terms
 };
 
 /// An edit that was acknowledged has failed, and the order is as it was.

@@ -24,6 +24,7 @@ struct http_request {
   std::chrono::milliseconds deadline{5000}; // from the dial to the last byte of the answer
   std::int64_t weight = 1;                  // against `address_rules::http_requests`
   bool is_urgent = false;                   // it cancels orders or keeps them, and may use the reserve of that limit
+  request_id order_request = 0; // that it carries; a halt or the end of a lease stops it as it would stop a frame
 };
 
 /// Of one connection, at a time.

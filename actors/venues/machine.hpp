@@ -147,6 +147,9 @@ public:
   /// A lane that was for `later` is open.
   virtual void lane_opened(lane, base::moment, outbox&) {}
 
+  /// The host has no such path as this optional lane. Before `open`.
+  virtual void lane_missing(lane) {}
+
   /// What came of an HTTP request.
   virtual void answered(const http_answer&, base::moment, outbox&) {}
 

@@ -31,6 +31,8 @@ struct proof_rules {
   bool has_bid_floor = false;
   /// False: only orders that are placed anyway serve as markers.
   bool sends_markers = true;
+  /// `closed_kept_ms` counts from an order's creation. An older one without fills is forgotten as soon as it ends.
+  bool forgets_by_creation = false;
 };
 
 } // namespace cafnode::venues

@@ -30,7 +30,7 @@ constexpr std::array venues_known{
           &deribit_channel,
           {"private/get_account_summaries", R"({"extended":true})", &deribit::account_id_in},
           {},
-          {.account_lists = deribit::trade_currencies}},
+          {.account_lists = deribit::trade_currencies, .streams_requests = true}},
     bybit::registry_row,
     okx::registry_row,
     binance::registry_row,

@@ -25,6 +25,7 @@ struct okx_settings {
   okx_market market = okx_market::swap;
   okx_trade_mode trade_mode = okx_trade_mode::cross; // `tdMode` of each order
   bool demo = false;                                 // REST requests say that they are for demo trading
+  std::string quote_currency = {};                   // that orders on USD books spend; empty: USD
 };
 
 struct binance_settings {
@@ -32,12 +33,17 @@ struct binance_settings {
   std::chrono::milliseconds listen_key_every = std::chrono::minutes{20}; // between renewals of the listen key
 };
 
+/// What the exchange does when an order would trade with another one of its account.
+enum class self_trade_rule : std::uint8_t { usual, cancel_maker, cancel_taker, cancel_both, allow };
+
 /// What configurations say of one venue alone, each in a section of its own. A machine looks at its own.
 struct venue_settings {
   deribit_settings deribit = {};
   bybit_settings bybit = {};
   okx_settings okx = {};
   binance_settings binance = {};
+  self_trade_rule self_trade = self_trade_rule::usual;
+  bool orders_by_rest = false; // at Bybit and OKX
 };
 
 } // namespace cafnode::venues

@@ -12,6 +12,7 @@
 #include "apps/node/order_archive.hpp"
 #include "apps/node/own_machine.hpp"
 #include "apps/node/service_loop.hpp"
+#include "conf/proxy_variables.hpp"
 #include "runtime/host/actor_host.hpp"
 #include "runtime/host/signals.hpp"
 #include "runtime/observe/log.hpp"
@@ -314,6 +315,8 @@ void running_node::read_again() {
 exit_code running_node::serve() {
   for (const auto& note : opened_.chosen.notes)
     log.warn(note);
+  if (const auto unused = conf::unused_proxy_variables(config_); !unused.empty())
+    log.warn(unused + ": " + std::string{conf::proxy_variables_advice});
   sight_->open_alerts(config_);
   if (const auto refused = open_records()) // before there is any thread that could dial
     return *refused;

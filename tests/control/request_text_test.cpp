@@ -42,7 +42,7 @@ SCENARIO("a text that can name nothing goes no further, however long or strange 
   watched_rig rig;
   const std::string long_text(40'000, 'A');
   for (const std::string& bad : {long_text, std::string(65, 'A'), std::string{"A B"}, std::string{"A\\u0000"},
-                                 std::string{"A\\n"}, std::string{"\xc3\xa9"}, std::string{"A\\\"B"}}) {
+                                 std::string{"A\\n"}, std::string{"\xc2\x9b"}, std::string{"A\\\"B"}}) {
     CAPTURE(bad.substr(0, 80));
     for (const char* field : {"connection", "instrument", "side", "amount", "price"}) {
       CAPTURE(field);

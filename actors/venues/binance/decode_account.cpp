@@ -43,7 +43,7 @@ struct order_words {
 bool read_order_state(reader& in, std::string_view name, order_state& to, std::string_view& word) {
   word = quoted(in);
   to = word == "NEW" || word == "PARTIALLY_FILLED"                             ? order_state::open
-       : word == "FILLED"                                                      ? order_state::filled
+       : word == "FILLED" || word == "NEW_INSURANCE" || word == "NEW_ADL"      ? order_state::filled
        : word == "CANCELED" || word == "EXPIRED" || word == "EXPIRED_IN_MATCH" ? order_state::cancelled
        : word == "REJECTED"                                                    ? order_state::rejected
                                                                                : order_state::unknown;

@@ -6,6 +6,7 @@
 #include "runtime/base/json_text.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace cafnode::binance {
 
@@ -22,7 +23,8 @@ std::string time_in_force_word(const venues::order_request& order) {
 
 } // namespace
 
-parameters place_parameters(const venues::order_request& order) {
+parameters place_parameters(const venues::order_request& order, venues::self_trade_rule self_trade) {
+  constexpr std::array<std::string_view, 5> prevention_modes{"", "EXPIRE_MAKER", "EXPIRE_TAKER", "EXPIRE_BOTH", ""};
   const bool is_limit = order.kind == venues::order_kind::limit;
   parameters all{{"newClientOrderId", order.label},
                  {"newOrderRespType", "RESULT"}, // the default says NEW also of an order that is over
@@ -33,6 +35,8 @@ parameters place_parameters(const venues::order_request& order) {
                  {"type", is_limit ? "LIMIT" : "MARKET"}};
   if (is_limit)
     all.insert(all.end(), {{"price", order.price.to_string()}, {"timeInForce", time_in_force_word(order)}});
+  if (const auto mode = prevention_modes.at(static_cast<std::size_t>(self_trade)); !mode.empty())
+    all.push_back({"selfTradePreventionMode", std::string{mode}});
   if (order.reduce_only)
     all.push_back({"reduceOnly", "true"});
   return all;

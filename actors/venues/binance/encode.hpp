@@ -2,6 +2,7 @@
 
 #include "actors/venues/binance/signer.hpp"
 #include "actors/venues/event.hpp"
+#include "actors/venues/settings.hpp"
 
 #include <span>
 #include <string>
@@ -24,7 +25,7 @@ struct parameter {
 
 using parameters = std::vector<parameter>;
 
-[[nodiscard]] parameters place_parameters(const venues::order_request& order);
+[[nodiscard]] parameters place_parameters(const venues::order_request& order, venues::self_trade_rule self_trade = {});
 [[nodiscard]] parameters modify_parameters(const venues::edit_request& change);
 
 /// Names an order by its id, or by its label if it has none.

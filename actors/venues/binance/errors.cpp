@@ -12,63 +12,16 @@ namespace cafnode::binance {
 
 namespace {
 
-struct code_meaning {
-  venues::disposition disposition = venues::disposition::unknown;
-  venues::refusal_reason reason = venues::refusal_reason::none;
-  bool breaks_a_rule = false;
-};
+using code_meaning = venues::error_meaning;
 
 code_meaning unknown_outcome() {
   return {CAFNODE_MUTANT(binance_unknown_is_refusal) ? venues::disposition::reject : venues::disposition::unknown};
 }
 
 code_meaning meaning_of_code(std::int64_t code) {
-  using how = venues::disposition;
-  using why = venues::refusal_reason;
-  const auto among = [code](std::initializer_list<int> codes) {
-    return std::find(codes.begin(), codes.end(), code) != codes.end();
-  };
-  if (among({-4116}))
-    return {how::duplicate};
-  if (among({-2011, code_no_such_order, code_unknown_listen_key}))
-    return {how::gone};
-  if (among({code_over_weight, code_too_many_orders, -5041}))
-    return {how::retry, why::over_budget};
-  if (among({code_outside_window, code_late_at_engine}))
-    return {how::retry, why::expired};
-  if (among({-1008, -1016}))
-    return {how::retry};
-  if (among({-1002, -1011, -1022, -1099, -2014, -2015, -2017, -4109}))
-    return {how::fatal, why::not_permitted};
-  if ((code <= -1100 && code >= -1106) || (code <= -1114 && code >= -1118) ||
-      among({-1014, -1020, -1127, -1128, -1130, -1131, -1136, -4015, -4120, -5000}))
-    return {how::our_bug, why::bad_request};
-  if (among({-1013, -1111})) // a filter of the symbol, or too many places in the price or the amount
-    return {how::reject, why::exchange_refused, true};
-  if (among({-4001, -4002, -4013, -4016, -4024, -4131}))
-    return {how::reprice, why::price_out_of_range};
-  if (among({-5022}))
-    return {how::reprice, why::would_cross};
-  if (among({-4014}))
-    return {how::reprice, why::off_tick, true};
-  if (among({-4003, -4004, -4005, -4023, -4164, -5029}))
-    return {how::reject, why::bad_amount, true};
-  if (among({-2018, -2019, -2027, -2028, -4050, -4051}))
-    return {how::reject, why::no_funds};
-  if (among({-2022, -2024, -4118}))
-    return {how::reject, why::not_reducing};
-  if (among({-2025}))
-    return {how::reject, why::too_many_orders};
-  if (among({code_unknown_symbol}))
-    return {how::reject, why::unknown_instrument, true};
-  if (among({-4108, -5024}))
-    return {how::pause, why::instrument_closed, true};
-  if (among({-1122, -4140, -4141}))
-    return {how::reject, why::instrument_closed, true};
-  if (among({-1112, -2010, -2020, -2021, -2023, -2026, code_hedge_mode, -4087, -4088,          -4189,
-             -4192, -4400, -4401, -4402, -4403, -5021, -5025,           -5026, code_no_change, -5047}))
-    return {how::reject, why::exchange_refused};
-  return unknown_outcome(); // among the rest are -1000, -1001, -1006 and -1007
+  const auto meaning = known_errors().meaning_of(code);
+  const bool is_open = meaning.disposition == venues::disposition::unknown && (code == 0 || !meaning.is_unlisted);
+  return is_open ? unknown_outcome() : meaning;
 }
 
 code_meaning meaning_of(const error_report& error) {
@@ -96,6 +49,10 @@ std::string_view advice_for(const error_report& error) {
     return "; Binance's firewall has blocked the request";
   if (error.status == 404)
     return "; is this Binance's REST host for USD-M futures?";
+  if (error.code == -4411)
+    return "; sign the agreement for these contracts in Binance's web page or app";
+  if (error.code == -5026)
+    return "; an order takes 10,000 edits: cancel it, and place a new one";
   if (error.code == -1022)
     return "; check client_secret";
   if (error.code == -2014 || error.code == -2015 || error.status == 401)
@@ -141,7 +98,8 @@ venues::request_failed failure_of(std::string_view what, const error_report& err
           meaning.disposition,
           text.append(advice_for(error)),
           meaning.breaks_a_rule,
-          meaning.reason};
+          meaning.reason,
+          meaning.is_unlisted};
 }
 
 } // namespace cafnode::binance

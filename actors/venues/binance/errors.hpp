@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/venues/error_table.hpp"
 #include "actors/venues/event.hpp"
 
 #include <cstdint>
@@ -35,6 +36,9 @@ struct error_report {
   /// How long Binance wants to be left alone, by its words or else by its rules.
   [[nodiscard]] std::chrono::milliseconds wait_from(std::int64_t exchange_ms) const;
 };
+
+/// Every documented code of the API for orders, accounts and market data.
+[[nodiscard]] const venues::error_table& known_errors();
 
 /// What an error means for the request `what`; `request` is left 0. A code that this version does not know leaves the
 /// outcome unknown.

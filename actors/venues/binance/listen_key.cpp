@@ -42,6 +42,7 @@ void listen_key::on_created(const rest_outcome& answer, base::time_point asked) 
   renewed_at(asked);
   std::string query;
   venues::rest::add_parameter(query, "listenKey", key_.reveal());
+  query += "&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/MARGIN_CALL/listenKeyExpired"; // the stream sends no others
   link_.out().open_lane(private_lane, {.name = "private", .path = "/private/ws?" + query});
 }
 

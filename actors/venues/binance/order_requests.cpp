@@ -85,7 +85,8 @@ order_requests::request_id order_requests::place(const venues::order_request& or
   link_.symbols().placing(order.instrument, link_.now().steady);
   if (!link_.has_countdown() || !may_stay_open(order) || countdown_.covers(order.instrument) ||
       CAFNODE_MUTANT(binance_order_before_timer))
-    send(id, method_of(venues::endpoint_place), place_parameters(order), order.valid_until_ms);
+    send(id, method_of(venues::endpoint_place), place_parameters(order, link_.config().own.self_trade),
+         order.valid_until_ms);
   else if (countdown_.start(order.instrument))
     waiting_.push_back({id, order, link_.now().steady + link_.config().answer_deadline});
   else
@@ -105,9 +106,11 @@ void order_requests::release(const std::string& symbol, const std::optional<venu
     else if (one.due <= link_.now().steady || (valid_until_ms != 0 && valid_until_ms <= link_.exchange_ms()) ||
              !countdown_.covers(symbol))
       not_sent(one.id, "the countdown was set too late", venues::refusal_reason::expired);
-    else if (!refuse_if_held(one.id) && !link_.out().send_held(one.id, trade_lane,
-                                                               frame_of(one.id, method_of(venues::endpoint_place),
-                                                                        place_parameters(one.order), valid_until_ms)))
+    else if (!refuse_if_held(one.id) &&
+             !link_.out().send_held(one.id, trade_lane,
+                                    frame_of(one.id, method_of(venues::endpoint_place),
+                                             place_parameters(one.order, link_.config().own.self_trade),
+                                             valid_until_ms)))
       not_sent(one.id, "a halt came, or a lease ended, while it was held back", venues::refusal_reason::not_live);
   }
 }

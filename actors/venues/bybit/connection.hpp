@@ -17,6 +17,13 @@ public:
 
   [[nodiscard]] venues::bybit_category category() const noexcept { return config().own.bybit.category; }
 
+  /// Without it, orders go by REST. Demo trading has none.
+  [[nodiscard]] bool has_trade_lane() const noexcept {
+    return trades() && !config().own.orders_by_rest && !lacks_trade_lane_;
+  }
+
+  void do_without_trade_lane() noexcept { lacks_trade_lane_ = true; }
+
   /// Whether a row of this category is for this connection.
   [[nodiscard]] bool serves(std::string_view word) const noexcept {
     return word.empty() || word == word_of(category());
@@ -36,6 +43,7 @@ public:
 
 private:
   bool has_warned_of_hedge_mode_ = false;
+  bool lacks_trade_lane_ = false;
 };
 
 } // namespace cafnode::bybit

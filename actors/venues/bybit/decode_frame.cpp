@@ -4,10 +4,10 @@ namespace cafnode::bybit {
 
 namespace {
 
-constexpr key_set<13> frame_keys{"frame",
+constexpr key_set<14> frame_keys{"frame",
                                  0,
                                  {"topic", "data", "type", "ts", "op", "reqId", "req_id", "retMsg", "ret_msg",
-                                  "retCode", "success", "header", "retExtInfo"}};
+                                  "retCode", "success", "header", "retExtInfo", "result"}};
 constexpr key_set<3> header_keys{"header", 0, {"X-Bapi-Limit", "X-Bapi-Limit-Status", "Timenow"}};
 constexpr key_set<1> taken_keys{"data", 0, {"orderId"}};
 constexpr key_set<1> extension_keys{"retExtInfo", 0, {"list"}};
@@ -17,6 +17,11 @@ template<class Row>
 bool read_rows(reader& in, std::vector<Row>& to) {
   to.clear();
   return in.records("data", to, [&in](Row& row) { return read_row(in, row); });
+}
+
+[[gnu::noinline]] bool read_order_id(reader& in, frame_head& to) {
+  return in.peek() != '{' ||
+         in.walk(taken_keys, [&](std::size_t, std::string_view name) { return read_word(in, name, to.order_id); });
 }
 
 [[gnu::noinline]] bool read_data(reader& in, decoded_frame& to) {
@@ -38,8 +43,7 @@ bool read_rows(reader& in, std::vector<Row>& to) {
   case topic_kind::none:
     break;
   }
-  return in.peek() != '{' ||
-         in.walk(taken_keys, [&](std::size_t, std::string_view name) { return read_word(in, name, to.head.order_id); });
+  return read_order_id(in, to.head);
 }
 
 /// What cannot be read of a header is left out: it must not cost the answer.
@@ -90,8 +94,10 @@ bool read_head_field(reader& in, std::size_t key, std::string_view name, frame_h
     return in.flag(name, to.success.emplace());
   case 11:
     return read_header(in, to);
-  default:
+  case 12:
     return read_batch_results(in, to);
+  default: // by REST
+    return read_order_id(in, to);
   }
 }
 

@@ -18,8 +18,8 @@ constexpr key_set<10> filter_keys{"filter",
                                    "minOrderAmt", "maxOrderQty", "maxLimitOrderQty", "maxMktOrderQty",
                                    "maxMarketOrderQty"}};
 constexpr key_set<1> wallet_keys{"wallet", 1, {"coin"}};
-constexpr key_set<6> coin_keys{
-    "coin", 2, {"coin", "walletBalance", "equity", "locked", "totalOrderIM", "totalPositionIM"}};
+constexpr key_set<7> coin_keys{
+    "coin", 2, {"coin", "walletBalance", "equity", "locked", "totalOrderIM", "totalPositionIM", "spotBorrow"}};
 constexpr key_set<1> cancelled_keys{"order", 1, {"orderId"}};
 constexpr key_set<1> dcp_keys{"result", 0, {"dcpInfos"}};
 constexpr key_set<3> dcp_info_keys{"dcpInfos", 2, {"product", "dcpStatus", "timeWindow"}};
@@ -38,13 +38,16 @@ bool read_filter(reader& in, instrument_row& row) {
 
 bool read_coin(reader& in, venues::balance_report& to) {
   std::array<base::numeric, 3> held{};
+  base::numeric borrowed;
   const bool read = in.walk(coin_keys, [&](std::size_t key, std::string_view name) {
     return key == 0 ? in.text(name, to.currency)
                     : read_rounded(in, name,
                                    key == 1   ? to.balance
                                    : key == 2 ? to.equity
+                                   : key == 6 ? borrowed
                                               : held[key - 3]);
   });
+  to.balance = to.balance - borrowed; // `walletBalance` includes it
   // Bybit states what is available for the whole account only.
   to.available = std::max(to.balance, base::numeric{});
   for (const auto part : held)

@@ -28,6 +28,12 @@ void name_order(std::string& frame, std::string_view order_id, std::string_view 
   add_text(frame, order_id.empty() ? "orderLinkId" : "orderId", order_id.empty() ? label : order_id);
 }
 
+/// Unlike the other exchanges, Bybit lets an account trade with itself unless each order says otherwise.
+std::string_view smp_type_of(venues::self_trade_rule rule) {
+  constexpr std::array<std::string_view, 5> words{"CancelMaker", "CancelMaker", "CancelTaker", "CancelBoth", "None"};
+  return words.at(static_cast<std::size_t>(rule));
+}
+
 std::string_view time_in_force_of(const venues::order_request& order) {
   if (order.kind == venues::order_kind::market || order.tif == venues::time_in_force::immediate_or_cancel)
     return "IOC";
@@ -64,6 +70,7 @@ std::string write_place(const trade_request& head, const venues::order_request& 
     add_text(frame, "price", order.price.to_string());
   add_text(frame, "timeInForce", time_in_force_of(order));
   add_text(frame, "orderLinkId", order.label);
+  add_text(frame, "smpType", smp_type_of(head.self_trade));
   if (head.category != venues::bybit_category::spot)
     frame.append(R"(,"positionIdx":0,"reduceOnly":)").append(order.reduce_only ? "true" : "false");
   else if (!is_limit)
@@ -97,6 +104,11 @@ std::string write_cancel_row(const venues::order_ref& order) {
 
 std::string write_cancel_batch(const trade_request& head, std::string_view rows) {
   return begin_trade_frame(head, "order.cancel-batch", {}).append(R"(,"request":[)").append(rows) += "]}]}";
+}
+
+std::string_view rest_body_of(std::string_view frame) {
+  const auto begin = frame.find('[') + 1; // `args` is the first list, and has one object
+  return frame.substr(begin, frame.rfind(']') - begin);
 }
 
 std::string_view unsupported_in(const venues::order_request& order, venues::bybit_category category) {

@@ -20,6 +20,7 @@ struct trade_request {
   venues::request_id id = 0;
   receive_window window;
   venues::bybit_category category = venues::bybit_category::linear;
+  venues::self_trade_rule self_trade = venues::self_trade_rule::usual;
 };
 
 inline constexpr std::string_view ping_frame = R"({"op":"ping"})";
@@ -36,6 +37,9 @@ inline constexpr std::string_view ping_frame = R"({"op":"ping"})";
 /// One order of `write_cancel_batch`, whose `rows` are such between commas.
 [[nodiscard]] std::string write_cancel_row(const venues::order_ref& order);
 [[nodiscard]] std::string write_cancel_batch(const trade_request& head, std::string_view rows);
+
+/// The body of the REST request that does what this frame of the trade lane does.
+[[nodiscard]] std::string_view rest_body_of(std::string_view frame);
 
 /// What Bybit would silently ignore of an order; empty: nothing.
 [[nodiscard]] std::string_view unsupported_in(const venues::order_request& order, venues::bybit_category category);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/venues/error_table.hpp"
 #include "actors/venues/event.hpp"
 
 #include <cstdint>
@@ -12,6 +13,9 @@ inline constexpr int code_outside_window = 10002;
 inline constexpr int code_over_rate = 10006;
 inline constexpr int code_restarting = 10019;
 inline constexpr int code_logged_in_already = 20001;
+
+/// Every documented code of the API for orders, accounts and market data.
+[[nodiscard]] const venues::error_table& known_errors();
 
 /// What a `retCode` other than 0 means for the request `what`; `request` is left 0. A code that this version does not
 /// know leaves the outcome unknown.

@@ -31,11 +31,11 @@ void handshake::start() {
 
 void handshake::log_in() {
   step_ = step::login;
-  lanes_waiting_ = link_.trades() ? 3U : 1U;
+  lanes_waiting_ = link_.has_trade_lane() ? 3U : 1U;
   await_frames();
   const auto frame = write_login(link_.config(), link_.exchange_ms() + login_valid_ms);
   link_.send(private_lane, frame);
-  if (link_.trades())
+  if (link_.has_trade_lane())
     link_.send(trade_lane, frame);
 }
 
@@ -155,7 +155,7 @@ void handshake::finish_if_done() {
   if (lanes_waiting_ != 0 || checks_left_ != 0 || link_.is_over())
     return;
   step_ = step::done;
-  if (link_.trades())
+  if (link_.has_trade_lane())
     rest_.survive_bans();
   link_.out().emit(venues::stage_reached{venues::stage::resumed});
 }

@@ -21,8 +21,8 @@ std::vector<venues::lane_spec> lanes_of(const connection& link) {
   if (!link.has_login())
     return {{.name = "public", .path = "/v5/public/" + std::string{word_of(link.category())}}};
   std::vector<venues::lane_spec> all{{.name = "private", .path = "/v5/private"}};
-  if (link.trades())
-    all.push_back({.name = "trade", .path = "/v5/trade"});
+  if (link.has_trade_lane())
+    all.push_back({.name = "trade", .path = "/v5/trade", .is_optional = true});
   return all;
 }
 
@@ -35,10 +35,15 @@ public:
 
   [[nodiscard]] std::vector<venues::lane_spec> lanes() const override { return lanes_; }
 
+  void lane_missing(venues::lane) override { link_.do_without_trade_lane(); }
+
   void open(base::moment now, venues::outbox& out) override {
     CAFNODE_INVARIANT(!asked_ping_at_, "a machine was opened twice");
     link_.enter(now, out);
     asked_ping_at_ = now.steady;
+    if (lanes_.size() > trade_lane && !link_.has_trade_lane())
+      out.emit(venues::upkeep_failed{"this host has no socket /v5/trade, so orders go by REST; if that is as it should "
+                                     "be, set orders.by_rest: true"});
     if (link_.has_login())
       return handshake_.start();
     out.emit(venues::stage_reached{venues::stage::authenticating});
@@ -183,6 +188,8 @@ private:
   }
 
   void ping(venues::lane on) {
+    if (on == trade_lane && !link_.has_trade_lane())
+      return;
     pings_.pinged(on, link_.now().steady, std::max<base::duration>(link_.config().query_deadline, pong_patience_min));
     link_.send(on, ping_frame);
   }

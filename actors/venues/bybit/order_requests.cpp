@@ -52,7 +52,7 @@ std::optional<trade_request> order_requests::begin(venues::endpoint kind, std::s
   receive_window window{link_.exchange_ms(), default_window_ms};
   if (valid_until_ms != 0)
     window.window_ms = CAFNODE_MUTANT(bybit_fresh_window) ? 60'000 : valid_until_ms - window.timestamp_ms;
-  return trade_request{id, window, link_.category()};
+  return trade_request{id, window, link_.category(), link_.config().own.self_trade};
 }
 
 order_requests::request_id order_requests::place(const venues::order_request& order) {
@@ -62,14 +62,14 @@ order_requests::request_id order_requests::place(const venues::order_request& or
   if (auto why = why_not_placed(order, link_.config().own.bybit); !why.empty())
     refuse({head->id, 0, venues::disposition::reject, std::move(why), false, venues::refusal_reason::bad_request});
   else
-    link_.send(trade_lane, write_place(*head, order));
+    send(venues::endpoint_place, *head, write_place(*head, order));
   return head->id;
 }
 
 order_requests::request_id order_requests::amend(const venues::edit_request& change) {
   const auto head = begin(venues::endpoint_edit, change.instrument, change.valid_until_ms);
   if (head)
-    link_.send(trade_lane, write_amend(*head, change));
+    send(venues::endpoint_edit, *head, write_amend(*head, change));
   return head ? head->id : 0;
 }
 
@@ -79,15 +79,43 @@ order_requests::request_id order_requests::cancel(const venues::order_ref& order
   if (head && order.in_batch)
     batches_.add(head->id, write_cancel_row(order));
   else if (head)
-    link_.send(trade_lane, write_cancel(*head, order));
+    send(venues::endpoint_cancel, *head, write_cancel(*head, order));
   return head ? head->id : 0;
 }
 
 void order_requests::send_batches() {
-  for (const auto& each : batches_.take_unsent(batch_max))
-    link_.send(
-        trade_lane,
-        write_cancel_batch({each.ids.front(), {link_.exchange_ms(), default_window_ms}, link_.category()}, each.rows));
+  for (const auto& each : batches_.take_unsent(batch_max)) {
+    const trade_request head{each.ids.front(), {link_.exchange_ms(), default_window_ms}, link_.category()};
+    send(venues::endpoint_cancel_batch, head, write_cancel_batch(head, each.rows));
+  }
+}
+
+void order_requests::send(venues::endpoint kind, const trade_request& head, const std::string& frame) {
+  if (link_.has_trade_lane())
+    return link_.send(trade_lane, frame);
+  const auto op = op_of(kind);
+  rest_.ask({.path = "/v5/order/" + std::string{op.substr(op.find('.') + 1)},
+             .body = std::string{rest_body_of(frame)},
+             .is_urgent = kind != venues::endpoint_place && kind != venues::endpoint_edit,
+             .order_request = head.id,
+             .valid_until_ms =
+                 CAFNODE_MUTANT(rest_order_without_deadline) ? 0 : head.window.timestamp_ms + head.window.window_ms},
+            [this, id = head.id](const rest_outcome& answer) { on_rest_answer(id, answer); });
+}
+
+void order_requests::on_rest_answer(request_id id, const rest_outcome& answer) {
+  auto failure = answer.failure;
+  decoded_frame frame;
+  if (auto fault = failure ? std::nullopt : decode_frame(*answer.result, answer.body, frame))
+    failure = rest_.unreadable("/v5/order", std::move(*fault));
+  if (!failure) {
+    frame.head.limits = answer.limits;
+    frame.head.exchange_ms = answer.exchange_ms;
+    return on_answer(id, frame.head);
+  }
+  const auto batch = batches_.take_answered(id);
+  for (const auto each : batch.empty() ? std::vector{id} : batch)
+    fail(each, *failure);
 }
 
 /// The code of the whole is 0 also when single orders fail.
@@ -118,8 +146,7 @@ void order_requests::on_batch_answer(const std::vector<request_id>& ids, const f
   on_error(head);
 }
 
-void order_requests::on_answer(const frame_head& head) {
-  const auto id = head.request_id();
+void order_requests::on_answer(request_id id, const frame_head& head) {
   if (!head.code)
     return link_.complain({fault_kind::wrong_shape, "'retCode' is not there: " + std::string{head.op.substr(0, 40)}});
   if (const auto ids = batches_.take_answered(id); !ids.empty())

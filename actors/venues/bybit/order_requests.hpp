@@ -6,7 +6,7 @@
 
 namespace cafnode::bybit {
 
-/// The requests of the trade lane.
+/// Place, amend and cancel, on the trade lane or else by REST.
 class order_requests final : public venues::rest::order_calls {
 public:
   using request_id = venues::request_id;
@@ -18,7 +18,7 @@ public:
   request_id amend(const venues::edit_request& change);
   request_id cancel(const venues::order_ref& order);
 
-  void on_answer(const frame_head& head);
+  void on_answer(const frame_head& head) { on_answer(head.request_id(), head); }
 
   /// Sends the cancels that were gathered for a batch. Due at once while `has_batches`.
   void send_batches();
@@ -28,6 +28,9 @@ public:
 private:
   [[nodiscard]] std::optional<trade_request> begin(venues::endpoint kind, std::string_view instrument,
                                                    std::int64_t valid_until_ms);
+  void send(venues::endpoint kind, const trade_request& head, const std::string& frame);
+  void on_rest_answer(request_id id, const rest_outcome& answer);
+  void on_answer(request_id id, const frame_head& head);
   void on_batch_answer(const std::vector<request_id>& ids, const frame_head& head);
   void on_error(const frame_head& head);
 

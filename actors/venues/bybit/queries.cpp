@@ -182,6 +182,8 @@ queries::request_id queries::instruments() {
   list_request request{.path = "/v5/market/instruments-info",
                        .queries = {"category=" + std::string{word_of(link_.category())} + "&limit=500"},
                        .is_signed = false};
+  if (link_.category() == venues::bybit_category::linear) // pre-market contracts are listed only when asked for
+    request.queries.push_back(request.queries.front() + "&status=PreLaunch");
   read_list<venues::instrument_rules>(
       rest_, std::move(request), [this, id](list_outcome<venues::instrument_rules> list) {
         answer(id, list.failure, venues::instruments_listed{id, std::move(list.rows), {}, list.unreadable});

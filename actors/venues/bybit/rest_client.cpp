@@ -41,6 +41,10 @@ venues::rest::call rest_client::time_call() const {
 
 venues::http_request rest_client::sign(const venues::rest::call& what) {
   const auto& config = link_.config();
+  if (what.valid_until_ms != 0) { // however long it has waited in the queue
+    const auto timestamp_ms = std::min(link_.exchange_ms(), what.valid_until_ms - 1);
+    return write_http(what, config, {timestamp_ms, what.valid_until_ms - timestamp_ms});
+  }
   // A mass cancel must not act long after its caller has stopped waiting for it.
   const auto window = what.body.empty() ? std::max(config.query_deadline, rest_window_min) : config.answer_deadline;
   return write_http(what, config, {link_.exchange_ms(), window.count()});
@@ -74,6 +78,7 @@ rest_outcome rest_client::read_answer(const entry& request, const venues::http_a
     outcome.failure = failure_of(path, head.code, head.message);
   else
     outcome.result = &memory.in;
+  outcome.body = {memory.body.data(), answer.body.size()};
   return outcome;
 }
 

@@ -15,7 +15,7 @@ struct error_rule {
   venues::disposition meaning_for_orders{}; // for buy, sell, edit and cancels
 };
 
-/// Every code that a client meets, by code. Source: the exchange's RPC error table; where its errors article differs,
+/// Every documented code, by code. Source: the exchange's RPC error table; where its errors article differs,
 /// no frame from the wire agrees with the article.
 [[nodiscard]] std::span<const error_rule> error_table() noexcept;
 

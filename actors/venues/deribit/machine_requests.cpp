@@ -309,7 +309,7 @@ void protocol_machine::on_owners_error(const pending_request& request, base::mom
   const auto meaning = disposition_of(head.code, head.reason, changes_orders(request.kind));
   const auto text = text_of_error(request.kind, head);
   out.emit(venues::request_failed{request.id, head.code, meaning, text, breaks_a_rule(head.code, head.reason),
-                                  refusal_reason_of(head.code, text)});
+                                  refusal_reason_of(head.code, text), find_error(head.code) == nullptr});
   if (is_over())
     return;
   if (meaning == disposition::back_off)

@@ -22,17 +22,19 @@ void account_news::tell_order(order_row& row) {
     link_.refuse_hedge_mode();
   if (link_.is_over())
     return;
+  auto& news = std::get<venues::order_updated>(news_);
+  news.confirms_edit = false;
   if (!repeats_.is_repeat(row)) {
     if (!row.trade.id.empty())
       tell_trade(row);
     if (row.order.cancel_reason == to_string(venues::cancel_cause::connection_lost))
       timer_.on_fired(row.tag);
-    orders_.on_update(row);
+    news.confirms_edit = orders_.on_update(row);
   }
   // OKX shows even an order that cannot rest as live. Its end follows at once, and is what its caller waits for.
   if (!row.may_rest && row.order.state == venues::order_state::open)
     return;
-  std::get<venues::order_updated>(news_).order = std::move(row.order);
+  news.order = std::move(row.order);
   link_.out().emit(news_);
 }
 

@@ -20,6 +20,18 @@ public:
   [[nodiscard]] std::string market_query() const { return "instType=" + std::string{word_of(market())}; }
 
   void refuse_hedge_mode() { refuse_settings(hedge_mode_advice); }
+
+  /// The `tdMode` of orders. On spot it depends on the account's level.
+  [[nodiscard]] venues::okx_trade_mode trade_mode() const noexcept {
+    return trade_mode_.value_or(config().own.okx.trade_mode);
+  }
+
+  [[nodiscard]] bool knows_trade_mode() const noexcept { return trade_mode_.has_value(); }
+
+  void set_trade_mode(venues::okx_trade_mode mode) noexcept { trade_mode_ = mode; }
+
+private:
+  std::optional<venues::okx_trade_mode> trade_mode_;
 };
 
 } // namespace cafnode::okx

@@ -16,7 +16,7 @@ constexpr key_set<15> instrument_keys{"instrument",
                                        "maxMktSz"}};
 constexpr key_set<1> wallet_keys{"balance", 1, {"details"}};
 constexpr key_set<4> coin_keys{"coin", 2, {"ccy", "cashBal", "eq", "availBal"}};
-constexpr key_set<2> account_keys{"account", 1, {"posMode", "acctLv"}};
+constexpr key_set<4> account_keys{"account", 1, {"posMode", "acctLv", "autoLoan", "enableSpotBorrow"}};
 constexpr key_set<1> time_keys{"time", 1, {"ts"}};
 
 /// What is needed of an instrument beside its rules.
@@ -114,7 +114,10 @@ bool read_row(reader& in, wallet_row& to) {
 
 bool read_row(reader& in, account_row& to) {
   return in.walk(account_keys, [&](std::size_t key, std::string_view name) {
-    return read_word(in, name, key == 0 ? to.position_mode : to.level);
+    if (key < 2)
+      return read_word(in, name, key == 0 ? to.position_mode : to.level);
+    (key == 2 ? to.auto_borrows : to.borrows_on_spot) = in.peek() == 't';
+    return true;
   });
 }
 

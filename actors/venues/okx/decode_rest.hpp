@@ -31,6 +31,15 @@ struct wallet_row {
 struct account_row {
   std::string_view position_mode;
   std::string_view level;
+  bool auto_borrows = false;    // with multi-currency or portfolio margin
+  bool borrows_on_spot = false; // in spot mode
+
+  [[nodiscard]] bool has_shared_margin() const noexcept { return level == "3" || level == "4"; }
+
+  /// Whether a spot order borrows what the account lacks.
+  [[nodiscard]] bool borrows() const noexcept {
+    return has_shared_margin() ? auto_borrows : level == "1" && borrows_on_spot;
+  }
 };
 
 struct time_row {

@@ -36,6 +36,14 @@ std::string iso_time(std::int64_t unix_ms) {
   return text;
 }
 
+/// Empty: as the account is set. OKX refuses `cancel_both` for a fill-or-kill order.
+std::string_view stp_mode_of(venues::self_trade_rule rule, venues::time_in_force tif) {
+  constexpr std::array<std::string_view, 5> words{"", "cancel_maker", "cancel_taker", "cancel_both", ""};
+  if (rule == venues::self_trade_rule::cancel_both && tif == venues::time_in_force::fill_or_kill)
+    rule = venues::self_trade_rule::cancel_taker;
+  return words.at(static_cast<std::size_t>(rule));
+}
+
 std::string_view order_type_of(const venues::order_request& order) {
   using enum venues::time_in_force;
   if (order.kind == venues::order_kind::market)
@@ -80,11 +88,12 @@ std::string write_account_topics(venues::okx_market market) {
   return frame += "}]}";
 }
 
-std::string place_arguments(const venues::order_request& order, const venues::machine_config& config) {
+std::string place_arguments(const venues::order_request& order, const venues::machine_config& config,
+                            venues::okx_trade_mode mode) {
   const bool is_limit = order.kind == venues::order_kind::limit;
   std::string text;
   text.reserve(224);
-  add_text(text, "tdMode", word_of(config.own.okx.trade_mode));
+  add_text(text, "tdMode", word_of(mode));
   add_text(text, "clOrdId", order.label);
   if (!config.timer_tag.empty())
     add_text(text, "tag", config.timer_tag);
@@ -93,6 +102,10 @@ std::string place_arguments(const venues::order_request& order, const venues::ma
   add_text(text, "sz", order.amount.to_string());
   if (is_limit)
     add_text(text, "px", order.price.to_string());
+  if (!config.own.okx.quote_currency.empty() && order.instrument.ends_with("-USD"))
+    add_text(text, "tradeQuoteCcy", config.own.okx.quote_currency);
+  if (const auto word = stp_mode_of(config.own.self_trade, order.tif); !word.empty())
+    add_text(text, "stpMode", word);
   if (config.own.okx.market != venues::okx_market::spot)
     text.append(R"(,"reduceOnly":)").append(order.reduce_only ? "true" : "false");
   else if (!is_limit) // else a purchase counts in the quote coin, and shrinks to the balance
@@ -126,6 +139,10 @@ std::string write_operation(venues::request_id id, std::string_view op, std::int
   return frame;
 }
 
+std::string write_rest_row(std::string_view instrument, std::string_view arguments) {
+  return R"({"instId":)" + base::json_string(instrument).append(arguments) + '}';
+}
+
 std::string write_cancel_row(std::int64_t instrument_code, const venues::order_ref& order) {
   return R"({"instIdCode":)" + std::to_string(instrument_code) + cancel_arguments(order) + '}';
 }
@@ -152,6 +169,8 @@ venues::http_request write_http(const venues::rest::call& what, const venues::ma
   auto request = venues::rest::unsigned_request(what);
   if (config.own.okx.demo)
     request.headers.emplace_back("x-simulated-trading", "1");
+  if (what.valid_until_ms != 0)
+    request.headers.emplace_back("expTime", std::to_string(what.valid_until_ms));
   if (!what.is_signed)
     return request;
   const auto timestamp = iso_time(now_ms);

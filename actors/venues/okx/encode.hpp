@@ -20,13 +20,17 @@ inline constexpr std::string_view pong_frame = "pong";
 [[nodiscard]] std::string write_account_topics(venues::okx_market market);
 
 // The arguments of an operation, but for the instrument: members of an object, each behind a comma.
-[[nodiscard]] std::string place_arguments(const venues::order_request& order, const venues::machine_config& config);
+[[nodiscard]] std::string place_arguments(const venues::order_request& order, const venues::machine_config& config,
+                                          venues::okx_trade_mode mode);
 [[nodiscard]] std::string amend_arguments(const venues::edit_request& change, std::string_view edit_id);
 [[nodiscard]] std::string cancel_arguments(const venues::order_ref& order);
 
 /// `valid_until_ms`: OKX refuses it afterwards; 0: never.
 [[nodiscard]] std::string write_operation(venues::request_id id, std::string_view op, std::int64_t valid_until_ms,
                                           std::int64_t instrument_code, std::string_view arguments);
+
+/// The body of an operation by REST, which takes the instrument by its name.
+[[nodiscard]] std::string write_rest_row(std::string_view instrument, std::string_view arguments);
 
 /// One order of `write_cancel_batch`, whose `rows` are such between commas.
 [[nodiscard]] std::string write_cancel_row(std::int64_t instrument_code, const venues::order_ref& order);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/venues/error_table.hpp"
 #include "actors/venues/event.hpp"
 
 #include <cstdint>
@@ -14,6 +15,9 @@ inline constexpr int code_no_instrument = 51001;
 inline constexpr int code_no_order = 51603;
 inline constexpr int code_not_logged_in = 60011;
 inline constexpr int code_closing_soon = 64008;
+
+/// Every documented code of the API for orders, accounts and market data.
+[[nodiscard]] const venues::error_table& known_errors();
 
 /// What a `code` or `sCode` other than 0 means for the request `what`; `request` is left 0. A code that this version
 /// does not know leaves the outcome unknown.

@@ -25,6 +25,9 @@ std::string_view why_unfit(const account_row& account, const venues::okx_setting
            "okx.market: spot";
   if (may_trade_on_margin(settings) && (account.level == "1" || account.level == "2"))
     return "spot orders of this account would be margin orders, which are not supported: set okx.trade_mode: cash";
+  if (is_spot && account.has_shared_margin() && account.borrows() && !may_trade_on_margin(settings))
+    return "the account has auto-borrow on, so a spot order would borrow what the account lacks: switch auto-borrow "
+           "off at OKX, or accept that with okx.trade_mode: cross";
   return {};
 }
 
@@ -112,6 +115,11 @@ void handshake::on_account(const rest_outcome& answer) {
   } else {
     if (const auto why = why_unfit(account, settings); !why.empty())
       link_.refuse_settings(why);
+    else if (link_.is_spot() && account.borrows())
+      link_.out().emit(venues::upkeep_failed{"the account has borrowing on: a spot order borrows what the account "
+                                             "lacks, and the node does not watch that debt"});
+    link_.set_trade_mode(link_.is_spot() && account.has_shared_margin() ? venues::okx_trade_mode::cross
+                                                                        : settings.trade_mode);
     waits_for_account_ = false;
   }
   finish_if_done();

@@ -23,7 +23,7 @@ std::string_view op_of(venues::endpoint kind) {
 } // namespace
 
 order_requests::order_requests(rest_client& rest, instrument_codes& codes, cancel_timer& timer)
-    : link_{rest.link()}, codes_{codes}, timer_{timer}, calls_{link_, "private", &op_of} {}
+    : rest_{rest}, link_{rest.link()}, codes_{codes}, timer_{timer}, calls_{link_, "private", &op_of} {}
 
 order_requests::request_id order_requests::place(const venues::order_request& order) {
   const auto id = calls_.begin(venues::endpoint_place, order.instrument, order.valid_until_ms);
@@ -33,8 +33,8 @@ order_requests::request_id order_requests::place(const venues::order_request& or
     refuse(id, disposition::reject, refusal_reason::bad_request, std::string{why});
     return id;
   }
-  return submit({id, venues::endpoint_place, order.instrument, order.label, place_arguments(order, link_.config()),
-                 order.valid_until_ms});
+  return submit({id, venues::endpoint_place, order.instrument, order.label,
+                 place_arguments(order, link_.config(), link_.trade_mode()), order.valid_until_ms});
 }
 
 order_requests::request_id order_requests::amend(const venues::edit_request& change) {
@@ -64,7 +64,8 @@ order_requests::request_id order_requests::cancel(const venues::order_ref& order
   });
   if (listed == nullptr)
     return submit({id, venues::endpoint_cancel, std::string{order.instrument}, {}, cancel_arguments(order)});
-  batches_.add(id, write_cancel_row(listed->code, order));
+  batches_.add(id, link_.config().own.orders_by_rest ? write_rest_row(order.instrument, cancel_arguments(order))
+                                                     : write_cancel_row(listed->code, order));
   return id;
 }
 
@@ -100,6 +101,8 @@ bool order_requests::settle(const operation& what) {
            is_place ? timer_.why_not_set() : "it was held back for too long");
   } else if (is_place && !timer_.covers_orders()) {
     return false;
+  } else if (link_.config().own.orders_by_rest) {
+    send_by_rest(what.id, what.kind, write_rest_row(what.instrument, what.arguments), what.valid_until_ms);
   } else {
     const auto until_ms = what.valid_until_ms != 0 && CAFNODE_MUTANT(okx_no_exp_time) ? link_.exchange_ms() + 60'000
                                                                                       : what.valid_until_ms;
@@ -111,6 +114,27 @@ bool order_requests::settle(const operation& what) {
              "a halt came, or a lease ended, while it was held back");
   }
   return true;
+}
+
+void order_requests::send_by_rest(request_id id, venues::endpoint kind, std::string body, std::int64_t valid_until_ms) {
+  const bool is_batch = kind == venues::endpoint_cancel_batch;
+  const auto path = is_batch ? std::string{cancel_batch_path} : "/api/v5/trade/" + std::string{op_of(kind)};
+  const auto done = [this, id, path](const rest_outcome& answer) {
+    decoded_frame frame;
+    frame.head.code = 0; // each row has its own
+    if (!answer.failure && read_rows(*answer.result, frame.results))
+      return on_answer(id, frame);
+    const auto failure = answer.failure ? *answer.failure : rest_.unreadable(path, *answer.result);
+    const auto batch = batches_.take_answered(id);
+    for (const auto each : batch.empty() ? std::vector{id} : batch)
+      calls_.fail(each, failure);
+  };
+  rest_.ask({.path = path,
+             .body = std::move(body),
+             .is_urgent = is_batch || kind == venues::endpoint_cancel,
+             .order_request = id,
+             .valid_until_ms = valid_until_ms},
+            done);
 }
 
 void order_requests::refuse(request_id id, disposition how, refusal_reason why, std::string text) {
@@ -125,7 +149,10 @@ void order_requests::release() {
 bool order_requests::tick() {
   release();
   for (const auto& each : batches_.take_unsent(cancels_of_batch_max))
-    link_.send(venues::first_lane, write_cancel_batch(each.ids.front(), each.rows));
+    if (link_.config().own.orders_by_rest)
+      send_by_rest(each.ids.front(), venues::endpoint_cancel_batch, '[' + each.rows + ']', 0);
+    else
+      link_.send(venues::first_lane, write_cancel_batch(each.ids.front(), each.rows));
   return calls_.tick();
 }
 
@@ -141,9 +168,8 @@ std::optional<base::time_point> order_requests::next_due() const {
   return sooner(calls_.next_due(), held_.empty() ? std::nullopt : held_.front().held_until);
 }
 
-void order_requests::on_answer(const decoded_frame& frame) {
+void order_requests::on_answer(request_id id, const decoded_frame& frame) {
   const auto& head = frame.head;
-  const auto id = number_in(head.request);
   const auto& results = frame.results;
   if (!head.code || (*head.code == 0 && results.empty())) // it runs into its deadline
     return link_.complain(
@@ -180,23 +206,34 @@ void order_requests::on_failure(const venues::rest::order_calls::taken& request,
   if (failure.code == code_over_rate || failure.code == code_over_account_rate)
     link_.out().emit(venues::rate_reported{request.kind, request.instrument});
   if (const auto* listed = codes_.find(request.instrument); listed != nullptr && failure.code == code_no_instrument) {
-    failure.text += "; OKX had listed " + request.instrument.substr(0, 64) + " with the instIdCode " +
-                    std::to_string(listed->code) + ": check okx.demo, and that the socket and REST are of one site";
+    failure.text +=
+        "; OKX had listed " + request.instrument.substr(0, 64) + " with the instIdCode " +
+        std::to_string(listed->code) +
+        ": check okx.demo, and that the socket and REST are of one site; orders.by_rest: true needs no such code";
     codes_.refresh();
   }
+  // Many connections that log in at once learn the account's level one after the other.
+  const bool may_be_outdated = !link_.knows_trade_mode() || link_.trade_mode() != link_.config().own.okx.trade_mode;
+  if (link_.is_spot() && may_be_outdated && failure.text.find("tdMode") != std::string::npos) {
+    failure.disposition = disposition::retry;
+    failure.reason = refusal_reason::not_live;
+  }
+  if (failure.reason == refusal_reason::no_funds && request.instrument.ends_with("-USD") &&
+      link_.config().own.okx.quote_currency.empty())
+    failure.text += "; this book spends USD, unless okx.quote_currency names another coin, such as USDC";
   link_.out().emit(failure);
 }
 
-void order_requests::on_update(const order_row& row) {
+bool order_requests::on_update(const order_row& row) {
   if (edits_.empty() || (row.edit_result.empty() && row.order.state == venues::order_state::open))
-    return;
+    return false;
   const auto edit = edits_.find(row.order.label);
   const bool is_its_result = edit != edits_.end() && edit->second == row.edit_id;
   if (edit == edits_.end() || (!is_its_result && row.order.state == venues::order_state::open))
-    return;
+    return false;
   edits_.erase(edit);
   if (!is_its_result || row.edit_result != "-1")
-    return;
+    return is_its_result && row.edit_result == "0";
   const auto code =
       static_cast<int>(std::min<std::uint64_t>(number_in(row.code.substr(0, row.code.find('_'))), 99'999'999));
   const auto failure = failure_of("OKX took the edit, and then refused it", code, row.message);
@@ -204,6 +241,7 @@ void order_requests::on_update(const order_row& row) {
       venues::edit_failed{row.order.label, code,
                           code == 0 ? "OKX took the edit, and then refused it: the order is as it was" : failure.text,
                           failure.reason == refusal_reason::none ? refusal_reason::exchange_refused : failure.reason});
+  return false;
 }
 
 } // namespace cafnode::okx

@@ -11,8 +11,8 @@
 
 namespace cafnode::okx {
 
-/// Place, amend and cancel on the private lane. A request is held back for a short while if its instrument's code is
-/// being asked for, and a new order also until the cancel timer is set.
+/// Place, amend and cancel on the private lane, or by REST. A request is held back for a short while if its
+/// instrument's code is being asked for, and a new order also until the cancel timer is set.
 class order_requests {
 public:
   using request_id = venues::request_id;
@@ -27,10 +27,11 @@ public:
   request_id cancel(const venues::order_ref& order);
 
   /// An answer, or an error that names a request.
-  void on_answer(const decoded_frame& frame);
+  void on_answer(const decoded_frame& frame) { on_answer(number_in(frame.head.request), frame); }
 
-  /// Tells the failure of an edit that was taken, once, and only of the order's latest one.
-  void on_update(const order_row& row);
+  /// Tells the failure of an edit that was taken, once, and only of the order's latest one. True: the row confirms that
+  /// edit.
+  [[nodiscard]] bool on_update(const order_row& row);
 
   /// Sends what need not be held back any more, and refuses what was for too long.
   void release();
@@ -59,11 +60,14 @@ private:
 
   /// False: it has to wait.
   bool settle(const operation& what);
+  void send_by_rest(request_id id, venues::endpoint kind, std::string body, std::int64_t valid_until_ms);
+  void on_answer(request_id id, const decoded_frame& frame);
   void refuse(request_id id, venues::disposition how, venues::refusal_reason why, std::string text);
   /// `result` is null if the answer has none for this request. In a batch, only its own code counts.
   void on_result(request_id id, const frame_head& head, const result_row* result, bool is_of_batch = false);
   void on_failure(const venues::rest::order_calls::taken& request, venues::request_failed failure);
 
+  rest_client& rest_;
   connection& link_;
   instrument_codes& codes_;
   cancel_timer& timer_;

@@ -54,7 +54,8 @@ rest_outcome rest_client::read_answer(const entry& request, const venues::http_a
     return {status_failure(path, answer)};
   if (!is_read)
     return {unreadable(path, memory.in)};
-  const bool has_results = path == cancel_batch_path && head.has_data && head.code <= 2; // all, or some, have failed
+  const bool is_for_orders = path == cancel_batch_path || request.what.order_request != 0;
+  const bool has_results = is_for_orders && head.has_data && head.code <= 2; // all, or some, have failed
   if (head.code != 0 && !has_results)
     return {failure_of(path, head.code, head.message)};
   if (path != time_path)

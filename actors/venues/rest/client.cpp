@@ -18,8 +18,8 @@ http_request unsigned_request(const call& what) {
 void client::ask(call what, handler done, int tries) {
   const auto& config = shared_.config();
   const auto deadline = std::min(what.only_reads() ? config.query_deadline : config.answer_deadline, what.deadline_max);
+  asked_ += what.order_request == 0 ? 1 : 0;
   waiters_.emplace(queue_.add(std::move(what), deadline, shared_.now().steady), waiter{std::move(done), tries});
-  ++asked_;
   send();
 }
 
@@ -73,6 +73,7 @@ void client::answered(const http_answer& answer) {
 
 void client::finish(entry request, const outcome& result) {
   auto waiting = std::move(waiters_.extract(request.id).mapped());
+  settled_ += request.what.order_request == 0 ? 1 : 0;
   if (shared_.is_over())
     return;
   if (result.may_repeat && request.what.only_reads() && waiting.tries < tries_max)

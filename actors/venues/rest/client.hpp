@@ -24,6 +24,7 @@ struct outcome {
   limit_status limits{};
   bool may_repeat = false;                   // it was refused for its time or for the rate
   std::optional<base::time_point> sent_at{}; // of a request that was answered: it may have waited in the queue
+  std::string_view body{};                   // of the answer to an order request, with room behind it
 };
 
 /// A REST API: sends requests as there is room, and gives each one outcome. A venue says how a request is signed and
@@ -64,10 +65,10 @@ public:
 
   [[nodiscard]] std::optional<base::time_point> next_due() const { return queue_.next_due(); }
 
-  /// Requests so far, and those of them that have their outcome.
+  /// Requests so far, and those of them that have their outcome. Order requests are counted by `order_calls`.
   [[nodiscard]] std::int64_t asked() const noexcept { return asked_; }
 
-  [[nodiscard]] std::int64_t settled() const noexcept { return asked_ - static_cast<std::int64_t>(queue_.size()); }
+  [[nodiscard]] std::int64_t settled() const noexcept { return settled_; }
 
 protected:
   using entry = request_queue::entry;
@@ -100,6 +101,7 @@ private:
   request_queue queue_;
   std::map<request_id, waiter> waiters_;
   std::int64_t asked_ = 0;
+  std::int64_t settled_ = 0;
   bool refreshes_time_ = false;
 };
 

@@ -29,6 +29,16 @@ std::optional<order_calls::taken> order_calls::take(request_id id) {
   return taken{static_cast<endpoint>(request->kind), take_instrument(id), request->sent_at};
 }
 
+void order_calls::fail(request_id id, request_failed failure) {
+  failure.request = id;
+  const auto request = take(id);
+  if (!request)
+    return static_cast<void>(was_late(id));
+  if (failure.reason == refusal_reason::over_budget)
+    link_.out().emit(rate_reported{request->kind, request->instrument});
+  link_.out().emit(failure);
+}
+
 std::string order_calls::take_instrument(request_id id) {
   auto found = instruments_.extract(id);
   return found ? std::move(found.mapped()) : std::string{};

@@ -10,7 +10,7 @@
 
 namespace cafnode::venues::rest {
 
-/// The requests for orders on a socket, from their frame to their one outcome. None is ever signed or sent twice.
+/// The requests for orders, from their sending to their one outcome. None is ever signed or sent twice.
 class order_calls {
 public:
   /// The exchange's word for placing, editing or cancelling.
@@ -40,6 +40,9 @@ public:
 
   /// Whether the request ran into its deadline. Its owner was told "unknown", and finds the order by its label.
   [[nodiscard]] bool was_late(request_id id) { return ledger_.take_late(id).has_value(); }
+
+  /// Ends a request whose REST call has failed as a whole.
+  void fail(request_id id, request_failed failure);
 
   void take_deadlines();
 

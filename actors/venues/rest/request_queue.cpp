@@ -50,6 +50,7 @@ void request_queue::send(const signer& sign, base::time_point now, outbox& out) 
     request.deadline = at->deadline;
     request.weight = at->what.weight;
     request.is_urgent = at->what.is_urgent;
+    request.order_request = at->what.order_request;
     if (!out.ask(request))
       return again_at(now + ask_again);
     at->sent_at = now;

@@ -22,6 +22,8 @@ struct call {
   std::int64_t weight = 1;   // against the limit of the address
   bool needs_permit = false; // it leaves only while `outbox::may_write`
   std::chrono::milliseconds deadline_max = std::chrono::milliseconds::max(); // if the configured one is too long
+  request_id order_request = 0;                                              // see http_request
+  std::int64_t valid_until_ms = 0;                                           // of that request; 0: it has no deadline
 
   /// Whether it changes nothing, and so may be sent again.
   [[nodiscard]] bool only_reads() const noexcept { return method.empty() ? body.empty() : method == "GET"; }

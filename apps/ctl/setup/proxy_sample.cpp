@@ -2,6 +2,7 @@
 
 #include "actors/egress/proxy_dial.hpp"
 #include "conf/egress_source.hpp"
+#include "conf/proxy_variables.hpp"
 
 #include <fmt/format.h>
 
@@ -42,6 +43,8 @@ void add_proxy_faults(const proxy_facts& proxy, findings& found) {
 
 proxy_sample::proxy_sample(const conf::node_config& config, const std::vector<proxy_facts>& seen)
     : section_{config.egress} {
+  if (auto unused = conf::unused_proxy_variables(config); !unused.empty())
+    faults_.push_back({"egress", verdict::warn, std::move(unused), std::string{conf::proxy_variables_advice}});
   for (const auto& proxy : seen) {
     add_proxy_faults(proxy, faults_);
     for (const auto& exchange : config.exchanges)

@@ -25,7 +25,7 @@ public:
   /// Reads the files. Runs no command. `seen` is what the running node says of its proxies.
   proxy_sample(const conf::node_config& config, const std::vector<proxy_facts>& seen);
 
-  /// What is wrong with the files, and with the proxies of the running node.
+  /// What is wrong with the environment and the files, and with the proxies of the running node.
   [[nodiscard]] const findings& faults() const noexcept { return faults_; }
 
   [[nodiscard]] exchange_routes routes_to(const conf::exchange_config& exchange) const;

@@ -11,7 +11,7 @@ TEST_CASE("bybit: the window of an order ends at valid_until") {
         R"({"reqId":"1","header":{"X-BAPI-TIMESTAMP":"1800000000499","X-BAPI-RECV-WINDOW":"1501"},)"
         R"("op":"order.create","args":[{"category":"linear","symbol":"BTCUSDT","side":"Buy",)"
         R"("orderType":"Limit","qty":"2","price":"100.5","timeInForce":"GTC","orderLinkId":"a",)"
-        R"("positionIdx":0,"reduceOnly":false}]})");
+        R"("smpType":"CancelMaker","positionIdx":0,"reduceOnly":false}]})");
   one.pass(2s); // a stalled thread
   CHECK(one.place(start_ms + 2000) == 0);
   one.exchange_step_ms = 60'000;
@@ -68,7 +68,8 @@ TEST_CASE("bybit: amends, spot market orders, and what Bybit would ignore") {
       .instrument = "B\"", .kind = order_kind::market, .amount = number("1"), .price = {}, .label = "a"};
   one.venue->place(order, one.now, one);
   CHECK(has(one.sent[1].back(), R"("symbol":"B\"")"));
-  CHECK(has(one.sent[1].back(), R"("qty":"1","timeInForce":"IOC","orderLinkId":"a","marketUnit":"baseCoin"})"));
+  CHECK(has(one.sent[1].back(), R"("qty":"1","timeInForce":"IOC","orderLinkId":"a",)"
+                                R"("smpType":"CancelMaker","marketUnit":"baseCoin"})"));
   order.reduce_only = true;
   const auto id = one.venue->place(order, one.now, one);
   CHECK(one.events.empty());

@@ -83,6 +83,19 @@ TEST_CASE("okx: a login without an answer ends the connection") {
   CHECK(has(one.end_text, "no answer to the login"));
 }
 
+TEST_CASE("okx: an order on a USD book names the coin that it spends") {
+  auto config = trading(okx_market::spot);
+  const auto arguments = [&config](const char* instrument) {
+    venues::order_request order;
+    order.instrument = instrument;
+    return okx::place_arguments(order, config, okx_trade_mode::cash);
+  };
+  CHECK(!has(arguments("BTC-USD"), "tradeQuoteCcy"));
+  config.own.okx.quote_currency = "USDC";
+  CHECK(has(arguments("BTC-USD"), R"("tradeQuoteCcy":"USDC")"));
+  CHECK(!has(arguments("BTC-USDT"), "tradeQuoteCcy"));
+}
+
 TEST_CASE("okx: an account in hedge mode, or in a mode without the market, is refused") {
   auto margin = trading(okx_market::spot);
   margin.own.okx.trade_mode = okx_trade_mode::cross;
