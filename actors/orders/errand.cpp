@@ -50,8 +50,12 @@ step conclude(const attempt& about, Command proven) {
 
 /// From when on an answer that does not name the order says that it is not there.
 std::int64_t proof_ms(const attempt& which, const evidence& known, const proof_rules& rules) {
+  // No lag of queries explains that an order of this age is not found.
+  const bool is_too_old = rules.forgets_by_creation && which.report.created_ms != 0 &&
+                          known.looked_up_ms > which.report.created_ms + rules.closed_kept_ms;
   if (which.is_known())
-    return std::max({which.report.updated_ms, which.planned_ms, known.unclear_ms}) + rules.forget_margin_ms;
+    return std::max({which.report.updated_ms, which.planned_ms, known.unclear_ms}) +
+           (is_too_old ? rules.lag_max_ms : rules.forget_margin_ms);
   if (CAFNODE_MUTANT(absent_without_waiting))
     return 1;
   return (which.valid_until_ms != 0 ? which.valid_until_ms : which.planned_ms + rules.unfenced_ms) + rules.lag_max_ms;
@@ -107,8 +111,12 @@ step find_out(const attempt& which, const evidence& known, const proof_rules& ru
   const bool has_label = !which.is_known() && which.refusal.starts_with(label_taken_note);
   if (has_label && known.looked_up_ms < from + rules.closed_kept_ms) // the exchange has said that it is there
     return ask(which, look_up);
+  // An exchange in trouble answers many orders with errors. The lists serve all of them, and each is looked up once a
+  // marker has shown.
+  const bool is_looked_up_last =
+      !which.is_known() && which.number == 1 && !which.refusal.empty() && rules.needs_marker && rules.sends_markers;
   // What is there may be found any time; what was never heard of, once it can come no more.
-  if (known.looked_up_ms < from)
+  if (known.looked_up_ms < from && !is_looked_up_last)
     return ask(which, look_up, which.is_known() ? next_look_ms(which, known) : from);
   if (known.listed_ms < from)
     return ask(which, kind::open_orders, from);

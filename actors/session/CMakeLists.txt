@@ -1,7 +1,9 @@
 # Runs a machine without actors, so cafctl can link it.
 cafnode_module(machine_runner
-  HEADERS machine_runner.hpp machine_settings.hpp socket_makers.hpp
-  SOURCES machine_runner.cpp machine_settings.cpp socket_makers.cpp
+  HEADERS lane_table.hpp machine_runner.hpp machine_settings.hpp socket_makers.hpp
+    recording/call_words.hpp recording/recorder.hpp recording/recording_file.hpp recording/redactor.hpp
+  SOURCES lane_table.cpp machine_runner.cpp machine_settings.cpp socket_makers.cpp
+    recording/recorder.cpp recording/recording_file.cpp recording/redactor.cpp
   DEPS cafnode::base cafnode::conf cafnode::net cafnode::venues)
 
 cafnode_module(session PRECOMPILED caf
@@ -12,8 +14,8 @@ cafnode_module(session PRECOMPILED caf
     cancels_committed.hpp relayed_cancel.hpp
     asked_again.hpp board.hpp connection_place.hpp connection_seat.hpp connection_supervisor.hpp counting.hpp
     credit_pool.hpp depot.hpp dial_pace.hpp exchange_client.hpp fault_sampler.hpp from_config.hpp gap_model.hpp
-    gate_policy.hpp heartbeat_manager.hpp heartbeat_watch.hpp http_calls.hpp instrument_check.hpp io_seats.hpp
-    lane_links.hpp link_pulse.hpp login_hold.hpp messages.hpp notice.hpp order_gate.hpp order_messages.hpp
+    gate_policy.hpp heartbeat_manager.hpp heartbeat_watch.hpp instrument_check.hpp io_seats.hpp
+    link_pulse.hpp login_hold.hpp messages.hpp notice.hpp order_gate.hpp order_messages.hpp
     order_owner.hpp phase.hpp rate_budget.hpp reconcile_summary.hpp round_trips.hpp session_context.hpp
     setup_queue.hpp spender.hpp spent_note.hpp stream_watch.hpp wanted.hpp write_permit.hpp
           instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp gate/list_barrier.hpp
@@ -21,16 +23,16 @@ cafnode_module(session PRECOMPILED caf
     account_request.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
     kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp
-    ahead_permit.hpp demand_meter.hpp gate/early_news.hpp
+    ahead_permit.hpp demand_meter.hpp gate/early_news.hpp machine_maker.hpp
   SOURCES
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
-    exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp http_calls.cpp
-    instrument_check.cpp io_seats.cpp lane_links.cpp link_pulse.cpp notice.cpp order_owner.cpp
+    exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp
+    instrument_check.cpp io_seats.cpp link_pulse.cpp notice.cpp order_owner.cpp
     phase.cpp round_trips.cpp login_check.cpp standby_connection.cpp
     kept_refusal.cpp path_calls.cpp renewal_turn.cpp
     instrument_reader.cpp session_context.cpp spender.cpp spent_note.cpp wanted.cpp
     gate/commit_barrier.cpp gate/edit_echoes.cpp gate/list_barrier.cpp gate/outcomes.cpp
-    gate/request_check.cpp cancel_while_down.cpp ahead_permit.cpp
+    gate/request_check.cpp cancel_while_down.cpp ahead_permit.cpp machine_maker.cpp
   POINTS
     endpoint_budget.cpp gate/order_restorer.cpp gate/cancel_explainer.cpp gate/ledger_writer.cpp obstacle_watch.cpp
     credit_pool.cpp depot.cpp dial_pace.cpp exchange_client.cpp exchange_client_orders.cpp exchange_client_setup.cpp

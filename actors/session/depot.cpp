@@ -4,15 +4,14 @@
 #include "actors/session/connection_sockets.hpp"
 #include "actors/session/connection_supervisor.hpp"
 #include "actors/session/from_config.hpp"
+#include "actors/session/machine_maker.hpp"
 #include "actors/session/messages.hpp"
-#include "actors/session/order_owner.hpp"
 #include "actors/session/tenure.hpp"
 #include "actors/venues/listing_state.hpp"
 #include "conf/fingerprint.hpp"
 #include "conf/secret_source.hpp"
 #include "conf/venue_profile.hpp"
 #include "runtime/base/points.hpp"
-#include "runtime/base/rng.hpp"
 #include "runtime/process/tell.hpp"
 
 #include <fmt/format.h>
@@ -34,16 +33,6 @@ constexpr std::chrono::milliseconds dial_interval{4};
 
 // Proxies that die one after the other must not add up to a long back-off. The address's budget paces these dials.
 constexpr std::chrono::seconds proxied_healthy_after{1};
-
-constexpr std::string_view not_the_pools_id =
-    "the client id is not that of its pool: `cafctl pool rotate` takes a key of "
-    "the same account; for another one put the old id back, and cancel the orders first";
-
-std::optional<std::string> pool_id_of(const wanted_connection& wanted) {
-  if (wanted.as_spare)
-    return wanted.as_spare->client_id;
-  return wanted.tenure ? std::optional{wanted.tenure->client_id} : std::nullopt;
-}
 
 std::uint64_t seed_for(std::uint64_t seed, std::string_view name) noexcept {
   for (const char c : name)
@@ -284,25 +273,7 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   add_sockets(outside, cell, seat, inputs_.egress);
   const auto listing = shared_by(listings_, {exchange.name, key_name(entry.auth)},
                                  [] { return std::make_shared<venues::listing_state>(); });
-  outside.make_machine = [cell, nonces = base::rng{seed}, record = outside.record, clock = inputs_.clock,
-                          pool_id = pool_id_of(wanted), listing,
-                          owner = kept_owner(inputs_.records, session_config_of(wanted).ledger)]() mutable
-      -> base::result<std::unique_ptr<venues::machine>, std::string> {
-    const auto now = cell->get();
-    auto ready = with_login(machine_config_of(*now), now->entry->auth);
-    if (!ready)
-      return base::failure{ready.fault()};
-    if (pool_id && *pool_id != ready.value().client_id)
-      return base::failure{std::string{not_the_pools_id}};
-    const auto orders = record->counters.orders_open + record->counters.orders_in_doubt;
-    if (auto wrong = owner.take(ready.value().client_id, orders, base::to_unix_ms(clock->now().wall)))
-      return base::failure{std::move(*wrong)};
-    ready.value().nonce_seed = nonces.next();
-    ready.value().listing = listing;
-    if (ready.value().auth != venues::auth_method::none) // also without a timer: one may be switched on later
-      ready.value().timer_tag = record->orders()->book().labels().tag();
-    return venue_of(*now->exchange).make(std::move(ready).value());
-  };
+  add_machine_maker(outside, wanted, {cell, listing, inputs_.records, inputs_.clock, seed});
   outside.settings = [cell, version = version_] {
     const auto now = cell->get();
     return session_settings{session_config_of(*now), live_settings_of(*now), version->load()};

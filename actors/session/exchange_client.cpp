@@ -27,9 +27,7 @@ exchange_client::exchange_client(caf::actor_config& config, std::shared_ptr<sess
       counters_{context_->outside.record->counters},
       permit_{*this, context_->outside.master.lease.get()},
       phase_{now().steady},
-      path_{*this, *context_},
-      links_{*this, permit_},
-      calls_{*this} {}
+      path_{*this, *context_} {}
 
 caf::behavior exchange_client::behave() {
   context_->client = caf::actor_cast<caf::actor>(this);
@@ -43,23 +41,20 @@ caf::behavior exchange_client::behave() {
   wait_for_turn();
   // CAF tries the handlers in turn, so the urgent ones come first. `delegated` saves it from preparing a response.
   return {
-      [this](link_frame_ready ready) {
-        went_to_standby(ready) ? void() : on_frame(ready.lane);
+      [this](runner_woken) {
+        if (!runner_->step_once() && standby_ && standby_->runner().step_once())
+          settle_standby();
         return caf::delegated<void>{};
       },
       [this](answer_heartbeat) { answer_now(false); },
       [this](const order_command& command) { on_command(command); },
-      [this](link_opened opened) { went_to_standby(opened) ? void() : on_lane_opened(opened.lane); },
-      [this](link_pinged ping) { went_to_standby(ping) ? void() : on_ping(ping.lane); },
-      [this](const link_gone& gone) { went_to_standby(gone) ? void() : on_gone(gone); },
-      [this](const http_answered& answered) { went_to_standby(answered) ? void() : on_http_answered(answered.answer); },
       [this](instrument_link_ready) { on_instrument_link(); },
       [this](const manager_up& up) { on_manager_up(up.manager); },
       [this](const gate_up& up) { on_gate_up(up.gate); },
       [this](send_probe) {
         if (!resumed_)
           return;
-        machine_->answer_heartbeat(now(), *this);
+        runner_->call(&venues::machine::answer_heartbeat);
         settle_spending();
       },
       [this](const connection_silent& silent) { on_silent(silent.quiet); },
@@ -78,7 +73,7 @@ caf::behavior exchange_client::behave() {
         finish_if_drained();
       },
       [this](const private_stream_muted& muted) { on_stream_muted(muted); },
-      [this](orders_kept) { (links_ && resumed_) ? tick() : void(); },
+      [this](orders_kept) { (has_links() && resumed_) ? runner_->tick() : void(); },
       [this](const clock_set_back& step) { on_clock_set_back(step); },
       [this](settings_changed) { on_settings_changed(); },
       [this](const account_request& request) { on_account_request(request); },
@@ -91,62 +86,59 @@ caf::behavior exchange_client::behave() {
 
 // -- the link ---------------------------------------------------------------------------------------------------------
 
-void exchange_client::on_frame(venues::lane from) {
-  if (!links_)
-    return;
-  const auto at = now();
-  const auto frame = links_.frame(from);
-  counters_.last_frame_ns.store(at.steady.time_since_epoch().count(), std::memory_order_relaxed);
-  count(counters_.frames_in);
-  counters_.bytes_in.fetch_add(frame.size(), std::memory_order_relaxed);
-  context_->pulse.attend(at.steady);
-  role_ = frame_role::news;
-  machine_->receive(from, frame, at, *this);
-  after_input(at);
-  context_->pulse.heard(role_, at.steady);
-  arm_tick();
-  // The machine may have given the connection up.
-  if (links_)
-    links_.read_next(from);
-  finish_if_drained();
-}
-
-void exchange_client::on_gone(const link_gone& gone) {
-  if (!links_)
-    return;
-  const auto& info = gone.info;
-  if ((info.cause == net::close_cause::proxy_failed || info.cause == net::close_cause::proxy_refused) && redial())
-    return;
-  const bool was_last = links_.closed(gone.lane);
-  count_unanswered(info.cause == net::close_cause::by_peer && machine_->ends_for_heartbeat(info.code));
-  if (stopping_) {
-    // One that is being closed waits until each lane is.
-    if (was_last || !closing_)
-      stop(*stopping_);
+void exchange_client::on_input(const runner_input& input) {
+  const auto at = input.at.steady;
+  if (input.what == runner_input::kind::frame) {
+    counters_.last_frame_ns.store(at.time_since_epoch().count(), std::memory_order_relaxed);
+    count(counters_.frames_in);
+    counters_.bytes_in.fetch_add(input.frame.size(), std::memory_order_relaxed);
+    context_->pulse.attend(at);
+    role_ = frame_role::news;
     return;
   }
-  const auto lanes = machine_->lanes();
-  const auto lane = lanes.size() > 1 ? "lane " + lanes.at(gone.lane).name + ": " : "";
+  if (input.what == runner_input::kind::answer)
+    context_->pulse.attend(at);
+  if (input.status != 0 || input.what == runner_input::kind::opened)
+    got_on();
+  if (input.status != 0)
+    context_->pulse.stirred(at);
+}
+
+void exchange_client::on_settled(const runner_input& input) {
+  const auto at = input.at.steady;
+  if (const auto exchange_ms = runner_->machine().take_exchange_ms(); exchange_ms != 0) {
+    const auto asked = runner_->machine().exchange_ms_asked_at();
+    context_->exchange.heard(exchange_ms, at, asked);
+    if (asked && context_->outside.share_time)
+      context_->outside.share_time({exchange_ms, *asked, at});
+  }
+  settle_spending();
+  if (input.what == runner_input::kind::frame)
+    context_->pulse.heard(role_, at);
+  if (input.what == runner_input::kind::frame || input.what == runner_input::kind::answer)
+    finish_if_drained();
+}
+
+void exchange_client::on_closed(const net::close_info& info) {
+  if ((info.cause == net::close_cause::proxy_failed || info.cause == net::close_cause::proxy_refused) && redial())
+    return;
+
+  count_unanswered(info.cause == net::close_cause::by_peer && runner_->machine().ends_for_heartbeat(info.code));
+  if (stopping_)
+    return stop(*stopping_);
   give_up(process::reason_code::peer_unavailable, std::string{net::to_string(info.cause)}, info.code,
-          lane + (info.reason.empty() ? info.detail : info.reason + "; " + info.detail), info.retry_after,
-          info.http_status, info.at_home);
+          info.reason.empty() ? info.detail : info.reason + "; " + info.detail, info.retry_after, info.http_status,
+          info.at_home);
 }
 
 // -- the machine's effects --------------------------------------------------------------------------------------------
 
-void exchange_client::send(venues::lane to, std::string_view frame) {
-  if (!permit_.holds(epoch_) || !links_.send(to, frame, epoch_))
-    return;
+void exchange_client::on_sent() {
   count(counters_.frames_out);
   context_->answers.spoke(now().steady);
 }
 
-void exchange_client::close_link(std::uint16_t code, std::string_view text) {
-  if (permit_.holds())
-    links_.close(code, text);
-}
-
-void exchange_client::emit(const venues::event& happened) {
+void exchange_client::on_event(const venues::event& happened) {
   std::visit([this](const auto& one) { handle(one); }, happened);
 }
 
@@ -180,19 +172,18 @@ void exchange_client::handle(const venues::test_requested&) {
     return;
   base::deferred_work::defer([this] {
     const auto alive = std::move(deferring_self_);
-    if (links_ && context_->answers.waits())
+    if (has_links() && context_->answers.waits())
       answer_timer_ = after(context_->config.heartbeat.answer_deadline, [this] { answer_now(true); });
   });
 }
 
 void exchange_client::answer_now(bool by_ourselves) {
-  if (!context_->answers.waits() || !links_ || CAFNODE_MUTANT(heartbeats_unanswered))
+  if (!context_->answers.waits() || !has_links() || CAFNODE_MUTANT(heartbeats_unanswered))
     return;
   const auto sent_before = counters_.frames_out.load(std::memory_order_relaxed);
-  machine_->answer_heartbeat(now(), *this);
+  runner_->call(&venues::machine::answer_heartbeat);
   settle_spending();
   answer_timer_.cancel();
-  arm_tick();
   // Only what the link took is an answer; otherwise the end of the connection counts it as missed.
   if (counters_.frames_out.load(std::memory_order_relaxed) == sent_before)
     return;
@@ -323,28 +314,9 @@ void exchange_client::on_silent(base::duration quiet) {
 
 // -- time and ends ----------------------------------------------------------------------------------------------------
 
-void exchange_client::arm_tick() {
-  const auto due = machine_->next_due();
-  // An earlier timer that finds nothing to do costs less than a new one for every request.
-  if (!due || *due >= tick_due_ || !links_)
-    return;
-  tick_due_ = *due;
-  const auto wait = std::max<base::duration>(*due - now().steady, std::chrono::milliseconds{1});
-  tick_timer_ = after(wait, [this] {
-    tick_due_ = base::time_point::max();
-    tick();
-  });
-}
-
-void exchange_client::tick() {
-  machine_->tick(now(), *this);
-  settle_spending();
-  arm_tick();
-}
-
 /// Of several addresses only one may be what fails.
 std::string exchange_client::at_peer(std::string_view text) const {
-  return links_ ? fmt::format("{}, at {}", text, links_.peer()) : std::string{text};
+  return has_links() ? fmt::format("{}, at {}", text, runner_->lanes().peer()) : std::string{text};
 }
 
 void exchange_client::give_up(process::reason_code code, std::string cause, std::uint16_t close_code, std::string text,
@@ -362,7 +334,7 @@ void exchange_client::give_up(process::reason_code code, std::string cause, std:
 
 void exchange_client::on_stop(const caf::error& reason) {
   context_->retries_at_once = held_;
-  if (stopping_ || !links_ || !resumed_) {
+  if (stopping_ || !has_links() || !resumed_) {
     stop(reason);
     return;
   }
@@ -376,7 +348,7 @@ void exchange_client::on_stop(const caf::error& reason) {
 }
 
 void exchange_client::finish_if_drained() {
-  if (stopping_ && !awaits_gate_ && machine_->pending() == 0)
+  if (stopping_ && !awaits_gate_ && runner_->machine().pending() == 0)
     finish_stop();
 }
 
@@ -388,12 +360,12 @@ void exchange_client::finish_stop() {
   // With cancel-on-disconnect the user wants no order left alone: the close cancels them. Without it they stay, and a
   // logout tells the exchange that this is meant.
   const bool has_heir = context_->outside.tenure && context_->outside.tenure->leaves_orders; // another node adopts them
-  if (context_->config.has_orders && machine_->has_logout() &&
+  if (context_->config.has_orders && runner_->machine().has_logout() &&
       (has_heir || (is_moving_ && !CAFNODE_MUTANT(egress_move_without_logout)) ||
        !context_->config.cancel_on_disconnect))
-    machine_->log_out(now(), *this);
-  else
-    close_link(going_away, "the node is stopping");
+    runner_->call(&venues::machine::log_out);
+  else if (permit_.holds())
+    runner_->close_lanes(going_away, "the node is stopping");
 }
 
 void exchange_client::on_end(const caf::error& reason) {
@@ -402,8 +374,8 @@ void exchange_client::on_end(const caf::error& reason) {
   if (context_->outside.instruments)
     context_->outside.instruments->gave_up(id(), now().steady);
   reader_.reset();
-  if (machine_)
-    machine_->abandon(now(), *this);
+  if (has_links())
+    runner_->call(&venues::machine::abandon);
   if (gate_)
     process::tell(*this, gate_, news_ended{});
   if (is_current())
@@ -414,10 +386,10 @@ void exchange_client::on_end(const caf::error& reason) {
   // One that was given up ends late: the board and the place are its successor's.
   if (is_current() && phase_.current() != phase::closed)
     advance(phase::closed, process::text_of(reason));
-  if (context_->links == &links_)
+  if (runner_ && context_->links == &runner_->lanes())
     context_->links = nullptr;
-  links_.drop();
-  calls_.drop();
+  if (runner_)
+    runner_->drop();
   if (context_->outside.sockets)
     context_->outside.sockets->close_idle_http();
   standby_.reset();

@@ -22,7 +22,7 @@ namespace cafnode::session {
 /// Owns the sockets of one connection and the protocol machine of its exchange, from dial to close: one incarnation. It
 /// ends when the first of them does, and its supervisor starts the next. HTTP requests of the machine end with it.
 ///
-/// Accepts: the links' callbacks as messages; manager_up, answer_heartbeat, send_probe, connection_silent (manager);
+/// Accepts: runner_woken; manager_up, answer_heartbeat, send_probe, connection_silent (manager);
 ///          gate_up, reconcile_waits, reconciled, private_stream_muted, order_command, orders_drained (gate);
 ///          close_connection, settings_changed (operator); account_request (pools); orders_kept (journal);
 ///          clock_set_back (any client of its exchange).
@@ -30,7 +30,7 @@ namespace cafnode::session {
 ///          (both).
 /// Stops:   with peer_unavailable when the connection is lost or silent or gets no further in a phase, refused when the
 ///          exchange says no for good.
-class exchange_client final : public process::process_base, private venues::outbox {
+class exchange_client final : public process::process_base, private runner_listener {
 public:
   exchange_client(caf::actor_config& config, std::shared_ptr<session_context> context);
 
@@ -40,27 +40,26 @@ protected:
   void on_end(const caf::error& reason) override;
 
 private:
-  // -- venues::outbox ----------------------------------------------------------------------------------------------
-  void send(venues::lane to, std::string_view frame) override;
-  bool ask(const venues::http_request& request) override;
-  void open_lane(venues::lane lane, const venues::lane_spec& where) override;
+  // -- runner_listener ---------------------------------------------------------------------------------------------
+  bool on_dialed() override;
+  void on_input(const runner_input& input) override;
+  void on_settled(const runner_input& input) override;
+  void on_sent() override;
+  void on_event(const venues::event& happened) override;
+  void on_give_up(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override;
+  void on_closed(const net::close_info& info) override;
+  std::optional<std::uint64_t> epoch_of(venues::request_id request) override;
+
+  bool holds_epoch(std::uint64_t epoch) override { return permit_.holds(epoch); }
+
+  std::function<bool()> permit_for(const venues::http_request& request) override;
   bool may_spend(const venues::credits& cost) override;
   bool may_write() override;
   bool trades(std::string_view instrument) override;
   bool stays_to_cancel(std::string_view why) override;
-  bool send_held(venues::request_id request, venues::lane to, std::string_view frame) override;
-  void emit(const venues::event& happened) override;
-  void close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override;
 
   // -- messages ------------------------------------------------------------------------------------------------------
-  void on_lane_opened(venues::lane lane);
-  void on_opened();
-  void on_http_answered(const venues::http_answer& answer);
-  void on_frame(venues::lane from);
-  void after_input(base::moment at);
   void on_clock_set_back(const clock_set_back& step);
-  void on_ping(venues::lane from);
-  void on_gone(const link_gone& gone);
   void on_manager_up(const caf::actor& manager);
   void on_gate_up(const caf::actor& gate);
   void on_reconciled(const reconcile_summary& summary);
@@ -130,17 +129,10 @@ private:
   void settle_standby();
   void drop_standby();
 
-  /// False: the message is of the links in use.
-  template<class Message>
-  bool went_to_standby(const Message& message) {
-    if (message.set == links_.set())
-      return false;
-    if (standby_ && message.set == standby_->set()) {
-      standby_->on(message, now());
-      settle_standby();
-    }
-    return true;
-  }
+  [[nodiscard]] runner_tools tools();
+  [[nodiscard]] std::unique_ptr<recording::recorder> take_recorder();
+
+  [[nodiscard]] bool has_links() const noexcept { return runner_ && !runner_->lanes().empty(); }
 
   // -- the exchange's instruments: exchange_client_instruments.cpp --------------------------------------------------
   void tend_instruments();
@@ -165,8 +157,7 @@ private:
   void count_answer(base::moment at, base::duration span);
   void count_missed(base::moment at, base::duration late, std::string_view how);
   void count_unanswered(bool for_it);
-  void arm_tick();
-  void tick();
+
   void tell_gate(order_news news);
   venues::request_id submit(const order_command& command);
   venues::request_id submit(const orders::question& question);
@@ -176,27 +167,26 @@ private:
   [[nodiscard]] std::string at_peer(std::string_view text) const;
   void finish_stop();
   void finish_if_drained();
-  void close_link(std::uint16_t code, std::string_view text);
 
   std::shared_ptr<session_context> context_;
   connection_counters& counters_;
   write_permit permit_;
-  std::uint64_t epoch_ = 0; // of the command that the machine is writing
+  std::uint64_t epoch_ = 0;    // of the command that the machine is writing
+  bool is_submitting_ = false; // that command is not in `tokens_` yet
   phase_track phase_;
   fault_sampler faults_;
-  std::unique_ptr<venues::machine> machine_; // null until nothing holds the connection back
+
   base::time_point machine_made_at_{};
   client_path path_;
-  obstacle_watch obstacles_{*this, *context_, path_, machine_};
-  lane_links links_;
-  std::uint32_t last_set_ = 0;
+  std::unique_ptr<machine_runner> runner_; // null until nothing holds the connection back
+  obstacle_watch obstacles_{*this, *context_, path_, runner_};
   std::optional<standby_connection> standby_;
   process::timer path_timer_;
   process::timer standby_timer_;
   process::timer standby_tick_;
   process::timer ending_timer_;
   bool is_moving_ = false; // to another proxy or socket: it logs out, and its successor adopts the orders
-  http_calls calls_;
+
   caf::actor manager_; // null while it is away: heartbeats are answered here
   caf::actor gate_;    // null while it is away
   watch_id manager_watch_ = 0;
@@ -217,7 +207,6 @@ private:
   base::time_point deadline_waits_since_{};        // since when such a record has not been durable
   std::optional<base::time_point> lease_fresh_at_; // when `may_write` last found the node's lease just renewed
   process::timer tick_timer_;
-  base::time_point tick_due_ = base::time_point::max();
 
   struct gate_request {
     std::uint64_t token = 0;

@@ -4,8 +4,7 @@
 
 #include <algorithm>
 
-// What a machine may need beside its first socket: other lanes, HTTP requests, pings of the WebSocket protocol;
-// and the change of all of them to another proxy.
+// How its runner reaches the exchange, and the change to another proxy.
 namespace cafnode::session {
 
 namespace {
@@ -17,76 +16,37 @@ constexpr std::int64_t lookup_weight_max = 5; // of a query for one order or ins
 
 } // namespace
 
-void exchange_client::on_lane_opened(venues::lane lane) {
-  if (!links_)
-    return;
-  const bool was_last = links_.opened(lane);
-  if (phase_.current() == phase::dialing) {
-    if (was_last)
-      on_opened();
-    return;
-  }
-  got_on();
-  machine_->lane_opened(lane, now(), *this);
-  settle_spending();
-  arm_tick();
-  if (links_)
-    links_.read_next(lane);
+runner_tools exchange_client::tools() {
+  const auto make_call = [this](const venues::http_request& request, auto may_write, auto done) {
+    const bool is_poll = phase_.current() == phase::live && !request.is_urgent && request.weight > lookup_weight_max &&
+                         context_->orders->book().doubt_count() == 0;
+    const auto make = calls_from(*this, [this, is_poll] { return is_poll ? path_.poll_calls() : path_.calls(); });
+    return make(request, std::move(may_write), std::move(done));
+  };
+  return {.make_link = [this](const auto& lane, auto& handler) { return path_.links()(lane, handler); },
+          .make_call = make_call,
+          .now = [this] { return now(); },
+          .wake =
+              [this, woken = caf::make_message(runner_woken{})] { // one message, sent for every input
+                enqueue(caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, woken), nullptr);
+              },
+          .wake_in = [this](base::duration wait) { tick_timer_ = after(wait, [this] { runner_->tick(); }); },
+          .is_supervised = true};
 }
 
-void exchange_client::open_lane(venues::lane lane, const venues::lane_spec& where) {
-  if (links_)
-    links_.open_later(lane, where, path_.links());
-}
-
-void exchange_client::on_ping(venues::lane from) {
-  if (!links_)
-    return;
-  links_.took_ping(from);
-  machine_->pinged(from, now(), *this);
-  settle_spending();
-  arm_tick();
-}
-
-bool exchange_client::ask(const venues::http_request& request) {
-  const bool is_poll = phase_.current() == phase::live && !request.is_urgent && request.weight > lookup_weight_max &&
-                       context_->orders->book().doubt_count() == 0;
-  return permit_.holds() && links_ &&
-         calls_.ask(
-             request, calls_from(*this, [this, is_poll] { return is_poll ? path_.poll_calls() : path_.calls(); }),
-             [this, epoch = epoch_] { return permit_.holds(epoch); }, links_.set());
-}
-
-void exchange_client::on_http_answered(const venues::http_answer& answer) {
-  if (!calls_.took(answer.request) || !links_)
-    return;
-  const auto at = now();
-  context_->pulse.attend(at.steady);
-  if (answer.status != 0) {
-    got_on();
-    context_->pulse.stirred(at.steady);
-  }
-  machine_->answered(answer, at, *this);
-  after_input(at);
-  arm_tick();
-  finish_if_drained();
-}
-
-void exchange_client::after_input(base::moment at) {
-  if (const auto exchange_ms = machine_->take_exchange_ms(); exchange_ms != 0) {
-    const auto asked = machine_->exchange_ms_asked_at();
-    context_->exchange.heard(exchange_ms, at.steady, asked);
-    if (asked && context_->outside.share_time)
-      context_->outside.share_time({exchange_ms, *asked, at.steady});
-  }
-  settle_spending();
+/// A connection that cannot be recorded trades all the same.
+std::unique_ptr<recording::recorder> exchange_client::take_recorder() {
+  const auto& source = context_->outside.recorders;
+  if (auto why = source ? source->take_fault() : std::string{}; !why.empty())
+    context_->notify(fact::upkeep_failed{{}}, now(), std::move(why));
+  return source ? source->take() : nullptr;
 }
 
 /// The machine has to know it too, or it would take the new deadlines for past.
 void exchange_client::on_clock_set_back(const clock_set_back& step) {
   context_->exchange.heard(step.exchange_ms, step.read, step.asked);
-  if (machine_)
-    machine_->correct_clock(step.exchange_ms, step.asked, step.read);
+  if (runner_)
+    runner_->machine().correct_clock(step.exchange_ms, step.asked, step.read);
 }
 
 void exchange_client::handle(const venues::connection_ending& ending) {
@@ -129,9 +89,7 @@ bool exchange_client::has_path() {
 bool exchange_client::redial() {
   if (phase_.current() != phase::dialing || !path_.replace())
     return false;
-  lane_links{*this, permit_, ++last_set_}.swap(links_);
-  if (links_.open(machine_->lanes(), path_.links()))
-    on_opened();
+  runner_->start();
   return true;
 }
 
@@ -152,8 +110,17 @@ void exchange_client::change_path() {
   const std::string why = "it changes its proxy";
   if (resumed_ && !context_->config.has_orders) {
     if (auto machine = context_->outside.make_machine()) {
-      standby_.emplace(*this, permit_, ++last_set_, std::move(machine).value(), path_.next_links(),
-                       calls_from(*this, [this] { return path_.next_calls(); }));
+      auto next = tools();
+      next.make_link = path_.next_links();
+      next.make_call = calls_from(*this, [this] { return path_.next_calls(); });
+      next.is_supervised = false;
+      next.wake_in = [this](base::duration wait) {
+        standby_tick_ = after(wait, [this] {
+          standby_->runner().tick();
+          settle_standby();
+        });
+      };
+      standby_.emplace(permit_, std::move(machine).value(), std::move(next), take_recorder());
       standby_timer_ = after(standby_max, [this] { drop_standby(); });
     }
     return;
@@ -174,24 +141,18 @@ void exchange_client::hand_over(std::string cause, const std::string& why) {
 void exchange_client::settle_standby() {
   if (const auto& ban = standby_->ban())
     path_.next_banned(*ban);
-  standby_tick_.cancel();
-  if (const auto due = standby_->next_due())
-    standby_tick_ = after(std::max<base::duration>(*due - now().steady, std::chrono::milliseconds{1}), [this] {
-      standby_->tick(now());
-      settle_standby();
-    });
-
-  if (standby_->is_over() || (standby_->is_ready() && (stopping_ || !links_)))
+  if (standby_->is_over() || (standby_->runner().is_ready() && (stopping_ || !has_links())))
     return drop_standby();
-  if (!standby_->is_ready())
+  if (!standby_->runner().is_ready())
     return;
   answer_now(false);
-  standby_->swap(links_, calls_, machine_);
+  standby_->swap(runner_);
+  runner_->hand_to(tools(), *this);
+  context_->links = &runner_->lanes();
   path_.take_next();
-  links_.proven();
+  runner_->lanes().proven();
   context_->spending.ended(now().steady);
   standby_timer_ = after(standby_max, [this] { drop_standby(); });
-  arm_tick();
 }
 
 void exchange_client::drop_standby() {

@@ -68,7 +68,7 @@ void exchange_client::on_reconciled(const reconcile_summary& summary) {
   if (gate_)
     process::tell(*this, gate_, orders_allowed{true});
   advance(phase::live, "reconciled");
-  links_.proven();
+  runner_->lanes().proven();
   count(counters_.lives);
   tend_instruments();
 }
@@ -92,14 +92,16 @@ void exchange_client::on_command(const order_command& command) {
   const auto* order = std::get_if<venues::order_request>(&command.what);
   const bool is_marker = order != nullptr && orders::is_marker_label(order->label);
   const bool takes_it = !adds_risk || phase_.current() == phase::live || (is_marker && unfit_.empty());
-  const bool may = links_ && resumed_ && !stopping_ && takes_it;
+  const bool may = has_links() && resumed_ && !stopping_ && takes_it;
   epoch_ = CAFNODE_MUTANT(lease_unchecked) ? 0 : command.epoch;
   const bool is_deposed = epoch_ != 0 && !permit_.holds(epoch_); // so that it is refused, and not left in doubt
   const auto exchange_ms = is_query || context_->config.traits.signs_deadline ? context_->exchange.ms(now()) : 0;
   const bool is_expired = has_expired(command, exchange_ms);
   const auto stopped = command.stopped ? command.stopped() : std::nullopt;
+  is_submitting_ = true;
   const auto request =
       may && !is_deposed && !is_expired && !stopped && !CAFNODE_MAYBE("client.machine_full") ? submit(command) : 0;
+  is_submitting_ = false;
   const auto epoch = std::exchange(epoch_, 0);
   const auto cost = is_query ? venues::credits{0, context_->config.query_credits, 0} : venues::credits{1, 0, 0};
   context_->spending.handed_on(cost, request != 0, now().steady);
@@ -118,7 +120,6 @@ void exchange_client::on_command(const order_command& command) {
     return;
   }
   tokens_.emplace(request, gate_request{command.token, exchange_ms, epoch, command.stopped});
-  arm_tick();
 }
 
 venues::request_id exchange_client::submit(const order_command& command) {
@@ -127,20 +128,20 @@ venues::request_id exchange_client::submit(const order_command& command) {
 
     venues::request_id operator()(const venues::order_request& order) const {
       count(self.counters_.orders_sent);
-      return self.machine_->place(order, self.now(), self);
+      return self.runner_->call(&venues::machine::place, order);
     }
 
     venues::request_id operator()(const venues::edit_request& change) const {
-      return self.machine_->edit(change, self.now(), self);
+      return self.runner_->call(&venues::machine::edit, change);
     }
 
     venues::request_id operator()(const cancel_by_id& cancel) const {
-      return self.machine_->cancel_order({cancel.instrument, cancel.order_id, cancel.label, cancel.in_batch},
-                                         self.now(), self);
+      return self.runner_->call(&venues::machine::cancel_order,
+                                venues::order_ref{cancel.instrument, cancel.order_id, cancel.label, cancel.in_batch});
     }
 
     venues::request_id operator()(const cancel_everything& cancel) const {
-      return self.machine_->cancel_all(cancel.instrument, self.now(), self);
+      return self.runner_->call(&venues::machine::cancel_all, cancel.instrument);
     }
 
     venues::request_id operator()(const orders::question& question) const { return self.submit(question); }
@@ -154,28 +155,30 @@ venues::request_id exchange_client::submit(const orders::question& question) {
   switch (question.kind) {
   case question_kind::open_orders:
     for (const auto& [number, one] : context_->orders->book().live())
-      machine_->expect_orders_in(one.asked.instrument);
+      runner_->machine().expect_orders_in(one.asked.instrument);
     if (const auto& tenure = context_->outside.tenure)
       for (const auto& each : tenure->unswept.instruments)
-        machine_->expect_orders_in(each);
-    return machine_->list_open_orders(now(), *this);
+        runner_->machine().expect_orders_in(each);
+    return runner_->call(&venues::machine::list_open_orders);
   case question_kind::closed_orders:
-    return question.offset == 0 ? machine_->list_closed_orders(question.instrument, question.is_old, now(), *this)
-                                : machine_->list_more_closed_orders(question.instrument, question.offset, now(), *this);
+    return question.offset == 0
+               ? runner_->call(&venues::machine::list_closed_orders, question.instrument, question.is_old)
+               : runner_->call(&venues::machine::list_more_closed_orders, question.instrument, question.offset);
   case question_kind::by_label:
-    return machine_->query_label(question.label, question.instrument, now(), *this);
+    return runner_->call(&venues::machine::query_label, question.label, question.instrument);
   case question_kind::by_id:
-    return machine_->look_up_order({question.instrument, question.order_id, question.label}, now(), *this);
+    return runner_->call(&venues::machine::look_up_order,
+                         venues::order_ref{question.instrument, question.order_id, question.label});
   case question_kind::fills_of_order:
-    return machine_->list_order_fills({question.instrument, question.order_id, question.label}, question.is_old, now(),
-                                      *this);
+    return runner_->call(&venues::machine::list_order_fills,
+                         venues::order_ref{question.instrument, question.order_id, question.label}, question.is_old);
   case question_kind::fills_since:
-    return machine_->list_fills_since(question.instrument, question.since_ms, now(), *this);
+    return runner_->call(&venues::machine::list_fills_since, question.instrument, question.since_ms);
   case question_kind::positions:
-    return machine_->list_positions(now(), *this);
+    return runner_->call(&venues::machine::list_positions);
   case question_kind::ticker: {
-    const auto query = machine_->ticker_of(question.instrument);
-    return query.method.empty() ? 0 : machine_->read(query.method, query.params, now(), *this);
+    const auto query = runner_->machine().ticker_of(question.instrument);
+    return query.method.empty() ? 0 : runner_->call(&venues::machine::read, query.method, query.params);
   }
   }
   return 0;
@@ -185,15 +188,14 @@ void exchange_client::on_account_request(const account_request& request) {
   const venues::credits cost{0, context_->config.query_credits, 0};
   if (phase_.current() != phase::live || !context_->spending.take_query(cost.other, now().steady))
     return;
-  account_request_ = {machine_->read(request.query.method, request.query.params, now(), *this), request};
+  account_request_ = {runner_->call(&venues::machine::read, request.query.method, request.query.params), request};
   context_->spending.handed_on(cost, account_request_.first != 0, now().steady);
   settle_spending();
-  arm_tick();
 }
 
 void exchange_client::handle(const venues::read_answered& answer) {
   if (const auto ticker = tokens_.extract(answer.request))
-    return tell_gate({ticker.mapped().token, venues::market_price_in(machine_->ticker_of({}), answer.result)});
+    return tell_gate({ticker.mapped().token, venues::market_price_in(runner_->machine().ticker_of({}), answer.result)});
   const auto& [asked, request] = account_request_;
   if (auto id = answer.request == asked ? request.query.id_in(answer.result) : std::string{}; !id.empty())
     request.done(std::move(id));
@@ -252,16 +254,20 @@ bool exchange_client::stays_to_cancel(std::string_view why) {
   return true;
 }
 
-bool exchange_client::send_held(venues::request_id request, venues::lane to, std::string_view frame) {
-  const auto found = tokens_.find(request);
+std::optional<std::uint64_t> exchange_client::epoch_of(venues::request_id request) {
+  const auto found = request == 0 ? tokens_.end() : tokens_.find(request);
   const auto epoch = found != tokens_.end() ? found->second.epoch : epoch_;
   const bool is_stopped = found != tokens_.end() && found->second.stopped && found->second.stopped();
-  if (!links_ || !permit_.holds(epoch) || is_stopped)
-    return false;
-  const auto outer = std::exchange(epoch_, epoch);
-  send(to, frame);
-  epoch_ = outer;
-  return true;
+  return permit_.holds(epoch) && !is_stopped ? std::optional{epoch} : std::nullopt;
+}
+
+/// An order that goes by REST may wait for a socket. It is written only while the gate still waits for it.
+std::function<bool()> exchange_client::permit_for(const venues::http_request& request) {
+  if (!permit_.holds())
+    return nullptr;
+  if (request.order_request != 0)
+    return [this, id = request.order_request] { return (is_submitting_ || tokens_.contains(id)) && epoch_of(id); };
+  return [this, epoch = epoch_] { return permit_.holds(epoch); };
 }
 
 /// Written here, since the gate may be away.

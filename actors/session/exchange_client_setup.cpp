@@ -37,7 +37,7 @@ constexpr std::chrono::seconds spare_answers_within{1};
 rate_budget::turn exchange_client::ask_turn() {
   if (context_->spending.has_turn())
     return {true, {}};
-  auto cost = machine_->setup_cost();
+  auto cost = runner_->machine().setup_cost();
   if (context_->config.has_orders)
     cost.other += 2 * context_->config.query_credits; // with these each reconciliation begins
   return context_->spending.ask_turn(context_->was_live ? standing::returning : standing::fresh, cost, now().steady);
@@ -51,12 +51,12 @@ std::string exchange_client::retry_now() const {
   return "cafctl sup restart " + label();
 }
 
-void exchange_client::close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) {
+void exchange_client::on_give_up(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) {
   const bool refused = why == venues::give_up::refused;
   if (refused)
-    links_.acquit(); // at any other address it would be told the same
+    runner_->lanes().acquit(); // at any other address it would be told the same
   if (why == venues::give_up::banned) {
-    links_.acquit();
+    runner_->lanes().acquit();
     path_.banned(retry_after);
     // A recorded ban holds the next client back, until it ends or is lifted.
     return give_up(process::reason_code::peer_unavailable, "banned", 0, at_peer(text),
@@ -118,7 +118,7 @@ bool exchange_client::is_held() {
 /// cannot end before it has begun.
 bool exchange_client::has_machine() {
   const auto at = now().steady;
-  if (machine_ && at - machine_made_at_ < credentials_fresh && !CAFNODE_MAYBE("client.machine_anew"))
+  if (runner_ && at - machine_made_at_ < credentials_fresh && !CAFNODE_MAYBE("client.machine_anew"))
     return true;
   auto made = context_->outside.make_machine();
   if (!made) {
@@ -127,7 +127,8 @@ bool exchange_client::has_machine() {
     });
     return false;
   }
-  machine_ = std::move(made).value();
+  runner_ = std::make_unique<machine_runner>(std::move(made).value(), tools(), static_cast<runner_listener&>(*this),
+                                             take_recorder());
   machine_made_at_ = at;
   return true;
 }
@@ -151,11 +152,13 @@ void exchange_client::wait_for_turn() {
 bool exchange_client::take_spare() {
   const auto spare = std::exchange(context_->outside.spare, {}).lock();
   auto* giver = spare && spare->client ? caf::actor_cast<exchange_client*>(spare->client) : nullptr;
-  if (giver == nullptr || giver->phase_.current() != phase::live || !giver->links_.is_intact() || giver->standby_ ||
-      giver->path_.way() != nullptr || path_.way() != nullptr)
+  if (giver == nullptr || giver->phase_.current() != phase::live || !giver->runner_->lanes().is_intact() ||
+      giver->standby_ || giver->path_.way() != nullptr || path_.way() != nullptr)
     return false;
-  links_.take_from(giver->links_);
-  machine_.swap(giver->machine_);
+  runner_.swap(giver->runner_);
+  runner_->hand_to(tools(), *this);
+  giver->runner_->hand_to(giver->tools(), *giver);
+  spare->links = nullptr;
   context_->spending.take_machine_of(spare->spending);
   context_->exchange = spare->exchange;
   giver->gave_socket(context_->config.name);
@@ -163,7 +166,7 @@ bool exchange_client::take_spare() {
   const auto at = now();
   count(counters_.opens);
   counters_.last_frame_ns.store(at.steady.time_since_epoch().count(), std::memory_order_relaxed);
-  context_->links = &links_;
+  context_->links = &runner_->lanes();
   context_->pulse.opened(at.steady);
   context_->answers.opened(at.steady);
   advance(phase::dialing, "takes the socket of " + spare->config.name);
@@ -172,10 +175,9 @@ bool exchange_client::take_spare() {
   handle(venues::stage_reached{venues::stage::subscribing});
   handle(venues::stage_reached{venues::stage::resumed});
   if (context_->outside.settings)
-    machine_->change(context_->take_settings(), at, *this);
-  machine_->answer_heartbeat(at, *this); // also answers a question that the spare left open
+    runner_->call(&venues::machine::change, context_->take_settings());
+  runner_->call(&venues::machine::answer_heartbeat); // also answers a question that the spare left open
   settle_spending();
-  arm_tick();
   spare_timer_ = after(spare_answers_within, [this, frames = counters_.frames_in.load()] {
     if (counters_.frames_in.load() == frames)
       on_silent(spare_answers_within);
@@ -208,7 +210,7 @@ void exchange_client::dial_once_noted(std::uint64_t record, base::time_point unt
 base::duration exchange_client::book_dials() {
   auto wait = base::duration::zero();
   if (const auto& dials = context_->outside.dials)
-    for (auto left = machine_->lanes().size(); left > 0; --left)
+    for (auto left = runner_->machine().lanes().size(); left > 0; --left)
       wait = dials->book(now().steady);
   return CAFNODE_MAYBE("client.dial_queued") ? wait + std::chrono::milliseconds{150} : wait;
 }
@@ -217,19 +219,18 @@ void exchange_client::dial() {
   if (!has_machine() || !has_path())
     return;
   count(counters_.opens);
-  context_->links = &links_;
+  context_->links = &runner_->lanes();
   advance(phase::dialing, "started");
   turn_timer_ = after(turn_held_max, [this] { context_->spending.end_turn(now().steady); });
   watch_path();
-  if (links_.open(machine_->lanes(), path_.links()))
-    on_opened();
+  runner_->start();
 }
 
-void exchange_client::on_opened() {
+bool exchange_client::on_dialed() {
   // The dial took so long that the turn was given back: the credits are needed only now.
   if (const auto turn = ask_turn(); !turn.granted) {
-    turn_timer_ = after(turn.wait, [this] { on_opened(); });
-    return;
+    turn_timer_ = after(turn.wait, [this] { on_dialed(); });
+    return false;
   }
   turn_timer_.cancel();
   const auto at = now();
@@ -237,12 +238,11 @@ void exchange_client::on_opened() {
   context_->pulse.opened(at.steady);
   context_->answers.opened(at.steady);
   advance(phase::authenticating, "the link is open");
-  machine_->open(at, *this);
+  runner_->open();
   if (const auto changed = std::exchange(changed_early_, std::nullopt))
-    machine_->change(*changed, at, *this);
+    runner_->call(&venues::machine::change, *changed);
   settle_spending();
-  arm_tick();
-  links_.read_all();
+  return false;
 }
 
 bool exchange_client::may_spend(const venues::credits& cost) {
@@ -258,7 +258,7 @@ bool exchange_client::may_spend(const venues::credits& cost) {
 /// Tells the budget what the machine has sent and heard. After each call to the machine.
 void exchange_client::settle_spending() {
   if (is_current())
-    context_->spending.saw(machine_->traffic(), now().steady);
+    context_->spending.saw(runner_->machine().traffic(), now().steady);
 }
 
 void exchange_client::on_settings_changed() {
@@ -266,7 +266,7 @@ void exchange_client::on_settings_changed() {
     return;
   auto settings = context_->take_settings();
   drop_standby(); // it has the old channels
-  if (links_)
+  if (has_links())
     watch_path();
   if (manager_)
     process::tell(*this, manager_, limits_changed{});
@@ -276,9 +276,8 @@ void exchange_client::on_settings_changed() {
     changed_early_ = std::move(settings);
     return;
   }
-  machine_->change(settings, now(), *this);
+  runner_->call(&venues::machine::change, settings);
   settle_spending();
-  arm_tick();
 }
 
 } // namespace cafnode::session

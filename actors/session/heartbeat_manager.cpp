@@ -1,6 +1,7 @@
 #include "actors/session/heartbeat_manager.hpp"
 
 #include "actors/session/counting.hpp"
+#include "actors/session/lane_table.hpp"
 #include "actors/session/messages.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"

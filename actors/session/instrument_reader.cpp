@@ -38,7 +38,7 @@ std::optional<instrument_reader::outcome> instrument_reader::step() {
   return is_closed_ ? outcome_ : std::nullopt;
 }
 
-void instrument_reader::on_settled() {
+void instrument_reader::on_settled(const runner_input&) {
   if (!runner_.is_ready() || request_ != 0)
     return;
   auto part = reading_.next();
@@ -51,17 +51,11 @@ void instrument_reader::on_settled() {
   watch_progress();
 }
 
-std::uint64_t instrument_reader::bytes_received() {
-  std::uint64_t bytes = 0;
-  runner_.each_link([&bytes](net::ws_link& link) { bytes += link.bytes_received(); });
-  return bytes;
-}
-
 void instrument_reader::watch_progress() {
-  stall_ = owner_->after(part_stalls_after, [this, before = bytes_received()] {
+  stall_ = owner_->after(part_stalls_after, [this, before = runner_.lanes().bytes_received()] {
     if (request_ == 0 || outcome_ || asks_by_http_)
       return;
-    if (bytes_received() - before >= part_progress_min)
+    if (runner_.lanes().bytes_received() - before >= part_progress_min)
       return watch_progress();
     finish({"nothing came of a part"});
     wake_owner();
@@ -95,7 +89,7 @@ void instrument_reader::on_closed(const net::close_info& info) {
 void instrument_reader::on_event(const venues::event& happened) {
   // Its short life says nothing against the address, where trading connections are to go on dialing.
   if (runner_.is_ready())
-    runner_.each_link([](net::ws_link& link) { link.acquit(); });
+    runner_.lanes().acquit();
   if (const auto* listed = std::get_if<venues::instruments_listed>(&happened);
       listed != nullptr && listed->request == request_) {
     reading_.listed(*listed);

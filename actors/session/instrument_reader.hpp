@@ -36,13 +36,13 @@ public:
 
 private:
   void on_event(const venues::event& happened) override;
-  void on_settled() override;
+  void on_settled(const runner_input&) override;
   void on_give_up(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override;
   void on_closed(const net::close_info& info) override;
 
   [[nodiscard]] runner_tools tools(link_maker make_link, call_maker make_call);
   void wake_owner();
-  [[nodiscard]] std::uint64_t bytes_received();
+
   void watch_progress();
   void finish(outcome how);
   [[nodiscard]] outcome outcome_of(const net::close_info& info) const;

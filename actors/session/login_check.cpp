@@ -129,7 +129,7 @@ private:
       finish({});
   }
 
-  void on_settled() override {
+  void on_settled(const runner_input&) override {
     if (runner_->is_ready() && request_ == 0)
       ask_for_account();
   }
@@ -171,7 +171,7 @@ private:
   void finish(login_outcome outcome) {
 
     if (const auto done = std::exchange(inputs_->done, nullptr)) {
-      runner_->each_link([](net::ws_link& link) { link.acquit(); });
+      runner_->lanes().acquit();
       runner_->close();
       done(std::move(outcome));
     }

@@ -47,8 +47,11 @@ venues::okx_settings okx_settings_of(const conf::okx_config& okx) {
   constexpr std::array markets{venues::okx_market::swap, venues::okx_market::futures, venues::okx_market::spot};
   constexpr std::array modes{venues::okx_trade_mode::cross, venues::okx_trade_mode::isolated,
                              venues::okx_trade_mode::cash};
+  auto quote_currency = okx.quote_currency;
+  for (auto& letter : quote_currency)
+    letter = letter >= 'a' && letter <= 'z' ? static_cast<char>(letter - 'a' + 'A') : letter;
   return {markets.at(static_cast<std::size_t>(okx.market)), modes.at(static_cast<std::size_t>(okx.trade_mode)),
-          okx.demo};
+          okx.demo, quote_currency};
 }
 
 } // namespace
@@ -75,10 +78,13 @@ venues::live_settings live_settings_of(const wanted_connection& wanted) {
 }
 
 venues::venue_settings venue_settings_of(const conf::exchange_config& exchange) {
+  const auto* hosts = conf::family_of(exchange.venue, exchange.url.host);
   return {{exchange.deribit.scope},
           {category_of(exchange.bybit.category), exchange.bybit.settle_coins},
           okx_settings_of(exchange.okx),
-          {exchange.binance.renew_after, exchange.binance.listen_key_every}};
+          {exchange.binance.renew_after, exchange.binance.listen_key_every},
+          static_cast<venues::self_trade_rule>(exchange.orders.self_trade),
+          exchange.orders.by_rest || (hosts != nullptr && !hosts->has_order_socket)};
 }
 
 venues::machine_config machine_config_of(const wanted_connection& wanted) {

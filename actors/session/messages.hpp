@@ -22,35 +22,8 @@
 /// What the processes of one connection say to each other. All of it stays on one thread.
 namespace cafnode::session {
 
-// -- the link, to its client: the callbacks of net::ws_link as messages
-// ------------------------------------------------
-
-struct link_opened {
-  venues::lane lane = venues::first_lane;
-  std::uint32_t set = 0; // see lane_links::set
-};
-
-struct link_frame_ready {
-  venues::lane lane = venues::first_lane;
-  std::uint32_t set = 0;
-};
-
-struct link_pinged {
-  venues::lane lane = venues::first_lane;
-  std::uint32_t set = 0;
-};
-
-struct link_gone {
-  venues::lane lane = venues::first_lane;
-  net::close_info info;
-  std::uint32_t set = 0;
-};
-
-/// What came of an HTTP request of the machine. The client to itself.
-struct http_answered {
-  venues::http_answer answer;
-  std::uint32_t set = 0; // see lane_links::set
-};
+/// A socket or an HTTP request has news for a machine_runner of the client. The client to itself.
+struct runner_woken {};
 
 // -- heartbeats
 // --------------------------------------------------------------------------------------------------------
@@ -197,11 +170,7 @@ CAFNODE_LOCAL_MESSAGE(cafnode::session::limits_changed)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::orders_kept)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::settings_changed)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::clock_set_back)
-CAFNODE_LOCAL_MESSAGE(cafnode::session::link_opened)
-CAFNODE_LOCAL_MESSAGE(cafnode::session::link_frame_ready)
-CAFNODE_LOCAL_MESSAGE(cafnode::session::link_pinged)
-CAFNODE_LOCAL_MESSAGE(cafnode::session::link_gone)
-CAFNODE_LOCAL_MESSAGE(cafnode::session::http_answered)
+CAFNODE_LOCAL_MESSAGE(cafnode::session::runner_woken)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::manager_up)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::test_request_seen)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::answer_heartbeat)

@@ -8,8 +8,8 @@
 namespace cafnode::session {
 
 obstacle_watch::obstacle_watch(process::process_base& client, session_context& context, const client_path& path,
-                               const std::unique_ptr<venues::machine>& machine)
-    : client_{client}, context_{context}, path_{path}, machine_{machine} {
+                               const std::unique_ptr<machine_runner>& runner)
+    : client_{client}, context_{context}, path_{path}, runner_{runner} {
   context_.outside.record->set_own_orders(context_.config.has_orders && !context_.outside.tenure);
 }
 
@@ -45,7 +45,7 @@ void obstacle_watch::note_refusal(const venues::request_failed& failed) {
 std::string obstacle_watch::find_obstacle(base::time_point now) const {
   if (path_.is_banned())
     return "the exchange has banned its address: see `cafctl egress ls`";
-  if (auto why = machine_ ? machine_->why_no_orders(now) : std::string{}; !why.empty())
+  if (auto why = runner_ ? runner_->machine().why_no_orders(now) : std::string{}; !why.empty())
     return why;
   // One refusal may be about its request alone. A connection that asks nothing more must not stay blocked.
   constexpr std::chrono::seconds refusal_counts_for{20};

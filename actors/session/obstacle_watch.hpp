@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/session/client_path.hpp"
+#include "actors/session/machine_runner.hpp"
 #include "actors/session/phase.hpp"
 
 #include <chrono>
@@ -20,7 +21,7 @@ public:
 
   /// All of them outlive it.
   obstacle_watch(process::process_base& client, session_context& context, const client_path& path,
-                 const std::unique_ptr<venues::machine>& machine);
+                 const std::unique_ptr<machine_runner>& runner);
 
   /// It looks while the connection is live. What it has shown outlasts a reconnect.
   void follow(phase now_in);
@@ -37,7 +38,7 @@ private:
   process::process_base& client_;
   session_context& context_;
   const client_path& path_;
-  const std::unique_ptr<venues::machine>& machine_;
+  const std::unique_ptr<machine_runner>& runner_;
   std::string shown_;
   std::size_t refusals_ = 0; // in a row, for the key or for the state of the exchange
   std::string refusal_;      // the latest of those

@@ -121,6 +121,10 @@ caf::behavior order_gate::behave() {
 
 void order_gate::on_news(const order_news& news) {
   auto& is = *parts_;
+  if (context_->config.traits.streams_requests && is.in_flight.is_change(news))
+    is.reconciler.expect_report(news.token);
+  if (const auto* updated = std::get_if<venues::order_updated>(&news.what))
+    is.in_flight.take(*updated);
   const bool was_asked_for =
       news.token != 0 && (is.in_flight.take(news) || is.reconciler.take(news) || is.cancels.take(news) ||
                           is.positions.take(news) || is.sweeper.take(news));

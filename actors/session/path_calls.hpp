@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/session/http_calls.hpp"
+#include "actors/session/socket_makers.hpp"
 #include "runtime/process/process_base.hpp"
 
 #include <functional>

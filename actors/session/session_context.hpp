@@ -6,10 +6,9 @@
 #include "actors/session/dial_pace.hpp"
 #include "actors/session/gate_policy.hpp"
 #include "actors/session/heartbeat_watch.hpp"
-#include "actors/session/http_calls.hpp"
-#include "actors/session/lane_links.hpp"
 #include "actors/session/login_hold.hpp"
 #include "actors/session/notice.hpp"
+#include "actors/session/socket_makers.hpp"
 #include "actors/session/tenure.hpp"
 #include "actors/venues/registry.hpp"
 #include "runtime/base/result.hpp"
@@ -39,6 +38,12 @@ class risk_board;
 namespace cafnode::session {
 
 class connection_sockets;
+class lane_table;
+
+namespace recording {
+class recorder_source;
+}
+
 struct session_context;
 
 /// What one connection is made from: values of its configuration.
@@ -113,6 +118,8 @@ struct session_outside {
 
   /// Takes the time of each answer, and tells the node's connections to this exchange of a step back. May be empty.
   std::function<void(const orders::clock_reading&)> share_time = {};
+  /// Has the recorder for what `make_machine` has made last. May be null.
+  std::shared_ptr<recording::recorder_source> recorders = {};
 };
 
 /// What the three processes of one connection share, and what outlives them: its orders, and what was learned of its
@@ -146,7 +153,7 @@ struct session_context {
   caf::actor manager;
   caf::actor gate;
 
-  const lane_links* links = nullptr;     // of the client that runs
+  const lane_table* links = nullptr;     // of the client that runs
   std::shared_ptr<egress::way> next_way; // reserved for the next client, by one that changes its proxy
 
   /// Whether ledger commands may use this feature. In a pool every node has to know it.

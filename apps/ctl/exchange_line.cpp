@@ -19,6 +19,10 @@ void add_exchange(CLI::App& app, line& said) {
       ->check(check_text);
   check->add_option("--instrument", request->instrument, "Where to place the orders; by default one in BTC")
       ->check(check_text);
+  check
+      ->add_option("--record", request->record,
+                   "Append the frames to this file, without secrets; see `caf-chaos replay`")
+      ->type_name("FILE");
   check->add_flag("--live", request->is_live, "Allow a host that is no testnet; the orders are real there");
   check->add_flag_callback(
       "--json", [&said] { said.output = "json"; }, "The same as -o json");

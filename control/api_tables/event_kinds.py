@@ -30,7 +30,7 @@ CONNECTIONS = (
     Event({"silent": "The socket is open, but nothing comes through it. The connection is closed."},
           Field("silent_ms", INTEGER, "how long nothing has come"),
           Field("limit_ms", INTEGER, "the longest silence that is allowed")),
-    Event({"private_stream_silent": "A query shows a change of an order that the private stream has not reported."},
+    Event({"private_stream_silent": "An alarm: the private stream has not reported a change of an order."},
           Field("again", BOOLEAN, "true: the stream has stayed silent since the last such event, and the connection "
                                   "is closed; false: the orders are reconciled")),
     Event({"heartbeat_missed": "A heartbeat of the exchange was answered too late, or not before the connection "

@@ -18,7 +18,7 @@ bool is_of_level(const observe::event& one, alarm_tally::level level) {
     return one.kind == "upkeep_failed" || one.kind == alert_failed;
   if (level == alarm_tally::level::rollback)
     return one.kind == "order_alarm" && one.cause.starts_with("the state was put back from a copy");
-  return one.kind == "order_alarm" || one.kind == "position_differs";
+  return one.kind == "order_alarm" || one.kind == "position_differs" || one.kind == "private_stream_silent";
 }
 
 } // namespace

@@ -68,7 +68,8 @@ void telemetry::put(session::notice happened) {
   counts_.count(happened);
   const auto severity = severity_of(happened);
   const bool needs_person = std::holds_alternative<session::fact::order_alarm>(happened.what) ||
-                            std::holds_alternative<session::fact::position_differs>(happened.what);
+                            std::holds_alternative<session::fact::position_differs>(happened.what) ||
+                            std::holds_alternative<session::fact::private_stream_silent>(happened.what);
   auto event = session::to_event(std::move(happened));
   if (auto due = next_alarm_alert_.load();
       needs_person && event.at.steady >= due &&

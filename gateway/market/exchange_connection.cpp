@@ -12,20 +12,6 @@ constexpr std::chrono::seconds metered_probe_after_min{2}; // each probe is char
 
 } // namespace
 
-struct exchange_connection::lane_socket final : net::ws_link_handler {
-  lane_socket(exchange_connection& of, venues::lane number) : owner{&of}, lane{number} {}
-
-  void on_link_open() override { owner->on_lane_open(); }
-
-  void on_link_frame() override { owner->on_lane_frame(*this); }
-
-  void on_link_closed(const net::close_info& info) override { owner->on_lane_closed(info); }
-
-  exchange_connection* owner;
-  venues::lane lane;
-  std::unique_ptr<net::ws_link> link;
-};
-
 exchange_connection::exchange_connection(const event_loop& loop, const source_spec& spec,
                                          std::unique_ptr<venues::machine> machine, exchange_route route,
                                          std::function<void()> on_input)
@@ -37,15 +23,17 @@ exchange_connection::exchange_connection(const event_loop& loop, const source_sp
       spending_{spec.budget},
       silence_{is_metered() ? std::max<base::duration>(spec.probe_after, metered_probe_after_min) : spec.probe_after,
                2 * spec.probe_after},
-      machine_{std::move(machine)} {
-  for (const auto& lane : machine_->lanes())
-    if (!lane.later) { // only the account's stream is, which is not followed here
-      auto& socket =
-          *sockets_.emplace_back(std::make_unique<lane_socket>(*this, static_cast<venues::lane>(sockets_.size())));
-      socket.link = route_.link(lane, socket);
-    }
-  for (const auto& each : sockets_)
-    each->link->open();
+      runner_{std::move(machine), tools(), *this} {
+  runner_.start();
+}
+
+session::runner_tools exchange_connection::tools() {
+  return {.make_link = std::bind_front(&exchange_route::link, &route_),
+          .make_call = loop_.ask_http ? session::call_maker{std::bind_front(&exchange_route::call, &route_)} : nullptr,
+          .now = [this] { return loop_.clock->now(); },
+          .wake = [this] { runner_.step(); },
+          .wake_in = {},
+          .is_supervised = true};
 }
 
 exchange_connection::~exchange_connection() {
@@ -57,14 +45,11 @@ void exchange_connection::tick() {
     return;
   const auto now = loop_.clock->now();
   bool is_held = false;
-  std::uint64_t received = 0;
-  for (const auto& each : sockets_) {
-    is_held = is_held || (is_metered() && each->link->queued_bytes() != 0);
-    received += each->link->bytes_received();
-  }
+  runner_.lanes().each([&](net::ws_link& link) { is_held = is_held || (is_metered() && link.queued_bytes() != 0); });
+  const auto received = runner_.lanes().bytes_received();
   was_held_ = was_held_ || is_held;
-  if (const auto due = machine_->next_due(); due && *due <= now.steady)
-    machine_->tick(now, *this);
+  if (const auto due = runner_.machine().next_due(); due && *due <= now.steady)
+    runner_.tick();
   const auto verdict = silence_.look(received, is_held, now.steady);
   if (verdict == silence_watch::verdict::probe)
     probe();
@@ -78,13 +63,13 @@ void exchange_connection::settle() {
   if (std::exchange(owes_heartbeat_, false))
     probe();
   if (has_login_) {
-    spending_.saw(machine_->traffic(), loop_.now());
+    spending_.saw(runner_.machine().traffic(), loop_.now());
     spending_.end_turn(loop_.now());
   }
 }
 
 void exchange_connection::subscribe(std::vector<std::string> channels) {
-  machine_->change({std::move(channels), query_deadline, query_deadline}, loop_.clock->now(), *this);
+  runner_.call(&venues::machine::change, venues::live_settings{std::move(channels), query_deadline, query_deadline});
 }
 
 bool exchange_connection::send_read(const exchange_read& wanted, on_read& done) {
@@ -92,25 +77,26 @@ bool exchange_connection::send_read(const exchange_read& wanted, on_read& done) 
   if (!is_live() || !spending_.can_spare(query_credits_, now.steady) ||
       (is_metered() && asked_.size() >= metered_reads_max))
     return false;
-  const auto request = wanted.what == exchange_read::kind::positions ? machine_->list_positions(now, *this)
+  const auto request = wanted.what == exchange_read::kind::positions ? runner_.call(&venues::machine::list_positions)
                        : wanted.what == exchange_read::kind::balances
-                           ? machine_->list_balances(now, *this)
-                           : machine_->read(wanted.method, wanted.params, now, *this);
+                           ? runner_.call(&venues::machine::list_balances)
+                           : runner_.call(&venues::machine::read, wanted.method, wanted.params);
   if (request == 0)
     return false;
   asked_.emplace(request, std::move(done));
-  spending_.saw(machine_->traffic(), now.steady);
+  spending_.saw(runner_.machine().traffic(), now.steady);
   return true;
 }
 
 void exchange_connection::probe() {
   was_held_ = false;
-  machine_->answer_heartbeat(loop_.clock->now(), *this);
+  runner_.call(&venues::machine::answer_heartbeat);
 }
 
 void exchange_connection::fail(std::string why, base::duration pause) {
   if (!failure_)
     failure_ = {std::move(why), pause};
+  runner_.mute();
 }
 
 void exchange_connection::fail_as_silent(std::string why) {
@@ -120,58 +106,32 @@ void exchange_connection::fail_as_silent(std::string why) {
 }
 
 void exchange_connection::abandon() {
-  route_.drop_requests();
+  runner_.mute();
   if (std::exchange(is_open_, false))
-    machine_->abandon(loop_.clock->now(), *this);
+    runner_.call(&venues::machine::abandon);
 }
 
-void exchange_connection::on_lane_open() {
-  if (failure_ || ++opened_ != sockets_.size())
-    return;
+bool exchange_connection::on_dialed() {
   is_open_ = true;
   silence_.start(loop_.now());
-  machine_->open(loop_.clock->now(), *this);
-  for (const auto& each : sockets_)
-    each->link->read_next();
+  return true;
 }
 
-void exchange_connection::on_lane_frame(const lane_socket& from) {
-  if (failure_)
-    return;
-  frame_ = from.link->frame();
-  machine_->receive(from.lane, frame_, loop_.clock->now(), *this);
+void exchange_connection::on_settled(const session::runner_input& input) {
   frame_ = {};
-  note_exchange_time();
-  on_input_();
-  from.link->read_next();
-}
-
-void exchange_connection::note_exchange_time() {
-  if (const auto at_ms = has_exchange_time_ ? 0 : machine_->take_exchange_ms(); at_ms != 0) {
+  if (input.what != session::runner_input::kind::frame && input.what != session::runner_input::kind::answer)
+    return;
+  if (const auto at_ms = has_exchange_time_ ? 0 : runner_.machine().take_exchange_ms(); at_ms != 0) {
     has_exchange_time_ = true;
     items_.insert(items_.begin(), {feed_item::kind::clock, {}, {.at_ms = at_ms, .received = loop_.now()}});
   }
-}
-
-void exchange_connection::on_lane_closed(const net::close_info& info) {
-  fail(fmt::format("{}: {}", net::to_string(info.cause), info.reason.empty() ? info.detail : info.reason),
-       info.retry_after);
   on_input_();
 }
 
-void exchange_connection::send(venues::lane to, std::string_view frame) {
-  if (to < sockets_.size())
-    sockets_[to]->link->send(frame);
-}
-
-bool exchange_connection::ask(const venues::http_request& request) {
-  return route_.ask(request, [this](const venues::http_answer& answer) {
-    if (failure_)
-      return;
-    machine_->answered(answer, loop_.clock->now(), *this);
-    note_exchange_time();
-    on_input_();
-  });
+void exchange_connection::on_closed(const net::close_info& info) {
+  fail(fmt::format("{}: {}", net::to_string(info.cause), info.reason.empty() ? info.detail : info.reason),
+       info.retry_after);
+  on_input_();
 }
 
 bool exchange_connection::may_spend(const venues::credits& cost) {
@@ -181,7 +141,8 @@ bool exchange_connection::may_spend(const venues::credits& cost) {
   return is_granted;
 }
 
-void exchange_connection::close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) {
+void exchange_connection::on_give_up(venues::give_up why, std::string_view text,
+                                     std::chrono::milliseconds retry_after) {
   if (why == venues::give_up::over_rate && is_metered())
     way()->over_rate(retry_after);
   else if (why == venues::give_up::over_rate)
@@ -191,12 +152,11 @@ void exchange_connection::close(venues::give_up why, std::string_view text, std:
   fail(std::string{text}, why == venues::give_up::refused ? refused_pause : retry_after);
 }
 
-void exchange_connection::emit(const venues::event& happened) {
+void exchange_connection::on_event(const venues::event& happened) {
   if (const auto* reached = std::get_if<venues::stage_reached>(&happened);
       reached != nullptr && reached->stage == venues::stage::resumed) {
     is_resumed_ = true;
-    for (const auto& each : sockets_)
-      each->link->proven();
+    runner_.lanes().proven();
   } else if (std::holds_alternative<venues::connection_ending>(happened)) {
     is_ending_ = true;
   } else if (std::holds_alternative<venues::test_requested>(happened)) {

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/egress/way.hpp"
+#include "actors/session/machine_runner.hpp"
 #include "actors/session/spender.hpp"
-#include "actors/venues/machine.hpp"
 #include "gateway/event_loop.hpp"
 #include "gateway/market/exchange_read.hpp"
 #include "gateway/market/exchange_route.hpp"
@@ -29,7 +29,7 @@ using read_answers = std::vector<std::pair<on_read, read_result>>;
 
 /// One connection to an exchange, from its dial to its end, with the protocol on it. It keeps itself alive, and gathers
 /// what it hears for its owner. It ends with the first of its sockets.
-class exchange_connection final : private venues::outbox {
+class exchange_connection final : private session::runner_listener {
 public:
   static constexpr std::chrono::seconds query_deadline{10};
   /// Of reads that a proxy's address is charged for. A heartbeat waits behind no more than these.
@@ -90,18 +90,16 @@ public:
   [[nodiscard]] bool is_ending() const noexcept { return is_ending_; }
 
 private:
-  struct lane_socket;
+  [[nodiscard]] session::runner_tools tools();
+  bool on_dialed() override;
 
-  void on_lane_open();
-  void on_lane_frame(const lane_socket& from);
-  void note_exchange_time();
-  void on_lane_closed(const net::close_info& info);
-  void send(venues::lane to, std::string_view frame) override;
-  void emit(const venues::event& happened) override;
-  bool ask(const venues::http_request& request) override;
+  void on_input(const session::runner_input& input) override { frame_ = input.frame; }
+
+  void on_settled(const session::runner_input& input) override;
+  void on_event(const venues::event& happened) override;
   bool may_spend(const venues::credits& cost) override;
-  void close(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override;
-
+  void on_give_up(venues::give_up why, std::string_view text, std::chrono::milliseconds retry_after) override;
+  void on_closed(const net::close_info& info) override;
   void take_answer(const venues::event& happened);
 
   const event_loop& loop_;
@@ -111,9 +109,7 @@ private:
   std::function<void()> on_input_;
   session::spender spending_;
   silence_watch silence_;
-  std::unique_ptr<venues::machine> machine_;
-  std::vector<std::unique_ptr<lane_socket>> sockets_; // by lane
-  std::size_t opened_ = 0;
+  session::machine_runner runner_;
   std::string_view frame_; // that is being read
   std::map<venues::request_id, on_read> asked_;
   read_answers answers_;

@@ -2,7 +2,7 @@
 
 #include "actors/egress/way.hpp"
 #include "actors/session/from_config.hpp"
-#include "actors/session/http_calls.hpp"
+#include "actors/session/socket_makers.hpp"
 
 #include <algorithm>
 
@@ -40,20 +40,10 @@ egress::address_guard::ask_maker exchange_route::maker_of(const venues::http_req
   };
 }
 
-bool exchange_route::ask(const venues::http_request& request, on_answer done) {
-  if (!loop_->ask_http || requests_->size() >= venues::http_requests_max)
-    return false;
-  // Posted, so that a request is not destroyed inside its own callback.
-  auto finish = [loop = loop_, table = std::weak_ptr{requests_}, id = request.request,
-                 done = std::move(done)](net::http_outcome outcome) {
-    loop->post([table, done, answer = session::answer_of(id, std::move(outcome))] {
-      if (const auto open = table.lock(); open && open->erase(answer.request) != 0)
-        done(answer);
-    });
-  };
-  (*requests_)[request.request] =
-      guard_.ask(loop_->post_after, maker_of(request), {}, std::move(finish), request.weight);
-  return true;
+std::unique_ptr<net::http_ask> exchange_route::call(const venues::http_request& request,
+                                                    std::function<bool()> may_write,
+                                                    egress::address_guard::on_outcome done) const {
+  return guard_.ask(loop_->post_after, maker_of(request), std::move(may_write), std::move(done), request.weight);
 }
 
 } // namespace cafnode::gateway

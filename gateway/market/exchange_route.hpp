@@ -15,8 +15,6 @@ namespace cafnode::gateway {
 /// the same bans.
 class exchange_route {
 public:
-  using on_answer = std::function<void(const venues::http_answer&)>;
-
   /// `way` is null for a direct dial, and `trust` without TLS.
   exchange_route(const event_loop& loop, const source_spec& spec, std::shared_ptr<egress::way> way,
                  std::shared_ptr<net::tls_source> trust);
@@ -31,15 +29,11 @@ public:
 
   [[nodiscard]] std::unique_ptr<net::ws_link> link(const venues::lane_spec& lane, net::ws_link_handler& handler) const;
 
-  /// False while `venues::http_requests_max` are under way. `done` is called once and later, unless the request is
-  /// dropped.
-  [[nodiscard]] bool ask(const venues::http_request& request, on_answer done);
-
-  void drop_requests() { requests_ = std::make_shared<request_table>(); }
+  [[nodiscard]] std::unique_ptr<net::http_ask> call(const venues::http_request& request,
+                                                    std::function<bool()> may_write,
+                                                    egress::address_guard::on_outcome done) const;
 
 private:
-  using request_table = std::map<venues::request_id, std::unique_ptr<net::http_ask>>;
-
   [[nodiscard]] egress::address_guard::ask_maker maker_of(const venues::http_request& request) const;
 
   const event_loop* loop_;
@@ -48,7 +42,6 @@ private:
   std::shared_ptr<egress::way> way_;
   std::shared_ptr<net::tls_source> trust_;
   egress::address_guard guard_;
-  std::shared_ptr<request_table> requests_ = std::make_shared<request_table>();
 };
 
 } // namespace cafnode::gateway

@@ -7,6 +7,8 @@ import sys
 import time
 import traceback
 
+import conformance_accounts  # noqa: F401
+import conformance_answers  # noqa: F401
 import conformance_cancels  # noqa: F401
 import conformance_denials  # noqa: F401
 import conformance_failures  # noqa: F401

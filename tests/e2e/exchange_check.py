@@ -208,6 +208,21 @@ def the_doctor_and_init_know_each_venue(binaries, _):
             expect(written in (folder / "cluster.yaml").read_text(), f"init has written no entry of {venue}")
 
 
+def a_slow_exchange_gets_settings_that_fit(binaries, _):
+    with Trial(binaries, "bybit-linear", orders_per_second=20, has_trade_socket=False) as trial:
+        trial.fault("query_lag", params={"ms": 1200})
+        trial.expect_failed(0)
+        proposed = trial.report["proposed_settings"]
+        expect(proposed["rate.matching.per_second"] == "20" and 2 < int(proposed["orders.query_lag"][:-1]) <= 8,
+               f"it proposes {proposed}")
+
+
+def a_mute_stream_is_found(binaries, _):
+    with Trial(binaries, "binance") as trial:
+        trial.fault("lose_events")
+        expect("mute" in trial.expect_failed(1, "stream", "stream_lag")["stream_lag"]["message"], "it is not named")
+
+
 if __name__ == "__main__":
     skip_without_proxies()
     check("exchange_check", [all_holds_at_bybit, all_holds_at_the_other_markets, what_bybit_does_otherwise_fails,
@@ -215,4 +230,5 @@ if __name__ == "__main__":
                              no_order_is_left_behind_unsaid, an_order_that_its_cancel_overtakes_is_cancelled_too,
                              it_stops_before_what_is_not_meant, what_okx_does_otherwise_fails,
                              what_binance_does_otherwise_fails, binances_countdown_is_seen_to_fire_or_missed,
-                             everything_goes_through_the_proxy, the_doctor_and_init_know_each_venue])
+                             everything_goes_through_the_proxy, the_doctor_and_init_know_each_venue,
+                             a_slow_exchange_gets_settings_that_fit, a_mute_stream_is_found])

@@ -223,7 +223,7 @@ bool admission_queue::is_editable(std::uint64_t intent) const {
   if (which != nullptr && !which->traded.is_zero() && which->traded >= which->report.amount)
     return false;
   return which != nullptr && which->standing == orders::standing::open && which->is_known() && !which->edit &&
-         !in_flight_.has(in_flight_table::kind::edit, intent);
+         !in_flight_.has(in_flight_table::kind::edit, intent) && !core_.being_replaced.contains(which->report.label);
 }
 
 void admission_queue::review(const std::vector<std::uint64_t>& changed) {
@@ -487,6 +487,12 @@ void admission_queue::send(std::uint64_t intent, risk_check::preview& seen) {
       label, {change.amount, change.price, change.valid_until_ms}, cleared.evidence, cleared.block});
   risk_.written(std::move(cleared));
   auto done = [this, intent, edit = std::move(edit)](order_outcome&& answer) mutable {
+    const bool takes_no_more = answer.code != 0 && answer.code == core_.context.config.traits.edits_spent_code;
+    if (takes_no_more && !std::exchange(edit.replaces_order, true) && is_editable(intent) && cancels_.replace(intent)) {
+      edit.until = core_.now().steady + order_wait_max;
+      expires_ = std::min(expires_, edit.until);
+      return edits_.put_back(intent, std::move(edit)); // the order is placed again with these terms
+    }
     if (edit.is_early)
       make_early(core_, intent, answer);
     edit.answer(answer);

@@ -333,6 +333,28 @@ void cancel_queue::send(orders::errand task, bool by_user) {
   in_flight_.send(std::move(request), std::move(command));
 }
 
+bool cancel_queue::replace(std::uint64_t intent) {
+  const auto& one = *core_.find_live(intent);
+  const auto order = one.latest().report;
+  if (one.asked.after_loss != orders::after_loss::restore || one.attempts.size() >= orders::label_shape::attempts_max ||
+      !core_.is_live || !has_room() || !core_.context.can_write(orders::features::loss_windows) ||
+      core_.policy.admit_cancel(true, core_.now().steady, core_.charge_of(venues::endpoint_cancel, intent)) !=
+          gate_verdict::pass)
+    return false;
+  const auto now_ms = core_.context.exchange.ms(core_.now());
+  if (!CAFNODE_MUTANT(replacement_unrecorded))
+    core_.apply(
+        orders::command::label_cancelled{order.label, now_ms - label_cancel_early_ms, now_ms + label_cancel_late_ms});
+  core_.being_replaced.insert(order.label);
+  const auto done = [this, intent, label = order.label](const order_outcome& said) {
+    core_.being_replaced.erase(label);
+    finish_try(intent, said);
+  };
+  in_flight_.send({in_flight_table::kind::cancel, order.label, intent, true, done},
+                  {0, cancel_by_id{order.order_id, order.instrument, order.label}});
+  return true;
+}
+
 void cancel_queue::finish_try(std::uint64_t intent, const order_outcome& said) {
   if (is_unconfirmed(intent)) {
     const auto& which = core_.find_live(intent)->latest();

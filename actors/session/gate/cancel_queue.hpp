@@ -37,6 +37,9 @@ public:
   void begin();
   /// Sends a cancel that the policy has admitted. `by_user`: it need not wait for the log of a pool.
   void send(orders::errand task, bool by_user);
+
+  /// Cancels an open order so that it counts as lost, and is placed again. False: that cannot be done now.
+  [[nodiscard]] bool replace(std::uint64_t intent);
   /// Whether the cap on cancels in flight leaves room for another.
   [[nodiscard]] bool has_room() const noexcept;
 

@@ -27,11 +27,14 @@ void edit_echoes::note_edit(const orders::attempt* known) {
   if (known == nullptr || !known->edit)
     return;
   doubted_.erase(known->report.label);
-  if (known->standing != orders::standing::in_doubt)
-    return;
+  if (known->standing == orders::standing::in_doubt)
+    remember(*known);
+}
+
+void edit_echoes::remember(const orders::attempt& edited) {
   if (doubted_.size() == replaced_max)
     doubted_.erase(doubted_.begin());
-  doubted_.emplace(known->report.label, doubted_edit{known->edit->price, known->clear_from_ms});
+  doubted_.insert_or_assign(edited.report.label, doubted_edit{edited.edit->price, edited.clear_from_ms});
 }
 
 bool edit_echoes::shows_last_edit(const venues::order_report& news) const {

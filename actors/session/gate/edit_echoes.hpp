@@ -25,6 +25,8 @@ public:
 
   /// Before a report of this order is taken. The price of an edit in doubt is remembered until the next edit.
   void note_edit(const orders::attempt* known);
+  /// Remembers the price of its edit so.
+  void remember(const orders::attempt& edited);
 
   /// Whether the report has that price: queries that lag may show an edit only after it was given up.
   [[nodiscard]] bool shows_last_edit(const venues::order_report& news) const;

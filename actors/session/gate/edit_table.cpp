@@ -36,6 +36,12 @@ void edit_table::inherit() {
 void edit_table::put(std::uint64_t intent, const edit_order& wanted, caf::response_promise promise,
                      base::time_point until) {
   auto& [edit, had_amount, had_price] = waiting_[intent];
+  // A client that has moved repeats its edit, and either copy may come first. Both get the answer.
+  if (edit.promises.size() == 1 && edit.amount == wanted.amount && edit.price == wanted.price) {
+    edit.until = until;
+    edit.is_early = edit.is_early && wanted.is_early;
+    return edit.promises.push_back(std::move(promise));
+  }
   const bool keeps_amount = edit.amount && !wanted.amount;
   const bool keeps_price = edit.price && !wanted.price;
   const bool replaces_newest = !(keeps_amount && had_amount) && !(keeps_price && had_price);
@@ -59,6 +65,20 @@ void edit_table::put(std::uint64_t intent, const edit_order& wanted, caf::respon
   edit.promises.push_back(std::move(promise));
   had_amount = wanted.amount.has_value();
   had_price = wanted.price.has_value();
+}
+
+void edit_table::put_back(std::uint64_t intent, waiting_edit older) {
+  auto* newer = find(intent);
+  if (newer == nullptr) {
+    auto& [edit, had_amount, had_price] = waiting_[intent];
+    had_amount = older.amount.has_value();
+    had_price = older.price.has_value();
+    edit = std::move(older);
+    return;
+  }
+  newer->amount = newer->amount ? newer->amount : older.amount;
+  newer->price = newer->price ? newer->price : older.price;
+  older.answer(refusal_of(refusal_reason::superseded, "a newer edit of this order carries it along"));
 }
 
 waiting_edit* edit_table::find(std::uint64_t intent) {

@@ -15,7 +15,8 @@ struct waiting_edit {
   base::time_point until = base::time_point::max();
   /// The newest request, and before it at most one older whose amount or price it carries along.
   std::vector<caf::response_promise> promises;
-  bool is_early = false; // all of these are
+  bool is_early = false;       // all of these are
+  bool replaces_order = false; // the order takes no more edits, and is cancelled for this one
 
   void answer(const order_outcome& with);
 };
@@ -33,6 +34,9 @@ public:
 
   /// Merges the request into what waits for that order. An older request whose every field is replaced is refused.
   void put(std::uint64_t intent, const edit_order& wanted, caf::response_promise promise, base::time_point until);
+
+  /// An edit that was taken waits again. If a newer one waits, that carries its terms along.
+  void put_back(std::uint64_t intent, waiting_edit older);
 
   [[nodiscard]] waiting_edit* find(std::uint64_t intent);
   [[nodiscard]] std::optional<waiting_edit> take(std::uint64_t intent);

@@ -118,8 +118,10 @@ void in_flight_table::send(request what, order_command command) {
   if (const auto* edit = std::get_if<venues::edit_request>(&command.what)) {
     added.amount = edit->amount;
     added.price = edit->price;
-    if (const auto* known = core_.book().find_attempt(added.what.label))
+    if (const auto* known = core_.book().find_attempt(added.what.label)) {
       added.updated_ms = known->report.updated_ms;
+      added.is_idle = known->report.amount == edit->amount && known->report.price == edit->price;
+    }
   }
   if (!waits || barrier_.is_durable(added.record))
     return leave(std::move(command), nullptr);
@@ -215,20 +217,55 @@ bool in_flight_table::take(const order_news& news) {
   } else if (const auto* accepted = std::get_if<venues::order_accepted>(&news.what)) {
     settle_accepted(remove(at), *accepted);
   } else if (const auto* failed = std::get_if<venues::request_failed>(&news.what)) {
-    if (!may_have_cancelled(what, *failed)) {
-      settle_failed(remove(at), *failed);
-      return true;
-    }
-    core_.apply(orders::command::edit_settled{what.label});
-    writer_.doubt(what.label, failed->text);
-    at->second.refusal = *failed;
+    take_failure(at, *failed);
+  }
+  return true;
+}
+
+void in_flight_table::take_failure(table::iterator at, const venues::request_failed& failed) {
+  const auto& what = at->second.what;
+  const auto* known = what.kind == kind::edit && failed.is_unlisted ? core_.book().find_attempt(what.label) : nullptr;
+  // A larger amount holds its room under the position limit until it is proven that the edit cannot come any more.
+  const bool is_asked_about =
+      known != nullptr && !known->is_over() && at->second.amount <= known->report.amount && core_.is_live;
+  if (!is_asked_about && !may_have_cancelled(what, failed))
+    return settle_failed(remove(at), failed);
+  writer_.look_up_after_edit(what.label, failed.text);
+  at->second.refusal = failed;
+  if (!is_asked_about) {
     // A label stays for as long as its order seems to live: a query that lags still shows it as open.
     std::erase_if(core_.context.crossing_edits,
                   [this](const auto& label) { return core_.find_live(core_.book().number_of(label)) == nullptr; });
     core_.context.crossing_edits.insert(what.label);
-    await_report(at);
   }
-  return true;
+  await_report(at);
+}
+
+bool in_flight_table::is_change(const order_news& news) const {
+  const bool is_done = std::holds_alternative<venues::order_accepted>(news.what) ||
+                       std::holds_alternative<venues::order_acknowledged>(news.what);
+  const auto at = is_done ? open_.find(news.token) : open_.end();
+  return at != open_.end() && !at->second.is_idle;
+}
+
+void in_flight_table::take(const venues::order_updated& updated) {
+  const auto& news = updated.order;
+  if ((!updated.confirms_edit && !core_.context.config.traits.clamps_edits) || news.lacks != 0)
+    return;
+  for (auto& [token, one] : open_) {
+    const bool is_its_edit = one.what.kind == kind::edit && one.left && one.what.label == news.label;
+    const auto* known = is_its_edit ? core_.book().find_attempt(news.label) : nullptr;
+    if (known == nullptr || !known->edit || (news.amount == one.amount && news.price == one.price))
+      continue;
+    const auto [low, high] = std::minmax(known->report.price, one.price);
+    const bool is_clamped =
+        news.updated_ms > one.updated_ms && news.amount == one.amount && low < news.price && news.price < high;
+    if (updated.confirms_edit || is_clamped) {
+      one.amount = news.amount;
+      one.price = news.price;
+      one.has_other_terms = true;
+    }
+  }
 }
 
 void in_flight_table::take(const venues::edit_failed& failed) {
@@ -395,6 +432,8 @@ void in_flight_table::await_report(table::iterator at) {
 void in_flight_table::settle_reported() {
   for (auto next = open_.begin(); awaiting_reports_ > 0 && next != open_.end();) {
     const auto at = next++;
+    if (at->second.awaits_report && std::exchange(at->second.has_other_terms, false))
+      core_.apply(orders::command::edit_settled{at->second.what.label});
     if (auto answer = at->second.awaits_report ? reported(at->second) : std::nullopt) {
       auto one = remove(at);
       finish(one, std::move(*answer));
@@ -405,10 +444,14 @@ void in_flight_table::settle_reported() {
 /// What the exchange has said of the order since, if that tells what became of the request.
 std::optional<order_outcome> in_flight_table::reported(const entry& one) const {
   const auto& what = one.what;
-  auto answer = outcome_of(core_.book(), what.intent, what.label, one.refusal ? outcome::refused : outcome::done);
+  const auto order = one.refusal && one.refusal->is_unlisted ? core_.book().find(what.intent) : std::nullopt;
+  const bool was_carried_out =
+      order && order->latest().report.amount == one.amount && order->latest().report.price == one.price;
+  const bool is_refused = one.refusal && !was_carried_out;
+  auto answer = outcome_of(core_.book(), what.intent, what.label, is_refused ? outcome::refused : outcome::done);
   answer.sent = was_sent::yes;
-  if (one.refusal) {
-    answer.reason = reason_of(*one.refusal);
+  if (is_refused) {
+    answer.reason = one.refusal->is_unlisted ? refusal_reason::exchange_refused : reason_of(*one.refusal);
     answer.code = one.refusal->code;
     answer.text = one.refusal->text;
   }

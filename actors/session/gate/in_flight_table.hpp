@@ -34,6 +34,11 @@ public:
   bool take(const order_news& news);
   /// The edit under way of that order has failed.
   void take(const venues::edit_failed& failed);
+  /// The stream tells of an order, before the ledger has that. It may confirm an edit with other terms than its own.
+  void take(const venues::order_updated& updated);
+
+  /// Whether this answers a request of this table that has changed an order.
+  [[nodiscard]] bool is_change(const order_news& news) const;
 
   /// Ends the requests that were only acknowledged, and whose effect the exchange has reported since.
   void settle_reported();
@@ -56,7 +61,7 @@ private:
     request what;
     std::optional<base::time_point> left{};
     bool awaits_report = false;                      // it is answered, but not what became of the order
-    std::optional<venues::request_failed> refusal{}; // of an edit that may have cancelled the order
+    std::optional<venues::request_failed> refusal{}; // of an edit that may have cancelled or changed the order
     process::timer report_timer{};
     std::uint64_t record = 0; // that plans it
     rate_slot slot{};
@@ -64,6 +69,8 @@ private:
     base::numeric price{};
     std::int64_t updated_ms = 0;         // of the order, as known before the edit
     std::optional<order_command> held{}; // until its record is committed
+    bool is_idle = false;                // an edit to the terms that the order has
+    bool has_other_terms = false;        // `amount` and `price` are what the exchange has made of the edit
   };
 
   using table = std::map<std::uint64_t, entry>;
@@ -76,6 +83,7 @@ private:
   void settle_relayed(entry one, const order_news& news);
   void settle_accepted(entry one, const venues::order_accepted& accepted);
   void settle_failed(entry one, const venues::request_failed& failed);
+  void take_failure(table::iterator at, const venues::request_failed& failed);
   void await_report(table::iterator at);
   void give_up_report(table::iterator at, std::string_view why);
   [[nodiscard]] std::optional<order_outcome> reported(const entry& one) const;

@@ -317,6 +317,13 @@ void ledger_writer::doubt(const std::string& label, const std::string& why) {
     core_.context.notify(fact::order_in_doubt{label}, core_.now(), why);
 }
 
+void ledger_writer::look_up_after_edit(const std::string& label, const std::string& why) {
+  if (const auto* known = core_.book().find_attempt(label); known != nullptr && known->edit)
+    echoes_.remember(*known);
+  core_.apply(orders::command::edit_settled{label});
+  doubt(label, why);
+}
+
 void ledger_writer::note_error(const std::string& label, const venues::request_failed& failed) {
   const bool is_duplicate = failed.disposition == venues::disposition::duplicate;
   const auto text = std::string{is_duplicate ? orders::label_taken_note : ""} + failed.text.substr(0, 200);
@@ -373,6 +380,10 @@ void ledger_writer::conclude(const orders::command::any& proven) {
     give_up(core_.book().number_of(sent->report.label),
             "its connection has logged in with another client id since this order was sent, and does not find it: it "
             "is not placed again; look for it on the account of the id before");
+  const auto* forgotten = std::get_if<orders::command::forgotten>(&proven);
+  if (const auto end = forgotten != nullptr ? cancels_.end_by_timer(forgotten->label) : std::nullopt;
+      end && learn(*end, "proof"))
+    return;
   const auto taken = core_.apply(proven);
   const auto one = taken.changed ? core_.book().find(taken.intent) : std::nullopt;
   if (!one)

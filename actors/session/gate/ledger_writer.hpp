@@ -18,6 +18,9 @@ public:
   void learn_edited(const venues::order_report& report);
   void learn(const venues::fill_report& fill);
   void doubt(const std::string& label, const std::string& why);
+  /// The exchange has answered an edit with an error. The next query says what the order is, without a wait for the
+  /// edit's deadline.
+  void look_up_after_edit(const std::string& label, const std::string& why);
   /// The exchange answered a new order with an error that does not say whether it was placed.
   void note_error(const std::string& label, const venues::request_failed& failed);
   /// Raises the alarm for a query that the exchange refuses for good. `label` may be empty.

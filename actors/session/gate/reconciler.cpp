@@ -17,7 +17,13 @@ namespace {
 
 /// The gate looks in steps, and must not miss one by a moment.
 constexpr std::chrono::milliseconds poll_margin{500};
+/// After a stall of this process, the reports may be waiting in the socket.
+constexpr std::chrono::seconds last_look_after{1};
 constexpr std::chrono::minutes absence_watched_for{10};
+
+bool trusts_stream() noexcept {
+  return CAFNODE_MUTANT(stream_trusted);
+}
 
 bool may_prove_wrongly(const gate_core& core) {
   const auto& proof = core.context.config.care.proof;
@@ -300,7 +306,7 @@ void reconciler::doubt_unlisted(const venues::orders_listed& orders) {
 
 void reconciler::take_unasked(const order_news& news) {
   if (news.token == 0) {
-    stream_.heard();
+    stream_.heard(core_.context.last_token);
     stream_doubted_ = false;
   }
   if (const auto* updated = std::get_if<venues::order_updated>(&news.what); updated && !CAFNODE_MUTANT(stream_unheard))
@@ -309,6 +315,34 @@ void reconciler::take_unasked(const order_news& news) {
     writer_.learn(filled->fill);
   else if (const auto* accepted = std::get_if<venues::order_accepted>(&news.what))
     writer_.learn(accepted->order, "answer to an earlier gate");
+}
+
+void reconciler::expect_report(std::uint64_t token) {
+  stream_.answered(token, core_.now().steady);
+  if (!watches_reports_ && !trusts_stream())
+    watch_reports(false);
+}
+
+void reconciler::watch_reports(bool is_last_look) {
+  const auto& context = core_.context;
+  const auto at = core_.now().steady;
+  const auto due = core_.is_live && core_.can_cancel ? stream_.report_due() : std::nullopt;
+  watches_reports_ = due && (at < *due || !is_last_look);
+  if (watches_reports_)
+    report_timer_ = core_.self.after(at < *due ? *due - at : last_look_after,
+                                     [this, is_due = at >= *due] { watch_reports(is_due); });
+  if (watches_reports_ || !due)
+    return;
+  stream_.forget_requests();
+  const std::string text =
+      "the exchange answers requests for orders, and its stream reports none of them: fills are known late";
+  const bool again = std::exchange(stream_doubted_, true);
+  context.notify(fact::private_stream_silent{again}, core_.now(), text);
+  // Where a new connection costs the orders, it waits until a query shows that the stream has hidden something.
+  if (again && !context.config.traits.end_with_connection)
+    return process::tell(core_.self, context.client, private_stream_muted{text, true});
+  core_.care.list_again(at);
+  core_.attend();
 }
 
 /// Null: each connection asks by itself.
@@ -327,7 +361,7 @@ bool reconciler::check_stream() {
     process::tell(core_.self, context.client, private_stream_muted{text, std::exchange(stream_doubted_, true)});
     return false;
   }
-  if ((core_.book().open_count() == 0 && at >= watches_until_) || CAFNODE_MUTANT(stream_trusted))
+  if ((core_.book().open_count() == 0 && at >= watches_until_) || trusts_stream())
     return false;
   auto* poll = shared_poll();
   const auto* login = context.outside.logins.get();

@@ -29,6 +29,9 @@ public:
   /// What the stream tells, and answers to an earlier gate.
   void take_unasked(const order_news& news);
 
+  /// A request has changed an order, so the stream has to speak.
+  void expect_report(std::uint64_t token);
+
   /// Checks that the stream keeps nothing to itself. True: there is work.
   [[nodiscard]] bool check_stream();
 
@@ -38,6 +41,7 @@ public:
 
 private:
   bool conclude_proven();
+  void watch_reports(bool is_last_look);
   void ask_questions();
   void cancel_unwanted();
   void answered(const orders::errand& asked, const order_news& news);
@@ -60,6 +64,8 @@ private:
   stream_watch stream_;
   bool stream_doubted_ = false; // found muted, and it has not spoken since
   process::timer timer_;
+  process::timer report_timer_;
+  bool watches_reports_ = false;
 };
 
 } // namespace cafnode::session::gate

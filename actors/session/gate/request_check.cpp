@@ -15,7 +15,7 @@ refusal_reason broken_rule(const session_context& context, const std::string& in
   const auto table = context.outside.instruments ? context.outside.instruments->table() : nullptr;
   const auto* rules = table ? table->find(instrument) : nullptr;
   const auto is_told = [&text](const std::optional<std::string>& wrong) { return wrong && text.starts_with(*wrong); };
-  if (amount <= base::numeric{} || amount > orders::order_amount_max ||
+  if (amount <= base::numeric{} || amount > orders::order_amount_max || text.starts_with("amount ") ||
       (rules != nullptr &&
        (is_told(orders::wrong_amount(*rules, amount)) || is_told(orders::wrong_value(*rules, amount, price)))))
     return refusal_reason::bad_amount;

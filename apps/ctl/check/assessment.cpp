@@ -1,6 +1,7 @@
 #include "apps/ctl/check/assessment.hpp"
 
 #include "actors/orders/number_rules.hpp"
+#include "actors/session/stream_watch.hpp"
 #include "conf/loopback.hpp"
 #include "conf/venue_profile.hpp"
 #include "runtime/base/spelling.hpp"
@@ -38,27 +39,78 @@ assessment assess_clock(const clock_sample& sample) {
                       offset > 0 ? "behind" : "ahead of", doubt, is_off ? ": synchronize it" : "")};
 }
 
+namespace {
+
+/// A quiet moment shows the best case, so a limit should be several times what was seen.
+constexpr int margin_factor = 4;
+
+std::vector<proposal> with_margin(const char* key, std::chrono::milliseconds seen,
+                                  std::chrono::milliseconds configured) {
+  const auto wanted = std::min(std::chrono::ceil<std::chrono::seconds>(margin_factor * seen), std::chrono::seconds{30});
+  if (margin_factor * seen <= configured || wanted <= configured)
+    return {};
+  return {{key, fmt::format("{}s", wanted.count())}};
+}
+
+} // namespace
+
+assessment assess_answer_time(std::chrono::milliseconds longest, const conf::order_config& configured) {
+  auto proposals = with_margin("orders.answer_deadline", longest, configured.answer_deadline);
+  std::ranges::move(with_margin("orders.valid_for", longest, configured.valid_for), std::back_inserter(proposals));
+  return {longest < configured.answer_deadline ? verdict::held : verdict::failed,
+          fmt::format("requests for orders were answered within {} ms; orders.answer_deadline is {} ms",
+                      longest.count(), configured.answer_deadline.count()),
+          std::move(proposals)};
+}
+
+assessment assess_stream_lag(const order_times& times) {
+  if (!times.report)
+    return {verdict::failed, "the account's stream is mute, so fills would be known late: look at url.private, and at "
+                             "the key's permissions"};
+  const auto behind = std::max(*times.report - times.answer.value_or(*times.report), std::chrono::milliseconds{0});
+  return {behind < session::stream_watch::lag_max ? verdict::held : verdict::failed,
+          fmt::format("the stream was {} ms behind the answers; a node allows {} s", behind.count(),
+                      session::stream_watch::lag_max.count())};
+}
+
+assessment assess_list_order(std::span<const venues::order_report> closed) {
+  if (closed.size() < 2)
+    return {verdict::not_checked, "it takes two closed orders"};
+  for (const auto time : {&venues::order_report::created_ms, &venues::order_report::updated_ms})
+    if (std::ranges::is_sorted(closed, std::greater{}, time) || std::ranges::is_sorted(closed, std::less{}, time))
+      return {verdict::held, fmt::format("{} closed orders come in the order of their times", closed.size())};
+  return {verdict::failed, "the closed orders are sorted neither by their creation nor by their end"};
+}
+
 assessment assess_lag(std::span<const lag_sample> samples, std::chrono::milliseconds allowed) {
   if (samples.empty())
     return {verdict::not_checked, "no order was placed"};
   const auto missed = std::ranges::max(samples, {}, &lag_sample::missed_until).missed_until;
   if (missed > allowed)
-    return {verdict::failed, fmt::format("a query was {} ms behind, and orders.query_lag is {} ms: raise it",
-                                         missed.count(), allowed.count())};
+    return {verdict::failed,
+            fmt::format("a query was {} ms behind, and orders.query_lag is {} ms: raise it", missed.count(),
+                        allowed.count()),
+            with_margin("orders.query_lag", missed, allowed)};
   if (const auto open = std::ranges::find_if(samples, [](const lag_sample& each) { return !each.seen_by; });
       open != samples.end())
     return {verdict::not_checked, "a query did not end: " + open->failure};
   return {verdict::held,
           fmt::format("queries were {} to {} ms behind; orders.query_lag is {} ms", missed.count(),
-                      std::ranges::max(samples, {}, &lag_sample::seen_by).seen_by->count(), allowed.count())};
+                      std::ranges::max(samples, {}, &lag_sample::seen_by).seen_by->count(), allowed.count()),
+          with_margin("orders.query_lag", missed, allowed)};
 }
 
-assessment assess_limit(std::int64_t told, std::int64_t configured) {
+assessment assess_limit(std::int64_t told, std::int64_t configured, std::chrono::milliseconds window) {
   if (told == 0)
     return {verdict::not_checked, "the exchange did not tell its limit"};
+  std::vector<proposal> proposals;
+  if (const auto per_second = told * 1000 / window.count();
+      per_second > 0 && per_second != configured * 1000 / window.count())
+    proposals.push_back({"rate.matching.per_second", std::to_string(per_second)});
   return {told < configured ? verdict::failed : verdict::held,
           fmt::format("the exchange allows {} new orders, and rate.matching.per_second makes it {}{}", told, configured,
-                      told < configured ? ": lower it" : "")};
+                      told < configured ? ": lower it" : ""),
+          std::move(proposals)};
 }
 
 assessment assess_refusal(const std::optional<venues::request_failed>& failure, bool is_expected, bool is_in_book) {

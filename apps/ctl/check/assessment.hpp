@@ -15,9 +15,16 @@ enum class verdict : std::uint8_t { held, failed, not_checked };
 
 [[nodiscard]] std::string_view to_string(verdict of) noexcept;
 
+/// A key of the exchange's entry, and a value that fits what was measured.
+struct proposal {
+  std::string key;
+  std::string value;
+};
+
 struct assessment {
   exchange_check::verdict verdict = verdict::not_checked;
   std::string message;
+  std::vector<proposal> proposals{};
 };
 
 /// How long one query was behind, counted from the answer to the request that it was to show.
@@ -38,11 +45,22 @@ struct clock_sample {
   }
 };
 
+/// The longest times from sending an order, an edit or a cancel. None: that never came.
+struct order_times {
+  std::optional<std::chrono::milliseconds> answer;
+  std::optional<std::chrono::milliseconds> report; // by the stream
+};
+
+[[nodiscard]] assessment assess_answer_time(std::chrono::milliseconds longest, const conf::order_config& configured);
+[[nodiscard]] assessment assess_stream_lag(const order_times& times);
+/// Of a page of closed orders. A page that is not sorted by time need not have the latest ones.
+[[nodiscard]] assessment assess_list_order(std::span<const venues::order_report> closed);
 [[nodiscard]] assessment assess_clock(const clock_sample& sample);
 [[nodiscard]] assessment assess_lag(std::span<const lag_sample> samples, std::chrono::milliseconds allowed);
 
 /// `told`: 0 if the exchange did not say.
-[[nodiscard]] assessment assess_limit(std::int64_t told, std::int64_t configured);
+[[nodiscard]] assessment assess_limit(std::int64_t told, std::int64_t configured,
+                                      std::chrono::milliseconds window = std::chrono::seconds{1});
 
 /// Of an order that the exchange must refuse for the `expected` cause. `is_in_book`: it was seen to rest or to trade.
 [[nodiscard]] assessment assess_refusal(const std::optional<venues::request_failed>& failure, bool is_expected,

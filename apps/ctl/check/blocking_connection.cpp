@@ -1,6 +1,6 @@
 #include "apps/ctl/check/blocking_connection.hpp"
 
-#include "actors/egress/venue_bans.hpp"
+#include "actors/egress/ban.hpp"
 #include "actors/session/machine_settings.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -17,9 +17,13 @@ bool blocking_connection::open(venues::machine_config config, base::duration wit
   end_ = {};
   replies_.clear();
   config.nonce_seed = static_cast<std::uint64_t>(settings_.clock.now().wall.time_since_epoch().count());
+  auto recorder = settings_.recording
+                      ? std::make_unique<session::recording::recorder>(
+                            settings_.recording, session::venue_of(settings_.exchange).name, "check", config)
+                      : nullptr;
   runner_.emplace(io_, settings_.clock, settings_.exchange,
                   session::venue_of(settings_.exchange).make(std::move(config)),
-                  static_cast<session::runner_listener&>(*this), settings_.proxy);
+                  static_cast<session::runner_listener&>(*this), settings_.proxy, std::move(recorder));
   if (!wait([this] { return is_ready() || !end_.text.empty(); }, within))
     end_.text =
         settings_.is_interrupted() ? "interrupted" : "the exchange did not let the connection in within its time";
@@ -27,7 +31,7 @@ bool blocking_connection::open(venues::machine_config config, base::duration wit
 }
 
 venues::request_id blocking_connection::send(const sender& request) {
-  return is_ready() ? (*runner_)->call(request) : 0;
+  return is_ready() ? request(**runner_) : 0;
 }
 
 reply blocking_connection::await(venues::request_id request, base::duration within) {

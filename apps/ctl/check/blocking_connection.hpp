@@ -35,12 +35,13 @@ struct connection_settings {
   std::shared_ptr<const net::proxy_options> proxy; // null: directly
   std::function<bool()> is_interrupted;            // ends every wait
   std::function<void(const venues::event&)> on_event;
+  std::shared_ptr<session::recording::recording_file> recording; // may be null
 };
 
 /// A connection to an exchange whose calls wait for their outcome. One thread.
 class blocking_connection final : private session::runner_listener {
 public:
-  using sender = std::function<venues::request_id(venues::machine&, base::moment, venues::outbox&)>;
+  using sender = std::function<venues::request_id(session::machine_runner&)>;
 
   explicit blocking_connection(connection_settings settings) : settings_{std::move(settings)} {}
 

@@ -28,8 +28,8 @@ assessment check_book_chain(const check_settings& settings) {
       changes += book->snapshot ? 0 : 1;
     }
   };
-  blocking_connection feed{
-      {settings.exchange, settings.clock, settings.proxy, [&settings] { return settings.interruptions() > 0; }, count}};
+  blocking_connection feed{{settings.exchange, settings.clock, settings.proxy,
+                            [&settings] { return settings.interruptions() > 0; }, count, settings.recording}};
   if (!feed.open(feed_config_of(settings, venues::market_feed::book),
                  settings.exchange.connect.deadline + settings.timeout))
     return {verdict::failed, feed.end().text};

@@ -16,24 +16,12 @@ using namespace std::chrono_literals;
 constexpr auto late_window = 500ms;
 constexpr auto late_by = 1500ms;
 
-/// Keeps the frames of one call for later.
-class frame_holder final : public venues::outbox {
-public:
-  void send(venues::lane to, std::string_view frame) override { frames.emplace_back(to, frame); }
-
-  void emit(const venues::event&) override {}
-
-  void close(venues::give_up, std::string_view, std::chrono::milliseconds) override {}
-
-  std::vector<std::pair<venues::lane, std::string>> frames;
-};
-
 } // namespace
 
 check_session::check_session(check_settings settings)
     : settings_{std::move(settings)},
       connection_{{settings_.exchange, settings_.clock, settings_.proxy, [this] { return is_interrupted(); },
-                   [this](const venues::event& happened) { on_event(happened); }}} {
+                   [this](const venues::event& happened) { on_event(happened); }, settings_.recording}} {
   settings_.login.channels.clear();
   settings_.login.query_deadline = settings_.timeout;
   settings_.login.answer_deadline = settings_.timeout + late_window + late_by;
@@ -41,6 +29,19 @@ check_session::check_session(check_settings settings)
 
 void check_session::on_event(const venues::event& happened) {
   tracker_.note(happened);
+  const auto measure = [this](std::optional<base::time_point>& since,
+                              std::optional<std::chrono::milliseconds>& longest) {
+    if (const auto began = std::exchange(since, std::nullopt))
+      longest = std::max(longest.value_or(0ms),
+                         std::chrono::ceil<std::chrono::milliseconds>(settings_.clock.now().steady - *began));
+  };
+  if (std::holds_alternative<venues::order_accepted>(happened) ||
+      std::holds_alternative<venues::order_acknowledged>(happened))
+    measure(unanswered_since_, times_.answer);
+  else if (std::holds_alternative<venues::order_updated>(happened))
+    measure(unreported_since_, times_.report);
+  else if (std::holds_alternative<venues::request_failed>(happened))
+    unanswered_since_ = unreported_since_ = std::nullopt;
   if (const auto* told = std::get_if<venues::rate_reported>(&happened);
       told != nullptr && told->endpoint == venues::endpoint_place &&
       (told->window == 0ms || told->window == rate_window()))
@@ -71,6 +72,7 @@ bool check_session::log_in(bool cancel_on_disconnect) {
     login.cancel_after = timer_length();
   }
   tracker_.connection_lost();
+  unreported_since_.reset();
   return connection_.open(std::move(login), settings_.exchange.connect.deadline + 2 * settings_.timeout);
 }
 
@@ -82,38 +84,35 @@ std::int64_t check_session::exchange_ms() const {
   return base::to_unix_ms(settings_.clock.now().wall) + offset_ms_;
 }
 
-reply check_session::ask(const blocking_connection::sender& request) {
+reply check_session::await(const blocking_connection::sender& request) {
   constexpr int pages_max = 8; // the machine has a deadline for each
   return connection_.await(is_interrupted() ? 0 : connection_.send(request), pages_max * settings_.timeout);
 }
 
 reply check_session::ask_by_label(const std::string& label) {
-  return ask([this, &label](auto& machine, auto now, auto& out) {
-    return machine.query_label(label, settings_.instrument, now, out);
-  });
+  return ask(&venues::machine::query_label, label, settings_.instrument);
 }
 
-reply check_session::ask_timed(const blocking_connection::sender& request, clock_sample& sample) {
-  const auto take_time = [&sample](auto& machine, auto, auto&) -> venues::request_id {
-    sample.exchange_ms = machine.take_exchange_ms();
+reply check_session::ask_timed(const std::function<reply()>& request, clock_sample& sample) {
+  const auto take_time = [&sample](session::machine_runner& runner) -> venues::request_id {
+    sample.exchange_ms = runner.machine().take_exchange_ms();
     return 0;
   };
   connection_.send(take_time); // that of an earlier answer
   sample = {.asked_ms = base::to_unix_ms(settings_.clock.now().wall)};
-  auto answer = ask(request);
+  auto answer = request();
   sample.answered_ms = base::to_unix_ms(settings_.clock.now().wall);
   connection_.send(take_time);
   return answer;
 }
 
 reply check_session::read_clock(clock_sample& sample) {
-  auto listed = ask_timed(&venues::machine::list_open_orders, sample);
+  auto listed = ask_timed([this] { return ask(&venues::machine::list_open_orders); }, sample);
   if (const auto* orders = listed.as<venues::orders_listed>())
     sample.exchange_ms = std::max(sample.exchange_ms, orders->exchange_ms);
   if (sample.exchange_ms == 0 && !listed.failure) { // its lists are not dated
     const auto path = conf::profile_of(settings_.exchange.venue).time_target(settings_.exchange);
-    const auto told =
-        ask_timed([&path](auto& machine, auto now, auto& out) { return machine.read(path, "{}", now, out); }, sample);
+    const auto told = ask_timed([&] { return ask(&venues::machine::read, path, std::string_view{"{}"}); }, sample);
     if (const auto digits = told.result.find_first_of("0123456789"); digits != std::string::npos) // it has no others
       std::from_chars(told.result.data() + digits, told.result.data() + told.result.size(), sample.exchange_ms);
   }
@@ -124,6 +123,8 @@ reply check_session::read_clock(clock_sample& sample) {
 /// Half of the account's rate at most, and never a burst.
 void check_session::pace() {
   connection_.pause(next_order_at_ - settings_.clock.now().steady);
+  unanswered_since_ = settings_.clock.now().steady;
+  unreported_since_ = unreported_since_.value_or(*unanswered_since_);
   next_order_at_ = settings_.clock.now().steady + std::max(200ms, 2000ms / settings_.exchange.rate.matching_per_second);
 }
 
@@ -141,23 +142,13 @@ reply check_session::send(venues::order_request request, bool is_late) {
   pace();
   if (std::ranges::count(orders(), request.label, &tracked_order::label) == 0 && !is_interrupted())
     settings_.placing(request.label);
-  request.valid_until_ms = exchange_ms() + (is_late ? late_window : settings_.exchange.orders.valid_for).count();
-  frame_holder holder;
-  const auto id = is_interrupted() ? 0 : connection_.send([&](auto& machine, auto now, venues::outbox& out) {
-    return machine.place(request, now, is_late ? holder : out);
+  request.valid_until_ms = exchange_ms() + (is_late ? -late_by : settings_.exchange.orders.valid_for).count();
+  // A late order is signed as if it had been on its way since before its deadline.
+  const auto signed_at = settings_.clock.now() + (is_late ? -(late_window + late_by) : 0ms);
+  const auto id = is_interrupted() ? 0 : connection_.send([&](session::machine_runner& runner) {
+    return runner.call_at(signed_at, &venues::machine::place, request);
   });
-  const auto index = tracker_.sent(request, id);
-  if (!holder.frames.empty()) {
-    connection_.pause(late_window + late_by);
-    if (is_interrupted() || !connection_.is_ready())
-      tracker_.mark_over(index);
-    else
-      connection_.send([&holder](auto&, auto, auto& out) -> venues::request_id {
-        for (const auto& [lane, frame] : holder.frames)
-          out.send(lane, frame);
-        return 0;
-      });
-  }
+  tracker_.sent(request, id);
   return connection_.await(id, settings_.timeout);
 }
 
@@ -172,15 +163,13 @@ reply check_session::amend(std::size_t index, const far_order& order) {
                                     .instrument = settings_.instrument,
                                     .label = of.label,
                                     .keeps_amount = true};
-  return ask([&change](auto& machine, auto now, auto& out) { return machine.edit(change, now, out); });
+  return ask(&venues::machine::edit, change);
 }
 
 reply check_session::cancel(std::size_t index) {
   pace();
   const auto of = orders().at(index);
-  auto answer = ask([this, &of](auto& machine, auto now, auto& out) {
-    return machine.cancel_order({settings_.instrument, of.order_id, of.label}, now, out);
-  });
+  auto answer = ask(&venues::machine::cancel_order, venues::order_ref{settings_.instrument, of.order_id, of.label});
   // An order that was only acknowledged may reach the book after its cancel.
   if (answer.failure && answer.failure->disposition == venues::disposition::gone && of.was_in_book)
     tracker_.mark_over(index);

@@ -16,6 +16,7 @@ struct check_settings {
   std::chrono::milliseconds timeout;                   // of each answer
   std::function<int()> interruptions;                  // the first ends the check, the second its clean-up too
   std::function<void(std::string_view label)> placing; // before the first order with this label leaves
+  std::shared_ptr<session::recording::recording_file> recording; // may be null
 };
 
 /// The check's connection with its orders: paces and fences them, and takes them away at the end.
@@ -27,13 +28,18 @@ public:
   /// that the venue has.
   [[nodiscard]] bool log_in(bool cancel_on_disconnect);
 
-  [[nodiscard]] reply ask(const blocking_connection::sender& request);
+  /// `ask(&venues::machine::list_positions)`: waits for the answer.
+  template<class Method, class... Arguments>
+  [[nodiscard]] reply ask(Method method, const Arguments&... arguments) {
+    return await([&](session::machine_runner& runner) { return runner.call(method, arguments...); });
+  }
+
   [[nodiscard]] reply ask_by_label(const std::string& label);
 
   /// Lists the open orders, and learns the exchange's clock.
   [[nodiscard]] reply read_clock(clock_sample& sample);
 
-  /// A post-only buy, the last of `orders()`. With `is_late` it is held back until its deadline has passed.
+  /// A post-only buy, the last of `orders()`. With `is_late` its deadline has passed.
   reply place(const far_order& order, const std::string& label, bool is_late = false);
   /// The same for any order, which gets its deadline here.
   reply send(venues::order_request request, bool is_late = false);
@@ -59,13 +65,16 @@ public:
   /// On new orders in that window; 0: the exchange has told none.
   [[nodiscard]] std::int64_t limit_told() const noexcept { return limit_told_; }
 
+  [[nodiscard]] const order_times& times() const noexcept { return times_; }
+
   [[nodiscard]] blocking_connection& connection() noexcept { return connection_; }
 
   [[nodiscard]] const check_settings& settings() const noexcept { return settings_; }
 
 private:
   void on_event(const venues::event& happened);
-  reply ask_timed(const blocking_connection::sender& request, clock_sample& sample);
+  reply await(const blocking_connection::sender& request);
+  reply ask_timed(const std::function<reply()>& request, clock_sample& sample);
   void pace();
   void settle(std::size_t index);
   [[nodiscard]] std::int64_t exchange_ms() const;
@@ -77,6 +86,9 @@ private:
   std::int64_t offset_ms_ = 0;
   std::int64_t limit_told_ = 0;
   timer_span timer_due_;
+  order_times times_;
+  std::optional<base::time_point> unanswered_since_; // of the latest order request
+  std::optional<base::time_point> unreported_since_; // of the oldest that the stream has not followed
   bool is_cleaning_ = false;
 };
 

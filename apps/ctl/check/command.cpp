@@ -1,5 +1,6 @@
 #include "apps/ctl/check/command.hpp"
 
+#include "actors/session/recording/recording_file.hpp"
 #include "apps/ctl/check/procedure.hpp"
 #include "apps/ctl/check/target.hpp"
 #include "apps/ctl/output.hpp"
@@ -45,6 +46,14 @@ std::vector<std::string> advice_of(const check_report& report, const conf::excha
   return exchange_check::login_advice(exchange, failure->why == venues::give_up::refused);
 }
 
+boost::json::object proposals_of(const check_report& report) {
+  boost::json::object all;
+  for (const auto& each : report.findings)
+    for (const auto& [key, proposed] : each.outcome.proposals)
+      all[key] = proposed;
+  return all;
+}
+
 std::string report_text(const check_report& report, const conf::exchange_config& exchange, const look& how) {
   using enum exchange_check::verdict;
   std::string text;
@@ -56,6 +65,10 @@ std::string report_text(const check_report& report, const conf::exchange_config&
     text += fmt::format("{}  {:20}  {}\n", tinted(fmt::format("{:11}", word), color, how), name,
                         printable(outcome.message));
   }
+  const auto proposals = proposals_of(report);
+  text += proposals.empty() ? "" : fmt::format("\nSettings of {} that fit these results:\n", exchange.name);
+  for (const auto& each : proposals)
+    text += fmt::format("  set {} to {}\n", std::string_view{each.key()}, each.value().as_string().c_str());
   const auto advice = advice_of(report, exchange);
   text += advice.empty() ? "" : "\nWhat to look at:\n";
   for (const auto& each : advice)
@@ -80,6 +93,7 @@ std::string report_json(const check_report& report, const exchange_check::check_
                                        {"exchange", settings.exchange.name},
                                        {"instrument", printable(settings.instrument)},
                                        {"findings", std::move(findings)},
+                                       {"proposed_settings", proposals_of(report)},
                                        {"orders_left", std::move(left)},
                                        {"advice", boost::json::array(advice.begin(), advice.end())}});
 }
@@ -128,6 +142,13 @@ exit_code check_exchange(const options& chosen, const exchange_check_request& re
   if (instrument.empty())
     return fail(chosen, ctl_fault{exit_code::usage, "usage", "this market has no instrument that is always there",
                                   "name one with --instrument"});
+  std::shared_ptr<session::recording::recording_file> recording;
+  if (!request.record.empty()) {
+    auto opened = session::recording::recording_file::open(request.record);
+    if (!opened)
+      return fail(chosen, ctl_fault{exit_code::usage, "usage", opened.fault(), {}});
+    recording = std::move(opened).value();
+  }
   const auto tell = [&chosen](const std::string& line) {
     if (!chosen.as_json)
       base::write_error(printable(line) + "\n");
@@ -146,8 +167,11 @@ exit_code check_exchange(const options& chosen, const exchange_check_request& re
       instrument,
       chosen.timeout,
       [] { return int{interruptions}; },
-      [&tell](std::string_view label) { tell(fmt::format("placing the order {}", label)); }};
+      [&tell](std::string_view label) { tell(fmt::format("placing the order {}", label)); },
+      recording};
   const auto report = exchange_check::run_check(settings);
+  if (recording && recording->has_ended())
+    base::write_error("the recording has ended early: it is full, or the disk is\n");
   const auto code = code_of(report);
   try {
     write({code,

@@ -28,7 +28,8 @@ struct io_machine_runner::network {
 io_machine_runner::io_machine_runner(boost::asio::io_context& io, const base::clock_source& clock,
                                      const conf::exchange_config& exchange, std::unique_ptr<venues::machine> machine,
                                      session::runner_listener& listener,
-                                     std::shared_ptr<const net::proxy_options> proxy)
+                                     std::shared_ptr<const net::proxy_options> proxy,
+                                     std::unique_ptr<session::recording::recorder> recorder)
     : network_{std::make_shared<network>(
           network{boost::asio::steady_timer{io}, net::http_pool{io}, nullptr, std::move(proxy)})} {
   if (exchange.url.tls)
@@ -53,7 +54,8 @@ io_machine_runner::io_machine_runner(boost::asio::io_context& io, const base::cl
         runner_->step();
     });
   };
-  runner_ = std::make_unique<session::machine_runner>(std::move(machine), std::move(tools), listener);
+  runner_ =
+      std::make_unique<session::machine_runner>(std::move(machine), std::move(tools), listener, std::move(recorder));
   runner_->start();
 }
 

@@ -14,10 +14,13 @@ public:
   /// Dials. All references outlive it.
   io_machine_runner(boost::asio::io_context& io, const base::clock_source& clock, const conf::exchange_config& exchange,
                     std::unique_ptr<venues::machine> machine, session::runner_listener& listener,
-                    std::shared_ptr<const net::proxy_options> proxy = {});
+                    std::shared_ptr<const net::proxy_options> proxy = {},
+                    std::unique_ptr<session::recording::recorder> recorder = {});
   ~io_machine_runner();
 
   [[nodiscard]] session::machine_runner* operator->() noexcept { return runner_.get(); }
+
+  [[nodiscard]] session::machine_runner& operator*() noexcept { return *runner_; }
 
 private:
   struct network;

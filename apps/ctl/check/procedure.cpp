@@ -38,7 +38,10 @@ constexpr std::array assumptions{"login",
                                  "duplicate_after_end",
                                  "marker",
                                  "closed_in_order",
+                                 "list_order",
                                  "query_lag",
+                                 "answer_time",
+                                 "stream_lag",
                                  "expired_order",
                                  "rate_limit",
                                  "lost_connection",
@@ -61,10 +64,11 @@ assessment assess_list(const reply& answer, std::vector<Entry> Listed::*entries)
 
 venues::market_price read_ticker(check_session& session) {
   venues::ticker_query query;
-  const auto answer = session.ask([&](auto& machine, auto at, auto& out) {
-    query = machine.ticker_of(session.settings().instrument);
-    return machine.read(query.method, query.params, at, out);
+  session.connection().send([&](session::machine_runner& runner) {
+    query = runner.machine().ticker_of(session.settings().instrument);
+    return 0;
   });
+  const auto answer = session.ask(&venues::machine::read, query.method, query.params);
   return answer.failure ? venues::market_price{} : venues::market_price_in(query, answer.result);
 }
 
@@ -90,6 +94,10 @@ public:
         break;
     if (!lags_.empty())
       note("query_lag", assess_lag(lags_, session_.lag()));
+    if (session_.times().answer) {
+      note("answer_time", assess_answer_time(*session_.times().answer, exchange().orders));
+      note("stream_lag", assess_stream_lag(session_.times()));
+    }
     session_.clean_up();
     if (session_.settings().interruptions() == 0 && !venue_.orders.has_cancel_timer)
       confirm_switch();
@@ -171,8 +179,7 @@ private:
     const auto& query = venue_.account;
     if (query.method.empty())
       return {verdict::not_checked, "this exchange does not say which account a key has"};
-    const auto answer = session_.ask(
-        [&query](auto& machine, auto at, auto& out) { return machine.read(query.method, query.params, at, out); });
+    const auto answer = session_.ask(&venues::machine::read, query.method, query.params);
     const auto id = answer.failure ? "" : query.id_in(answer.result);
     return held_if(!id.empty(), "its ID is " + id, answer.failure ? answer.failure->text : "the answer has no ID");
   }
@@ -193,8 +200,7 @@ private:
     std::deque<std::string> parts{""};
     std::size_t count = 0;
     for (std::size_t asked = 0; !parts.empty() && asked < parts_max; ++asked, parts.pop_front()) {
-      const auto answer = session_.ask(
-          [&parts](auto& machine, auto at, auto& out) { return machine.list_instruments(parts.front(), at, out); });
+      const auto answer = session_.ask(&venues::machine::list_instruments, parts.front());
       const auto* listed = answer.as<venues::instruments_listed>();
       if (listed == nullptr)
         return note("instruments", assess_list(answer, &venues::instruments_listed::instruments));
@@ -223,7 +229,8 @@ private:
              for (const auto price : {ticker->best_bid, ticker->best_ask, ticker->last, ticker->mark})
                if (price > base::numeric{} && (lowest.is_zero() || price < lowest))
                  lowest = price;
-         }}};
+         },
+         settings.recording}};
     if (!feed.open(feed_config_of(settings, venues::market_feed::ticker),
                    exchange().connect.deadline + settings.timeout))
       return fail("price", feed.end().text);
@@ -260,7 +267,8 @@ private:
     note("position_mode", {verdict::held, "the account takes one-way orders in " + instrument()});
     if (!venue_.rate_rules.empty())
       note("rate_limit", assess_limit(session_.limit_told(),
-                                      exchange().rate.matching_per_second * session_.rate_window().count() / 1000));
+                                      exchange().rate.matching_per_second * session_.rate_window().count() / 1000,
+                                      session_.rate_window()));
     else
       note("rate_limit", {verdict::not_checked, "this exchange does not tell its limit with an answer"});
     find_by_label("label_while_open", false, since);
@@ -324,6 +332,7 @@ private:
   bool try_marker() {
     const auto proof = session::proof_rules_of(exchange());
     note("closed_in_order", {verdict::not_checked, "it takes a marker that is listed"});
+    note("list_order", {verdict::not_checked, "it takes a marker that is listed"});
     auto marker = orders::marker_for(
         rules_, proof, orders::marker_needs_ticker(rules_, proof) ? read_ticker(session_) : venues::market_price{});
     if (!proof.sends_markers) {
@@ -340,19 +349,18 @@ private:
 
   assessment seek_marker(const venues::order_request& marker) {
     for (const auto end = now() + session_.lag() + session_.settings().timeout; now() < end;) {
-      const auto answer = session_.ask([this](auto& machine, auto at, auto& out) {
-        return machine.list_closed_orders(instrument(), false, at, out);
-      });
+      const auto answer = session_.ask(&venues::machine::list_closed_orders, instrument(), false);
       const auto* listed = answer.as<venues::orders_listed>();
       if (listed == nullptr)
         return assess_list(answer, &venues::orders_listed::orders);
       const auto found = std::ranges::find(listed->orders, marker.label, &venues::order_report::label);
       if (found != listed->orders.end()) {
         note("closed_in_order", assess_order_of(*listed, marker.label));
-        return held_if(found->filled.is_zero(),
-                       fmt::format("a buy of {} at {} ended unfilled, and the closed orders list it",
-                                   marker.amount.to_string(), marker.price.to_string()),
-                       "it has traded: set orders.markers to false");
+        note("list_order", assess_list_order(listed->orders));
+        if (!found->filled.is_zero())
+          return {verdict::failed, "it has traded: set orders.markers to false", {{"orders.markers", "false"}}};
+        return {verdict::held, fmt::format("a buy of {} at {} ended unfilled, and the closed orders list it",
+                                           marker.amount.to_string(), marker.price.to_string())};
       }
       session_.connection().pause(500ms);
     }
@@ -429,6 +437,8 @@ private:
       note(name, {verdict::not_checked, "it would cancel the account's other open orders after the check"});
     else if (session_.log_in(true))
       note(name, {verdict::held, "the exchange confirms it for this account; it was not seen to fire"});
+    else if (session_.connection().end().why == venues::give_up::refused)
+      note(name, {verdict::failed, session_.connection().end().text, {{"cancel_on_disconnect", "false"}}});
     else
       fail(name, session_.connection().end().text);
   }

@@ -55,7 +55,7 @@ NODE_SUMMARY = Object(
     Field("chaos_allowed", BOOLEAN, "the node runs with `--allow-chaos`"),
     *picked(MEMBER_HEALTH, "cpu_permille", "memory_permille"),
     *VERDICT,
-    optional("alarm", ALARM_TALLY, "for 15 minutes after an `order_alarm` or a `position_differs`"),
+    optional("alarm", ALARM_TALLY, "for 15 minutes after an [alarm](../guides/monitoring.md#alarms)"),
     Field("orders", NODE_SUMMARY_ORDERS),
     optional("egress", PROXY_COUNTS, "absent without proxies"),
     Field("exchanges", ListOf(NODE_SUMMARY_EXCHANGE)))

@@ -114,7 +114,7 @@ NODE_STATUS = Object(
     Field("supervision", SUPERVISION_COUNTS),
     Field("dead_letters", DEAD_LETTERS),
     *HALTS_AND_RESTRICTIONS,
-    optional("alarm", ALARM_TALLY, "for 15 minutes after an `order_alarm` or a `position_differs`"),
+    optional("alarm", ALARM_TALLY, "for 15 minutes after an [alarm](../guides/monitoring.md#alarms)"),
     optional("warning", ALARM_TALLY, "for 15 minutes after an `upkeep_failed` or an `alert_failed`"),
     optional("rollback", ALARM_TALLY, "for an hour after an alarm about a state that was put back from a copy"),
     optional("egress", PROXY_COUNTS, "absent without proxies"),

@@ -18,5 +18,6 @@ cafnode_test(session_tests PRECOMPILED caf
 # A second venue, so that the contract of venues is no portrait of the first.
 cafnode_test(toy_venue_tests PRECOMPILED caf
   SOURCES fake_exchange.cpp session_world.cpp toy_key_test.cpp toy_socket_test.cpp toy_venue_test.cpp toy_world.cpp
+          recording_test.cpp
           toy_runner_test.cpp ../venues/toy/toy_exchange.cpp ../venues/toy/toy_machine.cpp ../venues/toy/toy_wire.cpp
   DEPS cafnode::session cafnode::virtual_time cafnode::host cafnode_net_peer LABELS unit)

@@ -174,31 +174,3 @@ SCENARIO("the key is renewed while the connection is live; a renewal that fails 
   CHECK(world.phase() == phase::live);
   CHECK(world.record->counters.lives == 1);
 }
-
-SCENARIO("a machine has a few HTTP requests under way and no more, and a number is free again once it was answered") {
-  toy_world world; // for its thread and time
-  auto owner = world.world.spawn_function("owner", [](process::process_base&) { return caf::behavior{[](int) {}}; });
-  session::http_calls calls{*caf::actor_cast<caf::abstract_actor*>(owner)};
-  const session::call_maker make = [](const venues::http_request&, std::function<bool()>,
-                                      std::function<void(net::http_outcome)>) {
-    struct nobody final : net::http_ask {};
-
-    return std::make_unique<nobody>();
-  };
-  const auto ask = [&](venues::request_id id) {
-    venues::http_request wanted;
-    wanted.request = id;
-    return calls.ask(wanted, make, [] { return true; });
-  };
-  for (venues::request_id id = 1; id <= venues::http_requests_max; ++id)
-    CHECK(ask(id));
-  CHECK_FALSE(ask(100));
-  CHECK(calls.size() == venues::http_requests_max);
-  CHECK(calls.took(2));
-  CHECK_FALSE(calls.took(2));
-  CHECK(ask(2));
-  CHECK_FALSE(ask(101));
-  calls.drop();
-  CHECK(calls.size() == 0);
-  CHECK_FALSE(calls.ask({}, {}, [] { return true; })); // nothing makes requests here
-}

@@ -233,19 +233,34 @@ SCENARIO("a standby connection makes requests, and ticks") {
       world.world.spawn_function("owner", [](process::process_base&) { return caf::behavior{[](int) {}}; });
   auto& owner = dynamic_cast<process::process_base&>(*caf::actor_cast<caf::abstract_actor*>(handle));
   const session::write_permit permit{owner};
-  session::standby_connection standby{
-      owner, permit, 1, toy::keyed_description().make(toy_machine_config()), side.link_maker(), side.call_maker()};
-  standby.on(session::link_opened{toy::trade, 1}, world.world.now());
+  auto now = world.world.now();
+  const session::runner_tools tools{side.link_maker(), side.call_maker(), [&now] { return now; }, [] {}, [](auto) {}};
+  session::standby_connection standby{permit, toy::keyed_description().make(toy_machine_config()), tools};
+  side.links[toy::trade]->accept();
+  standby.runner().step();
   REQUIRE(side.calls.size() == 1);
   WHEN("the answer comes") {
-    standby.on(session::http_answered{{side.calls[0].request.request, 200, "KEY1"}, 1}, world.world.now());
+    side.calls[0].done(net::http_reply_read{200, "KEY1"});
+    standby.runner().step();
     CHECK(side.links[toy::news] != nullptr);
   }
   WHEN("it does not") {
-    REQUIRE(standby.next_due().has_value());
-    standby.tick(world.world.now() + 6s);
+    now = now + 6s;
+    standby.runner().step();
     CHECK(standby.is_over());
   }
+}
+
+SCENARIO("a machine has a few HTTP requests under way and no more") {
+  rest_world world;
+  world.go_live();
+  for (std::size_t asked = 0; asked <= venues::http_requests_max; ++asked)
+    world.tell("ask");
+  CHECK(world.calls.size() == venues::http_requests_max);
+  world.answer_latest({200, "B"});
+  world.tell("ask");
+  world.tell("ask");
+  CHECK(world.calls.size() == venues::http_requests_max + 1);
 }
 
 SCENARIO("the exchange's time is learned from an HTTP answer") {

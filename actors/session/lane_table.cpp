@@ -1,0 +1,72 @@
+#include "actors/session/lane_table.hpp"
+
+#include "runtime/base/invariant.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::session {
+
+void lane_table::socket::on_link_ping() {
+  if (!std::exchange(has_ping, true))
+    told.on_lane(lane, news::ping);
+}
+
+void lane_table::socket::on_link_closed(const net::close_info& info) {
+  constexpr std::uint16_t not_found = 404;
+  is_missing = is_optional && info.cause == net::close_cause::upgrade_refused && info.http_status == not_found;
+  end = info;
+  told.on_lane(lane, news::closed);
+}
+
+void lane_table::reset(std::size_t count) {
+  sockets_.clear();
+  sockets_.resize(count);
+}
+
+void lane_table::dial(venues::lane lane, const venues::lane_spec& where, const link_maker& make) {
+  CAFNODE_INVARIANT(lane < sockets_.size() && !sockets_[lane], "a lane was opened twice, or one that there is not");
+  auto& made = sockets_[lane] = std::make_unique<socket>(owner_, lane, where);
+  made->link = make(where, *made);
+  made->link->open();
+}
+
+void lane_table::each(const std::function<void(net::ws_link&)>& visit) const {
+  for (std::size_t lane = 0; lane < sockets_.size(); ++lane)
+    if (auto* one = link(static_cast<venues::lane>(lane)))
+      visit(*one);
+}
+
+net::close_info lane_table::end_of(venues::lane lane) const {
+  auto info = sockets_[lane]->end.value_or(net::close_info{});
+  if (sockets_.size() > 1)
+    (info.reason.empty() ? info.detail : info.reason).insert(0, "lane " + sockets_[lane]->name + ": ");
+  return info;
+}
+
+bool lane_table::is_intact() const {
+  return !empty() &&
+         std::ranges::none_of(sockets_, [](const auto& one) { return one && one->end && !one->is_missing; });
+}
+
+void lane_table::proven() const {
+  each(&net::ws_link::proven);
+}
+
+void lane_table::acquit() const {
+  each(&net::ws_link::acquit);
+}
+
+std::uint64_t lane_table::bytes_received() const {
+  std::uint64_t bytes = 0;
+  each([&bytes](net::ws_link& one) { bytes += one.bytes_received(); });
+  return bytes;
+}
+
+std::string lane_table::peer() const {
+  std::string first;
+  each([&first](net::ws_link& one) { first = first.empty() ? one.peer() : first; });
+  return first;
+}
+
+} // namespace cafnode::session

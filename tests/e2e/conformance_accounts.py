@@ -1,0 +1,126 @@
+"""Accounts and sites as they come: their modes, their hosts and their symbols."""
+import asyncio
+import dataclasses
+import time
+from decimal import Decimal
+
+from conformance_rig import FAR, prepared, scenario, trading
+from real_processes import expect, wait_for
+
+
+def at(*simulators):
+    return lambda venue: venue.simulator in simulators
+
+
+def is_okx_spot(venue):
+    return venue.entry.get("okx", {}).get("market") == "spot"
+
+
+def set_orders(rig, **keys):
+    rig.exchange["orders"] = {**rig.exchange.get("orders", {}), **keys}
+
+
+def trade_a_round(rig, market):
+    """Several orders are placed, and then edited, filled and cancelled."""
+    lot = rig.venue.lot
+    for number in range(3):
+        rig.place(f"o{number}", FAR + number, lots=2)
+    rig.edit("o0", price=FAR - 1)
+    market.fill(FAR - 1, lot)
+    rig.wait_for_order("o0", "open", 1)
+    rig.cancel("o0")
+    market.wait_for_book((FAR + 1, 2 * lot), (FAR + 2, 2 * lot))
+    rig.ctl("order cancel --all")
+    market.wait_for_book()
+
+
+@scenario(is_basic=True, needs=at("bybit"))
+def orders_go_by_rest_where_the_socket_is_missing(binaries, venue):
+    with trading(binaries, venue, has_trade_socket=False) as (rig, market):
+        trade_a_round(rig, market)
+        expect("orders.by_rest" in str(rig.events("upkeep_failed")), "nothing says that orders go by REST")
+
+
+@scenario(is_basic=True, needs=at("okx"))
+def orders_by_rest_need_no_instrument_code(binaries, venue):
+    with prepared(binaries, venue, listed_code_offset=1000) as (rig, market):
+        set_orders(rig, by_rest=True)
+        rig.start_all()
+        trade_a_round(rig, market)
+        market.fault("reject_next", count=1, params={"code": 51008})
+        rig.refused("no_funds", "dear")
+
+
+@scenario(needs=at("bybit", "okx"))
+def an_order_by_rest_that_got_no_answer_is_found(binaries, venue):
+    with prepared(binaries, venue) as (rig, market):
+        set_orders(rig, by_rest=True)
+        rig.start_all()
+        market.fault("drop_acks", count=1)
+        rig.try_place("a")
+        rig.wait_for_order("a", "open")
+        rig.expect_placed(1)
+
+
+@scenario(is_basic=True, needs=is_okx_spot)
+def spot_is_traded_at_every_account_level(binaries, venue):
+    for level in (1, 2, 3, 4):
+        with trading(binaries, venue, account_level=level) as (rig, market):
+            rig.place("a")
+            market.wait_for_book((FAR, venue.lot))
+
+
+@scenario(is_basic=True, needs=is_okx_spot)
+def auto_borrow_needs_consent(binaries, venue):
+    with prepared(binaries, venue, account_level=3, auto_borrow=True) as (rig, _):
+        rig.start()
+        wait_for("the login is refused", lambda: "okx.trade_mode: cross" in str(rig.events("refused")))
+    with prepared(binaries, venue, account_level=3, auto_borrow=True) as (rig, _):
+        rig.exchange["okx"] = {"market": "spot", "trade_mode": "cross"}
+        rig.start_all()
+        rig.place("a")
+        expect("borrows" in str(rig.events("upkeep_failed")), "nothing warns of the borrowing")
+        rig.expect_placed(1)
+
+
+@scenario(needs=at("bybit"))
+def a_pre_market_contract_is_listed(binaries, venue):
+    with trading(binaries, venue, pre_market=venue.instrument) as (rig, market):
+        async def is_listed():
+            return venue.instrument in str(await (await rig.strategy(f"k{time.monotonic_ns()}")).call("instruments"))
+        wait_for("the list is read", lambda: rig.try_place(f"x{time.monotonic_ns()}", instrument="NONE")[1]
+                 ["error"]["message"].startswith("the exchange lists no"))
+        expect(asyncio.run(is_listed()), "strategies do not see it")
+        trade_a_round(rig, market)
+
+
+@scenario(needs=at("bybit", "okx", "binance"))
+def an_account_does_not_trade_with_itself(binaries, venue):
+    for rule, maker, taker in (("usual", "cancelled", "open"), ("cancel_taker", "open", "cancelled"),
+                               ("cancel_both", "cancelled", "cancelled")):
+        with prepared(binaries, venue, market_tick_ms=0) as (rig, market):
+            set_orders(rig, self_trade=rule)
+            rig.start_all()
+            rig.place("maker", 60_000)
+            rig.try_place("taker", 60_000, side="sell")
+            ended = [rig.wait_for_order("maker", maker), rig.wait_for_order("taker", taker)]
+            expect("self_trade" in str(ended) and not market.log("order_filled"), f"with {rule}: {ended}")
+
+
+@scenario(needs=at("binance"))
+def a_symbol_in_chinese_is_traded(binaries, venue):
+    name = "测试USDT"
+    with trading(binaries, dataclasses.replace(venue, instrument=name, lot=Decimal(1)),
+                 lists_chinese_symbol=True) as (rig, market):
+        rig.place("a", 2000, lots=2)
+        rig.edit("a", price=2001)
+        rig.kill()
+        market.fill(2001, 1)
+        rig.start_all()
+        rig.wait_for_order("a", "open", 1)
+        rig.ctl(f"limit set --pool orders --instrument {name} --max-amount 2")
+        rig.refused("limit_amount", "b", 2000, lots=3)
+        for pasted in (name + "\u200b", "BTC\u2011USDT", "BTCUSDT\u00a0"):
+            expect(rig.try_place("c", instrument=pasted)[0] == 400, f"{pasted!r} is taken for a name")
+        rig.ctl(f"order cancel --all --instrument {name}")
+        market.wait_for_book()
