@@ -78,6 +78,11 @@ public:
 
   [[nodiscard]] gateway_context& context() const noexcept { return *context_; }
 
+  /// Whether the request that was just read may have waited through a stall of this node.
+  [[nodiscard]] bool is_request_stale() const {
+    return context_->stalls.may_have_waited(opened_, context_->loop.now());
+  }
+
   [[nodiscard]] base::duration age() const { return context_->loop.now() - opened_; }
 
   /// Whether there is a place for that subscription. If all are taken, those end of which the client has been told that

@@ -106,6 +106,13 @@ base::result<trading_pool, std::string> directory::find_pool(const risk::strateg
                                 : "this node has no connection that logs in"}};
 }
 
+bool directory::may_get_pool(std::string_view name) const {
+  return inputs_.pools && inputs_.pools->read([name](const pool::pool_picture& picture) {
+    const auto* known = picture.tables().spec_named(name);
+    return !picture.has_caught_up || (known != nullptr && known->name == name && known->count != 0);
+  });
+}
+
 const std::vector<std::shared_ptr<const conf::exchange_config>>& directory::exchanges() {
   refresh();
   return exchanges_;

@@ -54,6 +54,9 @@ public:
   [[nodiscard]] std::vector<trading_pool> pools_of(const risk::strategy_key& key);
   /// The key's default, if `name` is empty. The fault is a sentence.
   [[nodiscard]] base::result<trading_pool, std::string> find_pool(const risk::strategy_key& key, std::string_view name);
+  /// Whether the cluster has that pool, or may have it: a node that starts gets its configuration after the log.
+  [[nodiscard]] bool may_get_pool(std::string_view name) const;
+
   /// The only one, if `name` is empty. The fault is a sentence.
   [[nodiscard]] base::result<std::shared_ptr<const conf::exchange_config>, std::string>
   find_exchange(std::string_view name);

@@ -216,6 +216,7 @@ void gateway::tick() {
   if (const bool is_current = context.inputs.strategies->is_current();
       std::exchange(was_current_, is_current) && !is_current)
     close_all(close_code::elsewhere, "this node has lost touch with the cluster: go to another", true);
+  context.stalls.note(context.loop.now());
   context.ring_order_followers();
   if (context.loop.make_link)
     context.market.tick();

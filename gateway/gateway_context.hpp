@@ -11,6 +11,7 @@
 #include "gateway/order_entry.hpp"
 #include "gateway/refused_logins.hpp"
 #include "gateway/slot_table.hpp"
+#include "gateway/stall_watch.hpp"
 #include "gateway/status_board.hpp"
 #include "gateway/wait_table.hpp"
 
@@ -78,6 +79,7 @@ struct gateway_context {
   status_board status;
   backlog_table backlogs;
   refused_logins refused;
+  stall_watch stalls;
   std::vector<std::weak_ptr<client_socket>> sockets; // the oldest first
   std::vector<std::weak_ptr<std::function<void()>>> order_followers;
   /// Sessions whose sockets have logged out, by key: they last as long as the key is used.

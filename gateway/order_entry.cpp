@@ -55,6 +55,8 @@ void order_entry::release(const std::function<bool(const session::place_order&)>
       continue;
     }
     orders_->place(at->pool, std::move(at->order), at->timeout, on_loop(std::move(at->done)));
+    for (const auto& send : at->edits)
+      send();
     at = held_.erase(at);
   }
 }
@@ -68,8 +70,11 @@ void order_entry::place(const std::string& pool, session::place_order order, mil
 }
 
 void order_entry::edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done) {
-  release([&order](const auto& held) { return held.id == order.name; });
   order.waits_at_most = session::order_wait_max;
+  const auto held = std::ranges::find_if(held_, [&order](const auto& each) { return each.order.id == order.name; });
+  if (held != held_.end())
+    return held->edits.push_back(
+        [this, pool, order, timeout, done] { orders_->edit(pool, order, timeout, on_loop(done)); });
   orders_->edit(pool, std::move(order), timeout, on_loop(std::move(done)));
 }
 

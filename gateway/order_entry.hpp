@@ -65,7 +65,8 @@ private:
     session::place_order order;
     milliseconds timeout;
     on_outcome done;
-    std::uint64_t last_cancel = 0; // it waits for none that came later
+    std::uint64_t last_cancel = 0;              // it waits for none that came later
+    std::vector<std::function<void()>> edits{}; // that follow it
   };
 
   [[nodiscard]] on_outcome on_loop(on_outcome done) const;

@@ -14,7 +14,12 @@ std::optional<trading_pool> native_call::pool(const std::optional<std::string>& 
   if (found)
     return std::move(found).value();
   const bool is_others = name && !key().pools.empty() && std::ranges::count(key().pools, *name) == 0;
-  refuse(is_others ? refusal_reason::not_permitted : refusal_reason::not_found, found.fault());
+  if (is_others)
+    refuse(refusal_reason::not_permitted, found.fault());
+  else if (context().names.may_get_pool(name.value_or(key().pools.empty() ? "" : key().pools.front())))
+    refuse(refusal_reason::config_changing, found.fault() + " yet");
+  else
+    refuse(refusal_reason::not_found, found.fault());
   return std::nullopt;
 }
 

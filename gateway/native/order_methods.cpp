@@ -169,6 +169,15 @@ void refuse_late_request(const native_call& call, milliseconds timeout) {
       });
 }
 
+/// False: the call is refused.
+bool is_fresh(const native_call& call) {
+  const bool is_stale = call.socket->is_request_stale();
+  if (is_stale)
+    call.refuse(refusal_reason::expired,
+                "this node has stood still, and the request may be seconds old: nothing was sent");
+  return !is_stale;
+}
+
 /// Whatever a strategy asks for shows that its loop runs. False: it has no lease here, and the call is refused.
 bool renews_lease(const native_call& call, milliseconds timeout) {
   const auto& state = *call.state;
@@ -224,7 +233,7 @@ void place(native_call& call) {
     order.id = entry.new_id();
   order.id = orders::keyed_id(order.id, call.key().name);
   const auto pool = may_repeat ? pool_with(call, named, order.id) : call.pool(named);
-  if (!pool || !renews_lease(call, timeout))
+  if (!pool || !renews_lease(call, timeout) || (!order.reduce_only && !is_fresh(call)))
     return;
   order.is_early = call.state->is_early;
   order.id_use = may_repeat ? order.id_use : session::id_use::first;
@@ -244,7 +253,7 @@ void edit(native_call& call) {
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
   const auto pool = call.is_faulty() ? std::nullopt : pool_with(call, named, change.name);
-  if (pool && renews_lease(call, timeout))
+  if (pool && renews_lease(call, timeout) && is_fresh(call))
     call.context().orders.edit(pool->name, change, timeout, answering(call, pool->name, change.name));
 }
 

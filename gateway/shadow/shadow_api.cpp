@@ -21,8 +21,8 @@ constexpr auto forbidden_words = std::to_array<std::string_view>(
     {"withdraw", "transfer", "deposit", "address", "api_key", "subaccount", "block_", "move_positions", "margin_model",
      "exchange_token", "fork_token", "toggle_", "set_email", "set_self_trading", "set_disabled", "set_clearance"});
 /// Likewise of those that the ledger does not know.
-constexpr auto unsupported_words = std::to_array<std::string_view>(
-    {"quote", "mmp", "close_position", "trigger", "combo", "cancel_all_by", "get_transaction_log"});
+constexpr auto unsupported_words =
+    std::to_array<std::string_view>({"quote", "mmp", "trigger", "combo", "get_transaction_log"});
 
 const shadow_method* find_shadow_method(std::string_view name) {
   for (const auto some :

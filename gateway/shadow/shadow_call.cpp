@@ -17,6 +17,17 @@ bool is_at_deribit(const conf::exchange_config& exchange) {
   return exchange.venue == conf::venue::deribit;
 }
 
+void keep_lease(gateway_context& context, const std::string& key, const std::string& session,
+                std::chrono::milliseconds timeout, order_entry::on_lease done) {
+  if (done)
+    context.orders.with_lease(key, session, timeout, std::move(done));
+  else if (context.inputs.strategies->renew(key, session) == 0 && !context.orders.is_asking_for(key, session) &&
+           context.inputs.strategies->is_current())
+    context.orders.with_lease(key, session, timeout, [](const auto&) {});
+}
+
+} // namespace
+
 /// By Deribit's names: BTC_USDC, BTC-PERPETUAL, BTC-25DEC26-60000-C, BTC-FS-25DEC26_PERP, BTC-CS-25DEC26-60000_70000.
 std::string_view kind_of_name(std::string_view instrument) {
   const auto dash = instrument.find('-');
@@ -29,17 +40,6 @@ std::string_view kind_of_name(std::string_view instrument) {
     return "option";
   return rest.starts_with("FS-") ? "future_combo" : "option_combo";
 }
-
-void keep_lease(gateway_context& context, const std::string& key, const std::string& session,
-                std::chrono::milliseconds timeout, order_entry::on_lease done) {
-  if (done)
-    context.orders.with_lease(key, session, timeout, std::move(done));
-  else if (context.inputs.strategies->renew(key, session) == 0 && !context.orders.is_asking_for(key, session) &&
-           context.inputs.strategies->is_current())
-    context.orders.with_lease(key, session, timeout, [](const auto&) {});
-}
-
-} // namespace
 
 bool shadow_call::is_faulty(bool changes_orders) const {
   const auto fault = changes_orders ? in.finish() : in.fault();
@@ -108,9 +108,14 @@ bool order_selection::matches(const orders::order_view& order) const {
   const auto& name = order.terms.instrument;
   const auto own_kind = kind_of_name(name);
   const bool is_of_kind = kind.empty() || own_kind == kind || (kind == "combo" && own_kind.ends_with("_combo"));
-  const bool is_of_currency = currency.empty() || deribit::currency_of(name) == currency ||
-                              (own_kind == "spot" && name.starts_with(currency + "_"));
-  return is_of_kind && is_of_currency && (instrument.empty() || name == instrument) &&
+  const auto is_in = [&](const std::string& coin) {
+    return coin == "ANY" || deribit::currency_of(name) == coin || (own_kind == "spot" && name.starts_with(coin + "_"));
+  };
+  const bool is_of_currency =
+      (currency.empty() || is_in(currency)) && (currencies.empty() || std::ranges::any_of(currencies, is_in));
+  const auto stem = name.substr(0, name.find('-')); // an inverse instrument leaves its USD out
+  const bool is_of_pair = pair.empty() || pair == stem || pair == stem + "_USD";
+  return is_of_kind && is_of_currency && is_of_pair && (instrument.empty() || name == instrument) &&
          (!label || order.label == *label);
 }
 
@@ -122,13 +127,24 @@ order_selection read_selection(const shadow_call& call) {
     in.require({"instrument_name"});
     chosen.instrument = in.text("instrument_name", text_kind::instrument).value_or("");
   }
-  if (has("by_currency"))
+  if (has("by_currency_pair")) {
+    in.require({"currency_pair"});
+    chosen.pair = in.text("currency_pair", text_kind::instrument).value_or("");
+  } else if (has("by_currency") || has("by_kind_or_type")) {
     in.require({"currency"});
+  }
   if (has("by_label")) {
     in.require({"label"});
     chosen.label = in.any_text("label", deribit_label_max).value_or("");
   }
-  chosen.currency = in.text("currency", text_kind::instrument).value_or("ANY");
+  if (has("by_kind_or_type") && call.given["currency"].is(json::kind::array)) {
+    for (const auto& each : in.texts("currency"))
+      chosen.currencies.push_back(control::normalized(text_kind::instrument, each));
+    if (chosen.currencies.empty())
+      in.fail("currency", "is an empty list");
+  } else {
+    chosen.currency = in.text("currency", text_kind::instrument).value_or("ANY");
+  }
   chosen.kind = in.word<std::string>("kind", {{"any", ""},
                                               {"future", "future"},
                                               {"option", "option"},

@@ -88,12 +88,17 @@ void touch_socket(gateway_context& context, const risk::strategy_key& key, const
 [[nodiscard]] std::vector<orders::order_view> newest_live_orders(gateway_context& context,
                                                                  const orders::stream_scope& scope);
 
+/// "future", "option" and so on.
+[[nodiscard]] std::string_view kind_of_name(std::string_view instrument);
+
 /// Which orders a channel or a query means.
 struct order_selection {
   std::string instrument{}; // these three: empty for any
   std::string currency{};
   std::string kind{};
   std::optional<std::string> label{};
+  std::vector<std::string> currencies{}; // one of these; empty: any
+  std::string pair{};                    // as in BTC_USD
 
   [[nodiscard]] bool matches(const orders::order_view& order) const;
 };

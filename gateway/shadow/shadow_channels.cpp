@@ -1,3 +1,4 @@
+#include "gateway/native/position_notices.hpp"
 #include "gateway/shadow/shadow_call.hpp"
 
 #include <algorithm>
@@ -159,6 +160,30 @@ public:
     return end_subscription(is_list ? out.close_array() : out);
   }
 
+  /// For `user.changes`, which has an order, its trade and the key's position in one message.
+  std::string change_message(gateway_context& context, const orders::order_event& event) {
+    if (!chosen_.matches(event.order) || (!is_news(event) && !event.fill))
+      return {};
+    const auto& instrument = event.order.terms.instrument;
+    auto out = begin_subscription(channel_);
+    write_deribit_order(out.open_object().field("instrument_name", instrument).key("orders").open_array(), event.order);
+    out.close_array().key("trades").open_array();
+    if (event.fill)
+      write_deribit_trade(out, event);
+    out.close_array().key("positions").open_array();
+    if (event.fill && kind_of_name(instrument) != "spot") {
+      const auto size = position_after(context, event);
+      out.open_object()
+          .field("instrument_name", instrument)
+          .field("kind", kind_of_name(instrument))
+          .field("direction", size.is_zero()     ? "zero"
+                              : size > numeric{} ? "buy"
+                                                 : "sell");
+      out.key("size").raw(size.to_string()).close_object();
+    }
+    return end_subscription(out.close_array().close_object());
+  }
+
 private:
   /// A rejection is in the response, unless the order was in doubt for so long that the response said "open".
   bool is_news(const orders::order_event& event) {
@@ -189,7 +214,7 @@ bool read_own(const shadow_call& call, const std::string& channel, const channel
                        {.hears_stale = false, .starts_with_latest = true});
   }
   const auto stream = call.context.stream();
-  if ((parts[1] != "orders" && parts[1] != "trades") || parts.size() < 4 || parts.size() > 5 ||
+  if ((parts[1] != "orders" && parts[1] != "trades" && parts[1] != "changes") || parts.size() < 4 || parts.size() > 5 ||
       !is_interval(parts.back()) || !stream)
     return false;
   const auto unless_any = [](const std::string& word) { return word == "any" ? std::string{} : word; };
@@ -203,6 +228,13 @@ bool read_own(const shadow_call& call, const std::string& channel, const channel
   order_teller teller{channel, chosen, parts[1] == "trades", parts.back() == "raw"};
   for (const auto& each : before.orders)
     teller.note(each);
+  if (parts[1] == "changes") // only the log knows the position, so it has no early events
+    return call.socket->follow_orders(
+        channel, before.stream, before.number,
+        [teller, &context = call.context](const orders::order_event& event) mutable {
+          return teller.change_message(context, event);
+        },
+        {}, false);
   const auto pool = call.key->may_trade ? call.find_pool() : std::nullopt;
   const bool with_early = pool && !call.context.names.home_of(pool->name).empty();
   if (with_early)

@@ -15,17 +15,13 @@ struct named_error {
   std::string_view message;
 };
 
-constexpr std::array own_errors{named_error{10004, "order_not_found"},
-                                named_error{10028, "too_many_requests"},
-                                named_error{10030, "must_be_websocket_request"},
-                                named_error{10033, "not_implemented"},
-                                named_error{10040, "retry"},
-                                named_error{11044, "not_open_order"},
-                                named_error{11050, "bad_request"},
-                                named_error{13004, "invalid_credentials"},
-                                named_error{13009, "unauthorized"},
-                                named_error{13021, "forbidden"},
-                                named_error{13028, "temporarily_unavailable"}};
+constexpr std::array own_errors{
+    named_error{10004, "order_not_found"},     named_error{10010, "already_closed"},
+    named_error{10028, "too_many_requests"},   named_error{10030, "must_be_websocket_request"},
+    named_error{10033, "not_implemented"},     named_error{10040, "retry"},
+    named_error{11044, "not_open_order"},      named_error{11050, "bad_request"},
+    named_error{13004, "invalid_credentials"}, named_error{13009, "unauthorized"},
+    named_error{13021, "forbidden"},           named_error{13028, "temporarily_unavailable"}};
 
 named_error error_for(refusal_reason reason) {
   using enum refusal_reason;

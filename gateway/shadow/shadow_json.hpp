@@ -16,6 +16,7 @@ namespace cafnode::gateway {
 /// The codes of Deribit's errors that the gateway gives by itself.
 enum class deribit_code : std::uint16_t {
   order_not_found = 10004,
+  already_closed = 10010,
   too_many_requests = 10028,
   must_be_websocket = 10030,
   not_implemented = 10033,

@@ -1,6 +1,8 @@
 #include "actors/orders/exposure_book.hpp"
 #include "actors/orders/instrument_table.hpp"
+#include "actors/orders/number_rules.hpp"
 #include "actors/session/asked_again.hpp"
+#include "actors/venues/deribit/rules.hpp"
 #include "gateway/shadow/shadow_call.hpp"
 #include "runtime/net/signing.hpp"
 
@@ -162,10 +164,6 @@ session::place_order read_new_order(shadow_call& call) {
                                                        {"immediate_or_cancel", time_in_force::immediate_or_cancel}})
                   .value_or(order.tif);
   order.post_only = in.flag("post_only").value_or(false);
-  if (!in.flag("reject_post_only").value_or(false) && order.post_only)
-    in.refuse(
-        "post_only",
-        "caf-node rejects a post-only order that would cross, and never moves its price: send reject_post_only too");
   order.reduce_only = in.flag("reduce_only").value_or(false);
   allow_only(in, "mmp", false);
   order.origin = {call.key->name, 0, in.any_text("label", order_label_max).value_or("")};
@@ -195,8 +193,80 @@ void answer_placed(const order_response& response, const session::order_outcome&
                  });
 }
 
-void place_order(shadow_call& call) {
-  auto order = read_new_order(call);
+/// A new order on its way. Deribit moves a plain post-only order that would trade to just inside the spread. The node
+/// sends only prices that it has checked against the limits, so it places a new order at that price instead.
+struct placement {
+  static constexpr int moves_max = 3;
+
+  session::place_order order;
+  order_response response;
+  std::string exchange;
+  bool moves_price = false;
+  int moves = 0;
+
+  /// The ID of the order that takes the place of one that has crossed.
+  [[nodiscard]] static std::string next_id(const std::string& keyed_id) {
+    constexpr std::size_t hash_digits = 40;
+    return orders::keyed_id("m" + net::hmac_hex("moved order", keyed_id).substr(0, hash_digits),
+                            orders::key_of_id(keyed_id));
+  }
+
+  void send() const {
+    const auto left =
+        std::chrono::ceil<std::chrono::milliseconds>(response.asked + answer_patience - response.context->loop.now());
+    response.context->orders.place(response.pool, order, left, [self = *this](const session::order_outcome& outcome) {
+      if (self.moves_price && self.moves < moves_max && outcome.outcome == session::outcome::refused &&
+          outcome.reason == refusal_reason::would_cross)
+        return self.move_price(outcome);
+      answer_placed(self.response, outcome, session::terms_of(self.order).after_loss == orders::after_loss::restore);
+    });
+  }
+
+  void move_price(const session::order_outcome& crossed) const {
+    json_writer asked;
+    asked.open_object().field("instrument_name", order.instrument).close_object();
+    response.context->market.read_public(exchange, {exchange_read::kind::any, "public/ticker", std::move(asked).take()},
+                                         {{}, response.key, {}, 1}, [self = *this, crossed](const read_result& ticker) {
+                                           const auto price = self.price_inside_spread(ticker.result);
+                                           if (!price)
+                                             return answer_placed(self.response, crossed, false);
+                                           auto next = self;
+                                           ++next.moves;
+                                           next.order.price = *price;
+                                           next.order.id = next.response.keyed_id = next_id(self.order.id);
+                                           next.send();
+                                         });
+  }
+
+  /// Never worse for the bot than its own price. None: the ticker or the tick size is not known.
+  [[nodiscard]] std::optional<numeric> price_inside_spread(const std::string& ticker) const {
+    const bool is_buy = order.side == venues::side::buy;
+    const auto table = response.context->names.instruments(exchange);
+    const auto* rules = table ? table->find(order.instrument) : nullptr;
+    const auto read = parse_json(ticker);
+    const auto best = numeric::parse(read ? read.value()[is_buy ? "best_ask_price" : "best_bid_price"].text : "");
+    if (rules == nullptr || !best)
+      return std::nullopt;
+    if (best.value().is_zero()) // that side is empty by now
+      return order.price;
+    return is_buy ? std::min(order.price, best.value() - orders::tick_at(*rules, best.value()))
+                  : std::max(order.price, best.value() + orders::tick_at(*rules, best.value() + rules->tick));
+  }
+
+  /// A bot that repeats its request means the order that came of it.
+  void follow_earlier_moves() {
+    for (auto later = response; moves_price && moves < moves_max; ++moves) {
+      later.keyed_id = next_id(order.id);
+      const auto moved = later.order();
+      if (!moved)
+        return;
+      order.id = response.keyed_id = later.keyed_id;
+      order.price = moved->terms.price;
+    }
+  }
+};
+
+void submit_order(shadow_call& call, session::place_order order, bool moves_price) {
   const auto pool = call.is_faulty(true) ? std::nullopt : call.pool();
   if (!pool)
     return;
@@ -205,22 +275,57 @@ void place_order(shadow_call& call) {
   order.is_early = tells_early(context, pool->name);
   order.needs_label = order.is_early && !order.origin.label.empty();
   order.id = orders::keyed_id(order.id.empty() ? context.orders.new_id() : order.id, call.key->name);
-  const auto send = [order, response = response_to(call, pool->name, order.id)](
-                        const base::result<std::uint64_t, session::order_outcome>& lease) mutable {
+  placement placing{order, response_to(call, pool->name, order.id), pool->exchange->name, moves_price};
+  if (order.id_use != session::id_use::first)
+    placing.follow_earlier_moves();
+  const auto send = [placing](const base::result<std::uint64_t, session::order_outcome>& lease) mutable {
     if (!lease)
-      return response.respond(base::failure{deribit_error(lease.fault())});
-    order.origin.lease = lease.value();
-    const bool may_rest = session::terms_of(order).after_loss == orders::after_loss::restore;
-    const auto left =
-        std::chrono::ceil<std::chrono::milliseconds>(response.asked + answer_patience - response.context->loop.now());
-    response.context->orders.place(
-        response.pool, order, left,
-        [response, may_rest](const session::order_outcome& outcome) { answer_placed(response, outcome, may_rest); });
+      return placing.response.respond(base::failure{deribit_error(lease.fault())});
+    placing.order.origin.lease = lease.value();
+    placing.send();
   };
   if (call.state && call.state->cancels_on_disconnect)
     touch_socket(context, *call.key, *call.state, send);
   else
     touch_key(context, *call.key, send);
+}
+
+void place_order(shadow_call& call) {
+  const auto order = read_new_order(call);
+  submit_order(call, order, !call.in.flag("reject_post_only").value_or(false) && order.post_only);
+}
+
+/// Closes the key's own position: the rest of the account's is that of other strategies.
+void close_position(shadow_call& call) {
+  using venues::order_kind;
+  session::place_order order;
+  call.in.require({"instrument_name", "type"});
+  order.instrument = call.in.text("instrument_name", text_kind::instrument).value_or("");
+  order.kind = call.in.word<order_kind>("type", {{"limit", order_kind::limit}, {"market", order_kind::market}})
+                   .value_or(order_kind::market);
+  if (order.kind == order_kind::limit)
+    call.in.require({"price"});
+  const auto price = call.in.number("price");
+  order.price = order.kind == order_kind::limit ? price.value_or(numeric{}) : numeric{};
+  const auto pool = call.is_faulty(true) ? std::nullopt : call.pool();
+  if (!pool)
+    return;
+  const auto stream = call.context.stream();
+  if (!stream)
+    return call.respond(base::failure{deribit_error(
+        session::refusal_of(refusal_reason::not_master, "this node has not caught up with the cluster's log"))});
+  numeric held;
+  for (const auto& each : stream->snapshot(scope_of(*call.key)).positions)
+    if (each.instrument == order.instrument && (each.pool.empty() || each.pool == pool->name))
+      held = held + each.size;
+  if (held.is_zero())
+    return call.fail(deribit_code::already_closed, "this key has no position in " + order.instrument +
+                                                       "; a reduce_only order closes one that others have opened");
+  order.side = held > numeric{} ? venues::side::sell : venues::side::buy;
+  order.amount = held.magnitude();
+  order.reduce_only = true;
+  order.origin.key = call.key->name;
+  submit_order(call, std::move(order), false);
 }
 
 // -- edit and cancel --------------------------------------------------------------------------------------------------
@@ -262,14 +367,15 @@ void edit_order(shadow_call& call) {
   const auto order = named_order(call);
   const auto terms = order ? order->terms : orders::order_terms{};
   session::edit_order change{{}, read_amount(call, terms.instrument), call.in.number("price")};
-  if (!change.amount)
-    call.in.fail("amount", "is missing");
+  if (!change.amount && !change.price)
+    call.in.fail("amount", "or price has to be given");
+  call.in.take("instrument_name"); // the order's ID says it
   const auto post_only = call.in.flag("post_only");
-  const auto rejects = call.in.flag("reject_post_only");
+  call.in.take("reject_post_only");
   const auto reduce_only = call.in.flag("reduce_only");
   allow_only(call.in, "mmp", false);
   if (order && (post_only.value_or(terms.post_only) != terms.post_only ||
-                reduce_only.value_or(terms.reduce_only) != terms.reduce_only || (terms.post_only && rejects == false)))
+                reduce_only.value_or(terms.reduce_only) != terms.reduce_only))
     call.in.refuse(reduce_only.value_or(terms.reduce_only) != terms.reduce_only ? "reduce_only" : "post_only",
                    "an edit keeps the flags of its order");
   auto response = response_for(call, order);
@@ -280,7 +386,8 @@ void edit_order(shadow_call& call) {
   for (const auto& each : response->fills_of(*order))
     response->earlier_trades.insert(each->fill->what.trade_id);
   const auto has_terms = [change](const order_view& view) {
-    return view.terms.amount == *change.amount && view.terms.price == change.price.value_or(view.terms.price);
+    return view.terms.amount == change.amount.value_or(view.terms.amount) &&
+           view.terms.price == change.price.value_or(view.terms.price);
   };
   call.context.orders.edit(
       response->pool, change, answer_patience,
@@ -306,6 +413,9 @@ void edit_order(shadow_call& call) {
 }
 
 void cancel_order(shadow_call& call) {
+  for (const auto& each : call.in.members()) // nothing beside the ID can change what a cancel does
+    if (each.name != "order_id")
+      call.in.take(each.name);
   auto response = response_for(call, named_order(call));
   if (!response)
     return;
@@ -330,11 +440,33 @@ void cancel_order(shadow_call& call) {
 
 // -- many cancels -----------------------------------------------------------------------------------------------------
 
+/// The result of a cancel with `detailed`: the cancelled ones of these orders, by instrument.
+std::string cancel_report(gateway_context& context, const std::vector<order_view>& asked) {
+  std::map<std::string, std::vector<order_view>> by_instrument;
+  for (const auto& each : asked)
+    if (auto ended = newest_order(context, each.order_id); ended && ended->status == order_status::cancelled)
+      by_instrument[each.terms.instrument].push_back(std::move(*ended));
+  json_writer out;
+  out.open_array();
+  for (const auto& [instrument, cancelled] : by_instrument) {
+    out.open_object()
+        .field("currency", deribit::currency_of(instrument))
+        .field("type", "limit")
+        .field("instrument_name", instrument)
+        .key("result")
+        .open_array();
+    for (const auto& each : cancelled)
+      write_deribit_order(out, each);
+    out.close_array().close_object();
+  }
+  return std::move(out.close_array()).take();
+}
+
 /// Adds up the parts of one request, and responds once the ledger shows its orders as over.
 class cancel_count {
 public:
-  cancel_count(const shadow_call& call, std::vector<order_view> known)
-      : response_{response_to(call, {}, {})}, known_{std::move(known)} {}
+  cancel_count(const shadow_call& call, std::vector<order_view> known, bool is_detailed)
+      : response_{response_to(call, {}, {})}, known_{std::move(known)}, is_detailed_{is_detailed} {}
 
   void expect() { ++open_; }
 
@@ -355,15 +487,18 @@ public:
     };
     context.waits.add(
         orders::keyed_id({}, response_.key), are_over, response_.asked + response_.patience(),
-        [response = response_, count = count_, is_complete = is_complete_ || !known_.empty()](bool is_over) {
-          (is_over && is_complete) ? response.respond(std::to_string(count))
-                                   : response.fail_unknown("the cancels are sent as soon as they can be");
+        [response = response_, count = count_, listed = is_detailed_ ? std::optional{known_} : std::nullopt,
+         is_complete = is_complete_ || !known_.empty()](bool is_over) {
+          (is_over && is_complete)
+              ? response.respond(listed ? cancel_report(*response.context, *listed) : std::to_string(count))
+              : response.fail_unknown("the cancels are sent as soon as they can be");
         });
   }
 
 private:
   order_response response_;
   std::vector<order_view> known_;
+  bool is_detailed_;
   std::size_t open_ = 1;
   std::size_t count_ = 0;
   bool is_complete_ = true;
@@ -371,21 +506,26 @@ private:
 
 void cancel_many(shadow_call& call) {
   const auto chosen = read_selection(call);
-  allow_only(call.in, "detailed", false);
-  allow_only(call.in, "freeze_quotes", false);
-  allow_only(call.in, "include_combos", false);
-  const auto known = live_orders(call, chosen);
+  const bool is_detailed = call.in.flag("detailed").value_or(false);
+  call.in.take("freeze_quotes"); // a key has no mass quotes
+  auto known = live_orders(call, chosen);
+  // Rather too many than too few: all combinations in the instrument's currency.
+  if (call.in.flag("include_combos").value_or(false) && !chosen.instrument.empty())
+    for (auto& each : live_orders(call, {{}, std::string{deribit::currency_of(chosen.instrument)}, "combo"}))
+      if (!chosen.matches(each))
+        known.push_back(std::move(each));
   if (known.empty() && call.context.names.is_unlisted(*call.key, chosen.instrument))
     call.in.fail("instrument_name", "is not listed by the exchange");
   if (call.is_faulty(true))
     return;
-  const auto count = std::make_shared<cancel_count>(call, known);
+  const auto count = std::make_shared<cancel_count>(call, known, is_detailed);
   std::set<std::string> instruments;
-  if (!chosen.label && chosen.currency.empty() && chosen.kind.empty()) // also what has not reached the ledger yet
+  if (!chosen.label && chosen.currency.empty() && chosen.currencies.empty() && chosen.pair.empty() &&
+      chosen.kind.empty()) // also what has not reached the ledger yet
     instruments.insert(chosen.instrument);
   for (const auto& each : known) {
     if (!chosen.label) {
-      if (!instruments.contains(chosen.instrument))
+      if (!instruments.contains(""))
         instruments.insert(each.terms.instrument);
       continue;
     }
@@ -417,6 +557,9 @@ constexpr std::array shadow_orders{
     shadow_method{"private/cancel_all", shadow_access::trade, cancel_many, 20},
     shadow_method{"private/cancel_all_by_instrument", shadow_access::trade, cancel_many, 20},
     shadow_method{"private/cancel_all_by_currency", shadow_access::trade, cancel_many, 20},
+    shadow_method{"private/cancel_all_by_currency_pair", shadow_access::trade, cancel_many, 20},
+    shadow_method{"private/cancel_all_by_kind_or_type", shadow_access::trade, cancel_many, 20},
+    shadow_method{"private/close_position", shadow_access::trade, close_position, 20},
 };
 
 } // namespace

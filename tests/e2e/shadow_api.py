@@ -3,6 +3,7 @@
 import base64
 import json
 
+import shadow_bots
 import shadow_data
 import shadow_losses
 from gateway_rig import BTC, check_async, eventually, trading_nodes
@@ -107,12 +108,12 @@ async def what_is_not_listed_is_refused(nodes):
     for client in (bot, web):
         for code, names in ((13021, "withdraw submit_transfer_to_user create_api_key create_subaccount move_positions "
                                     "add_to_address_book change_margin_model execute_block_trade"),
-                            (10033, "mass_quote cancel_quotes set_mmp_config close_position"), (-32601, "nothing")):
+                            (10033, "mass_quote cancel_quotes set_mmp_config"), (-32601, "nothing")):
             for name in names.split():
                 await client.refused(code, f"private/{name}", currency="BTC", amount=1)
         await client.refused(13021, "public/exchange_token", subject_id=1)
         await client.refused(13021, "private/get_positions", subaccount_id=2)
-        for more in ({"post_only": True}, {"valid_until": now_ms()}, {"type": "stop_limit"}, {"trigger_price": 1},
+        for more in ({"valid_until": now_ms()}, {"type": "stop_limit"}, {"trigger_price": 1},
                      {"display_amount": 10}, {"advanced": "usd"}, {"mmp": True}, {"prize": 1},
                      {"linked_order_type": "one_cancels_other"}):
             error = await client.refused(10033, "private/buy", **BUY | more)
@@ -121,7 +122,7 @@ async def what_is_not_listed_is_refused(nodes):
             await client.refused(10033, "private/edit", **order | more)
         for more in ({"amount": "ten"}, {"amount": -10}, {"time_in_force": "soon"}, {"label": "x" * 65}):
             await client.refused(-32602, "private/buy", **BUY | more)
-        await client.refused(10033, "private/cancel_all", detailed=True)
+        await client.refused(10033, "private/cancel_all", side="sell")
     twice = web.send("GET", f"/api/v2/private/buy?instrument_name={BTC}&amount=10&price=50000&price=50001")
     expect(json.loads(twice)["error"]["code"] == -32602, f"a parameter twice: {twice}")
     await web.refused(10030, "private/subscribe")
@@ -245,7 +246,7 @@ def on_one_node(part):
 
 ALONE = [*shadow_data.PARTS, *shadow_losses.PARTS, records_have_what_nautilus_requires, ccapi_is_understood,
          what_is_not_listed_is_refused, parameters_reach_the_exchange, labels_are_groups_or_ids, keys_keep_bots_apart,
-         limits_and_halts_reach_it]
+         limits_and_halts_reach_it, *shadow_bots.PARTS]
 PARTS = [shadow_losses.bots_change_nodes, logins_are_good_at_every_node, *map(on_one_node, ALONE)]
 
 

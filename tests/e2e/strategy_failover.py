@@ -13,6 +13,7 @@ import tempfile
 import time
 from decimal import Decimal
 
+from direct_pool import DIRECT
 from gateway_rig import BTC, Socket, check_async, eventually, trading_nodes
 from master import says
 from real_cluster import ALL, ROOT, TOKYO
@@ -298,10 +299,44 @@ async def no_request_overtakes_an_order(binaries):
                 await client.cancel_all()
 
 
+async def a_thawed_node_drops_what_its_client_has_given_up(binaries):
+    for frozen in ALL[:2]:  # at least one of them does not own the order
+        with trading_nodes(binaries) as nodes:
+            secret = nodes.key("bot")
+            old = await Socket.open(nodes.url(frozen), "bot", secret, lease_ms=30_000)
+            await old.place("a")
+            nodes.signal(frozen, signal.SIGSTOP)
+            os.waitid(os.P_PID, nodes.processes[frozen].pid, os.WSTOPPED)  # its threads stop a moment later
+            for method, params in (("edit", {"id": "a", "price": 49_000}), ("place", BUY)):
+                await old.wire.send(json.dumps({"id": method, "method": f"order.{method}", "params": params}))
+            await asyncio.sleep(1.5)  # the length of the freeze
+            nodes.signal(frozen, signal.SIGCONT)
+            for _ in range(2):
+                while (answer := await old.receive()) is None:
+                    pass
+                expect("error" in answer and answer["error"]["data"]["reason"] == "expired", f"{answer}")
+
+
+async def an_edit_does_not_hurry_its_order_into_a_cancel_all(binaries):
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        secret = nodes.key("bot")
+        for name in ALL:
+            bot = await Socket.open(nodes.url(name), "bot", secret, lease_ms=30_000, early=True)
+            await bot.place(f"first-{name}")
+            requests = (("cancel_all", {}), ("place", BUY | {"id": name}), ("edit", {"id": name, "price": 49_000}))
+            for method, params in requests:
+                await bot.wire.send(json.dumps({"id": method, "method": f"order.{method}", "params": params}))
+            answered = []
+            while len(answered) < len(requests):
+                answered += [answer["id"]] if (answer := await bot.receive()) else []
+            expect(answered[0] == "cancel_all" and len(nodes.book()) == 1, f"at {name}: {answered} {nodes.book()}")
+
+
 if __name__ == "__main__":
     check_async("strategy_failover", [
         two_nodes_share_the_last_room, a_stream_resumes_at_another_node, a_lease_ends_with_its_node,
         a_halt_outlives_the_cluster, the_client_cancels_all_truly_and_spares_the_exit,
         the_client_leaves_a_frozen_node, the_client_renews_only_for_a_live_loop,
         the_client_reads_the_account_and_the_market, the_client_is_current_and_cancels_without_a_majority,
-        no_request_overtakes_an_order, the_example_quotes_through_the_loss_of_a_region])
+        no_request_overtakes_an_order, a_thawed_node_drops_what_its_client_has_given_up,
+        an_edit_does_not_hurry_its_order_into_a_cancel_all, the_example_quotes_through_the_loss_of_a_region])

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "runtime/base/time.hpp"
+
+#include <utility>
+
+namespace cafnode::gateway {
+
+/// Notices that the gateway's thread has stood still, as in a frozen process. A client leaves such a node and goes on
+/// elsewhere, so what it had written to its socket here may be long overtaken. Pure.
+class stall_watch {
+public:
+  /// No client leaves a node that is silent for less.
+  static constexpr std::chrono::milliseconds stall_min{1000};
+  /// For reading what has waited in the sockets.
+  static constexpr std::chrono::milliseconds backlog_max{250};
+
+  /// The thread runs. Called often while there are sockets.
+  void note(base::time_point now) noexcept {
+    if (now - std::exchange(ran_at_, now) >= stall_min)
+      resumed_at_ = now;
+  }
+
+  /// Whether a request that is read now may have waited through a stall, on a socket that was opened then.
+  [[nodiscard]] bool may_have_waited(base::time_point opened, base::time_point now) noexcept {
+    note(now);
+    return now < resumed_at_ + backlog_max && opened + stall_min / 2 < resumed_at_;
+  }
+
+private:
+  base::time_point ran_at_{};
+  base::time_point resumed_at_{};
+};
+
+} // namespace cafnode::gateway

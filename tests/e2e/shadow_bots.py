@@ -1,0 +1,67 @@
+"""What published Deribit clients send in ordinary use."""
+from gateway_rig import BTC
+from real_processes import expect
+from shadow_client import Socket
+
+CHANGES = "user.changes.any.any.raw"
+ETH = {"instrument_name": "ETH-PERPETUAL", "amount": 10, "price": 2000}
+
+
+async def every_form_of_cancel_takes_what_it_names(nodes):
+    bot = await Socket.open(nodes, "bot", nodes.key("bot"))
+    other = await Socket.open(nodes, "other", nodes.key("other"))
+    await other.buy()
+    await bot.call("private/buy", **ETH)
+    mine = await bot.buy()
+    edited = (await bot.call("private/edit", order_id=mine["order_id"], price=50_001))["order"]
+    expect((edited["amount"], edited["price"]) == (mine["amount"], 50_001), f"an edit without an amount: {edited}")
+    for params in ({"currency": "BTC", "kind": "option"}, {"currency": "any", "type": "trigger_all"}):
+        expect(await bot.call("private/cancel_all_by_kind_or_type", **params) == 0, f"{params} names no order")
+    await bot.call("private/cancel", order_id=mine["order_id"], instrument_name=BTC)
+    for method, params in (("kind_or_type", {"currency": "BTC", "freeze_quotes": True}),
+                           ("kind_or_type", {"currency": ["btc", "USDC"], "kind": "future", "type": "limit"}),
+                           ("currency_pair", {"currency_pair": "btc_usd"}),
+                           ("instrument", {"instrument_name": BTC, "include_combos": True})):
+        await bot.buy()
+        count = await bot.call(f"private/cancel_all_by_{method}", **params)
+        expect(count == 1 and len(nodes.book()) == 2, f"{method} {params} cancels {count}, and leaves {nodes.book()}")
+    report, = await bot.call("private/cancel_all", detailed=True)
+    expect(report["currency"] == "ETH" and report["result"][0]["order_state"] == "cancelled", f"detailed: {report}")
+    expect(len(nodes.book()) == 1, "the other key's order is gone")
+
+
+async def a_key_follows_and_closes_its_own_position(nodes):
+    bot = await Socket.open(nodes, "bot", nodes.key("bot"))
+    other = await Socket.open(nodes, "other", nodes.key("other"))
+    expect(await bot.subscribe(CHANGES) == [CHANGES], "the channel is left out")
+    await other.call("private/buy", instrument_name=BTC, amount=50, type="market")
+    await bot.refused(10010, "private/close_position", instrument_name=BTC, type="market")
+    await bot.call("private/buy", instrument_name=BTC, amount=10, type="market")
+    closed = (await bot.call("private/close_position", instrument_name=BTC, type="market"))["order"]
+    expect((closed["direction"], closed["filled_amount"], closed["reduce_only"]) == ("sell", 10, True), f"{closed}")
+    sizes = []
+    while len(sizes) < 2:
+        change = await bot.notice(CHANGES)
+        bot.notices[CHANGES].remove(change)
+        expect(change["orders"] and len(change["trades"]) == len(change["positions"]), f"{change}")
+        sizes += [each["size"] for each in change["positions"]]
+    expect(sizes == [10, 0], f"the positions were {sizes}")
+    expect((await bot.call("private/get_position", instrument_name=BTC))["size"] == 50, "the other key's is closed")
+
+
+async def a_plain_post_only_order_rests_inside_the_spread(nodes):
+    bot = await Socket.open(nodes, "bot", nodes.key("bot"))
+    expect((await bot.buy(post_only=True))["price"] == 50_000, "an order that does not cross is moved")
+    await bot.call("private/cancel_all")
+    for method, factor in (("private/buy", 1.005), ("private/sell", 0.995)):
+        price = int((await bot.call("public/ticker", instrument_name=BTC))["mark_price"] * factor)
+        terms = {"instrument_name": BTC, "amount": 10, "price": price, "post_only": True}
+        await bot.refused(11054, method, **terms, reject_post_only=True)
+        placed, again = [(await bot.call(method, **terms, clientOrderId=str(factor)))["order"] for _ in range(2)]
+        expect(placed["price"] < price if factor > 1 else placed["price"] > price, f"{price} became {placed}")
+        expect(again["order_id"] == placed["order_id"], f"a repetition made another order: {again}")
+        await bot.call("private/cancel_all")
+
+
+PARTS = [every_form_of_cancel_takes_what_it_names, a_key_follows_and_closes_its_own_position,
+         a_plain_post_only_order_rests_inside_the_spread]
