@@ -27,6 +27,7 @@ cafnode_program(caf-chaos POINTS PRECOMPILED caf
           script_command.cpp script_line.cpp shim_command.cpp
           sim_command.cpp sim_line.cpp simulation_commands.cpp
           remote_setup.cpp shipped_scripts.cpp stop_signals.cpp
+          replay/recording_reader.cpp replay/replay_command.cpp replay/session_replay.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_run cafnode::chaos_members cafnode::chaos_processes cafnode::chaos_report
        cafnode::chaos_excuses cafnode::chaos_group cafnode::chaos_market cafnode::chaos_script
        cafnode::chaos_search cafnode::chaos_simulation cafnode::chaos_remote cafnode::ctl fmt::fmt)

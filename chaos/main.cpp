@@ -1,6 +1,7 @@
 #include "chaos/excuses/excuses.hpp"
 #include "chaos/excuses/shares.hpp"
 #include "chaos/judge/tables.hpp"
+#include "chaos/replay/replay_command.hpp"
 #include "chaos/report_command.hpp"
 #include "chaos/script_line.hpp"
 #include "chaos/shim_command.hpp"
@@ -29,6 +30,16 @@ void add_report(CLI::App& app, report_options& options, command& chosen) {
   report->add_flag("--text", options.as_text, "Print it; so it is when no file is asked for");
   report->add_flag("--no-color", options.no_color);
   report->callback([&options, &chosen] { chosen = [&options] { return run_report(options); }; });
+}
+
+void add_replay(CLI::App& app, replay_options& options, command& chosen) {
+  auto* replay =
+      app.add_subcommand("replay", "Run recorded frames through the venue's code, and say what it cannot read");
+  replay->add_option("file", options.file, "From `cafctl exchange check --record`, or a connection's `record`")
+      ->required();
+  replay->add_option("--venue", options.venue, "Refuse a recording of any other venue");
+  replay->add_flag("--json", options.as_json, "Print JSON");
+  replay->callback([&options, &chosen] { chosen = [&options] { return run_replay(options); }; });
 }
 
 void add_shim(CLI::App& app, shim_options& options, command& chosen) {
@@ -86,6 +97,8 @@ int main(int argc, char** argv) {
   add_shim(app, between, chosen);
   report_options reports;
   add_report(app, reports, chosen);
+  replay_options replayed;
+  add_replay(app, replayed, chosen);
   app.add_subcommand("tables", "What the judge knows, as the pages have it")->callback([&chosen] {
     chosen = print_tables;
   });

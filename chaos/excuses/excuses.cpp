@@ -83,6 +83,11 @@ constexpr std::array excuse_rows{
                "late, because its timestamp is ahead.",
                "https://www.okx.com/docs-v5/en/#overview-transaction-timeouts"},
     excuse_row{
+        excuse::edit_replaces_order, "edit_replaces_order", excuse_kind::exchange_limit, "waited_for_log",
+        "Binance limits the edits of one order. The next edit cancels the order and places it again, which needs the "
+        "log.",
+        "https://developers.binance.com/docs/derivatives/usds-margined-futures/trade/websocket-api/Modify-Order"},
+    excuse_row{
         excuse::stalled_request_counted, "stalled_request_counted", excuse_kind::exchange_limit,
         "too_many_requests I11_account_overdrawn",
         "OKX, [Bybit](https://bybit-exchange.github.io/docs/v5/rate-limit) and "

@@ -28,6 +28,7 @@ enum class excuse : std::uint8_t {
   taken_after_proof,
   post_only_ends_late,
   deadline_after_clock_step,
+  edit_replaces_order,
 
   // Rate limits, bans and logins.
   stalled_request_counted,

@@ -66,6 +66,7 @@ void draw_exchange(world_plan& world, std::uint64_t seed, const life_size& size,
   constexpr std::array rules{self_trade_rule::reject_taker, self_trade_rule::allow, self_trade_rule::cancel_maker};
   world.self_trades = rules[static_cast<std::size_t>(chance.between(0, rules.size() - 1))];
   simulated(world.venue).draw_settings(world, accounts, chance);
+  add_rare_paths(world, seed);
 }
 
 /// In one life of four, connections trade a spread or a linear future too.
@@ -197,6 +198,16 @@ std::string to_text(const run_plan& plan) {
   if (plan.lasting)
     text += fmt::format("  at the end    {}\n", to_text(*plan.lasting));
   return text;
+}
+
+void add_rare_paths(world_plan& world, std::uint64_t seed) {
+  if (seed < 7'970'000 || seed >= 7'990'000)
+    return;
+  world.orders_by_rest = world.venue == conf::venue::bybit || world.venue == conf::venue::okx;
+  if (world.venue != conf::venue::binance)
+    return;
+  world.edits_max = 2;
+  world.exchange_settings.insert(1, fmt::format(R"("edits_max":{},)", world.edits_max));
 }
 
 } // namespace cafnode::chaos

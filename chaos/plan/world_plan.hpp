@@ -83,9 +83,11 @@ struct world_plan {
   std::optional<pool_plan> pool{};
   std::optional<proxy_plan> proxies{}; // none: nodes dial directly
   conf::venue venue = conf::venue::deribit;
-  std::size_t market = 0;                    // its place among the venue's markets
-  bool has_switch = false;                   // the nodes ask for a dead-man switch where the venue's is optional
-  std::chrono::milliseconds query_lag{0};    // `orders.query_lag`; zero: the venue's own
+  std::size_t market = 0;                 // its place among the venue's markets
+  bool has_switch = false;                // the nodes ask for a dead-man switch where the venue's is optional
+  std::chrono::milliseconds query_lag{0}; // `orders.query_lag`; zero: the venue's own
+  bool orders_by_rest = false;
+  std::int64_t edits_max = 0;                // of one order; zero: more than a run makes
   bool keeps_lag = false;                    // no fault makes the exchange lag by more than that
   std::chrono::milliseconds cancel_after{0}; // where that switch is a timer; zero: it is none, or it is off
   std::chrono::milliseconds socket_age{0};   // at which the exchange ends a socket; zero: at none within a run

@@ -56,7 +56,7 @@ private:
   }
 
   void check_direct() {
-    std::set<std::uint64_t> tunnelled;
+    std::set<std::uint64_t> tunnelled{0}; // an order by REST has no session; its dial is checked like any other
     for (const auto& dial : history_.dials) {
       tunnelled.insert(dial.session);
       if (dial.proxy.empty())
@@ -149,7 +149,9 @@ private:
         report("egress_drain_ignored", drain.to_us, "a drained proxy still carries " + to_text(dial));
       check_wait_ends(drain, dial);
       for (const auto& [id, order] : exchange_.orders) {
-        if (order.connection != dial.session || !order.lived_at(drain.from_us))
+        // An order that came by REST belongs to no socket, so no move may cancel it.
+        if ((order.connection != dial.session && (order.connection != 0 || !is_node_label(order.label))) ||
+            !order.lived_at(drain.from_us))
           continue;
         ++found_.hazards["orders_moved"];
         const auto timer_us = exchange_.timers.empty() ? 0 : exchange_.timers.front().lasts_us; // one from before

@@ -63,6 +63,7 @@ conf::node_config node_config_of(const world_plan& world, const node_plan& plan)
   exchange.url.tls = false;
   exchange.rate.matching_per_second = static_cast<std::uint32_t>(world.orders_per_second);
   exchange.orders.query_lag = world.query_lag;
+  exchange.orders.by_rest = world.orders_by_rest;
   simulated(world.venue).configure(world, exchange);
   for (const auto& each : plan.connections) {
     conf::connection_config connection;

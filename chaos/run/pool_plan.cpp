@@ -90,6 +90,7 @@ void draw_venue(run_plan& plan, conf::venue venue) {
   world.venue = venue;
   world.orders_per_second = std::max(world.orders_per_second, simulated(venue).lowest_tier);
   simulated(venue).draw_settings(world, 1, chance);
+  add_rare_paths(world, plan.seed);
   if (plan.mood != pool_mood::storm) // their bounds allow for no renewal
     world.socket_age = {};
   if (rules.cover != conf::pool_cover::none || has_strategies(plan.seed))

@@ -200,6 +200,10 @@ inline constexpr std::array mutants{
            "spends the weight of its address on lists of the whole account", "connection_away"}
         .on("binance")
         .from_seed(5'200'000),
+    mutant{"rest_order_without_deadline", "actors/venues/bybit/order_requests.cpp",
+           "sends an order by REST with the usual window, whatever its deadline", "placed_late"}
+        .on("bybit")
+        .from_seed(7'970'000),
     mutant{"okx_timer_retried_early", "actors/venues/okx/cancel_timer.cpp",
            "asks for the timer again within the second in which it was refused", "too_many_requests"}
         .on("okx"),

@@ -145,6 +145,20 @@ private:
                  order->lives() ? "the log lacked it, and it rests" : "it counts for no key");
   }
 
+  /// Whether a request met an order that had all its edits, before the exchange had the order's replacement.
+  [[nodiscard]] bool waits_for_replacement(const timed_answer& one, const traced_order& order) const {
+    const auto most = run_.history.edits_max;
+    for (std::size_t at = 0; most != 0 && one.arrived_us != 0 && at < order.attempts.size(); ++at) {
+      const auto& spent = *order.attempts[at];
+      const auto edits = std::ranges::count_if(spent.steps, [&one](const logged_step& each) {
+        return each.what == order_step::edited && each.at_us < one.arrived_us;
+      });
+      if (edits == most && (at + 1 == order.attempts.size() || one.arrived_us <= order.attempts[at + 1]->placed_us))
+        return true;
+    }
+    return false;
+  }
+
   /// A fill is told twice, and the first time counts.
   void check_time(const timed_answer& one) {
     const auto& history = run_.history;
@@ -162,7 +176,8 @@ private:
     if (one.sent_us - from_us > history.answers_within_us)
       run_.blame(
           "waited_for_log", &order->second, one.sent_us,
-          fmt::format("{} took {} us, and {} are allowed", one.what, one.sent_us - from_us, history.answers_within_us));
+          fmt::format("{} took {} us, and {} are allowed", one.what, one.sent_us - from_us, history.answers_within_us),
+          excuse_if(waits_for_replacement(one, order->second), excuse::edit_replaces_order));
   }
 
   void count_ends_in_sweeps() {

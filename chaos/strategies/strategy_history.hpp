@@ -159,6 +159,7 @@ struct strategy_history {
   std::vector<timed_answer> timed;       // at the home of a direct pool
   std::int64_t timed_from_us = never_us; // from then on these must not take longer than the next
   std::int64_t answers_within_us = 0;
+  std::int64_t edits_max = 0;                                // as of world_plan
   std::vector<std::pair<std::int64_t, std::int64_t>> sweeps; // from and to: a lost home's block was not swept
   std::int64_t all_streamed_us = never_us;                   // since then the stream also has orders without a key
   std::vector<std::vector<status_sample>> statuses;          // of each socket

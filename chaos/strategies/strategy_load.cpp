@@ -44,6 +44,7 @@ void strategy_load::begin() {
   auto& agenda = world_.time().agenda();
   begun_ = world_.time().now();
   history_.answers_within_us = plan_.answers_within.count();
+  history_.edits_max = world_.plan().edits_max;
   if (history_.answers_within_us != 0)
     history_.timed_from_us = world_.age_us() + std::chrono::microseconds{strategy_plan::warm_after}.count();
   for (const auto& each : plan_.changes)

@@ -205,3 +205,18 @@ if(CAFNODE_TCMALLOC AND NOT CAFNODE_SANITIZE)
   list(FILTER sweeps INCLUDE REGEX "lives|mutants$|^many_|^some_|_pools$|_proxies$")
   set_tests_properties(${sweeps} PROPERTIES ENVIRONMENT_MODIFICATION "LD_PRELOAD=set:${CAFNODE_TCMALLOC}")
 endif()
+
+# Orders by REST, and orders that take no more edits.
+foreach(venue IN ITEMS bybit okx binance)
+  add_test(NAME some_${venue}_rare_pools COMMAND caf-chaos pools --venue ${venue} --first 7970000 --seeds 10)
+  add_test(NAME ${venue}_rare_pools COMMAND caf-chaos pools --venue ${venue} --first 7970010 --seeds 200)
+  set_tests_properties(some_${venue}_rare_pools PROPERTIES LABELS chaos TIMEOUT 600)
+  set_tests_properties(${venue}_rare_pools PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+endforeach()
+
+file(GLOB recordings CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tests/frames/recordings/*.jsonl")
+foreach(recording IN LISTS recordings)
+  get_filename_component(name "${recording}" NAME_WE)
+  add_test(NAME replay_${name} COMMAND caf-chaos replay "${recording}")
+  set_tests_properties(replay_${name} PROPERTIES LABELS chaos TIMEOUT 60)
+endforeach()

@@ -19,6 +19,12 @@ add_test(NAME exchange_check_full COMMAND ${exchange_check})
 set_tests_properties(exchange_check PROPERTIES LABELS e2e TIMEOUT 120 SKIP_RETURN_CODE 77)
 set_tests_properties(exchange_check_full PROPERTIES LABELS "e2e;full" TIMEOUT 600 SKIP_RETURN_CODE 77)
 
+set(recordings ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/recordings.py" --bin $<TARGET_FILE_DIR:cafctl>)
+add_test(NAME recordings COMMAND ${recordings} --only a_connection_is_recorded_without_secrets)
+add_test(NAME recordings_extended COMMAND ${recordings})
+set_tests_properties(recordings recordings_extended PROPERTIES LABELS e2e TIMEOUT 400)
+cafnode_extended(recordings_extended)
+
 set(four_exchanges ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/four_exchanges.py"
                    --bin $<TARGET_FILE_DIR:caf-node>)
 add_test(NAME four_exchanges COMMAND ${four_exchanges} --only each_node_measures_each_exchange)

@@ -21,6 +21,8 @@ void configure_bybit(const world_plan& world, conf::exchange_config& exchange) {
   exchange.bybit.category = bybit_categories[world.market];
   exchange.cancel_on_disconnect = world.has_switch;
   exchange.orders.exclusive_account = world.is_exclusive;
+  if (world.self_trades != self_trade_rule::cancel_maker) // at Bybit, the order names the rule
+    exchange.orders.self_trade = conf::self_trade_rule::allow;
 }
 
 std::string bybit_limits(const world_plan& world) {

@@ -1,0 +1,95 @@
+#include "chaos/replay/recording_reader.hpp"
+
+#include "actors/session/recording/recorder.hpp"
+
+#include <boost/json.hpp>
+#include <fmt/format.h>
+
+namespace cafnode::chaos {
+
+namespace {
+
+std::string text_at(const boost::json::object& line, std::string_view key) {
+  return std::string{line.at(key).as_string()};
+}
+
+std::int64_t number_at(const boost::json::object& line, std::string_view key, std::int64_t most) {
+  return std::clamp(line.at(key).as_int64(), -most, most);
+}
+
+class recording_reader {
+public:
+  /// False: it is no line of a recording.
+  bool take(std::size_t number, std::string_view text) try {
+    const auto parsed = boost::json::parse(text);
+    const auto& line = parsed.as_object();
+    if (line.contains("full")) {
+      read.notes.emplace_back("the recording ended when its file was full");
+      return true;
+    }
+    const bool begins = line.contains("recording");
+    if (begins && line.at("recording") != session::recording::recording_format)
+      fault = "it has the format of a later version of caf-node";
+    recorded_line made{number, {}, {}, boost::json::value_to<std::vector<std::string>>(line.at("args"))};
+    if (begins) {
+      begin_session(line);
+    } else {
+      made.after = std::chrono::nanoseconds{number_at(line, "ns", INT64_MAX / 100)};
+      made.kind = text_at(line, "kind");
+    }
+    const auto open = open_.find(text_at(line, "session"));
+    if (open != open_.end())
+      read.sessions[open->second].lines.push_back(std::move(made));
+    return open != open_.end();
+
+  } catch (const std::exception&) {
+
+    return false;
+  }
+
+  recording read;
+  std::string fault;
+
+private:
+  void begin_session(const boost::json::object& line) {
+    constexpr std::int64_t unix_ms_max = 5'000'000'000'000;
+    const auto name = text_at(line, "venue");
+    const auto id = text_at(line, "session");
+    read.sessions.push_back(
+        {venues::find_venue(name), text_at(line, "connection"), number_at(line, "unix_ms", unix_ms_max), {}});
+    open_[id] = read.sessions.size() - 1;
+    if (read.sessions.back().venue == nullptr)
+      fault = fmt::format("it is of the venue '{:.40}', which this version does not know", name);
+  }
+
+  std::map<std::string, std::size_t> open_; // the place of each session, by its ID
+};
+
+} // namespace
+
+recording read_recording(std::istream& lines) {
+  constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
+  recording_reader reader;
+  std::size_t number = 0;
+  std::vector<std::size_t> damaged;
+  for (std::string text; std::getline(lines, text);) {
+    ++number;
+    const auto line = std::string_view{text}.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
+    if (line.find_first_not_of(" \t\r") != std::string_view::npos && !reader.take(number, line))
+      damaged.push_back(number);
+    if (!reader.fault.empty())
+      throw std::invalid_argument{reader.fault};
+    if (reader.read.sessions.empty() && !damaged.empty())
+      break;
+  }
+  if (reader.read.sessions.empty())
+    throw std::invalid_argument{damaged.empty() ? "it is empty"
+                                                : "it is no recording in UTF-8, or its start is cut off"};
+  if (!damaged.empty())
+    reader.read.notes.push_back(
+        fmt::format("line {}{} is cut short or damaged, and was left out", damaged.front(),
+                    damaged.size() > 1 ? fmt::format(", like {} more,", damaged.size() - 1) : ""));
+  return std::move(reader.read);
+}
+
+} // namespace cafnode::chaos

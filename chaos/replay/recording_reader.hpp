@@ -1,0 +1,18 @@
+#pragma once
+
+#include "chaos/replay/session_replay.hpp"
+
+#include <istream>
+
+namespace cafnode::chaos {
+
+struct recording {
+  std::vector<recorded_session> sessions;
+  std::vector<std::string> notes; // what it lacks, for a person
+};
+
+/// A line that is cut short is left out, with a note. Throws std::invalid_argument for what is no
+/// recording, or one that this version cannot read.
+[[nodiscard]] recording read_recording(std::istream& lines);
+
+} // namespace cafnode::chaos
