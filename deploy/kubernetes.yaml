@@ -8,7 +8,7 @@
 #   kubectl create namespace trading
 #   for pod in desk/hosts/*; do kubectl -n trading create secret generic "${pod##*/}" --from-file "$pod"; done
 #   kubectl -n trading create secret generic exchange --from-file deribit.id --from-file deribit.secret
-#   kubectl apply -f deploy/kubernetes.yaml
+#   kubectl apply --server-side -f deploy/kubernetes.yaml # a plain apply merges ports of one number
 #
 # In desk/cluster.yaml, move the two secrets' paths into /etc/caf-node/exchange, and push it:
 #
