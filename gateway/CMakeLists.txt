@@ -12,7 +12,7 @@ cafnode_module(gateway PRECOMPILED caf
     native/native_call.hpp native/native_json.hpp native/native_socket.hpp slot_table.hpp
     native/position_notices.hpp operator_routes.hpp order_entry.hpp
     rpc/credentials.hpp rpc/json.hpp rpc/params.hpp rpc/request.hpp shadow/http_input.hpp shadow/shadow_api.hpp
-    shadow/shadow_call.hpp shadow/shadow_json.hpp
+    shadow/placement_table.hpp shadow/shadow_call.hpp shadow/shadow_json.hpp
     market/exchange_connection.hpp market/exchange_dialer.hpp market/feed_item.hpp market/feed_publisher.hpp
     market/handover.hpp market/overlap_filter.hpp market/read_queue.hpp market/silence_watch.hpp market/source_spec.hpp
     market/exchange_route.hpp market/feed_clock.hpp market/feed_watch.hpp market/topic_health.hpp

@@ -71,6 +71,14 @@ std::vector<std::string> early_orders::order_ids_of(std::string_view key) const 
   return found;
 }
 
+std::vector<const orders::order_view*> early_orders::changed_since(std::string_view key, base::time_point since) const {
+  std::vector<const orders::order_view*> found;
+  for (auto each = taken_.rbegin(); each != taken_.rend() && each->first >= since; ++each)
+    if (const auto& order = entries_.at(each->second).order; order.key == key)
+      found.push_back(&order);
+  return found;
+}
+
 void early_orders::add_fills(std::string_view order_id, std::vector<orders::shared_event>& fills) const {
   const auto known = entries_.find(order_id);
   if (known == entries_.end())

@@ -33,6 +33,9 @@ public:
   /// Empty: no early state has this ID.
   [[nodiscard]] std::string order_id_of(std::string_view keyed_id) const;
   [[nodiscard]] std::vector<std::string> order_ids_of(std::string_view key) const;
+  /// The key's orders that have had news since then, ended ones too. Each comes once for each state.
+  [[nodiscard]] std::vector<const orders::order_view*> changed_since(std::string_view key,
+                                                                     base::time_point since) const;
   /// Adds the order's early fills that `fills` lacks.
   void add_fills(std::string_view order_id, std::vector<orders::shared_event>& fills) const;
 

@@ -10,6 +10,7 @@
 #include "gateway/native/rpc_responder.hpp"
 #include "gateway/order_entry.hpp"
 #include "gateway/refused_logins.hpp"
+#include "gateway/shadow/placement_table.hpp"
 #include "gateway/slot_table.hpp"
 #include "gateway/stall_watch.hpp"
 #include "gateway/status_board.hpp"
@@ -80,6 +81,7 @@ struct gateway_context {
   backlog_table backlogs;
   refused_logins refused;
   stall_watch stalls;
+  placement_table placements;
   std::vector<std::weak_ptr<client_socket>> sockets; // the oldest first
   std::vector<std::weak_ptr<std::function<void()>>> order_followers;
   /// Sessions whose sockets have logged out, by key: they last as long as the key is used.

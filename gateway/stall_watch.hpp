@@ -14,6 +14,8 @@ public:
   static constexpr std::chrono::milliseconds stall_min{1000};
   /// For reading what has waited in the sockets.
   static constexpr std::chrono::milliseconds backlog_max{250};
+  static constexpr const char* refusal_text =
+      "this node has stood still, and the request may be seconds old: nothing was sent";
 
   /// The thread runs. Called often while there are sockets.
   void note(base::time_point now) noexcept {

@@ -173,8 +173,7 @@ void refuse_late_request(const native_call& call, milliseconds timeout) {
 bool is_fresh(const native_call& call) {
   const bool is_stale = call.socket->is_request_stale();
   if (is_stale)
-    call.refuse(refusal_reason::expired,
-                "this node has stood still, and the request may be seconds old: nothing was sent");
+    call.refuse(refusal_reason::expired, stall_watch::refusal_text);
   return !is_stale;
 }
 

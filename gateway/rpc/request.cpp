@@ -28,8 +28,6 @@ rpc_request read_request(json message) {
     request.id = id.written();
   else if (!id.is(json::kind::null))
     request.fault = "id is not a number or a short string";
-  else if (std::ranges::count(message.items, "id", &json::name) != 0) // only a notification lacks it
-    request.id = "null";
   if (!message["method"].is(json::kind::string))
     request.fault = "method is missing, or is not a string";
   request.method = message["method"].text;

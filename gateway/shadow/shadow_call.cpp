@@ -156,8 +156,11 @@ order_selection read_selection(const shadow_call& call) {
   if (chosen.currency == "ANY")
     chosen.currency.clear();
   // No order here has a trigger.
-  if (const auto type = in.text("type", text_kind::word).value_or("all"); type != "all" && type != "limit")
+  const auto type = in.text("type", text_kind::word).value_or("all");
+  if (type.starts_with("stop") || type.starts_with("take") || type.starts_with("trailing") || type == "trigger_all")
     chosen.kind = "none";
+  else if (type != "all" && type != "limit")
+    in.fail("type", "is none of all, limit, trigger_all, stop, take and trailing_stop");
   return chosen;
 }
 

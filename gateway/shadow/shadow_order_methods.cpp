@@ -3,6 +3,7 @@
 #include "actors/orders/number_rules.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/venues/deribit/rules.hpp"
+#include "gateway/native/native_json.hpp"
 #include "gateway/shadow/shadow_call.hpp"
 #include "runtime/net/signing.hpp"
 
@@ -203,6 +204,23 @@ struct placement {
   std::string exchange;
   bool moves_price = false;
   int moves = 0;
+  std::shared_ptr<open_placement> open{};
+
+  /// Lets the key's other requests see this one until its response.
+  void announce(bool closes_position) {
+    open = response.context->placements.add({{},
+                                             closes_position,
+                                             order.kind == venues::order_kind::limit &&
+                                                 order.tif != venues::time_in_force::immediate_or_cancel &&
+                                                 order.tif != venues::time_in_force::fill_or_kill});
+    open->order.key = response.key;
+    open->order.label = order.origin.label;
+    open->order.terms.instrument = order.instrument;
+    response.respond = [own = open, respond = std::move(response.respond)](const rpc_reply& reply) {
+      own->is_answered = true;
+      respond(reply);
+    };
+  }
 
   /// The ID of the order that takes the place of one that has crossed.
   [[nodiscard]] static std::string next_id(const std::string& keyed_id) {
@@ -212,6 +230,11 @@ struct placement {
   }
 
   void send() const {
+    if (open->is_cancelled)
+      return response.respond(base::failure{
+          deribit_error(deribit_code::not_open_order, "a later cancel has taken it: nothing was placed")});
+    open->pool = response.pool;
+    open->keyed_id = order.id;
     const auto left =
         std::chrono::ceil<std::chrono::milliseconds>(response.asked + answer_patience - response.context->loop.now());
     response.context->orders.place(response.pool, order, left, [self = *this](const session::order_outcome& outcome) {
@@ -228,7 +251,7 @@ struct placement {
     response.context->market.read_public(exchange, {exchange_read::kind::any, "public/ticker", std::move(asked).take()},
                                          {{}, response.key, {}, 1}, [self = *this, crossed](const read_result& ticker) {
                                            const auto price = self.price_inside_spread(ticker.result);
-                                           if (!price)
+                                           if (!price || self.open->is_cancelled)
                                              return answer_placed(self.response, crossed, false);
                                            auto next = self;
                                            ++next.moves;
@@ -266,33 +289,136 @@ struct placement {
   }
 };
 
-void submit_order(shadow_call& call, session::place_order order, bool moves_price) {
-  const auto pool = call.is_faulty(true) ? std::nullopt : call.pool();
-  if (!pool)
-    return;
-  auto& context = call.context;
+/// True: the request may have waited through a stall of this node, and the call is answered.
+bool is_stale(const shadow_call& call) {
+  const bool has_waited = call.socket && call.socket->is_request_stale();
+  if (has_waited)
+    call.respond(base::failure{deribit_error(session::refusal_of(refusal_reason::expired, stall_watch::refusal_text))});
+  return has_waited;
+}
+
+placement placement_of(const shadow_call& call, const trading_pool& pool, session::place_order order) {
   order.id_use = order.id.empty() ? session::id_use::first : session::id_use::unknown;
-  order.is_early = tells_early(context, pool->name);
-  order.needs_label = order.is_early && !order.origin.label.empty();
-  order.id = orders::keyed_id(order.id.empty() ? context.orders.new_id() : order.id, call.key->name);
-  placement placing{order, response_to(call, pool->name, order.id), pool->exchange->name, moves_price};
-  if (order.id_use != session::id_use::first)
-    placing.follow_earlier_moves();
-  const auto send = [placing](const base::result<std::uint64_t, session::order_outcome>& lease) mutable {
+  order.id = orders::keyed_id(order.id.empty() ? call.context.orders.new_id() : order.id, call.key->name);
+  return {order, response_to(call, pool.name, order.id), pool.exchange->name};
+}
+
+void with_lease(const shadow_call& call, placement placing, void (*then)(const placement&)) {
+  const auto go_on = [placing = std::move(placing),
+                      then](const base::result<std::uint64_t, session::order_outcome>& lease) mutable {
     if (!lease)
       return placing.response.respond(base::failure{deribit_error(lease.fault())});
     placing.order.origin.lease = lease.value();
-    placing.send();
+    then(placing);
   };
   if (call.state && call.state->cancels_on_disconnect)
-    touch_socket(context, *call.key, *call.state, send);
+    touch_socket(call.context, *call.key, *call.state, go_on);
   else
-    touch_key(context, *call.key, send);
+    touch_key(call.context, *call.key, go_on);
 }
 
 void place_order(shadow_call& call) {
-  const auto order = read_new_order(call);
-  submit_order(call, order, !call.in.flag("reject_post_only").value_or(false) && order.post_only);
+  auto order = read_new_order(call);
+  const bool moves_price = !call.in.flag("reject_post_only").value_or(false) && order.post_only;
+  const auto pool = call.is_faulty(true) ? std::nullopt : call.pool();
+  if (!pool || (!order.reduce_only && is_stale(call)))
+    return;
+  order.is_early = tells_early(call.context, pool->name);
+  order.needs_label = order.is_early && !order.origin.label.empty();
+  auto placing = placement_of(call, *pool, std::move(order));
+  placing.moves_price = moves_price;
+  placing.announce(false);
+  if (placing.order.id_use != session::id_use::first)
+    placing.follow_earlier_moves();
+  with_lease(call, std::move(placing), [](const placement& ready) { ready.send(); });
+}
+
+// -- close_position ---------------------------------------------------------------------------------------------------
+
+/// The key's live reduce-only orders in the instrument, as the log has them. The exchange holds them only to the
+/// account's position, so beside a closing order they could take the key's past zero.
+std::vector<order_view> other_exits(const placement& closing) {
+  auto& context = *closing.response.context;
+  const auto stream = context.stream();
+  auto found = stream ? stream->snapshot(closing.response.key).orders : std::vector<order_view>{};
+  std::erase_if(found, [&](const order_view& each) {
+    return each.is_over() || !each.terms.reduce_only || each.terms.instrument != closing.order.instrument ||
+           context.names.pool_of(each.connection) != closing.response.pool;
+  });
+  return found;
+}
+
+/// Whether the log has all that the key was told early of its fills and exits in the instrument.
+bool is_logged(const placement& closing) {
+  auto& context = *closing.response.context;
+  context.early.refresh(context.loop.now());
+  // An older order is in the log, unless the node has lost touch; and a busy ledger may have dropped it again.
+  const auto recent = context.early.changed_since(closing.response.key, closing.response.asked - answer_patience);
+  return std::ranges::all_of(recent, [&](const order_view* early) {
+    if (early->terms.instrument != closing.order.instrument ||
+        (early->filled.is_zero() && (early->is_over() || !early->terms.reduce_only)))
+      return true;
+    const auto logged = context.names.find_by_order_id(early->order_id);
+    return logged && logged->filled >= early->filled;
+  });
+}
+
+/// Goes on once that holds. The order needs the rest of the request's time.
+void close_when(const placement& closing, bool (*holds)(const placement&), void (*then)(const placement&)) {
+  const auto& response = closing.response;
+  response.context->waits.add(
+      orders::keyed_id({}, response.key), [closing, holds] { return holds(closing); },
+      response.asked + answer_patience / 2,
+      [closing, then](bool has_held) {
+        if (has_held)
+          return then(closing);
+        closing.response.respond(base::failure{
+            deribit_error(deribit_code::temporarily_unavailable,
+                          "other orders of this key are still changing its position: nothing was placed")});
+      });
+}
+
+/// None: there is nothing to close, and the request is answered.
+std::optional<numeric> position_to_close(const placement& closing) {
+  const auto& response = closing.response;
+  const auto stream = response.context->stream();
+  if (!is_position_certain(*response.context->rules(), response.key, response.pool, closing.order.instrument)) {
+    response.respond(base::failure{deribit_error(deribit_code::forbidden,
+                                                 "this key's position is uncertain, as after a liquidation: send a "
+                                                 "reduce_only order, or see `cafctl position set`")});
+    return std::nullopt;
+  }
+  const auto held = stream ? stream->position_of(response.key, response.pool, closing.order.instrument) : numeric{};
+  if (!held.is_zero())
+    return held;
+  response.respond(base::failure{
+      stream
+          ? deribit_error(deribit_code::already_closed, "this key has no position in " + closing.order.instrument +
+                                                            "; a reduce_only order closes one that others have opened")
+          : deribit_error(session::refusal_of(refusal_reason::not_master,
+                                              "this node has not caught up with the cluster's log"))});
+  return std::nullopt;
+}
+
+void send_closing(const placement& closing) {
+  const auto held = position_to_close(closing);
+  if (!held)
+    return;
+  auto ready = closing;
+  ready.order.side = *held > numeric{} ? venues::side::sell : venues::side::buy;
+  ready.order.amount = held->magnitude();
+  ready.send();
+}
+
+void replace_exits(const placement& closing) {
+  if (!position_to_close(closing))
+    return;
+  const auto& response = closing.response;
+  for (const auto& each : other_exits(closing))
+    response.context->orders.cancel(response.pool, orders::keyed_id(each.id, each.key), answer_patience,
+                                    [](const auto&) {});
+  close_when(
+      closing, [](const placement& one) { return other_exits(one).empty(); }, send_closing);
 }
 
 /// Closes the key's own position: the rest of the account's is that of other strategies.
@@ -310,22 +436,14 @@ void close_position(shadow_call& call) {
   const auto pool = call.is_faulty(true) ? std::nullopt : call.pool();
   if (!pool)
     return;
-  const auto stream = call.context.stream();
-  if (!stream)
-    return call.respond(base::failure{deribit_error(
-        session::refusal_of(refusal_reason::not_master, "this node has not caught up with the cluster's log"))});
-  numeric held;
-  for (const auto& each : stream->snapshot(scope_of(*call.key)).positions)
-    if (each.instrument == order.instrument && (each.pool.empty() || each.pool == pool->name))
-      held = held + each.size;
-  if (held.is_zero())
-    return call.fail(deribit_code::already_closed, "this key has no position in " + order.instrument +
-                                                       "; a reduce_only order closes one that others have opened");
-  order.side = held > numeric{} ? venues::side::sell : venues::side::buy;
-  order.amount = held.magnitude();
+  for (const auto& each : call.context.placements.of_key(call.key->name))
+    if (each->closes_position && each->order.terms.instrument == order.instrument)
+      return call.fail(deribit_code::temporarily_unavailable, "another request is closing this position");
   order.reduce_only = true;
   order.origin.key = call.key->name;
-  submit_order(call, std::move(order), false);
+  auto closing = placement_of(call, *pool, std::move(order));
+  closing.announce(true);
+  with_lease(call, std::move(closing), [](const placement& one) { close_when(one, is_logged, replace_exits); });
 }
 
 // -- edit and cancel --------------------------------------------------------------------------------------------------
@@ -379,7 +497,7 @@ void edit_order(shadow_call& call) {
     call.in.refuse(reduce_only.value_or(terms.reduce_only) != terms.reduce_only ? "reduce_only" : "post_only",
                    "an edit keeps the flags of its order");
   auto response = response_for(call, order);
-  if (!response)
+  if (!response || is_stale(call))
     return;
   change.name = response->keyed_id;
   change.is_early = tells_early(call.context, response->pool);
@@ -523,16 +641,25 @@ void cancel_many(shadow_call& call) {
   if (!chosen.label && chosen.currency.empty() && chosen.currencies.empty() && chosen.pair.empty() &&
       chosen.kind.empty()) // also what has not reached the ledger yet
     instruments.insert(chosen.instrument);
-  for (const auto& each : known) {
-    if (!chosen.label) {
-      if (!instruments.contains(""))
-        instruments.insert(each.terms.instrument);
-      continue;
+  std::set<std::pair<std::string, std::string>> singles; // pool and ID
+  const auto add = [&](const order_view& order, const std::string& pool, const std::string& keyed_id) {
+    if (chosen.label)
+      singles.emplace(pool, keyed_id);
+    else if (!instruments.contains(""))
+      instruments.insert(order.terms.instrument);
+  };
+  for (const auto& each : known)
+    add(each, call.context.names.pool_of(each.connection), orders::keyed_id(each.id, each.key));
+  for (const auto& each : call.context.placements.of_key(call.key->name))
+    if (each->may_rest && chosen.matches(each->order)) {
+      each->is_cancelled = true;
+      if (!each->keyed_id.empty())
+        add(each->order, each->pool, each->keyed_id);
     }
+  for (const auto& [pool, keyed_id] : singles) {
     count->expect();
-    const auto pool = call.context.names.pool_of(each.connection);
     call.context.orders.cancel(
-        pool, orders::keyed_id(each.id, each.key), answer_patience,
+        pool, keyed_id, answer_patience,
         [count](const session::order_outcome& outcome) {
           count->take(outcome.outcome == session::outcome::refused ? 0 : 1, true);
         },

@@ -152,6 +152,10 @@ async def a_deribit_bot_is_told_of_each_state_and_fill_once(binaries):
                 if each["order_id"] == name]
         expect(told == [("open", 50_000), ("open", 50_001), ("cancelled", 50_001)], f"it was told {told}")
         expect(bot.notices[trades] == [taken["trades"]], f"the trades are {bot.notices[trades]}")
+        await bot.call("private/buy", instrument_name=BTC, amount=10, type="market")
+        closed = await bot.call("private/close_position", instrument_name=BTC, type="market")
+        expect(closed["order"]["filled_amount"] == 20, f"the early fill is left open: {closed}")
+        await bot.refused(10010, "private/close_position", instrument_name=BTC, type="market")
 
 
 async def order_after_sweep(client, name):

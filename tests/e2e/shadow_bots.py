@@ -1,4 +1,6 @@
 """What published Deribit clients send in ordinary use."""
+import json
+
 from gateway_rig import BTC
 from real_processes import expect
 from shadow_client import Socket
@@ -63,5 +65,40 @@ async def a_plain_post_only_order_rests_inside_the_spread(nodes):
         await bot.call("private/cancel_all")
 
 
-PARTS = [every_form_of_cancel_takes_what_it_names, a_key_follows_and_closes_its_own_position,
+async def at_once(bot, *requests):
+    """Sends them without waiting, and gives their responses in that order."""
+    for number, (method, params) in enumerate(requests):
+        await bot.wire.send(json.dumps({"jsonrpc": "2.0", "id": f"n{number}", "method": method, "params": params}))
+    answers = []
+    while len(answers) < len(requests):
+        answers += [json.loads(answer)] if (answer := await bot.receive()) else []
+    return sorted(answers, key=lambda each: each["id"])
+
+
+async def closing_twice_does_not_turn_a_position(nodes):
+    bot = await Socket.open(nodes, "bot", nodes.key("bot"))
+    other = await Socket.open(nodes, "other", nodes.key("other"))
+    for each, amount in ((other, 50), (bot, 10)):
+        await each.call("private/buy", instrument_name=BTC, amount=amount, type="market")
+    await bot.call("private/close_position", instrument_name=BTC, type="limit", price=70_000)
+    answers = await at_once(bot, *[("private/close_position", {"instrument_name": BTC, "type": "market"})] * 2)
+    expect("result" in answers[0] and "error" in answers[1] and not nodes.book(), f"{answers} {nodes.book()}")
+    expect((await bot.call("private/get_position", instrument_name=BTC))["size"] == 50, "the other key's is closed")
+
+
+async def a_cancel_takes_the_order_that_was_sent_before_it(nodes):
+    bot = await Socket.open(nodes, "bot", nodes.key("bot"))
+    await bot.buy()
+    price = int((await bot.call("public/ticker", instrument_name=BTC))["mark_price"] * 1.005)
+    crossing = {"instrument_name": BTC, "amount": 10, "price": price, "post_only": True}
+    answers = await at_once(bot, ("private/buy", crossing), ("private/cancel_all", {}))
+    expect(not nodes.book(), f"an order rests after {answers}")
+    for cancel in (("private/cancel_by_label", {"label": "z"}),
+                   ("private/cancel_all_by_currency", {"currency": "BTC"})):
+        answers = await at_once(bot, ("private/buy", crossing | {"price": 50_000, "label": "z"}), cancel)
+        expect(answers[1].get("result") == 1 and not nodes.book(), f"the cancel has overtaken its order: {answers}")
+
+
+PARTS = [closing_twice_does_not_turn_a_position, a_cancel_takes_the_order_that_was_sent_before_it,
+         every_form_of_cancel_takes_what_it_names, a_key_follows_and_closes_its_own_position,
          a_plain_post_only_order_rests_inside_the_spread]
