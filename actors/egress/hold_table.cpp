@@ -18,6 +18,7 @@ constexpr std::chrono::milliseconds socket_wait{25};
 constexpr std::chrono::milliseconds between_rotations{100};
 constexpr std::chrono::seconds waiting_shown{3};
 constexpr std::chrono::seconds yield_awaited{2};
+constexpr std::chrono::seconds check_awaited{2};
 constexpr std::chrono::seconds rotation_asked_for{10};
 constexpr std::chrono::minutes connections_remembered{15}; // longer than any back-off
 
@@ -97,6 +98,13 @@ base::result<hold_table::number, no_way> hold_table::acquire(const way_request& 
         one->budget->ask_for_more(now);
   if (!chosen)
     return wait(set->why_none(request));
+  // A proxy that has been banned since the node's start has had no check yet.
+  const auto comes_back = [&](const auto& each) {
+    const auto* over = bans_.latest(each.second->budget_name);
+    return each.second->state == proxy_state::checking && over != nullptr && now < over->tries_from + check_awaited;
+  };
+  if (chosen->tier >= tier::backup && known.waits_since && std::ranges::any_of(set->routes(), comes_back))
+    return wait(fmt::format("a proxy of the group {} is being checked after its ban", request.group));
   const auto could_yield = [&](const auto& each) {
     const hold& held = each.second;
     return held.request.purpose == purpose::market_data && held.on->set == set && held.on->tier < tier::suspect &&
