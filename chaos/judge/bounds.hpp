@@ -26,6 +26,7 @@ struct bounds {
   bool reports_limits = false;       // a request beyond a limit is refused, and the connection stays
   std::int64_t ban_us = 0;           // how long an address stays away after a ban; 0: the venue has none
   bool warns_of_bans = false;        // an address is told that it is over its limit before it is banned
+  std::int64_t edits_max = 0;        // of one order; zero: more than a run makes
   std::int64_t weight_window_us = 0; // in which it counts the weight of requests then
   std::int64_t dial_gap_us = 0;      // between dials with the smallest share of a limit per second; 0: it has none
   bool has_listen_key = false;

@@ -202,7 +202,8 @@ bool was_refusal_lost(const case_file& all, const told_event& refusal, const tol
   return std::ranges::any_of(all.told().troubles, [&](const trouble& one) {
     if (one.type == "put_back_state")
       return one.from_us >= refusal.at_us && one.from_us <= dial.at_us;
-    const bool keeps_from_disk = one.type == "kill_node" || one.type.starts_with("disk_");
+    const bool is_killed_frozen = one.type == "freeze_node" && one.to_us >= dial.at_us;
+    const bool keeps_from_disk = one.type == "kill_node" || is_killed_frozen || one.type.starts_with("disk_");
     const bool keeps_from_log = one.type == "freeze_node" || one.type == "kill_agent" || one.type.starts_with("net_");
     return is_at(one, refusal.node) && (keeps_from_disk || (has_moved && keeps_from_log)) &&
            one.from_us <= refusal.at_us + (has_moved ? commit_us : sync_us) &&

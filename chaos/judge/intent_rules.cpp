@@ -97,6 +97,17 @@ bool was_forgotten(const case_file& all, const logged_order& order) {
   });
 }
 
+/// Whether its connection cancelled it during an edit that was one too many for the exchange.
+bool was_cancelled_for_edit(const case_file& all, const logged_order& order) {
+  const auto most = all.limits().edits_max;
+  return most != 0 && order.reason == "user_request" && order.steps.back().by == order.connection &&
+         std::ranges::count(order.steps, order_step::edited, &logged_step::what) == most &&
+         std::ranges::any_of(all.told().answers, [&order](const told_answer& each) {
+           return each.act == user_act::edit && intent_of_label(each.label) == intent_of_label(order.label) &&
+                  each.asked_us < order.over_us && order.over_us <= each.at_us;
+         });
+}
+
 std::optional<excuse> excuse_of_loss(const case_file& all, std::string_view intent, const logged_order& last) {
   const auto blames_person = [](std::string_view cause) {
     return cause.find("cancelled unasked") != std::string_view::npos ||
@@ -202,11 +213,13 @@ void find_unrestored(const case_file& all, findings& out) {
     const auto& last = *orders.back();
     const auto settled =
         std::min(all.settled_for(all.placer_of(last.label), all.told().rest_us), all.told().rest_us - last.over_us);
-    if (last.lives() || last.reason != "cancel_on_disconnect" || settled <= bound || was_cancelled(all, intent) ||
-        has_alarm(all, intent, forbids_restore))
+    const bool is_lost = last.reason == "cancel_on_disconnect";
+    if (last.lives() || (!is_lost && !was_cancelled_for_edit(all, last)) || settled <= bound ||
+        was_cancelled(all, intent) || has_alarm(all, intent, forbids_restore))
       continue;
     out.push_back({last.label, all.told().rest_us,
-                   fmt::format("it was cancelled with its connection {:.3f} s ago, and is not placed again",
+                   fmt::format("it was cancelled {} {:.3f} s ago, and is not placed again",
+                               is_lost ? "with its connection" : "for an edit",
                                static_cast<double>(all.told().rest_us - last.over_us) / 1e6),
                    excuse_of_loss(all, intent, last)});
   }

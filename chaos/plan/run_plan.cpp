@@ -206,7 +206,7 @@ void add_rare_paths(world_plan& world, std::uint64_t seed) {
   world.orders_by_rest = world.venue == conf::venue::bybit || world.venue == conf::venue::okx;
   if (world.venue != conf::venue::binance)
     return;
-  world.edits_max = 2;
+  world.edits_max = seed % 2 == 0 ? 1 : 2;
   world.exchange_settings.insert(1, fmt::format(R"("edits_max":{},)", world.edits_max));
 }
 

@@ -106,7 +106,7 @@ void add_proxies(run_plan& plan);
 /// As text, a line for each thing, for people.
 [[nodiscard]] std::string to_text(const run_plan& plan);
 
-/// In the seeds from 7,970,000 to 7,989,999, orders go by REST at Bybit and OKX, and take two edits at Binance.
+/// In the seeds from 7,970,000 to 7,989,999, orders go by REST at Bybit and OKX, and take one or two edits at Binance.
 void add_rare_paths(world_plan& world, std::uint64_t seed);
 
 } // namespace cafnode::chaos

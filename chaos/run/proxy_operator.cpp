@@ -206,7 +206,7 @@ const dial_record* proxy_operator::session_with_order() {
   const auto orders = call_exchange(world_, "GET", "/orders");
   for (const auto* session : open_sessions())
     for (const auto& order : orders.as_array())
-      if (order.at("connection").to_number<std::uint64_t>() == session->session)
+      if (order.at("connection").to_number<std::uint64_t>() == (world_.plan().orders_by_rest ? 0 : session->session))
         return session;
   return nullptr;
 }

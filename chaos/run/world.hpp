@@ -64,7 +64,9 @@ public:
 
   /// What the checker allows these nodes.
   [[nodiscard]] bounds limits() const {
-    return bounds_on(conf::word_of(plan_.venue), plan_.query_lag, plan_.cancel_after);
+    auto limits = bounds_on(conf::word_of(plan_.venue), plan_.query_lag, plan_.cancel_after);
+    limits.edits_max = plan_.edits_max;
+    return limits;
   }
 
   /// Since the beginning, in microseconds: what the exchange's audit log calls `t_us`.

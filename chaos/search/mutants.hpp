@@ -201,8 +201,12 @@ inline constexpr std::array mutants{
         .on("binance")
         .from_seed(5'200'000),
     mutant{"rest_order_without_deadline", "actors/venues/bybit/order_requests.cpp",
-           "sends an order by REST with the usual window, whatever its deadline", "placed_late"}
+           "sends an order by REST with a window of a minute, whatever its deadline", "placed_late"}
         .on("bybit")
+        .from_seed(7'970'000),
+    mutant{"replacement_unrecorded", "actors/session/gate/cancel_queue.cpp",
+           "cancels an order that takes no more edits, and does not place it again", "not_restored"}
+        .on("binance")
         .from_seed(7'970'000),
     mutant{"okx_timer_retried_early", "actors/venues/okx/cancel_timer.cpp",
            "asks for the timer again within the second in which it was refused", "too_many_requests"}

@@ -178,10 +178,6 @@ inline constexpr std::array pool_mutants{
                 "restores an order that a lost home has cancelled"}
         .on("binance")
         .from_seed(aimed_seeds_from),
-    pool_mutant{"replacement_unrecorded", "actors/session/gate/cancel_queue.cpp",
-                "cancels an order that takes no more edits, and does not place it again"}
-        .on("binance")
-        .from_seed(7'970'000),
     pool_mutant{"unconfirmed_restored", "actors/orders/ledger.cpp",
                 "restores an order whose acknowledgement the log lacks"}
         .from_seed(aimed_seeds_from),

@@ -96,15 +96,18 @@ def a_pre_market_contract_is_listed(binaries, venue):
 
 @scenario(needs=at("bybit", "okx", "binance"))
 def an_account_does_not_trade_with_itself(binaries, venue):
-    for rule, maker, taker in (("usual", "cancelled", "open"), ("cancel_taker", "open", "cancelled"),
-                               ("cancel_both", "cancelled", "cancelled")):
-        with prepared(binaries, venue, market_tick_ms=0) as (rig, market):
+    def is_taker_prevented():
+        return "self_trade" in str(rig.request("GET", "/orders/taker")[1])
+    for rule, maker in (("usual", "cancelled"), ("cancel_taker", "open"), ("cancel_both", "cancelled")):
+        with prepared(binaries, venue) as (rig, _):
             set_orders(rig, self_trade=rule)
             rig.start_all()
-            rig.place("maker", 60_000)
-            rig.try_place("taker", 60_000, side="sell")
-            ended = [rig.wait_for_order("maker", maker), rig.wait_for_order("taker", taker)]
-            expect("self_trade" in str(ended) and not market.log("order_filled"), f"with {rule}: {ended}")
+            rig.place("maker", 59_700)
+            rig.try_place("taker", 59_700, side="sell", lots=10_000)  # through all other bids
+            if rule != "usual":
+                wait_for("the taker is cancelled", is_taker_prevented)
+            rig.wait_for_order("maker", maker)
+            expect(is_taker_prevented() == (rule != "usual"), f"the taker with {rule}")
 
 
 @scenario(needs=at("binance"))

@@ -73,6 +73,10 @@ def an_order_that_takes_no_more_edits_is_replaced(binaries, venue):
                 rig.edit("a", price=FAR + step)
                 market.wait_for_book((FAR + step, 2 * venue.lot))
             rig.expect_placed(3)
+            rig.edit("a", price=FAR + 8)
+            market.fault("reject_next", count=1, params={"code": -1008, "method": "order.cancel"})
+            answer = patch(rig, "a", price=FAR + 9)
+            expect("place a new one" in str(answer), f"after a refused cancel: {answer}")
             rig.place("b", FAR - 9, after_loss="leave")
             answers = [patch(rig, "b", price=FAR - step) for step in (1, 2, 3)]
             expect("place a new one" in answers[2][1]["error"]["message"], f"without restore: {answers}")

@@ -488,7 +488,8 @@ void admission_queue::send(std::uint64_t intent, risk_check::preview& seen) {
   risk_.written(std::move(cleared));
   auto done = [this, intent, edit = std::move(edit)](order_outcome&& answer) mutable {
     const bool takes_no_more = answer.code != 0 && answer.code == core_.context.config.traits.edits_spent_code;
-    if (takes_no_more && !std::exchange(edit.replaces_order, true) && is_editable(intent) && cancels_.replace(intent)) {
+    if (takes_no_more && !std::exchange(edit.replaces_order, true) && is_editable(intent) &&
+        cancels_.replace(intent, [this, intent] { review(intent); })) {
       edit.until = core_.now().steady + order_wait_max;
       expires_ = std::min(expires_, edit.until);
       return edits_.put_back(intent, std::move(edit)); // the order is placed again with these terms

@@ -333,7 +333,7 @@ void cancel_queue::send(orders::errand task, bool by_user) {
   in_flight_.send(std::move(request), std::move(command));
 }
 
-bool cancel_queue::replace(std::uint64_t intent) {
+bool cancel_queue::replace(std::uint64_t intent, std::function<void()> answered) {
   const auto& one = *core_.find_live(intent);
   const auto order = one.latest().report;
   if (one.asked.after_loss != orders::after_loss::restore || one.attempts.size() >= orders::label_shape::attempts_max ||
@@ -346,9 +346,10 @@ bool cancel_queue::replace(std::uint64_t intent) {
     core_.apply(
         orders::command::label_cancelled{order.label, now_ms - label_cancel_early_ms, now_ms + label_cancel_late_ms});
   core_.being_replaced.insert(order.label);
-  const auto done = [this, intent, label = order.label](const order_outcome& said) {
+  const auto done = [this, intent, label = order.label, answered = std::move(answered)](const order_outcome& said) {
     core_.being_replaced.erase(label);
     finish_try(intent, said);
+    answered();
   };
   in_flight_.send({in_flight_table::kind::cancel, order.label, intent, true, done},
                   {0, cancel_by_id{order.order_id, order.instrument, order.label}});

@@ -39,7 +39,8 @@ public:
   void send(orders::errand task, bool by_user);
 
   /// Cancels an open order so that it counts as lost, and is placed again. False: that cannot be done now.
-  [[nodiscard]] bool replace(std::uint64_t intent);
+  /// `answered` is called whatever becomes of the cancel.
+  [[nodiscard]] bool replace(std::uint64_t intent, std::function<void()> answered);
   /// Whether the cap on cancels in flight leaves room for another.
   [[nodiscard]] bool has_room() const noexcept;
 

@@ -185,7 +185,8 @@ bool marker_sender::take(const order_news& news) {
   const auto* failed = std::get_if<venues::request_failed>(&news.what);
   if (failed != nullptr && failed->disposition == venues::disposition::back_off)
     core_.policy.drain(at);
-  else if (failed != nullptr && failed->code != 0 && failed->disposition != venues::disposition::unknown)
+  else if (failed != nullptr && failed->code != 0 &&
+           (failed->is_unlisted || failed->disposition != venues::disposition::unknown))
     warn(one.mapped().instrument, failed->text);
   return true;
 }

@@ -98,8 +98,8 @@ void order_requests::send(venues::endpoint kind, const trade_request& head, cons
              .body = std::string{rest_body_of(frame)},
              .is_urgent = kind != venues::endpoint_place && kind != venues::endpoint_edit,
              .order_request = head.id,
-             .valid_until_ms =
-                 CAFNODE_MUTANT(rest_order_without_deadline) ? 0 : head.window.timestamp_ms + head.window.window_ms},
+             .valid_until_ms = head.window.timestamp_ms +
+                               (CAFNODE_MUTANT(rest_order_without_deadline) ? 60'000 : head.window.window_ms)},
             [this, id = head.id](const rest_outcome& answer) { on_rest_answer(id, answer); });
 }
 

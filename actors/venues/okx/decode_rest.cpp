@@ -8,7 +8,7 @@ namespace cafnode::okx {
 
 namespace {
 
-constexpr key_set<3> rest_keys{"answer", 1, {"code", "msg", "data"}};
+constexpr key_set<4> rest_keys{"answer", 1, {"code", "msg", "data", "outTime"}};
 constexpr key_set<15> instrument_keys{"instrument",
                                       5,
                                       {"instId", "state", "tickSz", "lotSz", "minSz", "ctVal", "ctMult", "expTime",
@@ -66,7 +66,9 @@ bool read_rest_head(reader& in, rest_head& to) {
   const bool read = in.walk(rest_keys, [&](std::size_t key, std::string_view name) {
     if (key == 2)
       data = in.here();
-    return key == 0 ? read_code(in, name, to.code) : key == 2 || read_word(in, name, to.message);
+    if (key == 3 && in.peek() == '"')
+      to.exchange_us = static_cast<std::int64_t>(number_in(quoted(in)));
+    return key == 0 ? read_code(in, name, to.code) : key >= 2 || read_word(in, name, to.message);
   });
   if (!read)
     return false;

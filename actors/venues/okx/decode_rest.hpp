@@ -12,6 +12,7 @@ struct rest_head {
   int code = 0;
   std::string_view message;
   bool has_data = false;
+  std::int64_t exchange_us = 0; // only answers to orders have it
 };
 
 /// Leaves the reader before the data, if there is any; without data the code is not 0.

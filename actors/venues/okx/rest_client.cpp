@@ -54,6 +54,8 @@ rest_outcome rest_client::read_answer(const entry& request, const venues::http_a
     return {status_failure(path, answer)};
   if (!is_read)
     return {unreadable(path, memory.in)};
+  if (head.exchange_us != 0)
+    link_.heard_time(head.exchange_us / 1000, *request.sent_at);
   const bool is_for_orders = path == cancel_batch_path || request.what.order_request != 0;
   const bool has_results = is_for_orders && head.has_data && head.code <= 2; // all, or some, have failed
   if (head.code != 0 && !has_results)
