@@ -49,7 +49,7 @@ std::string deribit_time_target(const exchange_config& exchange) {
 }
 
 constexpr std::array bybit_refused{
-    refused_key{"url.path", "the node knows the path of each socket: give only the host, as in wss://stream.bybit.com"},
+    refused_key{"url.path", "the node knows the path of each socket: give only the host, as in wss://HOST"},
     refused_key{"url.market", "all market data comes from url.public"},
     refused_key{"rate.matching.burst", "it counts requests within each second: set rate.matching.per_second alone"}};
 constexpr std::array bybit_ranges{venue_range{"heartbeat.interval", 1s, 20s}};
@@ -97,7 +97,7 @@ std::string bybit_channel_hint(std::string_view channel) {
 
 constexpr std::string_view counts_in_windows = "it counts requests within windows: set rate.matching.per_second alone";
 constexpr std::array okx_refused{
-    refused_key{"url.path", "the node knows the path of each socket: give only the host, as in wss://ws.okx.com"},
+    refused_key{"url.path", "the node knows the path of each socket: give only the host, as in wss://HOST"},
     refused_key{"url.market", "all market data comes from url.public"},
     refused_key{"url.trade", "orders go to url.private"}, refused_key{"rate.matching.burst", counts_in_windows}};
 constexpr std::array okx_ranges{venue_range{"heartbeat.interval", 1s, 20s}, venue_range{"cancel_after", 10s, 120s}};
@@ -137,8 +137,7 @@ std::string okx_channel_hint(std::string_view channel) {
 }
 
 constexpr std::array binance_refused{
-    refused_key{"url.path",
-                "the node knows the path of each socket: give only the host, as in wss://fstream.binance.com"},
+    refused_key{"url.path", "the node knows the path of each socket: give only the host, as in wss://HOST"},
     refused_key{"orders.by_rest", "all of its sites have the socket for orders: leave the key out"},
     refused_key{"rate.matching.burst", counts_in_windows}};
 constexpr std::array binance_ranges{venue_range{"heartbeat.interval", 1s, 60s},

@@ -35,7 +35,9 @@ std::string reason_text(const value& order, const value& attempt) {
   const std::string reason = text_at(attempt, "/cancel_reason"), id = text_at(attempt, "/order_id");
   if (std::ranges::any_of(list_at(order, "/cancelled_as_absent"),
                           [&id](const value& each) { return text_at(each, "") == id; }))
-    return ": the node cancelled its label, since the exchange's queries had denied the order";
+    return list_at(order, "/edits").empty()
+               ? ": the node cancelled its label, since the exchange's queries had denied the order"
+               : ": the node cancelled it, since the exchange took no more edits or its queries had denied the order";
   if (reason == "-")
     return {};
   return reason == "cancel_on_disconnect" ? ": its connection was lost (cancel_on_disconnect)" : ": " + reason;

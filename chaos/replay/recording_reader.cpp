@@ -89,6 +89,7 @@ recording read_recording(std::istream& lines) {
     reader.read.notes.push_back(
         fmt::format("line {}{} is cut short or damaged, and was left out", damaged.front(),
                     damaged.size() > 1 ? fmt::format(", like {} more,", damaged.size() - 1) : ""));
+  reader.read.damaged = damaged.size();
   return std::move(reader.read);
 }
 

@@ -64,7 +64,7 @@ int replay_file(const replay_options& options) {
   const auto read = read_recording(file);
   std::string text;
   boost::json::array sessions;
-  std::size_t findings = 0;
+  std::size_t findings = read.damaged > read.sessions.size() ? read.damaged : 0; // a crash cuts one line
   for (const auto& each : read.sessions) {
     if (!options.venue.empty() && !base::equal_ignoring_case(options.venue, each.venue->name))
       throw std::invalid_argument{fmt::format("it is a recording of {}, not of {}", each.venue->name, options.venue)};

@@ -92,7 +92,7 @@ def what_deribit_does_otherwise_fails(binaries, _):
     with Trial(binaries, "deribit") as trial:
         trial.fault("no_cod")
         trial.fault("lose_events")
-        trial.expect_failed(1, "lost_connection", "stream")
+        trial.expect_failed(1, "lost_connection", "stream", "stream_lag")
 
 
 def what_okx_does_otherwise_fails(binaries, _):
@@ -140,6 +140,11 @@ def no_order_is_left_behind_unsaid(binaries, _):
         process = trial.start()
         wait_for("an order rests", trial.book)
         process.send_signal(signal.SIGINT)
+        trial.finish(process, 130)
+        process = trial.start()
+        wait_for("an order rests", trial.book)
+        for each in (signal.SIGHUP, signal.SIGTERM):  # as from a terminal that closes
+            process.send_signal(each)
         trial.finish(process, 130)
         trial.fault("drop_acks", count=1)
         trial.expect_failed(1, "place")

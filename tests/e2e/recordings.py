@@ -119,6 +119,7 @@ def a_replay_says_what_it_cannot_read(binaries, _):
         replayed(text.replace(r'\"orderStatus', r'\"tomorrow\":[{}],\"orderStatus'), 0)
         replayed("\ufeff" + text.replace("\n", "\r\n"), 0)
         expect("cut short" in replayed(text[:text.index("PartiallyFilled")], 0), "a cut")
+        replayed(text.replace("\n", "\n> "), 1)
         for venue in ("deribit", "okx", "binance"):
             replayed(text.replace('"venue":"bybit"', f'"venue":"{venue}"'), 1)
         expect("not of okx" in replay(binaries, file, 2, "--venue", "okx"), "another venue")

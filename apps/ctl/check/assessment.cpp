@@ -125,7 +125,9 @@ assessment assess_refusal(const std::optional<venues::request_failed>& failure, 
 
 assessment assess_firing(const venues::order_report& order, const timer_span& due, bool tells_cause) {
   if (order.state != venues::order_state::cancelled)
-    return {verdict::failed, "the order was not cancelled after the timer had run out"};
+    return {
+        verdict::failed,
+        "the order was not cancelled after the timer had run out; does a running node or another program renew it?"};
   if (tells_cause)
     return order.cause() == venues::cancel_cause::connection_lost
                ? assessment{verdict::held, "the timer cancelled the order, and the exchange said so"}

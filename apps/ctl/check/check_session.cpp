@@ -29,6 +29,8 @@ check_session::check_session(check_settings settings)
 
 void check_session::on_event(const venues::event& happened) {
   tracker_.note(happened);
+  if (const auto* warning = std::get_if<venues::upkeep_failed>(&happened); warning != nullptr && settings_.warn)
+    settings_.warn(warning->text);
   const auto measure = [this](std::optional<base::time_point>& since,
                               std::optional<std::chrono::milliseconds>& longest) {
     if (const auto began = std::exchange(since, std::nullopt))

@@ -17,6 +17,7 @@ struct check_settings {
   std::function<int()> interruptions;                  // the first ends the check, the second its clean-up too
   std::function<void(std::string_view label)> placing; // before the first order with this label leaves
   std::shared_ptr<session::recording::recording_file> recording; // may be null
+  std::function<void(const std::string&)> warn{};                // of what a node would raise an alarm about
 };
 
 /// The check's connection with its orders: paces and fences them, and takes them away at the end.

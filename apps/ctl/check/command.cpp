@@ -6,6 +6,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/setup/examined_host.hpp"
 #include "apps/ctl/show.hpp"
+#include "conf/proxy_variables.hpp"
 #include "conf/venue_profile.hpp"
 #include "runtime/base/standard_output.hpp"
 #include "runtime/net/proxy_options.hpp"
@@ -29,8 +30,10 @@ public:
 
 volatile std::sig_atomic_t interruptions = 0;
 
-void count_interruption(int) {
-  interruptions = interruptions + 1;
+/// Only a second Ctrl-C gives up the clean-up: a terminal that closes sends two signals by itself.
+void count_interruption(int signal) {
+  if (interruptions == 0 || signal == SIGINT)
+    interruptions = interruptions + 1;
 }
 
 std::ptrdiff_t count_findings(const check_report& report, exchange_check::verdict wanted) {
@@ -73,6 +76,8 @@ std::string report_text(const check_report& report, const conf::exchange_config&
   text += advice.empty() ? "" : "\nWhat to look at:\n";
   for (const auto& each : advice)
     text += fmt::format("  - {}\n", printable(each));
+  if (!report.login_failure && count_findings(report, failed) != 0)
+    text += "\nA node relies on what has failed here. To report it, run the check with --record FILE.jsonl.\n";
   return text + fmt::format("\n{} held, {} failed, {} not checked{}\n", count_findings(report, held),
                             count_findings(report, failed), count_findings(report, not_checked),
                             report.login_failure ? " without a login" : "");
@@ -158,6 +163,8 @@ exit_code check_exchange(const options& chosen, const exchange_check_request& re
   std::signal(SIGPIPE, SIG_IGN); // whoever reads may go while an order rests
   tell(fmt::format("checking {} at {}:{}{}", exchange.name, exchange.url.host, exchange.url.port,
                    proxy ? " through " + proxy->name : ""));
+  if (const auto unused = conf::unused_proxy_variables({}); !proxy && !unused.empty())
+    tell(fmt::format("warning: {}: {}", unused, conf::proxy_variables_advice));
   const tool_clock clock;
   const exchange_check::check_settings settings{
       exchange,
@@ -168,7 +175,11 @@ exit_code check_exchange(const options& chosen, const exchange_check_request& re
       chosen.timeout,
       [] { return int{interruptions}; },
       [&tell](std::string_view label) { tell(fmt::format("placing the order {}", label)); },
-      recording};
+      recording,
+      [&tell, last = std::string{}](const std::string& text) mutable {
+        if (std::exchange(last, text) != text) // each login repeats it
+          tell("warning: " + text);
+      }};
   const auto report = exchange_check::run_check(settings);
   if (recording && recording->has_ended())
     base::write_error("the recording has ended early: it is full, or the disk is\n");

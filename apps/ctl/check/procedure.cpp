@@ -377,7 +377,8 @@ private:
       return {verdict::not_checked, answer.failure ? answer.failure->text : "the look-up gave no list"};
     return held_if(!found->orders.empty(),
                    "they had the order that ended before the marker, and a look-up was no older",
-                   "a look-up did not find the marker after the closed orders had listed it");
+                   "a look-up did not find the marker after the closed orders had listed it, so an order in doubt "
+                   "could be placed twice: give orders after_loss: leave");
   }
 
   bool send_late() {

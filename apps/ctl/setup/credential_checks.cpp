@@ -83,6 +83,8 @@ findings check_certificates(const examined_host& host) {
   findings found;
   if (!host.config.cluster.identity.empty())
     check_identity(host.config, found);
+  if (const auto& etcd = host.config.cluster.etcd; !etcd.certificate.empty())
+    found.push_back(check_server("cluster.etcd.tls", etcd.certificate, etcd.key, "::")); // nobody dials it
   if (!control.tls_certificate.empty())
     found.push_back(check_server("control.tls", control.tls_certificate, control.tls_key, control.address));
   if (gateway.enabled && !gateway.tls_certificate.empty())

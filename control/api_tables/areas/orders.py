@@ -134,8 +134,8 @@ ORDER_DETAIL = Object(
           "the last five edits, oldest first. They are held in memory, for "
           "[recent orders](limits.md#what-is-remembered)"),
     Field("cancelled_as_absent", ListOf(TEXT),
-          "the exchange's IDs of recent attempts that the node cancelled by label; their `cancel_reason` is "
-          "`cancel_on_disconnect`"),
+          "the exchange's IDs of recent attempts that the node cancelled by label, or to replace them; their "
+          "`cancel_reason` is `cancel_on_disconnect`"),
     Field("connection_now", ORDER_CONNECTION),
     base=ORDER_WITH_ATTEMPTS)
 

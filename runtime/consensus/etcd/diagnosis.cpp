@@ -25,7 +25,7 @@ std::string describe_stranger(const peer& other, const std::string& policy) {
 std::string remedy_for(const failure& why) {
   if (why.is == failure::kind::full)
     return std::string{quota_advice};
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 7> by_words{
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 10> by_words{
       {{"permission denied", "the login works; give the user's role read and write access to the prefix"},
        {"user name is empty", "etcd has its users switched on: set cluster.etcd.username and cluster.etcd.password"},
        {"CommonName",
@@ -33,6 +33,11 @@ std::string remedy_for(const failure& why) {
        {"authentication failed", "check cluster.etcd.username and its password"},
        {"too many operations", "start etcd with --max-txn-ops=128 or more"},
        {"JSON gateway", "if etcd runs with --listen-client-http-urls, cluster.etcd.endpoints must name those URLs"},
+       {"Protocol error", "etcd has ended TLS; it may want a client certificate: check that cluster.etcd.tls has one, "
+                          "that it has not expired, and that etcd trusts its CA"},
+       {"connection closed", "check `etcdctl endpoint health`; with --client-cert-auth, etcd's own certificate needs "
+                             "the usage clientAuth too"},
+       {"has expired", "renew etcd's own certificate, or its CA"},
        {"certificate",
         "check the files of cluster.etcd.tls, and the CA that etcd trusts; a node reads them again by itself"}}};
   for (const auto& [words, remedy] : by_words)
