@@ -12,6 +12,7 @@ cafnode_module(gateway PRECOMPILED caf
     native/native_call.hpp native/native_json.hpp native/native_socket.hpp slot_table.hpp
     native/position_notices.hpp operator_routes.hpp order_entry.hpp
     rpc/credentials.hpp rpc/json.hpp rpc/params.hpp rpc/request.hpp shadow/http_input.hpp shadow/shadow_api.hpp
+    shadow/order_response.hpp shadow/placement.hpp
     shadow/placement_table.hpp shadow/shadow_call.hpp shadow/shadow_json.hpp
     market/exchange_connection.hpp market/exchange_dialer.hpp market/feed_item.hpp market/feed_publisher.hpp
     market/handover.hpp market/overlap_filter.hpp market/read_queue.hpp market/silence_watch.hpp market/source_spec.hpp
@@ -26,7 +27,7 @@ cafnode_module(gateway PRECOMPILED caf
     native/session_methods.cpp operator_routes.cpp order_entry.cpp rpc/credentials.cpp rpc/json.cpp rpc/params.cpp
     rpc/request.cpp shadow/http_input.cpp shadow/passed_reads.cpp shadow/shadow_api.cpp shadow/shadow_call.cpp
     shadow/shadow_channels.cpp shadow/shadow_json.cpp shadow/shadow_order_methods.cpp shadow/shadow_query_methods.cpp
-    shadow/shadow_session_methods.cpp
+    shadow/shadow_session_methods.cpp shadow/order_response.cpp shadow/placement.cpp
     market/exchange_connection.cpp market/exchange_dialer.cpp market/feed_item.cpp market/feed_publisher.cpp
     market/handover.cpp market/overlap_filter.cpp market/read_queue.cpp market/exchange_route.cpp
     market/feed_clock.cpp native/rpc_responder.cpp rpc/plain_request.cpp
