@@ -41,6 +41,19 @@ std::size_t others_who_may(const order_file& file, const told_answer& answer) {
   }));
 }
 
+/// An edit without an answer is filed under the label that its user knew. This counts those of earlier attempts whose
+/// price this order got while `answer` was open.
+std::size_t unanswered_edits_done(const case_file& all, const logged_order& order, const told_answer& answer) {
+  return static_cast<std::size_t>(std::ranges::count_if(all.told().answers, [&](const told_answer& other) {
+    return answer.act == user_act::edit && other.act == user_act::edit && other.outcome.empty() &&
+           other.label != answer.label && intent_of_label(other.label) == intent_of_label(answer.label) &&
+           std::ranges::any_of(order.steps, [&](const logged_step& step) {
+             return step.what == order_step::edited && step.price == other.price &&
+                    step.at_us >= std::max(other.asked_us, answer.asked_us) && step.at_us <= answer.at_us;
+           });
+  }));
+}
+
 /// Whether it was taken off the book by an order of its own account that would have traded with it.
 bool was_crossed(const case_file& all, const logged_order& order) {
   const auto& last = order.steps.back();
@@ -149,8 +162,11 @@ void find_false_refusals(const case_file& all, findings& out) {
     const auto* file = answer.outcome == "refused" && !answer.label.empty() ? all.find(answer.label) : nullptr;
     if (file == nullptr || file->logged.empty())
       continue;
-    const bool happened = answer.act == user_act::place ? file->logged.front()->end != "rejected"
-                                                        : times_done(*file, answer) > others_who_may(*file, answer);
+    const bool happened =
+        answer.act == user_act::place
+            ? file->logged.front()->end != "rejected"
+            : times_done(*file, answer) >
+                  others_who_may(*file, answer) + unanswered_edits_done(all, *file->logged.front(), answer);
     const auto& last = file->logged.front()->steps.back();
     const bool is_cut_to_fills = answer.act == user_act::edit && file->logged.front()->end == "filled" &&
                                  last.what == order_step::edited && last.at_us >= answer.asked_us;
