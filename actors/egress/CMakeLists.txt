@@ -2,10 +2,10 @@
 cafnode_module(egress_core
   HEADERS refusal_table.hpp address_guard.hpp address_table.hpp ban.hpp outgoing_address.hpp
           address_budget.hpp ban_table.hpp board.hpp check_schedule.hpp egress_plan.hpp egress_state.hpp
-          event_queue.hpp file_mark.hpp group_list.hpp hold_table.hpp list_command.hpp metered_link.hpp plan_maker.hpp
+          event_queue.hpp file_mark.hpp group_list.hpp hold_table.hpp list_command.hpp plan_maker.hpp
           proxy_dial.hpp replenisher.hpp rotation.hpp route.hpp route_health.hpp route_set.hpp route_table.hpp
           share_ledger.hpp views.hpp way.hpp way_request.hpp
-  SOURCES ban_table.cpp board.cpp egress_state.cpp group_list.cpp list_command.cpp metered_link.cpp
+  SOURCES ban_table.cpp board.cpp egress_state.cpp group_list.cpp list_command.cpp
           plan_maker.cpp proxy_dial.cpp replenisher.cpp rotation.cpp route_health.cpp route_set.cpp route_table.cpp
           way.cpp address_guard.cpp outgoing_address.cpp ban.cpp
   POINTS refusal_table.cpp address_budget.cpp address_table.cpp check_schedule.cpp hold_table.cpp share_ledger.cpp

@@ -3,10 +3,13 @@
 #include "actors/egress/board.hpp"
 #include "actors/egress/egress_state.hpp"
 #include "actors/egress/way.hpp"
+#include "runtime/base/invariant.hpp"
+#include "runtime/base/secret.hpp"
 #include "runtime/net/retry_after.hpp"
 
 #include <algorithm>
 #include <charconv>
+#include <deque>
 #include <utility>
 
 namespace cafnode::egress {
@@ -43,6 +46,15 @@ struct guarded_address {
     auto& on = *state.holds.all().at(hold).on;
     auto& until = has_orders ? on.spent_until : on.spent_for_others_until;
     until = std::max(until, now + held.wait);
+  }
+
+  /// Why the exchange's rules let nothing leave now. An exchange that publishes none leaves it to the proxy's cap.
+  [[nodiscard]] std::optional<hold_up> against_rules(const egress_state& state, address_use what,
+                                                     base::time_point now) const {
+    auto held = has_any(from.rules) ? state.addresses.hindrance(from, use(state, what), now) : std::nullopt;
+    if (held)
+      note_spent(state, *held, what.is_dial, now);
+    return held;
   }
 
   [[nodiscard]] std::optional<ban_view> running_ban() const {
@@ -94,7 +106,10 @@ public:
   passage(const passage&) = delete;
   passage& operator=(const passage&) = delete;
 
-  ~passage() { answered(0); }
+  ~passage() {
+    return_socket(false, nullptr);
+    answered(0);
+  }
 
   /// Calls one of the two, unless it is abandoned before; `refuse` never from inside this call.
   void begin(std::function<void()> leave, std::function<void(const std::string&)> refuse) {
@@ -137,6 +152,15 @@ public:
           [this](egress_state& state, base::moment) { state.addresses.return_dial(at_->from, left_at_.steady); });
   }
 
+  /// `how` is null when the link's owner dropped it.
+  void return_socket(bool was_open, const net::close_info* how) {
+    if (const auto is_side = std::exchange(socket_, std::nullopt))
+      at_->owner->with([&](egress_state& state, base::moment now) {
+        state.holds.close_socket(at_->hold, *is_side, was_open, how, now);
+        state.save_bans(now);
+      });
+  }
+
   /// Takes what the exchange has counted of the address, if the answer says.
   void read_count(const net::http_reply_read& answer) const {
     for (const auto& [name, value] : answer.headers) {
@@ -161,18 +185,32 @@ private:
     return held && held->wait > guarded_request_wait ? held : std::nullopt;
   }
 
+  std::optional<hold_up> take_from_proxy(egress_state& state, base::time_point now) {
+    if (!what_.is_dial) {
+      if (const auto wait = state.holds.take_request(at_->hold, now); wait > base::duration::zero())
+        return hold_up{"the budget of requests of the proxy " + at_->from.proxy + " is spent", wait};
+      return std::nullopt;
+    }
+    const auto grant = state.holds.open_socket(at_->hold, now);
+    if (grant.wait > base::duration::zero())
+      return hold_up{"the proxy " + at_->from.proxy + ": " + std::string{grant.hindrance}, grant.wait,
+                     grant.is_hopeless};
+    socket_ = grant.is_side;
+    return std::nullopt;
+  }
+
+  /// Takes from all limits of the address, or from none: a window must count from when the dial really leaves.
   std::optional<hold_up> take(egress_state& state, base::moment at) {
     const auto now = at.steady;
-    const auto use = at_->use(state, what_);
-    auto held = state.addresses.hindrance(at_->from, use, now);
-    if (held || (held = lacks_login_weight(state, now))) {
+    if (auto held = at_->against_rules(state, what_, now))
+      return held;
+    if (auto held = lacks_login_weight(state, now)) {
       at_->note_spent(state, *held, what_.is_dial, now);
       return held;
     }
-    if (at_->through && !what_.is_dial) // its link pays for a dial
-      if (const auto wait = state.holds.take_request(at_->hold, now); wait > base::duration::zero())
-        return hold_up{"the budget of requests of the proxy " + at_->from.proxy + " is spent", wait};
-    is_first_try_ = state.addresses.take(at_->from, use, now);
+    if (auto held = at_->through ? take_from_proxy(state, now) : std::nullopt)
+      return held;
+    is_first_try_ = has_any(at_->from.rules) && state.addresses.take(at_->from, at_->use(state, what_), now);
     left_at_ = at;
     is_dialing_ = what_.is_dial;
     return std::nullopt;
@@ -193,6 +231,7 @@ private:
   address_guard::timers after_;
   address_use what_;
   base::moment left_at_{};
+  std::optional<bool> socket_; // at a proxy: whether it is a side socket
   bool is_first_try_ = false;
   bool is_dialing_ = false; // it is counted, and has no answer yet
   base::duration waited_{};
@@ -201,11 +240,29 @@ private:
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 
+/// Which messages of a link count against a proxy's cap.
+struct message_charge {
+  bool before_answer = false;
+  bool after_answer = false;
+  std::size_t held_bytes_max = 0;
+};
+
 class guarded_link final : public net::ws_link, private net::ws_link_handler {
 public:
   guarded_link(std::shared_ptr<const guarded_address> at, address_guard::timers after,
-               const address_guard::link_maker& make, net::ws_link_handler& handler)
-      : passage_{std::move(at), std::move(after), {.is_dial = true}}, handler_{handler}, link_{make(*this)} {}
+               const address_guard::link_maker& make, net::ws_link_handler& handler, message_charge charge)
+      : passage_{std::move(at), std::move(after), {.is_dial = true}},
+        handler_{handler},
+        charge_{charge},
+        link_{make(*this)} {}
+
+  guarded_link(const guarded_link&) = delete;
+  guarded_link& operator=(const guarded_link&) = delete;
+
+  ~guarded_link() override {
+    link_.reset();
+    passage_.return_socket(is_open_, nullptr);
+  }
 
   void open() override {
     passage_.begin(
@@ -219,53 +276,115 @@ public:
   }
 
   void close(std::uint16_t code, std::string_view reason) override {
+    is_closing_ = true;
+    drop_held();
     if (is_dialed_)
       return link_->close(code, reason);
-    passage_.abandon();
-    passage_.later({}, [this] { end({net::close_cause::by_us, 0, {}, "closed by us before the link was open"}); });
+    if (!is_over_)
+      passage_.abandon();
+    end_later({net::close_cause::by_us, 0, {}, "closed by us before the link was open"});
   }
 
   void proven() override { link_->proven(); }
 
   void acquit() override { link_->acquit(); }
 
-  void read_next() override { link_->read_next(); }
+  void read_next() override {
+    if (is_open_ && !is_over_)
+      link_->read_next();
+  }
 
-  void read_backlog() override { link_->read_backlog(); }
+  void read_backlog() override {
+    if (is_open_ && !is_over_)
+      link_->read_backlog();
+  }
 
   [[nodiscard]] std::string_view frame() const noexcept override { return link_->frame(); }
 
-  bool send(std::string_view text) override { return link_->send(text); }
+  bool send(std::string_view text) override { return send_marked(text, 0); }
 
-  bool send_marked(std::string_view text, std::uint64_t mark) override { return link_->send_marked(text, mark); }
+  bool send_marked(std::string_view text, std::uint64_t mark) override {
+    if (!is_charged_ && held_.empty())
+      return link_->send_marked(text, mark);
+    if (!is_open_ || is_over_ || is_closing_)
+      return false;
+    if (held_bytes_ + text.size() > charge_.held_bytes_max) {
+      end_later({net::close_cause::queue_full, 0, {}, "too much waits for the budget of the proxy " + at().from.proxy});
+      return false;
+    }
+    held_.push_back({base::secret{std::string{text}}, mark});
+    held_bytes_ += text.size();
+    if (held_.size() == 1)
+      send_held();
+    return true;
+  }
 
   [[nodiscard]] std::string peer() const override { return link_->peer(); }
 
-  [[nodiscard]] std::size_t queued_bytes() const noexcept override { return link_->queued_bytes(); }
+  [[nodiscard]] std::size_t queued_bytes() const noexcept override { return held_bytes_ + link_->queued_bytes(); }
 
   [[nodiscard]] std::chrono::microseconds upgrade_time() const noexcept override { return link_->upgrade_time(); }
 
   [[nodiscard]] std::uint64_t bytes_received() const noexcept override { return link_->bytes_received(); }
 
 private:
+  struct held_message {
+    base::secret text; // it may be a login
+    std::uint64_t mark = 0;
+  };
+
+  [[nodiscard]] const guarded_address& at() const noexcept { return passage_.at(); }
+
+  void send_held() {
+    while (!held_.empty()) {
+      const auto wait = at().owner->with(
+          [this](egress_state& state, base::moment now) { return state.holds.take_request(at().hold, now.steady); });
+      if (wait > base::duration::zero())
+        return passage_.later(wait, [this] { send_held(); });
+      const auto next = std::move(held_.front());
+      held_.pop_front();
+      held_bytes_ -= next.text.reveal().size();
+      if (next.mark == 0 || handler_.may_write(next.mark))
+        link_->send_marked(next.text.reveal(), next.mark);
+    }
+  }
+
+  void drop_held() {
+    held_.clear();
+    held_bytes_ = 0;
+  }
+
   void on_link_open() override {
     constexpr int switching_protocols = 101;
+    is_open_ = true;
+    if (at().through)
+      at().owner->with([this](egress_state& state, base::moment now) {
+        state.holds.passed(at().hold, link_->upgrade_time(), now.steady);
+      });
     passage_.answered(switching_protocols);
     handler_.on_link_open();
   }
 
-  void on_link_frame() override { handler_.on_link_frame(); }
+  void on_link_frame() override {
+    is_charged_ = charge_.after_answer;
+    if (!is_over_)
+      handler_.on_link_frame();
+  }
 
-  void on_link_ping() override { handler_.on_link_ping(); }
+  void on_link_ping() override {
+    if (!is_over_)
+      handler_.on_link_ping();
+  }
 
   bool may_write(std::uint64_t mark) override { return handler_.may_write(mark); }
 
   void on_link_closed(const net::close_info& info) override {
     auto told = info;
+    passage_.return_socket(is_open_, &info);
     if (info.at_home || info.cause == net::close_cause::proxy_failed || info.cause == net::close_cause::proxy_refused)
       passage_.return_dial();
     if (passage_.answered(info.http_status, info.retry_after))
-      if (const auto running = passage_.at().running_ban()) {
+      if (const auto running = at().running_ban()) {
         told.detail = running->cause;
         told.retry_after = {}; // the ban is the wait, and may be lifted
       }
@@ -273,13 +392,27 @@ private:
   }
 
   void end(const net::close_info& info) {
+    drop_held();
     if (!std::exchange(is_over_, true))
       handler_.on_link_closed(info);
   }
 
+  /// From inside a call of the owner. The socket, if there is one, goes with this link.
+  void end_later(net::close_info why) {
+    drop_held();
+    if (!std::exchange(is_over_, true))
+      passage_.later({}, [this, why = std::move(why)] { handler_.on_link_closed(why); });
+  }
+
   passage passage_;
   net::ws_link_handler& handler_;
+  message_charge charge_;
+  std::deque<held_message> held_;
+  std::size_t held_bytes_ = 0;
+  bool is_charged_ = charge_.before_answer;
   bool is_dialed_ = false;
+  bool is_open_ = false;
+  bool is_closing_ = false;
   bool is_over_ = false;
   std::unique_ptr<net::ws_link> link_;
 };
@@ -329,7 +462,7 @@ address_guard::address_guard(std::shared_ptr<board> owner, const conf::exchange_
                              std::shared_ptr<way> through, purpose use) {
   if (through)
     owner = through->board_;
-  if (!owner || !has_any(rules_of(exchange)))
+  if (!owner || (!through && !has_any(rules_of(exchange))))
     return;
   const auto hold = through ? through->number_ : 0;
   auto from = owner->with([&](const egress_state& state, base::moment) {
@@ -344,10 +477,7 @@ std::optional<no_way> address_guard::hindrance() const {
   if (!address_)
     return std::nullopt;
   auto held = address_->owner->with([this](const egress_state& state, base::moment now) {
-    auto found = state.addresses.hindrance(address_->from, address_->use(state, {.is_dial = true}), now.steady);
-    if (found)
-      address_->note_spent(state, *found, true, now.steady);
-    return found;
+    return address_->against_rules(state, {.is_dial = true}, now.steady);
   });
   if (!held)
     return std::nullopt;
@@ -355,7 +485,7 @@ std::optional<no_way> address_guard::hindrance() const {
 }
 
 bool address_guard::is_banned() const {
-  return address_ && address_->running_ban();
+  return address_ && has_any(address_->from.rules) && address_->running_ban();
 }
 
 void address_guard::banned(base::duration retry_after) const {
@@ -367,7 +497,20 @@ std::unique_ptr<net::ws_link> address_guard::link(timers after, const link_maker
                                                   net::ws_link_handler& handler) const {
   if (!address_)
     return make(handler);
-  return std::make_unique<guarded_link>(address_, std::move(after), make, handler);
+  CAFNODE_INVARIANT(!address_->through, "a link without the proxy's options would dial directly");
+  return std::make_unique<guarded_link>(address_, std::move(after), make, handler, message_charge{});
+}
+
+std::unique_ptr<net::ws_link> address_guard::link(const link_tools& tools, net::dial_options options,
+                                                  net::link_limits limits, net::ws_link_handler& handler,
+                                                  bool logs_in) const {
+  const link_maker make = [&](net::ws_link_handler& told) { return tools.make_link(std::move(options), limits, told); };
+  if (!address_ || !address_->through)
+    return link(tools.after, make, handler);
+  options.proxy = address_->through->proxy();
+  const bool counts = !has_any(address_->from.rules);
+  return std::make_unique<guarded_link>(address_, tools.after, make, handler,
+                                        message_charge{counts, counts && !logs_in, limits.queue_bytes_max});
 }
 
 std::unique_ptr<net::http_ask> address_guard::ask(timers after, ask_maker make, std::function<bool()> may_write,

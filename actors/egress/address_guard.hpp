@@ -19,10 +19,11 @@ namespace cafnode::egress {
 class board;
 class way;
 struct guarded_address;
+struct link_tools;
 
-/// Stands between one dialer and an exchange that counts and bans outgoing addresses (venues::address_rules). No dial
-/// and no HTTP request passes during a ban or beyond the address's budget, and a ban in an answer is recorded. What is
-/// sent on an open socket is not held. For any other exchange it does nothing. Cheap to copy; of one thread.
+/// The one way out of an address, for every dial and HTTP request. Nothing passes during a ban, beyond the exchange's
+/// limits (venues::address_rules) or beyond the operator's cap on a proxy, and a ban in an answer is recorded. Cheap to
+/// copy; of one thread.
 class address_guard {
 public:
   /// Calls once after the time, on that thread; never from inside this call.
@@ -48,8 +49,14 @@ public:
   /// The exchange has told of a ban in another way than by an HTTP status; 0: it did not say for how long.
   void banned(base::duration retry_after) const;
 
-  /// The link that `make` gives, which is called at once. Its dial waits some seconds for the budget; if it may not
-  /// dial, it closes with the reason and `at_home`.
+  /// A link from this address. Its dial waits some seconds for the budget; if it may not dial, it closes with the
+  /// reason and `at_home`. Where the exchange counts messages, those without a login wait for a proxy's cap too: all
+  /// of them, or those before the first answer if it `logs_in`. The proxy's score hears how it does.
+  [[nodiscard]] std::unique_ptr<net::ws_link> link(const link_tools& tools, net::dial_options options,
+                                                   net::link_limits limits, net::ws_link_handler& handler,
+                                                   bool logs_in) const;
+
+  /// Likewise for a direct dial that `make` prepares, which is called at once.
   [[nodiscard]] std::unique_ptr<net::ws_link> link(timers after, const link_maker& make,
                                                    net::ws_link_handler& handler) const;
 

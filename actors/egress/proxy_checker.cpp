@@ -18,13 +18,8 @@ constexpr std::chrono::milliseconds checker_tick{100};
 /// Dials the exchange through a proxy, and closes once the upgrade is answered. The link itself reports how it went.
 class proxy_checker::health_check final : private net::ws_link_handler {
 public:
-  health_check(route_ptr checked, way& through, const address_guard& guard, const link_tools& tools,
-               net::dial_options target)
-      : on{std::move(checked)},
-        link_{guard.link(
-            tools.after,
-            [&](net::ws_link_handler& told) { return through.make_link(tools, std::move(target), {}, told, false); },
-            *this)} {
+  health_check(route_ptr checked, const address_guard& guard, const link_tools& tools, net::dial_options target)
+      : on{std::move(checked)}, link_{guard.link(tools, std::move(target), {}, *this, false)} {
     link_->open();
   }
 
@@ -82,7 +77,7 @@ void proxy_checker::tick() {
     }
     auto target = inputs_->target_of(*check.exchange);
     target.deadline = deadline;
-    checks_.emplace_back(check.on, *through, address_guard{inputs_->board, *check.exchange, through, check.use},
+    checks_.emplace_back(check.on, address_guard{inputs_->board, *check.exchange, through, check.use},
                          link_tools{inputs_->make_link, timers_.lend()}, std::move(target));
   }
   for (auto& [event, is_alert] : events) {

@@ -2,7 +2,6 @@
 
 #include "actors/egress/board.hpp"
 #include "actors/egress/egress_state.hpp"
-#include "actors/egress/metered_link.hpp"
 #include "runtime/base/invariant.hpp"
 
 #include <algorithm>
@@ -37,22 +36,6 @@ bool way::is_worth_waiting_for() const {
   return board_->with([this](const egress_state& state, base::moment now) {
     const auto& on = *state.holds.all().at(number_).on;
     return on.tier < tier::suspect && on.budget->room(now.steady) >= 0;
-  });
-}
-
-std::unique_ptr<net::ws_link> way::make_link(link_tools tools, net::dial_options options, net::link_limits limits,
-                                             net::ws_link_handler& handler, bool logs_in) {
-  options.proxy = proxy_;
-  const bool counts_messages = board_->with(
-      [this](const egress_state& state, base::moment) { return !has_any(state.holds.all().at(number_).on->rules); });
-  return make_metered_link(
-      {shared_from_this(), board_, number_, std::move(tools), std::move(options), limits, logs_in, counts_messages},
-      handler);
-}
-
-bool way::take_request() {
-  return board_->with([this](egress_state& state, base::moment now) {
-    return state.holds.take_request(number_, now.steady) == base::duration::zero();
   });
 }
 

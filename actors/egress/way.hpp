@@ -47,16 +47,6 @@ public:
   /// Whether it would still be given: its proxy works, and its address is within this node's share.
   [[nodiscard]] bool is_worth_waiting_for() const;
 
-  /// A link through this proxy. Its dial waits for the address's budget, within `options.deadline`, and so does each
-  /// message without a login: all of them, or those before the first answer if it `logs_in`. The proxy's score hears
-  /// how it does.
-  [[nodiscard]] std::unique_ptr<net::ws_link> make_link(link_tools tools, net::dial_options options,
-                                                        net::link_limits limits, net::ws_link_handler& handler,
-                                                        bool logs_in);
-
-  /// Charges a request that no link carries. False: it may not be made now.
-  [[nodiscard]] bool take_request();
-
   /// Counts a socket for HTTP requests at the address until the result is dropped. Null: there is no room for it.
   [[nodiscard]] std::shared_ptr<void> reserve_socket();
 

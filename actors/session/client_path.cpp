@@ -149,8 +149,8 @@ egress::address_guard client_path::guard_on(const std::shared_ptr<egress::way>& 
           context_.config.has_orders && !is_poll ? egress::purpose::orders : egress::purpose::other};
 }
 
-link_maker client_path::guarded(const std::shared_ptr<egress::way>& way, link_maker make) {
-  auto guard = guard_on(way);
+link_maker client_path::guarded(link_maker make) {
+  auto guard = guard_on(nullptr);
   if (!guard.is_active() || !make)
     return make;
   return [guard = std::move(guard), after = timers_.lend(), make = std::move(make)](const venues::lane_spec& lane,
@@ -162,19 +162,18 @@ link_maker client_path::guarded(const std::shared_ptr<egress::way>& way, link_ma
 
 link_maker client_path::links_on(const std::shared_ptr<egress::way>& way) {
   if (!way)
-    return guarded(way, context_.outside.make_link);
-  return guarded(
-      way, std::bind_front(&connection_sockets::link, context_.outside.sockets, socket_path{way, timers_.lend()}));
+    return guarded(context_.outside.make_link);
+  return std::bind_front(&connection_sockets::link, context_.outside.sockets,
+                         socket_path{way, timers_.lend(), guard_on(way)});
 }
 
 link_maker client_path::reader_links() {
   if (!way_)
-    return guarded(way_, context_.outside.make_reader_link);
+    return guarded(context_.outside.make_reader_link);
   return [this, own = way_](const venues::lane_spec& lane, net::ws_link_handler& handler) {
     const auto& sockets = context_.outside.sockets;
     const auto way = way_for_reader(*sockets, own);
-    return guarded(way, std::bind_front(&connection_sockets::reader_link, sockets, socket_path{way, timers_.lend()}))(
-        lane, handler);
+    return sockets->reader_link({way, timers_.lend(), guard_on(way)}, lane, handler);
   };
 }
 
@@ -185,8 +184,6 @@ call_maker client_path::poll_calls() {
 call_maker client_path::calls_on(const std::shared_ptr<egress::way>& way, bool is_reader, bool is_poll) {
   const auto& sockets = context_.outside.sockets;
   auto guard = guard_on(way, is_poll);
-  if (way && !guard.is_active() && !way->take_request())
-    return {};
   socket_path path{way};
   if (way)
     path.reserve_socket = [way] { return way->reserve_socket(); };

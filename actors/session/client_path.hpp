@@ -72,7 +72,7 @@ public:
 private:
   [[nodiscard]] std::string wanted_group() const;
   [[nodiscard]] link_maker links_on(const std::shared_ptr<egress::way>& way);
-  [[nodiscard]] link_maker guarded(const std::shared_ptr<egress::way>& way, link_maker make);
+  [[nodiscard]] link_maker guarded(link_maker make);
   [[nodiscard]] call_maker calls_on(const std::shared_ptr<egress::way>& way, bool is_reader, bool is_poll = false);
   [[nodiscard]] egress::address_guard guard_on(const std::shared_ptr<egress::way>& way, bool is_poll = false) const;
   [[nodiscard]] std::optional<egress::no_way> acquire_way();

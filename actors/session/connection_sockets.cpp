@@ -20,10 +20,8 @@ std::unique_ptr<net::ws_link> make_socket(const wanted_cell::content& now, conne
   auto dial = dial_options_of(*now.wanted->exchange, lane);
   dial.tls_from = now.trust;
   const auto make = std::bind_front(is_reader ? &connection_seat::make_side_link : &connection_seat::make_link, &seat);
-  if (!path.way)
-    return make(std::move(dial), limits, handler);
   const bool logs_in = !is_reader && now.wanted->entry->auth.method != conf::auth_method::none;
-  return path.way->make_link({make, path.after}, std::move(dial), limits, handler, logs_in);
+  return path.guard.link({make, path.after}, std::move(dial), limits, handler, logs_in);
 }
 
 net::http_ask_options call_options(const wanted_cell::content& now, const socket_path& path,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/egress/address_guard.hpp"
 #include "actors/egress/way.hpp"
 #include "actors/session/connection_place.hpp"
 
@@ -11,6 +12,7 @@ namespace cafnode::session {
 struct socket_path {
   std::shared_ptr<egress::way> way{};
   decltype(egress::link_tools::after) after{};
+  egress::address_guard guard{};                                    // of that way, for links
   decltype(net::http_ask_options::reserve_socket) reserve_socket{}; // for HTTP
 };
 

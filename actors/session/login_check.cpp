@@ -100,12 +100,8 @@ private:
   std::unique_ptr<net::ws_link> make_link(const venues::lane_spec& lane, net::ws_link_handler& handler) {
     auto options = dial_options_of(*inputs_->wanted.exchange, lane);
     options.tls_from = trust_;
-    const auto make = [this, &options](net::ws_link_handler& inner) {
-      const auto direct = std::bind_front(&connection_seat::make_side_link, inputs_->seat);
-      return inputs_->through ? inputs_->through->make_link({direct, timers_.lend()}, options, {}, inner, true)
-                              : direct(options, net::link_limits{}, inner);
-    };
-    return guard_.link(timers_.lend(), make, handler);
+    return guard_.link({std::bind_front(&connection_seat::make_side_link, inputs_->seat), timers_.lend()},
+                       std::move(options), {}, handler, true);
   }
 
   std::unique_ptr<net::http_ask> make_call(const venues::http_request& request, std::function<bool()> may_write,

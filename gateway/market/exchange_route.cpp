@@ -23,11 +23,7 @@ std::unique_ptr<net::ws_link> exchange_route::link(const venues::lane_spec& lane
   const auto& given = exchange_->limits;
   const net::link_limits limits{std::max(given.frame_bytes_max, given.instruments_bytes_max),
                                 given.send_queue_bytes_max};
-  const auto make = [&](net::ws_link_handler& guarded) {
-    return way_ ? way_->make_link({loop_->make_link, loop_->post_after}, options, limits, guarded, has_login_)
-                : loop_->make_link(options, limits, guarded);
-  };
-  return guard_.link(loop_->post_after, make, handler);
+  return guard_.link({loop_->make_link, loop_->post_after}, std::move(options), limits, handler, has_login_);
 }
 
 egress::address_guard::ask_maker exchange_route::maker_of(const venues::http_request& request) const {

@@ -206,9 +206,9 @@ TEST_CASE("a link that is closed while it waits is never dialed") {
 TEST_CASE("through a proxy the venue's 403 is a ban of that address: no check ends it, and no other is taken") {
   guard_rig rig{2};
   auto way = rig.take("alpha");
-  auto feed = rig.open(rig.guard(way), way.get());
+  auto feed = rig.open(rig.guard(way));
   feed->peer->handler.on_link_open();
-  rig.open(rig.guard(way), way.get())->end(net::close_cause::upgrade_refused, 403);
+  rig.open(rig.guard(way))->end(net::close_cause::upgrade_refused, 403);
   CHECK(rig.route_of("p1").state == proxy_state::banned);
   CHECK(std::ranges::count(rig.events(), "egress_banned!") == 1);
   feed->link->send("ping");

@@ -148,14 +148,14 @@ TEST_CASE("a session with orders spends no dial of a proxy that lacks the weight
   weight_rig rig{1};
   auto way = rig.take("alpha");
   REQUIRE(rig.ask(rig.guard(way), 475)->has_left()); // of 20 % of 2,400
-  const auto early = rig.open(rig.guard(way), way.get());
+  const auto early = rig.open(rig.guard(way));
   rig.pass(1s);
   CHECK(says(early->closed.value_or(net::close_info{}).detail, "480 of request weight in 60 s"));
-  const auto feed = rig.open(rig.guard(way, purpose::other), way.get());
+  const auto feed = rig.open(rig.guard(way, purpose::other));
   rig.pass(1s);
   CHECK((feed->peer != nullptr && feed->peer->is_dialed));
   rig.pass(65s);
-  const auto late = rig.open(rig.guard(way), way.get());
+  const auto late = rig.open(rig.guard(way));
   rig.pass(1s);
   CHECK((late->peer != nullptr && late->peer->is_dialed));
 }
@@ -244,7 +244,7 @@ TEST_CASE("a dial counts only if it may have reached the exchange") {
 TEST_CASE("a dial to OKX through a proxy counts until a second after its answer") {
   guard_rig rig{1, "tokyo-1", {}, conf::venue::okx};
   const auto way = rig.take("alpha");
-  const auto slow = rig.open(rig.guard(way), way.get());
+  const auto slow = rig.open(rig.guard(way));
   REQUIRE(slow->peer->is_dialed);
   rig.pass(3s);
   CHECK(rig.guard(way).hindrance());
@@ -255,13 +255,26 @@ TEST_CASE("a dial to OKX through a proxy counts until a second after its answer"
   CHECK(!rig.guard(way).hindrance());
 }
 
+TEST_CASE("a dial that waits for a proxy's cap takes nothing from the exchange's window") {
+  guard_rig rig{1, "tokyo-1", {}, conf::venue::okx};
+  const auto way = rig.take("alpha");
+  while (rig.route_of(way->proxy_id()).budget->take_request(purpose::orders, rig.now()) == 0s) {
+  }
+  const auto waiting = rig.open(rig.guard(way));
+  REQUIRE_FALSE(waiting->peer->is_dialed);
+  CHECK(!rig.guard(way).hindrance());
+  rig.pass(5s);
+  REQUIRE(waiting->peer->is_dialed);
+  CHECK(rig.guard(way).hindrance());
+}
+
 TEST_CASE("a session that a drain has waited for passes over a proxy whose dial is used for a moment") {
   guard_rig rig{3, "tokyo-1", {}, conf::venue::okx};
   const auto way = rig.take("alpha");
   REQUIRE(rig.proxies->drain(way->proxy_id(), true, false).has_value());
   const auto next = way->successor();
   REQUIRE(next != nullptr);
-  rig.open(rig.guard(next), next.get())->peer->handler.on_link_open();
+  rig.open(rig.guard(next))->peer->handler.on_link_open();
   REQUIRE(rig.guard(next).hindrance());
   CHECK_FALSE(rig.route_of(next->proxy_id()).is_spent(rig.now()));
   way->set_waits_for_orders(true);

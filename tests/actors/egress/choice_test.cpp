@@ -322,7 +322,7 @@ TEST_CASE("market data leaves before the budget is spent") {
   const auto feed = rig.take("feed", purpose::market_data);
   rig.pass(10s);
   CHECK(!feed->successor());
-  while (feed->take_request())
+  while (rig.route_of(feed->proxy_id()).budget->take_request(purpose::market_data, rig.now()) == 0s)
     CHECK(rig.route_of(feed->proxy_id()).budget->requests_used_permille(rig.now()) < 1000);
   CHECK(feed->successor());
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/egress/address_guard.hpp"
 #include "actors/egress/board.hpp"
 #include "actors/egress/egress_state.hpp"
 #include "actors/egress/proxy_dial.hpp"
@@ -141,7 +142,8 @@ public:
       return link;
     };
     tools.after = timers();
-    made->link = through.make_link(std::move(tools), {}, limits, *made, logs_in);
+    made->link = address_guard{proxies, exchange, through.shared_from_this(), purpose::orders}.link(tools, {}, limits,
+                                                                                                    *made, logs_in);
     made->link->open();
     return made;
   }

@@ -51,7 +51,7 @@ struct guard_rig : egress_rig {
     return {proxies, exchange, std::move(through), use};
   }
 
-  [[nodiscard]] std::unique_ptr<open_socket> open(const address_guard& by, way* through = nullptr) {
+  [[nodiscard]] std::unique_ptr<open_socket> open(const address_guard& by) {
     auto made = std::make_unique<open_socket>();
     const auto play = [&made](net::dial_options options, net::link_limits,
                               net::ws_link_handler& handler) -> std::unique_ptr<net::ws_link> {
@@ -59,10 +59,7 @@ struct guard_rig : egress_rig {
       made->peer = link.get();
       return link;
     };
-    const auto make = [&](net::ws_link_handler& handler) {
-      return through != nullptr ? through->make_link({play, timers()}, {}, {}, handler, false) : play({}, {}, handler);
-    };
-    made->link = by.link(timers(), make, *made);
+    made->link = by.link({play, timers()}, {}, {}, *made, false);
     made->link->open();
     return made;
   }
