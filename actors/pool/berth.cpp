@@ -136,6 +136,23 @@ void berth::cancel(const std::vector<std::uint64_t>& intents) const {
     process::tell(at_.self, gate, std::move(cancels));
 }
 
+void berth::cancel_unlogged() {
+  const auto gate = record->gate();
+  if (!gate || is_current())
+    return;
+  const auto& logged = at_.picture.state.ledger(said_.connection)->book();
+  record->orders()->read([&](const orders::ledger& book) {
+    for (const auto& [number, one] : book.live()) {
+      const auto& order = one.latest().report;
+      const auto label = book.labels().read(order.label);
+      if (label && label->direct_mark != 0 && orders::may_live(one) && logged.number_of(order.label) == 0)
+        last_cancels_.emplace_back(new session::relayed_cancel{one.asked.instrument, order.order_id, order.label});
+    }
+  });
+  for (const auto& each : last_cancels_)
+    process::tell(at_.self, gate, session::relay_cancel{each});
+}
+
 /// A gate that is not told waits for a commit before it cancels, and that may never come.
 void berth::repeat_cancels_to_new_gate() {
   if (is_stopping || !is_current())

@@ -4,6 +4,7 @@
 #include "actors/pool/plan/peak_ewma.hpp"
 #include "actors/pool/tenure_journal.hpp"
 #include "actors/pool/trip_meter.hpp"
+#include "actors/session/relayed_cancel.hpp"
 #include "actors/session/tenure.hpp"
 
 #include <set>
@@ -60,6 +61,9 @@ public:
 
   /// The log has cancelled these orders: the session has to send the cancels.
   void cancel(const std::vector<std::uint64_t>& intents) const;
+  /// Another node has taken over, and will cancel the orders that this home sent and the log lacks. It has to find them
+  /// in the exchange's lists first, so this session tries once before it closes.
+  void cancel_unlogged();
   /// A user cancels this order. A later gate of this session then needs no commit to send that cancel.
   void note_cancel(const std::string& name);
   /// Tells the log what has changed; `is_due`: its figures, too.
@@ -98,8 +102,9 @@ private:
   peak_ewma latency_;
   base::duration queued_{};
   trip_meter trips_;
-  std::set<std::uint64_t> cancelled_here_; // by users; twice the live orders at most
-  caf::actor_id informed_gate_ = 0;        // it knows which orders the log has cancelled
+  std::vector<std::shared_ptr<session::relayed_cancel>> last_cancels_; // the gate drops what nobody holds
+  std::set<std::uint64_t> cancelled_here_;                             // by users; twice the live orders at most
+  caf::actor_id informed_gate_ = 0;                                    // it knows which orders the log has cancelled
 };
 
 } // namespace cafnode::pool

@@ -212,6 +212,7 @@ void tenancy::take_up(const std::string& name, const pool_offer& offer) {
 /// Its gate waits for the answers that are under way, and its client logs out, which keeps the orders.
 void tenancy::give_up(const std::string& name, berth& one) {
   const auto& row = at_.tables().connections.at(name);
+  one.cancel_unlogged();
   one.is_stopping = true;
   one.tenure()->leaves_orders =
       (!is_leaving() || !one.is_current() || has_heir(at_, row)) && !CAFNODE_MUTANT(moved_without_logout);

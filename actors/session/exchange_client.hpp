@@ -171,8 +171,10 @@ private:
   std::shared_ptr<session_context> context_;
   connection_counters& counters_;
   write_permit permit_;
-  std::uint64_t epoch_ = 0;    // of the command that the machine is writing
-  bool is_submitting_ = false; // that command is not in `tokens_` yet
+  std::uint64_t epoch_ = 0;      // of the command that the machine is writing
+  std::uint64_t list_token_ = 0; // of the latest query for the open orders
+  bool has_listed_ = false;      // one of those was answered
+  bool is_submitting_ = false;   // that command is not in `tokens_` yet
   phase_track phase_;
   fault_sampler faults_;
 

@@ -22,6 +22,15 @@ constexpr std::chrono::seconds deadline_awaited_max{4};
 constexpr std::chrono::milliseconds fresh_lease_min{1'500};
 constexpr std::chrono::seconds fresh_lease_awaited_max{5};
 
+/// Whether a lost home's unlogged orders should have been found by now. A new owner that cannot list them lets the
+/// connection's timer cancel them, since no halt or lease reaches them. The orders in the log are then restored.
+bool is_sweep_overdue(const session_context& context, base::moment now) {
+  constexpr std::int64_t list_awaited_ms = 3'000;
+  const auto& tenure = *context.outside.tenure;
+  return context.config.traits.tells_cancel_cause && !tenure.is_swept && !tenure.unswept.keys.empty() &&
+         context.exchange.ms(now) > tenure.unswept.until_ms + list_awaited_ms;
+}
+
 bool has_expired(const order_command& command, std::int64_t exchange_ms) {
   const auto* order = std::get_if<venues::order_request>(&command.what);
   const auto* edit = std::get_if<venues::edit_request>(&command.what);
@@ -119,6 +128,8 @@ void exchange_client::on_command(const order_command& command) {
                                        is_expired}});
     return;
   }
+  if (is_query && std::get<orders::question>(command.what).kind == orders::question_kind::open_orders)
+    list_token_ = command.token;
   tokens_.emplace(request, gate_request{command.token, exchange_ms, epoch, command.stopped});
 }
 
@@ -215,6 +226,8 @@ bool exchange_client::may_write() {
     return false;
   if (!outside.tenure || !outside.master.lease)
     return true;
+  if (!has_listed_ && is_sweep_overdue(*context_, now()))
+    return false;
   const auto lease = outside.master.lease->left();
   if (lease.span >= fresh_lease_min && outside.tenure->knows_master)
     lease_fresh_at_ = now().steady;
@@ -298,6 +311,7 @@ void exchange_client::handle(const venues::cancel_timer_set& timer) {
 void exchange_client::tell_gate(order_news news) {
   if (news.token != 0)
     got_on();
+  has_listed_ = has_listed_ || (news.token == list_token_ && std::holds_alternative<venues::orders_listed>(news.what));
   // Without a gate the news is not lost: the next one asks about everything before the connection is live again.
   if (gate_)
     process::tell(*this, gate_, std::move(news));

@@ -151,7 +151,7 @@ foreach(run IN ITEMS okx-998 okx-1107 okx-1131 okx-1209 okx-4995 okx-5011 binanc
     binance-5200100 binance-5201185 bybit-5201539 bybit-5201676 bybit-5301560 binance-5301484
     bybit-6101228 bybit-6101420 okx-6100644 binance-30000031 binance-30000127 binance-30000140
     deribit-7968989 okx-7970292 binance-7970259 binance-6300884 binance-6500021 binance-6500451 binance-6700815
-    bybit-6800288 bybit-7900209 okx-6801368 okx-6801482 binance-6801657
+    okx-7969310 bybit-6800288 bybit-7900209 okx-6801368 okx-6801482 binance-6801657
     binance-7400531 binance-7500815 binance-7400263 binance-7400554 binance-7401994 binance-7400126
     okx-7400842 okx-7401969 binance-7500191 binance-7700092 binance-7900858 binance-7901548 okx-7901594
     binance-7401598 bybit-7400605 okx-7400760 okx-7500517 deribit-30000320 okx-30000333
