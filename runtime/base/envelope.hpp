@@ -134,11 +134,16 @@ private:
     const auto size_at = to_->size();
     to_->push_back(0); // most sizes take one byte
     (put(values), ...);
-    to_->append(unknown.bytes());
+    if (unknown.count() != 0)
+      to_->append(unknown.bytes());
     set_size(size_at);
   }
 
   void set_size(std::size_t at) {
+    if (const auto bytes = to_->size() - at - 1; bytes < 0x80) {
+      (*to_)[at] = static_cast<char>(bytes);
+      return;
+    }
     std::string size;
     record_writer{size}(to_->size() - at - 1);
     to_->replace(at, 1, size);
