@@ -16,6 +16,7 @@ bool matches(const orders::order_filter& filter, const session::place_order& ord
   orders::intent like;
   like.asked.instrument = order.instrument;
   like.asked.side = order.side;
+  like.asked.is_protective = order.is_protective;
   like.origin = order.origin;
   return filter.matches(like);
 }

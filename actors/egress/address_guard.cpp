@@ -508,7 +508,7 @@ std::unique_ptr<net::ws_link> address_guard::link(const link_tools& tools, net::
   if (!address_ || !address_->through)
     return link(tools.after, make, handler);
   options.proxy = address_->through->proxy();
-  const bool counts = !has_any(address_->from.rules);
+  const bool counts = address_->from.rules.counts_messages;
   return std::make_unique<guarded_link>(address_, tools.after, make, handler,
                                         message_charge{counts, counts && !logs_in, limits.queue_bytes_max});
 }

@@ -5,7 +5,7 @@ cafnode_module(orders
     ledger.hpp ledger_archive.hpp ledger_change.hpp name_distance.hpp number_rules.hpp open_records.hpp
     order_filter.hpp order_names.hpp order_records.hpp position_check.hpp reading.hpp written.hpp
     answer_worth.hpp closed_order_scans.hpp leg_book.hpp legs.hpp own_label.hpp refused_questions.hpp restore_rules.hpp
-    exposure_book.hpp order_stream.hpp order_view.hpp rollback.hpp rollback_check.hpp rollback_mark.hpp
+    stop_rules.hpp exposure_book.hpp order_stream.hpp order_view.hpp rollback.hpp rollback_check.hpp rollback_mark.hpp
     loss_windows.hpp early_stream.hpp marker.hpp features.hpp ../old_formats/codec.hpp ../old_formats/orders.hpp
   SOURCES
     command.cpp ended_shelf.cpp fill_feed.cpp instrument_book.cpp instrument_reading.cpp
@@ -14,7 +14,7 @@ cafnode_module(orders
     answer_worth.cpp closed_order_scans.cpp leg_book.cpp refused_questions.cpp restore_rules.cpp
     order_view.cpp rollback_check.cpp loss_windows.cpp early_stream.cpp
   POINTS
-    exchange_clock.cpp exposure_book.cpp order_stream.cpp
+    stop_rules.cpp exchange_clock.cpp exposure_book.cpp order_stream.cpp
     account_positions.cpp caretaker.cpp errand.cpp intent.cpp label.cpp ledger.cpp ledger_news.cpp order_records.cpp
     rollback_mark.cpp legs.cpp marker.cpp position_check.cpp ../old_formats/orders.cpp
   DEPS cafnode::base cafnode::store cafnode::venues

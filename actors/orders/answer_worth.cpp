@@ -14,7 +14,7 @@ answer_worth worth_of(const question& asked, const venues::orders_listed& answer
     return worth;
   }
   for (const auto& each : answer.orders)
-    if (each.state == venues::order_state::unknown && !each.is_leg)
+    if ((each.state == venues::order_state::unknown || each.state == venues::order_state::triggered) && !each.is_leg)
       worth.unclear.push_back(each.label.empty() ? each.order_id : each.label);
   return worth;
 }

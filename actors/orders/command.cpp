@@ -18,7 +18,7 @@ void fields(Archive& all, block_use& of) {
 
 template<class Archive>
 void fields(Archive& all, place& of) {
-  all(of.id, of.terms, of.at_ms, of.valid_until_ms, of.origin, of.evidence, of.is_first, of.block);
+  all(of.id, of.terms, of.at_ms, of.valid_until_ms, of.origin, of.evidence, of.is_first, of.block, of.partner);
 }
 
 template<class Archive>
@@ -118,7 +118,7 @@ void fields(Archive& all, started& of) {
 
 template<class Archive>
 void fields(Archive& all, amended& of) {
-  all(of.intent, of.amount, of.price);
+  all(of.intent, of.amount, of.price, of.trigger_price);
 }
 
 template<class Archive>
@@ -150,6 +150,12 @@ std::optional<feature> missing_feature(const any& command, std::uint32_t level) 
                               {1, "started"},        {1, "place_ahead"}, {1, "named"},        {2, "amended"},
                               {2, "errored"},        {2, "leg_traded"},  {2, "expired"},      {6, "timer_set"},
                               {6, "label_cancelled"}});
+  if (const auto* placed = level < features::stops.level ? std::get_if<place>(&command) : nullptr) {
+    if (placed->terms.trigger || !placed->partner.empty())
+      return features::stops;
+    if (placed->terms.purpose == purpose::flatten)
+      return features::profits;
+  }
   return missing_feature_of(command, level, kinds);
 }
 

@@ -39,6 +39,7 @@ struct place {
   std::optional<risk_evidence> evidence{};
   bool is_first = false; // its client vouches that no home has sent this id ahead, or will
   std::optional<block_use> block{};
+  std::string partner{}; // see intent::partner; needs features::stops
 };
 
 /// The remainder of an intent is placed again.
@@ -153,6 +154,7 @@ struct amended {
   std::uint64_t intent = 0;
   numeric amount; // in all, fills included
   numeric price;
+  std::optional<numeric> trigger_price{};
 };
 
 /// The exchange answered an order with an error that leaves open whether it was placed.

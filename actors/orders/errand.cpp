@@ -30,6 +30,7 @@ step ask(const attempt& about, kind what, std::int64_t from_ms = 0) {
               about.report.order_id,
               std::max<std::int64_t>(0, about.planned_ms - trade_slack_ms),
               false};
+  made.ask.is_stop = about.report.trigger.has_value();
   made.from_ms = from_ms;
   return made;
 }
@@ -59,6 +60,11 @@ std::int64_t proof_ms(const attempt& which, const evidence& known, const proof_r
   if (CAFNODE_MUTANT(absent_without_waiting))
     return 1;
   return (which.valid_until_ms != 0 ? which.valid_until_ms : which.planned_ms + rules.unfenced_ms) + rules.lag_max_ms;
+}
+
+/// The trades of a stop are listed under the ID of the order that it makes.
+bool has_trades_by_id(const attempt& which) noexcept {
+  return which.is_known() && !which.report.trigger;
 }
 
 /// Whether its trades add up to all that it can have traded.
@@ -101,7 +107,7 @@ step find_out(const attempt& which, const evidence& known, const proof_rules& ru
   if (known.looked_up_ms == 0)
     return ask(which, look_up);
   // An exchange lists trades for longer than the order, and its user should not wait for them until it is proven gone.
-  if (which.is_known() && !known.sought_trades)
+  if (has_trades_by_id(which) && !known.sought_trades)
     return ask(which, kind::fills_of_order);
   if (is_used_up(which))
     return conclude(which, command::forgotten{which.report.label});
@@ -124,14 +130,14 @@ step find_out(const attempt& which, const evidence& known, const proof_rules& ru
   if ((which.is_known() || is_old) && (is_old ? known.old_closed_ms : known.closed_ms) < from)
     return old(ask(which, kind::closed_orders, from), is_old);
   if (known.traded_ms < from) {
-    auto trades = ask(which, which.is_known() ? kind::fills_of_order : kind::fills_since, from);
+    auto trades = ask(which, has_trades_by_id(which) ? kind::fills_of_order : kind::fills_since, from);
     trades.ask.since_ms = std::max(trades.ask.since_ms, known.trades_from_ms);
     return trades;
   }
   if (!which.is_known())
     return has_label ? conclude(which, command::refused{which.report.label, which.refusal, false})
                      : never_placed(which);
-  if (has_old_trades(which, known.traded_ms, rules) && known.old_traded_ms < from)
+  if (has_trades_by_id(which) && has_old_trades(which, known.traded_ms, rules) && known.old_traded_ms < from)
     return old(ask(which, kind::fills_of_order, from), true);
   return conclude(which, command::forgotten{which.report.label});
 }

@@ -30,6 +30,7 @@ struct question {
   std::int64_t since_ms = 0; // fills_since
   bool is_old = false;       // closed_orders, fills_of_order: what it is about may be in the exchange's history only
   std::size_t offset = 0;    // closed_orders: so many of the latest are left out
+  bool is_stop = false;      // by_label, by_id: see venues::order_ref
 };
 
 /// What is known of an order in doubt by answers that did not name it: when the exchange gave each, by its own clock.

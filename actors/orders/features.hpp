@@ -38,6 +38,8 @@ inline constexpr feature failed_renewals{8, "deadlines of cancel timers that are
 inline constexpr feature early_events{8, "versions of orders, for early events"};
 inline constexpr feature direct_pools{8, "durability direct"};
 inline constexpr feature order_shares{8, "quotas of orders that follow the demand"};
+inline constexpr feature stops{8, "stops or pairs of exits"};
+inline constexpr feature profits{8, "profit and loss, loss limits or flatten"};
 } // namespace features
 
 } // namespace cafnode::orders

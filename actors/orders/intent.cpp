@@ -90,6 +90,7 @@ venues::order_request request_of(const intent& one, const attempt& which) {
   request.post_only = one.asked.post_only;
   request.reduce_only = one.asked.reduce_only;
   request.valid_until_ms = which.valid_until_ms;
+  request.trigger = which.report.trigger;
   return request;
 }
 

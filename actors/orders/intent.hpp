@@ -25,7 +25,8 @@ enum class after_loss : std::uint8_t {
 /// On whose behalf an order is placed.
 enum class purpose : std::uint8_t {
   user,
-  hedge, // the cluster's own, against a fill or a loss: limits do not apply to it, and its fills are not hedged
+  hedge,   // the cluster's own, against a fill or a loss: limits do not apply to it, and its fills are not hedged
+  flatten, // closes a position: if it is reduce-only, no halt, lease or limit applies. Needs features::profits
 };
 
 /// What a user asked for. The same id again has to say the same.
@@ -41,6 +42,8 @@ struct order_terms {
   orders::after_loss after_loss = after_loss::restore;
   orders::purpose purpose = purpose::user;
   base::unknown_fields unknown{};
+  std::optional<venues::trigger> trigger{}; // needs features::stops
+  bool is_protective = false;               // a reduce-only stop that outlives its lease, its key and a halt
 
   friend bool operator==(const order_terms&, const order_terms&) = default;
 };
@@ -69,9 +72,18 @@ struct pending_edit {
   numeric price;
   std::int64_t valid_until_ms = 0;
   base::unknown_fields unknown{};
+  numeric trigger_price{}; // of a stop that has not fired
 
   /// It stands for whatever a lost home may have sent ahead of the log. No report can show that this is through.
-  [[nodiscard]] bool is_unknown() const noexcept { return amount.is_zero() && price.is_zero(); }
+  [[nodiscard]] bool is_unknown() const noexcept {
+    return amount.is_zero() && price.is_zero() && trigger_price.is_zero();
+  }
+
+  /// Whether the report has these terms. What a stop has made has no trigger to compare.
+  [[nodiscard]] bool is_shown_by(const venues::order_report& report) const noexcept {
+    return amount == report.amount && price == report.price &&
+           (!report.trigger || trigger_price == report.trigger->price);
+  }
 };
 
 /// Begins the `note` of an order that ends because the log lacks what a lost home did with it.
@@ -153,6 +165,16 @@ struct intent {
   std::string note;              // why it is not placed again, or what somebody should look at; empty: nothing
   order_origin origin{};
   base::unknown_fields unknown{};
+  numeric trigger_price{}; // of a stop, as it is wanted now
+  bool has_fired = false;  // for good: no later attempt has a trigger
+  std::string partner{};   // the id of the order that ends when this one is filled, and the reverse
+
+  /// Of a stop that has not fired; else none.
+  [[nodiscard]] std::optional<venues::trigger> trigger() const noexcept {
+    if (!asked.trigger || has_fired)
+      return std::nullopt;
+    return venues::trigger{trigger_price, asked.trigger->kind, asked.trigger->by};
+  }
 
   /// The last one that was meant to be.
   [[nodiscard]] const attempt& latest() const noexcept;

@@ -2,6 +2,7 @@
 
 #include "actors/orders/ledger_change.hpp"
 #include "actors/orders/reading.hpp"
+#include "actors/orders/stop_rules.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/points.hpp"
 
@@ -39,6 +40,7 @@ void send_again(intent& one, std::int64_t valid_until_ms) {
   auto terms = one.asked;
   terms.amount = one.remainder();
   terms.price = one.price;
+  terms.trigger = one.trigger();
   which.report = not_yet_seen(terms, which.report.label);
   which.standing = standing::asked;
   which.ending = ending::none;
@@ -80,6 +82,7 @@ void ledger::plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, 
   auto terms = one.asked;
   terms.amount = CAFNODE_MUTANT(whole_again) ? one.amount : one.remainder();
   terms.price = one.price;
+  terms.trigger = one.trigger();
   next.report = not_yet_seen(terms, std::move(label));
   one.attempts.push_back(std::move(next));
 }
@@ -111,6 +114,12 @@ applied ledger::take_in(const command::place& what, const label_parts& first) {
   one.origin = what.origin;
   one.amount = what.terms.amount;
   one.price = what.terms.price;
+  one.trigger_price = price_of(what.terms.trigger);
+  if (const auto other = what.partner.empty() ? live_.end() : live_.find(number_of_id(what.partner));
+      other != live_.end()) {
+    one.partner = what.partner;
+    other->second.partner = what.id;
+  }
   auto label = labels_.write(first, key_in_label(one));
   if (first.direct_mark != 0 && what.block->shows_label && !one.origin.label.empty())
     label.append(".").append(one.origin.label);
@@ -156,7 +165,7 @@ applied ledger::apply(const command::unsent& what) {
 }
 
 applied ledger::apply(const command::refused& what) {
-  return change_attempt(what.label, [&](attempt& which) {
+  return change_attempt(what.label, [&](intent& one, attempt& which) {
     if (which.is_over())
       return false;
     which.refusal = what.text;
@@ -167,6 +176,8 @@ applied ledger::apply(const command::refused& what) {
     }
     end_unplaced(which, which.may_again && what.may_again ? ending::absent : ending::refused);
     which.may_again = what.may_again;
+    if (!what.may_again)
+      outlive_refusal(one, which);
     return true;
   });
 }
@@ -184,7 +195,7 @@ applied ledger::apply(const command::edit& what) {
   return change_attempt(what.label, [&](attempt& which) {
     which.edit = what.to;
     // No report shows that an edit to the terms it has already is through: it waits for terms that no order has.
-    if (what.to.amount == which.report.amount && what.to.price == which.report.price)
+    if (what.to.is_shown_by(which.report))
       which.edit->amount = {};
     return true;
   });
@@ -275,6 +286,17 @@ applied ledger::apply(const command::unwanted& what) {
   });
 }
 
+/// One that has only fired, or traded in part, may never close the position. Until then its partner has to stay.
+void ledger::end_partner_of(const intent& one) {
+  const auto is_filled = [](const intent& each) {
+    return each.latest().report.state == venues::order_state::filled || each.filled >= each.amount;
+  };
+  const auto other = is_filled(one) ? live_.find(number_of_id(one.partner)) : live_.end();
+  if (other != live_.end() && other->second.is_wanted && other->second.partner == one.id && !is_filled(other->second) &&
+      !CAFNODE_MUTANT(partner_left_resting))
+    apply(command::unwanted{other->first, std::string{partner_filled_note}});
+}
+
 applied ledger::apply(const command::wanted_after_all& what) {
   return change(what.intent, [](intent& one) { return !std::exchange(one.is_wanted, true); });
 }
@@ -285,6 +307,8 @@ applied ledger::apply(const command::amended& what) {
       return false;
     one.amount = what.amount;
     one.price = what.price;
+    if (what.trigger_price && one.trigger())
+      one.trigger_price = *what.trigger_price;
     return true;
   });
 }

@@ -197,6 +197,8 @@ private:
   applied take_in(const command::place& what, const label_parts& first);
   void count(const intent& one, bool adds);
   void remember_ids(const intent& one);
+  void end_partner_of(const intent& one);
+  void fire(intent& one, attempt& which, const std::string& order_id, std::int64_t at_ms);
   void shelve(std::uint64_t number);
   applied take_stray(const venues::order_report& report, const std::string& key);
   [[nodiscard]] bool hear(intent& one, attempt& which, const command::reported& what, applied& done) const;

@@ -3,6 +3,7 @@
 #include "actors/orders/ledger.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 // Of the ledger's own sources: how each of its commands changes one intent.
@@ -32,13 +33,13 @@ applied ledger::change(std::uint64_t number, How how) {
   if (found != live_.end()) {
     count(found->second, false);
     auto& one = found->second;
-    const auto terms = std::pair{one.amount, one.price};
+    const auto terms = std::tuple{one.amount, one.price, one.trigger_price};
     const bool changed = how(one);
     count(one, true);
     if (!changed)
       return {false, number, {}};
-    if (terms != std::pair{one.amount, one.price} && one.asked.kind == venues::order_kind::limit &&
-        !terms.first.is_zero())
+    if (terms != std::tuple{one.amount, one.price, one.trigger_price} &&
+        (one.asked.kind == venues::order_kind::limit || one.trigger()) && !std::get<0>(terms).is_zero())
       edits_.add(number, {wants_again(one) ? 0 : one.latest().report.updated_ms, one.amount, one.price});
   } else {
     auto one = ended_.find(number);
@@ -50,6 +51,8 @@ applied ledger::change(std::uint64_t number, How how) {
   }
   remember_ids(found->second);
   touched_.push_back(number);
+  if (!found->second.partner.empty())
+    end_partner_of(found->second);
   if (is_settled(found->second))
     shelve(number);
   return {true, number, {}};
@@ -62,7 +65,10 @@ applied ledger::change_attempt(std::string_view label, How how) {
     return {};
   auto done = change(at.intent, [&](intent& one) {
     auto* which = attempt_in(one, at.attempt);
-    return which != nullptr && how(*which);
+    if constexpr (std::is_invocable_v<How, attempt&>)
+      return which != nullptr && how(*which);
+    else
+      return which != nullptr && how(one, *which);
   });
   done.label = label;
   return done;

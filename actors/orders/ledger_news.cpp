@@ -2,6 +2,7 @@
 #include "actors/orders/ledger_change.hpp"
 #include "actors/orders/own_label.hpp"
 #include "actors/orders/reading.hpp"
+#include "actors/orders/stop_rules.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
@@ -56,8 +57,7 @@ void end_as_told(attempt& which, venues::order_report now) {
 
 /// Whether by this report the order is what its change was to make of it.
 bool shows_change(const attempt& which, const venues::order_report& report) noexcept {
-  return which.edit && !report.amount.is_zero() && which.edit->amount == report.amount &&
-         which.edit->price == report.price;
+  return which.edit && !report.amount.is_zero() && which.edit->is_shown_by(report);
 }
 
 bool has_changed(const attempt& which) noexcept {
@@ -84,6 +84,8 @@ void follow(intent& one, const attempt& which) {
     return;
   one.amount = which.report.amount + (one.filled - which.traded);
   one.price = which.report.price;
+  if (which.report.trigger)
+    one.trigger_price = which.report.trigger->price;
 }
 
 /// An order that nobody here had planned, as the exchange says that it is.
@@ -198,6 +200,12 @@ bool ledger::hear(intent& one, attempt& which, const command::reported& what, ap
   return true;
 }
 
+void ledger::fire(intent& one, attempt& which, const std::string& order_id, std::int64_t at_ms) {
+  for (auto [at, end] = order_ids_.equal_range(which.report.order_id); at != end;)
+    at = at->second.intent == one.number ? order_ids_.erase(at) : std::next(at);
+  follow_firing(one, which, order_id, at_ms);
+}
+
 applied ledger::apply(const command::reported& what) {
   const auto& report = what.report;
   const auto at = locate(report.label, report.order_id, report.instrument);
@@ -212,6 +220,15 @@ applied ledger::apply(const command::reported& what) {
     if (which == nullptr)
       return false;
     label = which->report.label;
+    if (one.asked.trigger && is_before_firing(*which, report))
+      return false;
+    if (which->report.trigger && !report.trigger && !report.order_id.empty()) {
+      fire(one, *which, report.order_id, report.updated_ms);
+      static_cast<void>(hear(one, *which, what, done));
+      return true;
+    }
+    if (report.trigger && report.state == venues::order_state::triggered && !which->is_over())
+      note_fired(one, *which);
     if (!is_of_another(*which, report))
       return hear(one, *which, what, done);
     if (labels_.read_legacy(label)) // a second order is cancelled, and this one may be somebody else's
@@ -246,6 +263,9 @@ applied ledger::take_stray(const venues::order_report& report, const std::string
     one->asked = {report.instrument, report.side,        report.kind,   venues::time_in_force::good_til_cancelled,
                   report.post_only,  report.reduce_only, report.amount, report.price,
                   after_loss::leave};
+    one->asked.trigger = report.trigger;
+    one->asked.is_protective = report.trigger && report.reduce_only; // it may be, and then no rule may cancel it
+    one->trigger_price = price_of(report.trigger);
     one->amount = report.amount;
     one->price = report.price;
     one->note = "placed by an earlier run that left no record of it";
@@ -325,6 +345,8 @@ applied ledger::apply(const command::traded& what) {
   std::optional<told_fill> told;
   const auto add = [&](intent& one) {
     auto* which = attempt_of(one, at.attempt, fill.order_id);
+    if (which != nullptr && which->report.trigger && !fill.order_id.empty())
+      fire(one, *which, fill.order_id, fill.at_ms);
     is_there =
         which != nullptr && (!which->is_known() || fill.order_id.empty() || which->report.order_id == fill.order_id);
     alarm = is_there && is_denied(*which) ? alarm_kind::revived : alarm;

@@ -7,15 +7,16 @@
 
 namespace cafnode::orders {
 
-/// Selects orders by their terms. An empty filter matches every order.
+/// Selects orders by their terms. An empty filter matches every order but protective stops.
 struct order_filter {
   std::string instrument{}; // empty: any
   std::optional<venues::side> side{};
   std::string key{}; // of a strategy; empty: any order
+  bool with_protective = false;
 
   [[nodiscard]] bool matches(const intent& one) const noexcept {
     return (instrument.empty() || one.asked.instrument == instrument) && (!side || one.asked.side == *side) &&
-           (key.empty() || one.origin.key == key);
+           (key.empty() || one.origin.key == key) && (with_protective || !one.asked.is_protective);
   }
 };
 

@@ -13,7 +13,7 @@ namespace cafnode::orders {
 namespace {
 
 auto substance_of(const order_view& view) {
-  return std::tuple{view.status, view.terms.amount, view.terms.price, view.filled};
+  return std::tuple{view.status, view.terms.amount, view.terms.price, view.filled, view.terms.trigger, view.has_fired};
 }
 
 void append_event(std::deque<shared_event>& to, const shared_event& event, std::size_t most) {

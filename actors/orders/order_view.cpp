@@ -1,5 +1,7 @@
 #include "actors/orders/order_view.hpp"
 
+#include "actors/orders/stop_rules.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -56,6 +58,7 @@ void explain_end(order_view& view, const intent& one) {
     view.reason = std::move(word);
   } else if (!is_cancelled) {
     view.reason = latest.report.cause() == venues::cancel_cause::post_only ? "would_cross"
+                  : latest.refusal.starts_with(trigger_passed_note)        ? "trigger_passed"
                   : latest.refusal.empty() && !latest.is_known()           ? "not_sent"
                                                                            : "exchange_refused";
   } else if (!one.is_wanted && one.note.empty() && (!was_lost || one.asked.after_loss == after_loss::restore)) {
@@ -79,6 +82,11 @@ order_view view_of(const intent& one, const label_shape& labels, std::string_vie
   const bool is_proven = is_edit_proven(one);
   view.terms.amount = is_proven ? latest.edit->amount + (one.filled - latest.traded) : one.amount;
   view.terms.price = is_proven ? latest.edit->price : one.price;
+  if (view.terms.trigger)
+    view.terms.trigger->price = one.trigger_price;
+  view.has_fired = one.has_fired;
+  if (!one.partner.empty())
+    view.partner = one.partner.substr(0, one.partner.rfind(key_sign));
   view.filled = one.filled;
   // An inverse contract's average is not the weighted one, so the exchange's figure stands where it covers all fills.
   const bool has_average =
@@ -88,7 +96,7 @@ order_view view_of(const intent& one, const label_shape& labels, std::string_vie
   view.is_in_doubt =
       !view.is_over() && (is_in_doubt(one) || wants_again(one) || (one.attempts.size() > 1 && !latest.is_known()));
   view.is_cancelling = !view.is_over() && !one.is_wanted;
-  view.is_edited = view.terms.amount != one.asked.amount ||
+  view.is_edited = view.terms.amount != one.asked.amount || view.terms.trigger != one.asked.trigger ||
                    (one.asked.kind == venues::order_kind::limit && view.terms.price != one.asked.price);
   for (const auto& each : one.attempts) {
     view.created_ms = view.created_ms != 0 ? view.created_ms : each.report.created_ms;

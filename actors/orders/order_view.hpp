@@ -30,7 +30,7 @@ struct order_view {
   std::string key;
   std::string label;
   std::string connection;
-  order_terms terms; // with the amount and the price of now
+  order_terms terms; // with the amount, the price and the trigger of now
   numeric filled;
   numeric average_price;
   order_status status = order_status::pending;
@@ -43,6 +43,8 @@ struct order_view {
   std::int64_t updated_ms = 0; // never falls
   base::unknown_fields unknown{};
   order_version version{}; // needs features::early_events
+  bool has_fired = false;  // of a stop
+  std::string partner{};   // the other one of a pair of exits, as `id`
 
   [[nodiscard]] bool is_over() const noexcept { return status > order_status::open; }
 };

@@ -14,7 +14,7 @@ bool lacks(const order_report& report, unsigned fields) noexcept {
 }
 
 bool has_terms_of(const order_report& one, const order_report& other) noexcept {
-  return one.amount == other.amount && one.price == other.price;
+  return one.amount == other.amount && one.price == other.price && price_of(one.trigger) == price_of(other.trigger);
 }
 
 bool says_the_same(const order_report& one, const order_report& other) noexcept {
@@ -25,6 +25,7 @@ bool says_the_same(const order_report& one, const order_report& other) noexcept 
 void keep_terms(order_report& news, const order_report& known) noexcept {
   news.amount = known.amount;
   news.price = known.price;
+  news.trigger = known.trigger;
   news.updated_ms = known.updated_ms;
 }
 
@@ -40,6 +41,7 @@ order_report not_yet_seen(const order_terms& terms, std::string label) {
   report.amount = terms.amount;
   report.post_only = terms.post_only;
   report.reduce_only = terms.reduce_only;
+  report.trigger = terms.trigger;
   return report;
 }
 
@@ -68,7 +70,8 @@ order_report completed(order_report news, const order_report& known) {
 }
 
 bool leaves_doubt(const order_report& report) noexcept {
-  return report.state == order_state::unknown || lacks(report, venues::field_filled);
+  return report.state == order_state::unknown || (report.state == order_state::triggered && report.trigger) ||
+         lacks(report, venues::field_filled);
 }
 
 reading read_beside(order_report news, const order_report& known) {

@@ -14,10 +14,15 @@
 namespace cafnode::venues {
 
 template<class Archive>
+void fields(Archive& all, trigger& of) {
+  all(of.price, of.kind, of.by);
+}
+
+template<class Archive>
 void fields(Archive& all, order_report& of) {
   all(of.unknown, of.order_id, of.label, of.instrument, of.side, of.kind, of.state, of.price, of.amount, of.filled,
       of.average_price, of.cancel_reason, of.created_ms, of.updated_ms, of.replaced, of.post_only, of.reduce_only,
-      of.lacks);
+      of.lacks, of.trigger);
 }
 
 template<class Archive>
@@ -82,12 +87,12 @@ template<class... Kinds>
 template<class Archive>
 void fields(Archive& all, order_terms& of) {
   all(of.unknown, of.instrument, of.side, of.kind, of.tif, of.post_only, of.reduce_only, of.amount, of.price,
-      of.after_loss, of.purpose);
+      of.after_loss, of.purpose, of.trigger, of.is_protective);
 }
 
 template<class Archive>
 void fields(Archive& all, pending_edit& of) {
-  all(of.unknown, of.amount, of.price, of.valid_until_ms);
+  all(of.unknown, of.amount, of.price, of.valid_until_ms, of.trigger_price);
 }
 
 template<class Archive>
@@ -110,7 +115,7 @@ void fields(Archive& all, order_origin& of) {
 template<class Archive>
 void fields(Archive& all, intent& of) {
   all(of.unknown, of.number, of.id, of.placed_ms, of.asked, of.amount, of.price, of.is_wanted, of.filled, of.attempts,
-      of.fills, of.note, of.origin);
+      of.fills, of.note, of.origin, of.trigger_price, of.has_fired, of.partner);
   if constexpr (Archive::is_reading)
     if (of.attempts.empty())
       all.refuse();
@@ -118,7 +123,7 @@ void fields(Archive& all, intent& of) {
 
 template<class Archive>
 void fields(Archive& all, order_filter& of) {
-  all(of.instrument, of.side, of.key);
+  all(of.instrument, of.side, of.key, of.with_protective);
 }
 
 template<class Archive>
@@ -201,7 +206,8 @@ void fields(Archive& all, order_version& of) {
 template<class Archive>
 void fields(Archive& all, order_view& of) {
   all(of.unknown, of.order_id, of.id, of.key, of.label, of.connection, of.terms, of.filled, of.average_price, of.status,
-      of.is_in_doubt, of.is_cancelling, of.is_edited, of.reason, of.text, of.created_ms, of.updated_ms, of.version);
+      of.is_in_doubt, of.is_cancelling, of.is_edited, of.reason, of.text, of.created_ms, of.updated_ms, of.version,
+      of.has_fired, of.partner);
 }
 
 template<class Archive>

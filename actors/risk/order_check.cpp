@@ -27,7 +27,8 @@ std::array<std::string, 2> scopes_of(std::string_view pool, const orders::order_
 }
 
 bool is_unchecked(const checked_request& request) {
-  return (request.is_hedge && (request.has_older_readers || CAFNODE_MUTANT(hedge_unlimited))) ||
+  return is_exempt(request.terms, request.kind) ||
+         (request.is_hedge && (request.has_older_readers || CAFNODE_MUTANT(hedge_unlimited))) ||
          (request.kind == request_kind::edit && CAFNODE_MUTANT(edit_unchecked)) ||
          (request.kind == request_kind::restore && CAFNODE_MUTANT(restore_unchecked));
 }
@@ -76,7 +77,8 @@ verdict for_limits(const rule_book& rules, const checked_request& request, Check
                                                      : first_refusal(limits_of(rules, request));
 }
 
-verdict check_origin(const rule_book& rules, std::string_view pool, const orders::order_origin& origin) {
+verdict check_origin(const rule_book& rules, std::string_view pool, const orders::order_origin& origin,
+                     bool needs_lease) {
   if (origin.key.empty())
     return std::nullopt;
   const auto* key = rules.find_key(origin.key);
@@ -84,7 +86,7 @@ verdict check_origin(const rule_book& rules, std::string_view pool, const orders
     return risk_refusal{refusal_reason::not_permitted, fmt::format("the key {} is revoked", origin.key)};
   if (!key->may_trade || (!key->pools.empty() && std::ranges::count(key->pools, pool) == 0))
     return risk_refusal{refusal_reason::not_permitted, fmt::format("the key {} may not trade in {}", origin.key, pool)};
-  if (origin.lease == 0 ? key->lease_ms != 0 : !rules.leases().contains(origin.lease))
+  if (needs_lease && (origin.lease == 0 ? key->lease_ms != 0 : !rules.leases().contains(origin.lease)))
     return risk_refusal{refusal_reason::lease_ended, "the strategy's lease has ended"};
   return std::nullopt;
 }
@@ -130,7 +132,8 @@ bool values_at_mark(const checked_request& request) {
 }
 
 bool wants_mark(const instrument_limits& limits, const checked_request& request) {
-  return (limits.collar && !is_market(request)) || (limits.value && values_at_mark(request));
+  return !request.terms.trigger &&
+         ((limits.collar && !is_market(request)) || (limits.value && values_at_mark(request)));
 }
 
 /// The coins of many contracts can be beyond the range of a number although their value is not.
@@ -165,8 +168,9 @@ verdict check_collar(const std::string& scope, numeric percent, const checked_re
   if (is_market(request) || (terms.price - mark).magnitude() <= width)
     return std::nullopt;
   return risk_refusal{refusal_reason::limit_collar,
-                      fmt::format("the price {} is more than {} % from the mark price {}, the collar of {}",
-                                  terms.price.to_string(), percent.to_string(), mark.to_string(), scope_words(scope))};
+                      fmt::format("the price {} is more than {} % from the {} price {}, the collar of {}",
+                                  terms.price.to_string(), percent.to_string(), terms.trigger ? "trigger" : "mark",
+                                  mark.to_string(), scope_words(scope))};
 }
 
 numeric reserved_of(const checked_request& request, const std::string& scope, reserve_kind kind) {
@@ -180,6 +184,7 @@ checked_request changing(request_kind kind, std::string pool, const orders::inte
       kind, std::move(pool), one.origin, one.asked, {}, one.asked.purpose == orders::purpose::hedge};
   request.terms.amount = one.amount;
   request.terms.price = one.price;
+  request.terms.trigger = one.trigger();
   return request;
 }
 
@@ -241,19 +246,24 @@ std::optional<checked_request> request_in(const std::string& pool, const orders:
   auto request = edit != nullptr
                      ? editing(pool, one, edit->to.amount + one.filled - one.latest().traded, edit->to.price)
                      : restoring(pool, one);
+  if (edit != nullptr && request.terms.trigger)
+    request.terms.trigger->price = edit->to.trigger_price;
   request.evidence = edit != nullptr ? edit->evidence : again->evidence;
   return request;
 }
 
 verdict check_permission(const rule_book& rules, std::string_view pool, const orders::order_origin& origin,
-                         bool is_reduce_only) {
-  if (auto refused = check_origin(rules, pool, origin))
+                         bool is_reduce_only, bool needs_lease) {
+  if (auto refused = check_origin(rules, pool, origin, needs_lease))
     return refused;
   return check_halts(rules, pool, origin, is_reduce_only, false);
 }
 
 verdict check_rules(const rule_book& rules, const checked_request& request) {
-  if (auto refused = check_permission(rules, request.pool, request.origin, request.terms.reduce_only))
+  if (is_exempt(request.terms, request.kind))
+    return std::nullopt;
+  if (auto refused = check_permission(rules, request.pool, request.origin, request.terms.reduce_only,
+                                      !request.terms.is_protective))
     return refused;
   if (auto refused = check_certainty(rules, request.pool, request.origin, request.terms))
     return refused;
@@ -276,7 +286,8 @@ bool needs_mark(const rule_book& rules, const checked_request& request) {
 }
 
 verdict check_prices(const rule_book& rules, const checked_request& request) {
-  const auto mark = request.evidence ? request.evidence->mark : std::nullopt;
+  const auto& trigger = request.terms.trigger; // that is where the market will be
+  const auto mark = trigger ? std::optional{trigger->price} : request.evidence ? request.evidence->mark : std::nullopt;
   return for_limits(rules, request, [&](const std::string& scope, const applied_limits& all) -> verdict {
     const auto& limits = all.limits;
     const bool can_be_valued = !limits.value || !lacks_instrument(request);
@@ -369,7 +380,9 @@ verdict check_totals(const rule_book& rules, const checked_request& request, con
 }
 
 verdict check_resting(const rule_book& rules, std::string_view pool, const orders::intent& one) {
-  if (auto refused = check_origin(rules, pool, one.origin); refused || CAFNODE_MUTANT(halt_cancels_nothing))
+  if (is_exempt(one.asked, request_kind::restore) && !CAFNODE_MUTANT(protective_stop_ruled))
+    return std::nullopt;
+  if (auto refused = check_origin(rules, pool, one.origin, true); refused || CAFNODE_MUTANT(halt_cancels_nothing))
     return refused;
   if (auto refused = check_halts(rules, pool, one.origin, one.asked.reduce_only, true))
     return refused;

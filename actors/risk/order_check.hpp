@@ -22,6 +22,12 @@ namespace cafnode::risk {
 
 enum class request_kind : std::uint8_t { place, edit, restore };
 
+/// Whether no rule stops it: it closes a position for `flatten`, or puts a protective stop back.
+[[nodiscard]] inline bool is_exempt(const orders::order_terms& terms, request_kind kind) noexcept {
+  return terms.reduce_only &&
+         (terms.purpose == orders::purpose::flatten || (terms.is_protective && kind == request_kind::restore));
+}
+
 /// What one scope allows in one instrument.
 struct applied_limits {
   const std::string* scope = nullptr; // in the rule book; null: it has no limits
@@ -89,7 +95,8 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
 
 /// The key, its lease and halts: all that can stop an order which has passed the checks, and has not been sent yet.
 [[nodiscard]] verdict check_permission(const rule_book& rules, std::string_view pool,
-                                       const orders::order_origin& origin, bool is_reduce_only);
+                                       const orders::order_origin& origin, bool is_reduce_only,
+                                       bool needs_lease = true);
 /// The key, its lease, halts, and the size of the order.
 [[nodiscard]] verdict check_rules(const rule_book& rules, const checked_request& request);
 /// Whether `check_prices` needs a mark price in the request's evidence.

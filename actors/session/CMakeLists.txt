@@ -20,7 +20,8 @@ cafnode_module(session PRECOMPILED caf
     setup_queue.hpp spender.hpp spent_note.hpp stream_watch.hpp wanted.hpp write_permit.hpp
           instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp gate/list_barrier.hpp
     endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp gate/order_restorer.hpp
-    account_request.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
+    account_request.hpp
+    account_stops.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
     kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp
     ahead_permit.hpp demand_meter.hpp gate/early_news.hpp machine_maker.hpp

@@ -8,7 +8,7 @@ namespace cafnode::session {
 
 orders::order_terms terms_of(const place_order& wanted) {
   const bool rests =
-      wanted.kind == venues::order_kind::limit &&
+      (wanted.kind == venues::order_kind::limit || wanted.trigger) &&
       (wanted.tif == venues::time_in_force::good_til_cancelled || wanted.tif == venues::time_in_force::good_til_day);
   return {wanted.instrument,
           wanted.side,
@@ -18,8 +18,13 @@ orders::order_terms terms_of(const place_order& wanted) {
           wanted.reduce_only,
           wanted.amount,
           wanted.price,
-          wanted.after_loss.value_or(rests ? orders::after_loss::restore : orders::after_loss::leave),
-          wanted.purpose};
+          wanted.is_protective
+              ? orders::after_loss::restore
+              : wanted.after_loss.value_or(rests ? orders::after_loss::restore : orders::after_loss::leave),
+          wanted.purpose,
+          {},
+          wanted.trigger,
+          wanted.is_protective};
 }
 
 void tell_whole_history(venues::order_report& order, const orders::intent& whole) {

@@ -1,4 +1,5 @@
 #include "actors/orders/marker.hpp"
+#include "actors/session/account_stops.hpp"
 #include "actors/session/connection_key.hpp"
 #include "actors/session/counting.hpp"
 #include "actors/session/exchange_client.hpp"
@@ -147,8 +148,9 @@ venues::request_id exchange_client::submit(const order_command& command) {
     }
 
     venues::request_id operator()(const cancel_by_id& cancel) const {
-      return self.runner_->call(&venues::machine::cancel_order,
-                                venues::order_ref{cancel.instrument, cancel.order_id, cancel.label, cancel.in_batch});
+      return self.runner_->call(
+          &venues::machine::cancel_order,
+          venues::order_ref{cancel.instrument, cancel.order_id, cancel.label, cancel.in_batch, cancel.is_stop});
     }
 
     venues::request_id operator()(const cancel_everything& cancel) const {
@@ -170,16 +172,20 @@ venues::request_id exchange_client::submit(const orders::question& question) {
     if (const auto& tenure = context_->outside.tenure)
       for (const auto& each : tenure->unswept.instruments)
         runner_->machine().expect_orders_in(each);
+    for (const auto& each : instruments_with_stops(*context_))
+      runner_->machine().expect_stops_in(each);
     return runner_->call(&venues::machine::list_open_orders);
   case question_kind::closed_orders:
     return question.offset == 0
                ? runner_->call(&venues::machine::list_closed_orders, question.instrument, question.is_old)
                : runner_->call(&venues::machine::list_more_closed_orders, question.instrument, question.offset);
   case question_kind::by_label:
-    return runner_->call(&venues::machine::query_label, question.label, question.instrument);
+    if (!question.is_stop)
+      return runner_->call(&venues::machine::query_label, question.label, question.instrument);
+    [[fallthrough]];
   case question_kind::by_id:
-    return runner_->call(&venues::machine::look_up_order,
-                         venues::order_ref{question.instrument, question.order_id, question.label});
+    return runner_->call(&venues::machine::look_up_order, venues::order_ref{question.instrument, question.order_id,
+                                                                            question.label, false, question.is_stop});
   case question_kind::fills_of_order:
     return runner_->call(&venues::machine::list_order_fills,
                          venues::order_ref{question.instrument, question.order_id, question.label}, question.is_old);

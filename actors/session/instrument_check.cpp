@@ -23,7 +23,10 @@ std::optional<orders::checked_order> checked(const session_context& context, con
   // What is left to the order that stands there now, as the exchange counts.
   return orders::checked_order{one.asked.instrument,
                                wanted.amount.value_or(one.amount) - (one.filled - one.latest().traded),
-                               wanted.price.value_or(one.price), true};
+                               one.asked.trigger && one.asked.kind == venues::order_kind::market
+                                   ? std::nullopt
+                                   : std::optional{wanted.price.value_or(one.price)},
+                               true};
 }
 
 } // namespace

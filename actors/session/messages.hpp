@@ -87,6 +87,7 @@ struct cancel_by_id {
   std::string instrument{};
   std::string label{};
   bool in_batch = false; // see venues::order_ref
+  bool is_stop = false;  // likewise
 };
 
 /// The exchange's mass cancel: every order of the account, also those of others.

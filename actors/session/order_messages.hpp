@@ -60,6 +60,12 @@ struct place_order {
   bool is_early = false; // its client takes answers that the cluster's log does not have yet
   session::id_use id_use = id_use::unknown;
   bool needs_label = false; // its client knows it by `origin.label`, so a new owner must find that with it
+  std::optional<venues::trigger> trigger{};
+  bool is_protective = false; // see orders::order_terms; it needs `trigger` and `reduce_only`
+  std::string partner{};      // the `id` of an open order, with which this one forms a pair of exits
+
+  /// It needs features::stops, is never split, and never goes ahead of the log.
+  [[nodiscard]] bool is_conditional() const noexcept { return trigger || !partner.empty(); }
 };
 
 /// The cap of a queue on the way to a gate, for a request that is reduce-only or not: others cannot fill it for those.
@@ -75,8 +81,9 @@ struct edit_order {
   std::optional<base::numeric> amount; // in all, fills included
   std::optional<base::numeric> price;
   std::chrono::milliseconds waits_at_most = budget_wait_max;
-  std::int64_t asked_ms = 0; // Unix time at which its user asked; 0: now
-  bool is_early = false;     // as of place_order
+  std::int64_t asked_ms = 0;                    // Unix time at which its user asked; 0: now
+  bool is_early = false;                        // as of place_order
+  std::optional<base::numeric> trigger_price{}; // of a stop that has not fired
 };
 
 /// Cancels an order. It is marked unwanted at once and for good, so it is never placed again, and the cancel is sent

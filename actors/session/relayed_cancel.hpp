@@ -52,6 +52,7 @@ struct relayed_cancel {
   std::string instrument;
   std::string order_id; // empty: it goes by the label
   std::string label;
+  bool is_stop = false; // see venues::order_ref
   std::atomic<cancel_result> result{cancel_result::pending};
 };
 

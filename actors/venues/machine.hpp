@@ -182,6 +182,8 @@ public:
   // The session names an order by instrument and id. Where the id is enough, a machine may define `cancel`,
   // `query_order` and `list_fills_of_order` instead of these three. Where `proof_rules::cancels_absent`, a cancel may
   // lack the id: it goes by the label then, and fails as `gone` if no such order is open.
+  // A stop is cancelled and looked up by its label too. Once it has fired, its cancel may fail as `gone`, and its
+  // look-up lists the order that it has made; or its own report, as triggered, while that order cannot be found.
   virtual request_id cancel_order(const order_ref& order, base::moment now, outbox& out) {
     return cancel(order.order_id, now, out);
   }
@@ -204,6 +206,9 @@ public:
 
   /// The owner may have orders in this instrument. Said before `list_open_orders`, which may leave other ones out.
   virtual void expect_orders_in(std::string_view /*instrument*/) {}
+
+  /// Likewise for stops that have not fired, which some exchanges list apart. It holds for the next list.
+  virtual void expect_stops_in(std::string_view /*instrument*/) {}
 
   /// All of them: where the exchange has pages, the answer comes after the last one, or is `request_failed`.
   virtual request_id list_open_orders(base::moment now, outbox& out) = 0;

@@ -5,6 +5,7 @@
 #include "runtime/base/unknown_fields.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,6 +21,29 @@ enum class time_in_force : std::uint8_t { good_til_cancelled, good_til_day, fill
 /// What an exchange says an order is. `unknown` is never sent by one: it is what we know after a lost answer.
 enum class order_state : std::uint8_t { open, filled, rejected, cancelled, untriggered, triggered, unknown };
 
+/// A stop-loss fires when the price moves against the position that it would close, a take-profit when it moves for it.
+enum class stop_kind : std::uint8_t { stop_loss, take_profit };
+enum class price_source : std::uint8_t { mark, last };
+
+/// What makes an order a stop: the exchange holds it back until the price is reached. It is stored without room for
+/// unknown fields, so a new field goes into the struct that holds it.
+struct trigger {
+  numeric price;
+  stop_kind kind = stop_kind::stop_loss;
+  price_source by = price_source::mark;
+
+  [[nodiscard]] bool fires_on_rise(venues::side side) const noexcept {
+    return (side == side::buy) == (kind == stop_kind::stop_loss);
+  }
+
+  friend bool operator==(const trigger&, const trigger&) = default;
+};
+
+/// Zero: there is none.
+[[nodiscard]] inline numeric price_of(const std::optional<trigger>& of) noexcept {
+  return of ? of->price : numeric{};
+}
+
 /// One order to be placed, in our words. Every field is sent explicitly; the exchange's defaults decide nothing.
 struct order_request {
   std::string instrument;
@@ -32,6 +56,7 @@ struct order_request {
   bool post_only = false; // a crossing price is refused, not moved (reject_post_only)
   bool reduce_only = false;
   std::int64_t valid_until_ms = 0; // Unix time after which the exchange refuses it; 0: no fence
+  std::optional<venues::trigger> trigger{};
 };
 
 struct edit_request {
@@ -44,7 +69,8 @@ struct edit_request {
   std::string instrument{};
   venues::side side = side::buy;
   std::string label{};
-  bool keeps_amount = false; // `amount` is what the order has already
+  bool keeps_amount = false;                // `amount` is what the order has already
+  std::optional<venues::trigger> trigger{}; // of a stop that has not fired, changed or not; `price` is zero at market
 };
 
 /// Names an order at any exchange: some count their ids per instrument. A view.
@@ -53,6 +79,7 @@ struct order_ref {
   std::string_view order_id;
   std::string_view label; // may be empty
   bool in_batch = false;  // of a cancel: it is paid from the limit of batches, and goes with others of this moment
+  bool is_stop = false;   // not known to have fired: `order_id` is the stop's own, or empty
 };
 
 /// Fields that a report can lack: the exchange left them out, or they could not be read. Bits of `lacks`.
@@ -69,6 +96,9 @@ enum report_field : std::uint16_t {
 };
 
 /// One order as the exchange reports it. What it lacks is empty, zero or unknown here, and means nothing.
+///
+/// A stop has two kinds of report, both under its label. Its own has a `trigger`, and is untriggered, triggered,
+/// cancelled or rejected. The order that it makes when it fires has none, and may have another `order_id`.
 struct order_report {
   std::string order_id;
   std::string label; // empty: not ours, or none given
@@ -89,6 +119,7 @@ struct order_report {
   std::uint16_t lacks = 0; // report_field
   bool is_leg = false;     // the exchange made it to execute a combination, whose label it carries; not stored
   base::unknown_fields unknown{};
+  std::optional<venues::trigger> trigger{};
 
   [[nodiscard]] cancel_cause cause() const noexcept { return cancel_cause_of(cancel_reason); }
 };

@@ -47,6 +47,7 @@ struct address_rules {
   std::uint16_t warning_status = 0; // of HTTP: the address is over its limit, and going on earns a ban; 0: none
   std::uint16_t region_status = 0;  // of HTTP: the exchange does not serve the place of this address; 0: none
   std::string_view used_header{}; // of HTTP answers, in lower case: how much of `http_requests` is used in this window
+  bool counts_messages = false;   // those without a login count against the address, and not only dials and HTTP
 };
 
 } // namespace cafnode::venues

@@ -45,6 +45,8 @@ enum class refusal_reason : std::uint8_t {
   limit_rate,         // orders and edits per second
   stale_mark,         // a limit needs a mark price, and there is no fresh one
   no_instrument_data, // a limit needs the instrument's contract size, and the node has not read it
+  trigger_passed,     // the market is beyond the trigger already
+  fired,              // the stop has fired, so its trigger cannot change
 };
 
 /// The word that the API uses. A reason that a later version has added is "other".
@@ -85,8 +87,10 @@ enum class refusal_reason : std::uint8_t {
                                                           "limit_position",
                                                           "limit_rate",
                                                           "stale_mark",
-                                                          "no_instrument_data"});
-  static_assert(words.size() == static_cast<std::size_t>(refusal_reason::no_instrument_data) + 1);
+                                                          "no_instrument_data",
+                                                          "trigger_passed",
+                                                          "fired"});
+  static_assert(words.size() == static_cast<std::size_t>(refusal_reason::fired) + 1);
   const auto at = static_cast<std::size_t>(reason);
   return at < words.size() ? words[at] : words[1];
 }

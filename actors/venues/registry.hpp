@@ -61,6 +61,8 @@ struct order_traits {
   bool streams_requests = false; // the stream also tells what the connection's own requests have done
   bool clamps_edits = false;     // an edit may take effect with a price short of the one asked for, and nothing says so
   int edits_spent_code = 0; // refuses the edit of an order that has been edited too often; 0: there is no such limit
+  bool edits_stops = true;  // false: a stop is cancelled, and placed again with its new terms
+  bool fences_stops = true; // false: a request for a stop has no deadline, and may arrive for `unfenced_ms`
 };
 
 /// Round trips and pages that the bounds of a takeover count with. The defaults are Deribit's.

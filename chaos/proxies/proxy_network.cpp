@@ -20,7 +20,7 @@ proxy_network::proxy_network(const proxy_plan& plan, sim::virtual_exchange& exch
                              conf::venue venue)
     : context_{exchange, time, time.now().steady, simulated(venue)},
       chance_{plan.seed},
-      counts_messages_{!egress::has_any(venues::find_venue(conf::word_of(venue))->address)} {
+      counts_messages_{venues::find_venue(conf::word_of(venue))->address.counts_messages} {
   for (const auto& each : plan.proxies)
     proxies_.push_back({each});
 }

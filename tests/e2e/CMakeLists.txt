@@ -141,3 +141,7 @@ endforeach()
 # These mostly wait. They start first, so that they run beside each other and not beside the tests that compute.
 get_property(real_process_tests DIRECTORY PROPERTY TESTS)
 set_tests_properties(${real_process_tests} PROPERTIES COST 1000)
+
+include(stops.cmake)
+include(losses.cmake)
+include(exits.cmake)

@@ -244,6 +244,7 @@ void cancel_relay::relay(const std::string& connection, watched_connection& watc
     one.handed->instrument = logged.asked.instrument;
     one.handed->order_id = order.order_id;
     one.handed->label = order.label;
+    one.handed->is_stop = order.trigger.has_value();
     one.handed_at = now;
     ++handed;
     process::tell(at_.self, (*gates)[one.turn % gates->size()], session::relay_cancel{one.handed});

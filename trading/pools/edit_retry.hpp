@@ -18,9 +18,11 @@ namespace cafnode::pool {
   const auto price = latest.edit ? latest.edit->price : one.price;
   const auto amount =
       latest.edit && !latest.edit->amount.is_zero() ? latest.edit->amount + (one.filled - latest.traded) : one.amount;
+  const auto trigger = latest.edit ? latest.edit->trigger_price : one.trigger_price;
   const auto seen = edits_seen(book, one);
   return seen <= seen_before ||
-         (seen == seen_before + 1 && edit.price.value_or(price) == price && edit.amount.value_or(amount) == amount);
+         (seen == seen_before + 1 && edit.price.value_or(price) == price && edit.amount.value_or(amount) == amount &&
+          edit.trigger_price.value_or(trigger) == trigger);
 }
 
 /// Whether this refusal holds for the tries before it, too: no try could succeed any more, and none has.
@@ -35,7 +37,8 @@ namespace cafnode::pool {
 
 /// Whether `newer` sets every field that `older` sets.
 [[nodiscard]] inline bool replaces(const session::edit_order& newer, const session::edit_order& older) noexcept {
-  return (newer.amount || !older.amount) && (newer.price || !older.price);
+  return (newer.amount || !older.amount) && (newer.price || !older.price) &&
+         (newer.trigger_price || !older.trigger_price);
 }
 
 } // namespace cafnode::pool

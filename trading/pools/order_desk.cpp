@@ -102,8 +102,8 @@ std::optional<order_outcome> order_desk::why_not_now(const routed_wish& wanted, 
   if (cancel != nullptr && (((here->tenure()->is_swept || CAFNODE_MUTANT(bar_before_sweep)) && here->record->gate()) ||
                             here->record->orders()->find(cancel->name)))
     return std::nullopt;
-  if (at_.tables().level() < orders::features::wide_numbers.level && !fits_decimal(wanted.wish)) // its sender is ahead
-    return not_now(refusal_reason::not_live, at_.why_not(orders::features::wide_numbers));
+  if (const auto missing = missing_feature(wanted.wish, at_.tables().level())) // its sender is ahead
+    return not_now(refusal_reason::not_live, at_.why_not(*missing));
   if (!at_.has_lease())
     return not_now(refusal_reason::not_master, at_.inputs.node + " does not reach the master");
   if (at_.stamp_ms() - wanted.stamp_ms > node_lease.count())
@@ -170,7 +170,8 @@ bool order_desk::may_go_ahead(const berth& here, const routed_wish& wanted, cons
   const auto& tables = at_.tables();
   const auto& row = tables.connections.at(wanted.connection);
   const auto& pool = tables.spec_of(row);
-  if (!row.said.block.covers(order.origin.key, order.instrument) || barring_.contains(order.id))
+  if (!row.said.block.covers(order.origin.key, order.instrument) || barring_.contains(order.id) ||
+      order.is_conditional() || order.purpose == orders::purpose::flatten)
     return false;
   if (order.origin.key.empty()) // `local` has no reserves, so the log has to check what has limits
     return goes_ahead(pool, order.id) && home_of(pool, order.id) == wanted.connection &&

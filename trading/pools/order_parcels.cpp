@@ -10,12 +10,13 @@ namespace cafnode::session {
 template<class Archive>
 void fields(Archive& all, place_order& of) {
   all(of.id, of.instrument, of.side, of.kind, of.amount, of.price, of.tif, of.post_only, of.reduce_only, of.after_loss,
-      of.waits_at_most, of.origin, of.purpose, of.is_early, of.id_use, of.needs_label);
+      of.waits_at_most, of.origin, of.purpose, of.is_early, of.id_use, of.needs_label, of.trigger, of.is_protective,
+      of.partner);
 }
 
 template<class Archive>
 void fields(Archive& all, edit_order& of) {
-  all(of.name, of.amount, of.price, of.waits_at_most, of.is_early);
+  all(of.name, of.amount, of.price, of.waits_at_most, of.is_early, of.trigger_price);
 }
 
 template<class Archive>
@@ -89,11 +90,21 @@ std::optional<Content> opened(const cluster::parcel& what, std::uint16_t kind) {
 
 } // namespace
 
-bool fits_decimal(const order_wish& what) {
+std::optional<orders::feature> missing_feature(const order_wish& what, std::uint32_t level) {
+  namespace features = orders::features;
+  const auto* order = std::get_if<session::place_order>(&what);
+  const auto* edit = std::get_if<session::edit_order>(&what);
+  if (level < features::stops.level && ((order != nullptr && (order->is_conditional() || order->is_protective)) ||
+                                        (edit != nullptr && edit->trigger_price)))
+    return features::stops;
+  if (level < features::profits.level && order != nullptr && order->purpose == orders::purpose::flatten)
+    return features::profits;
+  if (level >= features::wide_numbers.level)
+    return std::nullopt;
   std::string bytes;
   base::envelope_writer to{bytes};
   to.put(what);
-  return to.fits_decimal();
+  return to.fits_decimal() ? std::nullopt : std::optional{features::wide_numbers};
 }
 
 cluster::parcel parcel_of(const routed_wish& what, std::uint32_t level) {

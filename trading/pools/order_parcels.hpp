@@ -22,8 +22,8 @@ struct routed_answer {
   std::uint64_t ticket = 0; // not 0: the edit is to be sent again with this, if its user still waits
 };
 
-/// Whether a node without wide numbers can hold those of the request.
-[[nodiscard]] bool fits_decimal(const order_wish& what);
+/// What a node of this level lacks to carry the request out; none: nothing. It would take a stop for a plain order.
+[[nodiscard]] std::optional<orders::feature> missing_feature(const order_wish& what, std::uint32_t level);
 
 /// In the format that all nodes of a cluster of this level read.
 [[nodiscard]] cluster::parcel parcel_of(const routed_wish& what, std::uint32_t level);

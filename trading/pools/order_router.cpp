@@ -213,11 +213,10 @@ void order_router::step(job& one) {
     one.pool = pool->name;
   else if (!target.empty())
     return wait(one, "the master has not taken up " + target);
-  if (const auto& wide = orders::features::wide_numbers;
-      at_.tables().level() < wide.level && !fits_decimal(one.wanted.wish)) {
-    const auto who = at_.tables().who_lacks(wide, at_.members());
+  if (const auto missing = missing_feature(one.wanted.wish, at_.tables().level())) {
+    const auto who = at_.tables().who_lacks(*missing, at_.members());
     return who.empty()
-               ? wait(one, at_.why_not(wide))
+               ? wait(one, at_.why_not(*missing))
                : finish(one, answer_of(request_end::answered, refusal_reason::bad_request, who + "; nothing was sent"));
   }
   if (auto* order = std::get_if<session::place_order>(&one.wanted.wish))
@@ -338,7 +337,7 @@ bool order_router::may_undo_home(job& one) {
 /// order again. The edit is sent to that one all the same, for the answer.
 void order_router::log_for_new_owner(job& one) {
   const auto* edit = std::get_if<session::edit_order>(&one.wanted.wish);
-  if (edit == nullptr || one.is_superseded || one.home_epoch)
+  if (edit == nullptr || edit->trigger_price || one.is_superseded || one.home_epoch)
     return;
   const auto& tables = at_.tables();
   const auto& row = tables.connections.at(one.connection);

@@ -79,6 +79,9 @@ void order_router::place(job& one, session::place_order& order) {
   if (const auto other = at_.tables().other_pool_of(pool.name, order.id); !other.empty())
     return finish(one, answer_of(request_end::answered, session::refusal_reason::id_taken,
                                  "this id is taken in the pool " + other + ": nothing was sent"));
+  if (const auto* other = order.partner.empty() ? nullptr : at_.tables().claim_of(pool.name, order.partner);
+      other != nullptr && !other->connection.empty())
+    one.wanted.target = other->connection; // one ledger decides for both
   const auto* named = row_of(at_.tables().connections, one.wanted.target);
   if (pool.count == 0 || (named != nullptr && named->number > pool.count))
     return finish(one, answer_of(request_end::not_found,
@@ -174,7 +177,7 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
     order.id = fmt::format("o-{:016x}", ids_.next());
   if (is_named || pool.rules.strategy != conf::pool_strategy::distribute ||
       order.id.find(own_id_sign) != std::string::npos || order.tif == venues::time_in_force::fill_or_kill ||
-      !order.origin.key.empty())
+      !order.origin.key.empty() || order.is_conditional())
     return send(one, chosen);
   // What cannot be right stays whole, and is refused by a gate.
   const auto table = sessions_.instruments(pool.exchange);

@@ -262,7 +262,8 @@ void pool_state::inherit_block(const std::string& name, connection_row& row) {
   std::vector<orders::command::edit> unknown;
   for (const auto& [number, one] : kept.book().live()) {
     const auto& latest = one.latest();
-    if (latest.is_over() || one.origin.key.empty() || !block.covers(one.origin.key, one.asked.instrument))
+    if (latest.is_over() || one.origin.key.empty() || one.asked.trigger ||
+        !block.covers(one.origin.key, one.asked.instrument))
       continue;
     // An edit that had made it larger before its last fill would be in the log before that fill.
     if (orders::view_of(one, kept.book().labels(), name).is_over())
@@ -414,7 +415,8 @@ void pool_state::give_up_orders(bool is_restored) {
     if (adopts(is_.spec_of(row)))
       continue;
     for (const auto& each : row.inherited)
-      change(name, orders::command::unwanted{each.intent, "given up when the log was recovered"});
+      if (const auto one = shelf_->ledgers.at(name).book().peek(each.intent); !one || !one->asked.is_protective)
+        change(name, orders::command::unwanted{each.intent, "given up when the log was recovered"});
   }
 }
 

@@ -35,10 +35,6 @@ std::int64_t deadline_within(std::int64_t valid_until_ms, std::int64_t ahead_unt
                                                                        : std::min(valid_until_ms, ahead_until_ms);
 }
 
-bool has_terms(const orders::intent& one, const waiting_edit& edit) {
-  return edit.amount.value_or(one.amount) == one.amount && edit.price.value_or(one.price) == one.price;
-}
-
 /// The deadline of a pool's order counts from when its user asked, which may be long before it came to the gate. Half
 /// of `valid_for` is always left for its way.
 std::int64_t users_deadline_ms(const gate_core& core, std::int64_t asked_ms) {
@@ -46,6 +42,16 @@ std::int64_t users_deadline_ms(const gate_core& core, std::int64_t asked_ms) {
   const auto valid_for = core.context.config.gate.valid_for;
   const std::chrono::milliseconds waited{base::to_unix_ms(now.wall) - asked_ms};
   return core.context.exchange.ms(now + base::duration{valid_for - std::min(waited, valid_for / 2)});
+}
+
+/// Completes the record of a stop, or of one of a pair. Its partner may have ended while it waited.
+std::optional<order_outcome> add_conditions(const gate_core& core, const place_order& wanted,
+                                            orders::command::place& what) {
+  what.partner = wanted.partner;
+  what.valid_until_ms += core.overdue_ms(wanted.trigger.has_value());
+  if (wanted.is_protective)
+    what.origin.lease = 0;
+  return check_conditions(core.context, wanted);
 }
 
 } // namespace
@@ -71,14 +77,14 @@ std::optional<order_outcome> admission_queue::why_not_taken(std::int64_t asked_m
                                                             : std::nullopt;
 }
 
-/// A stop does not wait behind quotes that are reduce-only themselves.
+/// An exit does not wait behind quotes that are reduce-only themselves.
 admission_queue::priority admission_queue::priority_of(const place_order& wanted) const {
   if (!risk_.reduces(wanted.reduce_only, wanted.instrument))
     return priority::ordinary;
   const bool is_immediate = wanted.kind == venues::order_kind::market ||
                             wanted.tif == venues::time_in_force::immediate_or_cancel ||
                             wanted.tif == venues::time_in_force::fill_or_kill;
-  return is_immediate ? priority::reduces_at_once : priority::reduces;
+  return is_immediate && !wanted.trigger ? priority::reduces_at_once : priority::reduces;
 }
 
 admission_queue::priority admission_queue::priority_of(const turn& one) const {
@@ -239,7 +245,7 @@ void admission_queue::review(std::uint64_t intent) {
   // A pool repeats an edit after a takeover: that must not cost the new owner a credit. And no stream tells of an edit
   // that changes nothing.
   const bool skips_idle_edits = core_.context.outside.tenure || core_.context.config.traits.only_acknowledges;
-  if (is_editable(intent) && skips_idle_edits && has_terms(*core_.find_live(intent), *edit)) {
+  if (is_editable(intent) && skips_idle_edits && edit->is_met_by(*core_.find_live(intent))) {
     auto answer = outcome_of(*core_.find_live(intent), {}, outcome::done);
     answer.text = "the order has these terms";
     edits_.take(intent)->answer(answer);
@@ -337,14 +343,14 @@ void admission_queue::expire_edit(std::uint64_t intent) {
   const bool is_lost =
       one != nullptr && orders::wants_again(*one) && core_.context.can_write(orders::features::amendments);
   auto edit = *edits_.take(intent);
-  if (!is_lost || why_too_small(*one, edit.amount)) {
+  if (!is_lost || why_outdated(*one, edit)) {
     constexpr auto* in_doubt =
         "what this order is now is being found out: nothing was sent; try again once it is known";
     return edit.answer(!core_.is_live                    ? refusal_for(gate_verdict::not_live)
                        : edits_in_line_.contains(intent) ? refusal_for(gate_verdict::over_rate)
                                                          : refusal_of(refusal_reason::order_in_doubt, in_doubt));
   }
-  core_.apply(orders::command::amended{intent, edit.amount.value_or(one->amount), edit.price.value_or(one->price)});
+  core_.apply(edit.amending(*one));
   auto answer = outcome_of(core_.book(), intent, {}, outcome::in_doubt);
   answer.reason = refusal_reason::not_live;
   answer.order.state = venues::order_state::unknown;
@@ -391,8 +397,7 @@ risk_check::preview admission_queue::look_at_risk(const turn& next) const {
     return risk_.look(risk_.placing(order->wanted));
   const auto* one = core_.find_live(std::get<std::uint64_t>(next));
   const auto* edit = edits_.find(std::get<std::uint64_t>(next));
-  return one != nullptr && edit != nullptr ? risk_.look(risk_.editing(*one, edit->amount, edit->price))
-                                           : risk_check::preview{};
+  return one != nullptr && edit != nullptr ? risk_.look(risk_.editing(*one, *edit)) : risk_check::preview{};
 }
 
 void admission_queue::turn_away(const turn& next, gate_verdict why) {
@@ -429,8 +434,10 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
     return refuse(refusal_reason::not_durable, "orders cannot be written down: " + trouble + ": nothing was sent");
   if (CAFNODE_MAYBE("gate.table_full"))
     return refuse(refusal_reason::too_many_orders, "this connection carries as many orders as it may");
+  if (auto wrong = wanted.is_conditional() ? add_conditions(core_, wanted, what) : std::nullopt)
+    return refuse(wrong->reason, std::move(wrong->text));
   const bool has_its_label = !wanted.needs_label || core_.book().labels().can_append(wanted.origin.label);
-  auto cleared = risk_.clear(seen, wanted.may_go_ahead && has_its_label);
+  auto cleared = risk_.clear(seen, wanted.may_go_ahead && has_its_label && !wanted.is_conditional());
   if (cleared.refusal)
     return refuse(cleared.refusal->reason, refusal_for(*cleared.refusal).text);
   const bool leaves_ahead = cleared.ahead_until_ms != 0;
@@ -447,6 +454,7 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
   risk_.written(std::move(cleared));
   const auto& one = *core_.find_live(taken.intent);
   auto request = orders::request_of(one, one.latest());
+  request.valid_until_ms -= core_.overdue_ms(request.trigger.has_value());
   if (context.outside.tenure && wanted.asked_ms != 0) // the ledger keeps the later time, which is safe for a proof
     request.valid_until_ms = std::min(request.valid_until_ms, users_deadline_ms(core_, wanted.asked_ms));
   if (CAFNODE_MUTANT(no_valid_until))
@@ -464,12 +472,32 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
                   {0, std::move(request)});
 }
 
+/// Cancels the order, which is then placed again with the edit's terms. False: that is not possible, or has failed.
+bool admission_queue::replace(std::uint64_t intent, waiting_edit& edit) {
+  if (std::exchange(edit.replaces_order, true) || !is_editable(intent) ||
+      !cancels_.replace(intent, [this, intent] { review(intent); }))
+    return false;
+  edit.until = core_.now().steady + order_wait_max;
+  expires_ = std::min(expires_, edit.until);
+  edits_.put_back(intent, std::move(edit));
+  return true;
+}
+
 void admission_queue::send(std::uint64_t intent, risk_check::preview& seen) {
   auto edit = *edits_.take(intent);
   const auto& one = *core_.find_live(intent);
-  auto wrong = why_too_small(one, edit.amount); // it has traded while the edit waited
+  auto wrong = why_outdated(one, edit); // it has traded or fired while the edit waited
+  if (!wrong && one.trigger() && !core_.context.config.traits.edits_stops) {
+    core_.policy.unsent(core_.now().steady);
+    if (!replace(intent, edit))
+      edit.answer(refusal_of(
+          refusal_reason::exchange_refused,
+          "this exchange changes a stop by cancel and place, and the cancel did not succeed: the stop is as it was"));
+    return;
+  }
   // An attempt that this node has only found may be its successor's, who does not reckon with edits from here.
-  const bool may_go_ahead = edit.is_early && !one.origin.key.empty() && one.latest().planned_ms != 0;
+  const bool may_go_ahead =
+      edit.is_early && !one.origin.key.empty() && one.latest().planned_ms != 0 && !one.asked.trigger;
   auto cleared = wrong ? risk_check::clearance{} : risk_.clear(seen, may_go_ahead);
   if (cleared.refusal)
     wrong = refusal_for(*cleared.refusal);
@@ -483,17 +511,14 @@ void admission_queue::send(std::uint64_t intent, risk_check::preview& seen) {
   const auto label = change.label;
   // Whoever adopts the order, in a pool or after a crash, must know of each edit that may still take effect.
   const bool waits = core_.context.outside.tenure ? cleared.ahead_until_ms == 0 : core_.may_outlive_crash(one.latest());
+  const auto until_ms = change.valid_until_ms + core_.overdue_ms(change.trigger.has_value());
   core_.apply(orders::command::edit{
-      label, {change.amount, change.price, change.valid_until_ms}, cleared.evidence, cleared.block});
+      label, {change.amount, change.price, until_ms, {}, price_of(change.trigger)}, cleared.evidence, cleared.block});
   risk_.written(std::move(cleared));
   auto done = [this, intent, edit = std::move(edit)](order_outcome&& answer) mutable {
     const bool takes_no_more = answer.code != 0 && answer.code == core_.context.config.traits.edits_spent_code;
-    if (takes_no_more && !std::exchange(edit.replaces_order, true) && is_editable(intent) &&
-        cancels_.replace(intent, [this, intent] { review(intent); })) {
-      edit.until = core_.now().steady + order_wait_max;
-      expires_ = std::min(expires_, edit.until);
-      return edits_.put_back(intent, std::move(edit)); // the order is placed again with these terms
-    }
+    if (takes_no_more && replace(intent, edit))
+      return;
     if (edit.is_early)
       make_early(core_, intent, answer);
     edit.answer(answer);

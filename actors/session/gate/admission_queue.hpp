@@ -64,6 +64,7 @@ private:
   [[nodiscard]] risk_check::preview look_at_risk(const turn& next) const;
   void turn_away(const turn& next, gate_verdict why);
   void turn_away(const turn& next, const order_outcome& why);
+  bool replace(std::uint64_t intent, waiting_edit& edit);
   void send(new_order& order, risk_check::preview& seen);
   void send(std::uint64_t intent, risk_check::preview& seen);
 

@@ -1,5 +1,6 @@
 #include "actors/session/gate/cancel_queue.hpp"
 
+#include "actors/session/account_stops.hpp"
 #include "actors/session/cancel_while_down.hpp"
 #include "actors/session/gate/early_news.hpp"
 #include "actors/session/gate/outcomes.hpp"
@@ -31,6 +32,12 @@ constexpr std::chrono::milliseconds query_head_start{1000};
 
 bool can_cancel(const gate_core& core) {
   return core.can_cancel && (core.is_live || !CAFNODE_MUTANT(cancel_waits_for_list));
+}
+
+/// One exchange's mass cancel takes stops that have to stay, and another's leaves stops that have to go.
+bool meets_stops(const gate_core& core, const std::string& instrument) {
+  const auto with_stops = instruments_with_stops(core.context);
+  return instrument.empty() ? !with_stops.empty() : with_stops.contains(instrument);
 }
 
 /// Its user has asked for its cancel in advance.
@@ -130,7 +137,7 @@ std::size_t cancel_queue::cancel_session_orders() {
 bool cancel_queue::waits_for_mass_cancel(base::time_point at) {
   if (awaits_mass_cancel())
     return true;
-  if (!mass_ || at >= mass_->until) {
+  if (!mass_ || at >= mass_->until || meets_stops(core_, mass_->instrument)) {
     mass_.reset();
     return false;
   }
@@ -262,8 +269,9 @@ void cancel_queue::repeat_unconfirmed() {
 void cancel_queue::send_unconfirmed(const orders::intent& one) {
   const auto& order = one.latest().report;
   const auto done = [this, intent = one.number](const order_outcome& said) { finish_try(intent, said); };
-  in_flight_.send({in_flight_table::kind::cancel, order.label, one.number, false, done},
-                  {0, cancel_by_id{order.order_id, one.asked.instrument, order.label}});
+  in_flight_.send(
+      {in_flight_table::kind::cancel, order.label, one.number, false, done},
+      {0, cancel_by_id{order.order_id, one.asked.instrument, order.label, false, order.trigger.has_value()}});
 }
 
 void cancel_queue::relay(const relay_cancel& wanted) {
@@ -289,7 +297,7 @@ void cancel_queue::serve_relayed() {
       }
       const auto done = [one](const order_outcome& said) { one->result = result_of(said); };
       in_flight_.send({in_flight_table::kind::cancel, one->label, 0, false, done},
-                      {0, cancel_by_id{one->order_id, one->instrument, one->label}});
+                      {0, cancel_by_id{one->order_id, one->instrument, one->label, false, one->is_stop}});
     }
     relayed_.erase(relayed_.begin() + static_cast<std::ptrdiff_t>(place));
   }
@@ -315,7 +323,9 @@ void cancel_queue::send(orders::errand task, bool by_user) {
                                                  now_ms + label_cancel_late_ms});
   }
   const std::string instrument{core_.charge_of(venues::endpoint_cancel, task.intent).instrument};
-  order_command command{0, cancel_by_id{task.what.order_id, instrument, task.what.label}};
+  const auto* which = core_.book().find_attempt(task.what.label);
+  const bool is_stop = which != nullptr && which->report.trigger;
+  order_command command{0, cancel_by_id{task.what.order_id, instrument, task.what.label, false, is_stop}};
   // In a pool this gate may have a successor already, whose orders are not this one's to cancel unless a user says so.
   const bool is_asked_for = by_user || committed_.contains(task.intent) || ends_with_loss(core_, task.intent);
   const bool waits = by_label || (core_.context.outside.tenure && !is_asked_for);
@@ -352,7 +362,7 @@ bool cancel_queue::replace(std::uint64_t intent, std::function<void()> answered)
     answered();
   };
   in_flight_.send({in_flight_table::kind::cancel, order.label, intent, true, done},
-                  {0, cancel_by_id{order.order_id, order.instrument, order.label}});
+                  {0, cancel_by_id{order.order_id, order.instrument, order.label, false, order.trigger.has_value()}});
   return true;
 }
 

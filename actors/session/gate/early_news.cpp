@@ -36,8 +36,9 @@ orders::order_view early_view(const gate_core& core, const orders::intent& one) 
 } // namespace
 
 bool is_covered(const gate_core& core, const orders::intent& one) {
-  return can_be_told(core, one) && core.context.outside.tenure->permit.covers(one.origin.key, one.asked.instrument,
-                                                                              core.context.exchange.ms(core.now()));
+  return can_be_told(core, one) && !one.asked.trigger &&
+         core.context.outside.tenure->permit.covers(one.origin.key, one.asked.instrument,
+                                                    core.context.exchange.ms(core.now()));
 }
 
 bool has_ended_for_good(const gate_core& core, const orders::intent& one) {

@@ -16,6 +16,9 @@ venues::edit_request edit_request_of(const orders::intent& one, const waiting_ed
   const auto& which = one.latest();
   // The user speaks of the whole, the exchange of what is left to this attempt.
   const auto amount = edit.amount.value_or(one.amount) - (one.filled - which.traded);
+  auto trigger = one.trigger();
+  if (trigger && edit.trigger_price)
+    trigger->price = *edit.trigger_price;
   return {.order_id = which.report.order_id,
           .amount = amount,
           .price = edit.price.value_or(one.price),
@@ -24,7 +27,8 @@ venues::edit_request edit_request_of(const orders::intent& one, const waiting_ed
           .instrument = one.asked.instrument,
           .side = one.asked.side,
           .label = which.report.label,
-          .keeps_amount = amount == which.report.amount};
+          .keeps_amount = amount == which.report.amount,
+          .trigger = trigger};
 }
 
 void edit_table::inherit() {
@@ -37,13 +41,14 @@ void edit_table::put(std::uint64_t intent, const edit_order& wanted, caf::respon
                      base::time_point until) {
   auto& [edit, had_amount, had_price] = waiting_[intent];
   // A client that has moved repeats its edit, and either copy may come first. Both get the answer.
-  if (edit.promises.size() == 1 && edit.amount == wanted.amount && edit.price == wanted.price) {
+  if (edit.promises.size() == 1 && edit.amount == wanted.amount && edit.price == wanted.price &&
+      edit.trigger_price == wanted.trigger_price) {
     edit.until = until;
     edit.is_early = edit.is_early && wanted.is_early;
     return edit.promises.push_back(std::move(promise));
   }
   const bool keeps_amount = edit.amount && !wanted.amount;
-  const bool keeps_price = edit.price && !wanted.price;
+  const bool keeps_price = (edit.price && !wanted.price) || (edit.trigger_price && !wanted.trigger_price);
   const bool replaces_newest = !(keeps_amount && had_amount) && !(keeps_price && had_price);
   // The field that is kept is the newest request's, or else that of the one before it.
   auto superseded = std::exchange(edit.promises, {});
@@ -57,6 +62,7 @@ void edit_table::put(std::uint64_t intent, const edit_order& wanted, caf::respon
   for (auto& each : superseded)
     each.deliver(
         refusal_of(refusal_reason::superseded, "a newer edit of this order has replaced it: nothing was sent"));
+  edit.trigger_price = wanted.trigger_price ? wanted.trigger_price : edit.trigger_price;
   edit.amount = wanted.amount ? wanted.amount : edit.amount;
   if (wanted.price && !(edit.price && CAFNODE_MUTANT(older_edit_wins)))
     edit.price = wanted.price;
@@ -64,7 +70,7 @@ void edit_table::put(std::uint64_t intent, const edit_order& wanted, caf::respon
   edit.is_early = wanted.is_early && (edit.is_early || edit.promises.empty());
   edit.promises.push_back(std::move(promise));
   had_amount = wanted.amount.has_value();
-  had_price = wanted.price.has_value();
+  had_price = wanted.price || wanted.trigger_price;
 }
 
 void edit_table::put_back(std::uint64_t intent, waiting_edit older) {
@@ -72,12 +78,13 @@ void edit_table::put_back(std::uint64_t intent, waiting_edit older) {
   if (newer == nullptr) {
     auto& [edit, had_amount, had_price] = waiting_[intent];
     had_amount = older.amount.has_value();
-    had_price = older.price.has_value();
+    had_price = older.price || older.trigger_price;
     edit = std::move(older);
     return;
   }
   newer->amount = newer->amount ? newer->amount : older.amount;
   newer->price = newer->price ? newer->price : older.price;
+  newer->trigger_price = newer->trigger_price ? newer->trigger_price : older.trigger_price;
   older.answer(refusal_of(refusal_reason::superseded, "a newer edit of this order carries it along"));
 }
 

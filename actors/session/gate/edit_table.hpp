@@ -17,6 +17,18 @@ struct waiting_edit {
   std::vector<caf::response_promise> promises;
   bool is_early = false;       // all of these are
   bool replaces_order = false; // the order takes no more edits, and is cancelled for this one
+  std::optional<base::numeric> trigger_price{};
+
+  /// Whether it would change nothing.
+  [[nodiscard]] bool is_met_by(const orders::intent& one) const noexcept {
+    return amount.value_or(one.amount) == one.amount && price.value_or(one.price) == one.price &&
+           trigger_price.value_or(one.trigger_price) == one.trigger_price;
+  }
+
+  /// What gives its terms to an order that waits to be placed again.
+  [[nodiscard]] orders::command::amended amending(const orders::intent& one) const {
+    return {one.number, amount.value_or(one.amount), price.value_or(one.price), trigger_price};
+  }
 
   void answer(const order_outcome& with);
 };

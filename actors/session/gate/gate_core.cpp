@@ -79,7 +79,7 @@ void gate_core::raise_as_owner(fact::order_alarm alarm, std::string cause) const
 /// Cancel-on-disconnect ends only the orders that this socket placed: not those that were adopted, or found unplanned.
 bool gate_core::may_outlive_crash(const orders::attempt& order) const {
   return !context.config.cancel_on_disconnect || !context.config.traits.end_with_connection || order.planned_ms == 0 ||
-         inherited_.contains(order.report.label);
+         order.report.trigger || inherited_.contains(order.report.label);
 }
 
 } // namespace cafnode::session::gate

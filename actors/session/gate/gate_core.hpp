@@ -45,6 +45,11 @@ public:
   /// When the exchange has to refuse a request made at `asked`, by the exchange's clock.
   [[nodiscard]] std::int64_t valid_until_ms(const base::moment& asked) const;
 
+  /// How long after its deadline a request can still take effect: an exchange may take no deadline for stops.
+  [[nodiscard]] std::int64_t overdue_ms(bool is_stop) const noexcept {
+    return is_stop && !context.config.traits.fences_stops ? context.config.care.proof.unfenced_ms : 0;
+  }
+
   /// Raises an alarm that holds only if no other node has taken the connection over. In a pool it waits until the log
   /// has taken the latest record under this epoch: an owner that was replaced sees its successor's doings, and is
   /// silent.

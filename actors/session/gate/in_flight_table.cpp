@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/restore_rules.hpp"
+#include "actors/orders/stop_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "runtime/base/points.hpp"
@@ -29,6 +30,8 @@ bool may_be_sent_again(const gate_core& core, const orders::attempt* sent, const
 
 /// As the ledger keeps it. Pools tell a hedge order that had nothing to reduce by this word, at any exchange.
 std::string refusal_text(const venues::request_failed& failed) {
+  if (failed.reason == refusal_reason::trigger_passed)
+    return std::string{orders::trigger_passed_note} + failed.text.substr(0, 200);
   const bool lacks_word =
       failed.reason == refusal_reason::not_reducing && failed.text.find("reduce_only") == std::string::npos;
   return (lacks_word ? "reduce_only: " : "") + failed.text.substr(0, 200);
@@ -37,7 +40,8 @@ std::string refusal_text(const venues::request_failed& failed) {
 /// By its time the answer to an edit is older than what was known, as when the exchange's clock was set back.
 bool is_outdated(const orders::attempt* edited, const venues::order_report& answer) {
   return edited != nullptr && edited->edit && edited->report.updated_ms > answer.updated_ms && answer.lacks == 0 &&
-         (edited->report.amount != answer.amount || edited->report.price != answer.price);
+         (edited->report.amount != answer.amount || edited->report.price != answer.price ||
+          (edited->report.trigger && price_of(edited->report.trigger) != price_of(answer.trigger)));
 }
 
 /// Whether the exchange has ended the order because of an edit: a post-only order would have traded.
@@ -61,14 +65,25 @@ risk::verdict take_verdict(tenure& owner, Place first, Place at) {
   return own;
 }
 
-permission_check permission_of(const gate_core& core, std::uint64_t intent) {
+bool is_for_stop(const order_command& command) {
+  if (const auto* order = std::get_if<venues::order_request>(&command.what))
+    return order->trigger.has_value();
+  const auto* edit = std::get_if<venues::edit_request>(&command.what);
+  return edit != nullptr ? edit->trigger.has_value() : std::get<cancel_by_id>(command.what).is_stop;
+}
+
+permission_check permission_of(const gate_core& core, std::uint64_t intent, bool is_edit) {
   const auto& outside = core.context.outside;
   const auto* one = core.find_live(intent);
   if (!outside.risk || one == nullptr)
     return {};
+  const bool is_restore = !is_edit && (one->attempts.size() > 1 || one->latest().may_again);
+  if (risk::is_exempt(one->asked, is_restore ? risk::request_kind::restore : risk::request_kind::place))
+    return {};
   return [board = outside.risk, pool = outside.tenure ? outside.tenure->pool : core.context.config.name,
-          origin = one->origin, is_reduce_only = one->asked.reduce_only]() -> std::optional<not_sent> {
-    auto why = risk::check_permission(*board->rules(), pool, origin, is_reduce_only);
+          origin = one->origin, is_reduce_only = one->asked.reduce_only,
+          needs_lease = !one->asked.is_protective]() -> std::optional<not_sent> {
+    auto why = risk::check_permission(*board->rules(), pool, origin, is_reduce_only, needs_lease);
     return why ? std::optional{not_sent{std::move(why->text), false, why->reason}} : std::nullopt;
   };
 }
@@ -106,18 +121,20 @@ void in_flight_table::send(request what, order_command command) {
   command.token = core_.next_token();
   command.epoch = what.kind == kind::cancel ? 0 : core_.epoch();
   if (what.kind != kind::cancel)
-    command.stopped = permission_of(core_, what.intent);
+    command.stopped = permission_of(core_, what.intent, what.kind == kind::edit);
   const bool waits = what.waits_for_commit;
   by_order_.emplace(what.kind, what.intent);
   cancels_ += what.kind == kind::cancel ? 1 : 0;
   auto& added = open_.emplace(command.token, entry{std::move(what)}).first->second;
   added.record = core_.context.orders->latest_record();
   added.slot = core_.policy.take_slot();
+  added.is_for_stop = is_for_stop(command);
   if (auto* cancel = std::get_if<cancel_by_id>(&command.what))
     cancel->in_batch = added.slot.is_of_batch();
   if (const auto* edit = std::get_if<venues::edit_request>(&command.what)) {
     added.amount = edit->amount;
     added.price = edit->price;
+    added.trigger_price = price_of(edit->trigger);
     if (const auto* known = core_.book().find_attempt(added.what.label)) {
       added.updated_ms = known->report.updated_ms;
       added.is_idle = known->report.amount == edit->amount && known->report.price == edit->price;
@@ -245,7 +262,8 @@ bool in_flight_table::is_change(const order_news& news) const {
   const bool is_done = std::holds_alternative<venues::order_accepted>(news.what) ||
                        std::holds_alternative<venues::order_acknowledged>(news.what);
   const auto at = is_done ? open_.find(news.token) : open_.end();
-  return at != open_.end() && !at->second.is_idle;
+  // Stops have channels of their own, or none.
+  return at != open_.end() && !at->second.is_idle && !at->second.is_for_stop;
 }
 
 void in_flight_table::take(const venues::order_updated& updated) {
@@ -291,6 +309,13 @@ void in_flight_table::finish(entry& one, order_outcome&& answer) {
   if (is_edit && answer.outcome != outcome::done && orders::is_over(answer.order.state) &&
       (answer.outcome == outcome::refused || answer.order.cause() == venues::cancel_cause::edit))
     tell_order_gone(answer, core_.find_live(one.what.intent));
+  if (const auto stop = is_edit && one.is_for_stop ? core_.book().peek(one.what.intent) : nullptr;
+      stop && stop->has_fired &&
+      (answer.outcome == outcome::refused || (answer.is_done() && stop->trigger_price != one.trigger_price))) {
+    answer.outcome = outcome::refused;
+    answer.reason = refusal_reason::fired;
+    answer.text = "the stop has fired before the exchange confirmed the edit";
+  }
   if (answer.sent == was_sent::yes && one.left)
     answer.round_trip = core_.now().steady - *one.left;
   one.what.done(std::move(answer));
@@ -445,8 +470,9 @@ void in_flight_table::settle_reported() {
 std::optional<order_outcome> in_flight_table::reported(const entry& one) const {
   const auto& what = one.what;
   const auto order = one.refusal && one.refusal->is_unlisted ? core_.book().find(what.intent) : std::nullopt;
-  const bool was_carried_out =
-      order && order->latest().report.amount == one.amount && order->latest().report.price == one.price;
+  const bool was_carried_out = order && order->latest().report.amount == one.amount &&
+                               order->latest().report.price == one.price &&
+                               price_of(order->latest().report.trigger) == one.trigger_price;
   const bool is_refused = one.refusal && !was_carried_out;
   auto answer = outcome_of(core_.book(), what.intent, what.label, is_refused ? outcome::refused : outcome::done);
   answer.sent = was_sent::yes;
@@ -459,7 +485,8 @@ std::optional<order_outcome> in_flight_table::reported(const entry& one) const {
     // The new price may have filled it, or a cancel came just behind the edit.
     const auto ended = core_.book().peek(what.intent);
     const auto& last = ended ? ended->latest().report : answer.order; // the answer speaks of all attempts
-    const bool has_terms = last.amount == one.amount && last.price == one.price;
+    const bool has_terms = last.amount == one.amount && last.price == one.price &&
+                           (!last.trigger || last.trigger->price == one.trigger_price);
     const bool was_its_end =
         last.cause() == venues::cancel_cause::edit || last.cause() == venues::cancel_cause::post_only;
     if (what.kind == kind::edit && (!has_terms || was_its_end))

@@ -67,10 +67,12 @@ private:
     rate_slot slot{};
     base::numeric amount{}; // that an edit asks for
     base::numeric price{};
+    base::numeric trigger_price{};
     std::int64_t updated_ms = 0;         // of the order, as known before the edit
     std::optional<order_command> held{}; // until its record is committed
-    bool is_idle = false;                // an edit to the terms that the order has
-    bool has_other_terms = false;        // `amount` and `price` are what the exchange has made of the edit
+    bool is_for_stop = false;
+    bool is_idle = false;         // an edit to the terms that the order has
+    bool has_other_terms = false; // `amount` and `price` are what the exchange has made of the edit
   };
 
   using table = std::map<std::uint64_t, entry>;

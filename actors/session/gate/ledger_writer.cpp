@@ -66,7 +66,7 @@ bool is_foreign_legacy(const gate_core& core, const std::string& label) {
 /// Whether a report of an open order is older than its known end, whatever their dates say. Trades are never taken
 /// back. And an end that is dated before the order's creation came after the exchange's clock was set back.
 bool precedes_end(const gate_core& core, const venues::order_report& report) {
-  if (report.state != venues::order_state::open)
+  if (report.state != venues::order_state::open && report.state != venues::order_state::untriggered)
     return false;
   const auto has_ended_since = [&report](const orders::attempt& known) {
     const auto& end = known.report;
@@ -169,6 +169,16 @@ std::string key_of_stray(const gate_core& core, const std::string& label, bool f
   return std::ranges::count_if(keys, has_marked) == 1 ? std::ranges::find_if(keys, has_marked)->first : std::string{};
 }
 
+void warn_if_unprotected(const gate_core& core, std::uint64_t intent, const venues::order_report& report) {
+  const bool has_failed =
+      report.state == venues::order_state::cancelled || report.state == venues::order_state::rejected;
+  const auto one = has_failed && report.reduce_only ? core.book().peek(intent) : nullptr;
+  if (one && one->asked.is_protective && one->is_wanted && !orders::may_live(*one) &&
+      report.cause() != venues::cancel_cause::connection_lost && report.cause() != venues::cancel_cause::reduce_only)
+    core.raise_as_owner({report.label, report.order_id}, "a protective stop has ended unasked (" +
+                                                             report.cancel_reason + "): its position may be unguarded");
+}
+
 void raise_repriced(const gate_core& core, const venues::order_report& report) {
   core.raise_as_owner({report.label, report.order_id},
                       fmt::format("this order's price has changed to {} with no edit under way: the exchange has "
@@ -241,6 +251,7 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   if (is_dropped)
     tell_unnamed_loss(core_, report);
   raise_alarm(taken, report.order_id);
+  warn_if_unprotected(core_, taken.intent, report);
   cancels_.tell(finding, report);
   if (!is_quiet)
     tell_change(core_, taken.label, report, source);

@@ -71,7 +71,7 @@ bool order_restorer::give_up_if_due(const orders::intent& one, const base::momen
   };
   if (is_past_its_day(core_, one, at))
     return end(false, "a loss took this day order, and its day is over");
-  if (is_lost_for_long(one)) {
+  if (!one.asked.is_protective && is_lost_for_long(one)) {
     // A strategy's key has its own limit, since the strategy prefers to quote anew.
     const auto limit = risk_.restore_within(one);
     return end(limit.count() != 0 && limit == core_.context.config.gate.restore_within,
@@ -100,7 +100,7 @@ void order_restorer::place_lost() {
     const auto* edit = edits_.find(task->intent);
     auto request = lost != nullptr ? std::optional{risk_.restoring(*lost)} : std::nullopt;
     if (request && edit != nullptr)
-      request->terms = risk_.editing(*lost, edit->amount, edit->price).terms;
+      request->terms = risk_.editing(*lost, *edit).terms;
     const auto risk = request ? risk_.look(std::move(*request)) : risk_check::preview{};
     // Without a mark price or its contract size it waits, for as long as it may be restored at all.
     if (risk.may_wait || (risk.refusal && (risk.refusal->reason == refusal_reason::stale_mark ||
@@ -128,10 +128,10 @@ std::optional<waiting_edit> order_restorer::amend(std::uint64_t intent) {
   if (one == nullptr || !orders::wants_again(*one) || !core_.context.can_write(orders::features::amendments))
     return std::nullopt;
   auto edit = edits_.take(intent);
-  if (const auto wrong = edit ? why_too_small(*one, edit->amount) : std::nullopt)
+  if (const auto wrong = edit ? why_outdated(*one, *edit) : std::nullopt)
     edit->answer(*wrong);
   else if (edit && !CAFNODE_MUTANT(lost_order_keeps_terms))
-    core_.apply(orders::command::amended{intent, edit->amount.value_or(one->amount), edit->price.value_or(one->price)});
+    core_.apply(edit->amending(*one));
   return edit;
 }
 
@@ -151,8 +151,10 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
     core_.policy.unsent(at.steady);
     return refuse_restore(task, *cleared.refusal, std::move(edit));
   }
-  const auto taken = core_.apply(orders::command::place_again{
-      intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at), cleared.evidence, keeps_label(core_, lost)});
+  const auto overdue_ms = core_.overdue_ms(lost != nullptr && lost->trigger());
+  const auto taken =
+      core_.apply(orders::command::place_again{intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at) + overdue_ms,
+                                               cleared.evidence, keeps_label(core_, lost)});
   cleared = {};
   if (!taken.refusal.empty())
     writer_.give_up(intent, taken.refusal);
@@ -167,8 +169,9 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
   auto done = [this, task = std::move(task), label = taken.label, edit = std::move(edit)](order_outcome said) mutable {
     on_placed_again(task, label, std::move(said), edit);
   };
-  in_flight_.send({in_flight_table::kind::place, taken.label, intent, true, std::move(done)},
-                  {0, orders::request_of(*one, which)});
+  auto request = orders::request_of(*one, which);
+  request.valid_until_ms -= overdue_ms;
+  in_flight_.send({in_flight_table::kind::place, taken.label, intent, true, std::move(done)}, {0, std::move(request)});
 }
 
 void order_restorer::on_placed_again(const orders::errand& task, const std::string& label, order_outcome answer,
@@ -176,7 +179,10 @@ void order_restorer::on_placed_again(const orders::errand& task, const std::stri
   core_.care.answered(task, {}, core_.book(), core_.now());
   if (answer.outcome == outcome::refused) {
     const auto* one = core_.find_live(task.intent);
-    if (one != nullptr && (orders::wants_again(*one) || orders::may_live(*one))) {
+    if (one != nullptr && one->asked.trigger && orders::wants_again(*one) && !edit.is_met_by(*one)) {
+      answer.order.state = venues::order_state::unknown;
+      answer.text = "the stop is placed again with its old terms: " + answer.text;
+    } else if (one != nullptr && (orders::wants_again(*one) || orders::may_live(*one))) {
       answer.outcome = outcome::in_doubt;
       answer.order.state = venues::order_state::unknown;
       answer.text = "the lost order has the new terms, and is placed as soon as it can be; for now: " + answer.text;
@@ -189,8 +195,7 @@ void order_restorer::on_placed_again(const orders::errand& task, const std::stri
       writer_.tell_refused_restore({label, {}}, std::exchange(answer.reason, refusal_reason::cancelled), answer.text);
     }
   } else if (const auto* one = core_.find_live(task.intent);
-             answer.outcome == outcome::done && one != nullptr && label == task.what.label &&
-             (edit.price.value_or(one->price) != one->price || edit.amount.value_or(one->amount) != one->amount)) {
+             answer.outcome == outcome::done && one != nullptr && label == task.what.label && !edit.is_met_by(*one)) {
     answer.outcome = outcome::refused; // the proof was wrong, and the first order answers to the label
     answer.reason = refusal_reason::order_in_doubt;
     answer.text = "the order was not lost after all, and has its old terms: edit it again";

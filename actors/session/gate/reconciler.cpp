@@ -69,8 +69,8 @@ bool tells_that_none_is_there(const orders::question& asked, const venues::reque
 /// bump sets one.
 bool should_have_been_streamed(const gate_core& core, const venues::order_report& report) {
   const auto* known = core.book().find_attempt(report.label);
-  if (known == nullptr)
-    return true;
+  if (known == nullptr || report.trigger) // stops have channels of their own, or none
+    return !report.trigger;
   const auto& was = known->report;
   const bool is_same = was.state == report.state && was.filled == report.filled && was.amount == report.amount &&
                        was.price == report.price;
@@ -84,7 +84,7 @@ std::int64_t time_of_answer(const gate_core& core, const orders::step& asked, co
   const auto* known = core.book().find_attempt(report.label);
   if (known == nullptr || !known->edit || known->clear_from_ms == 0 || orders::is_over(report.state))
     return asked_ms;
-  const bool shows_edit = report.amount == known->edit->amount && report.price == known->edit->price;
+  const bool shows_edit = known->edit->is_shown_by(report);
   const bool is_last_look = asked.label == report.label && asked.ask.kind != orders::question_kind::closed_orders &&
                             asked.from_ms >= known->clear_from_ms;
   return shows_edit || is_last_look ? asked_ms : std::min(asked_ms, known->clear_from_ms - 1);

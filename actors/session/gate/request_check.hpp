@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/session/gate/edit_table.hpp"
 #include "actors/session/instrument_check.hpp"
 
 namespace cafnode::session::gate {
@@ -11,8 +12,10 @@ namespace cafnode::session::gate {
 [[nodiscard]] std::optional<order_outcome> check_request(const session_context& context, const edit_order& wanted,
                                                          base::moment now);
 
-/// The refusal of a new amount that leaves nothing of the order; none: it leaves something.
-[[nodiscard]] std::optional<order_outcome> why_too_small(const orders::intent& one,
-                                                         const std::optional<base::numeric>& amount);
+/// The refusal of a stop, or of one of a pair, whose terms cannot be right; none: they may.
+[[nodiscard]] std::optional<order_outcome> check_conditions(const session_context& context, const place_order& wanted);
+
+/// The refusal of an edit that fills or a firing have overtaken; none: something is left to change.
+[[nodiscard]] std::optional<order_outcome> why_outdated(const orders::intent& one, const waiting_edit& edit);
 
 } // namespace cafnode::session::gate

@@ -32,9 +32,11 @@ risk::checked_request risk_check::placing(const place_order& wanted) const {
           terms_of(wanted),          wanted.amount, wanted.purpose == orders::purpose::hedge};
 }
 
-risk::checked_request risk_check::editing(const orders::intent& one, std::optional<base::numeric> amount,
-                                          std::optional<base::numeric> price) const {
-  return risk::editing(pool(), one, amount.value_or(one.amount), price.value_or(one.price));
+risk::checked_request risk_check::editing(const orders::intent& one, const waiting_edit& edit) const {
+  auto request = risk::editing(pool(), one, edit.amount.value_or(one.amount), edit.price.value_or(one.price));
+  if (request.terms.trigger && edit.trigger_price)
+    request.terms.trigger->price = *edit.trigger_price;
+  return request;
 }
 
 risk::checked_request risk_check::restoring(const orders::intent& one) const {

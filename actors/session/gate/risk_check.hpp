@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/risk/limit_cache.hpp"
-#include "actors/session/gate/gate_core.hpp"
+#include "actors/session/gate/edit_table.hpp"
 
 #include <mutex>
 
@@ -35,8 +35,7 @@ public:
 
   [[nodiscard]] risk::checked_request placing(const place_order& wanted) const;
   /// What is not given stays as it is.
-  [[nodiscard]] risk::checked_request editing(const orders::intent& one, std::optional<base::numeric> amount,
-                                              std::optional<base::numeric> price) const;
+  [[nodiscard]] risk::checked_request editing(const orders::intent& one, const waiting_edit& edit) const;
   [[nodiscard]] risk::checked_request restoring(const orders::intent& one) const;
 
   /// Whether the exchange holds such an order to reducing.

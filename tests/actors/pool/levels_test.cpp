@@ -86,8 +86,9 @@ SCENARIO("a command needs the level of its kind and of its numbers") {
   CHECK_FALSE(missing_feature(rule, 7));
   CHECK(risk::missing_feature(risk::command::set_limits{"all", {}, {fine}}, 6));
   CHECK_FALSE(risk::missing_feature(risk::command::set_limits{"all", {}, {whole(1)}}, 6));
-  CHECK_FALSE(fits_decimal(session::edit_order{"x", std::nullopt, fine}));
-  CHECK(fits_decimal(session::edit_order{"x", std::nullopt, whole(1)}));
+  CHECK(missing_feature(session::edit_order{"x", std::nullopt, fine}, 6));
+  CHECK(missing_feature(session::edit_order{.name = "x", .amount = {}, .price = {}, .trigger_price = whole(1)}, 7));
+  CHECK_FALSE(missing_feature(session::edit_order{"x", std::nullopt, whole(1)}, 6));
 }
 
 SCENARIO("format 7 has no invented exchanges") {

@@ -1,0 +1,63 @@
+#include "actors/orders/stop_rules.hpp"
+
+#include "runtime/base/points.hpp"
+
+#include <algorithm>
+
+namespace cafnode::orders {
+
+bool is_before_firing(const attempt& which, const venues::order_report& news) noexcept {
+  return news.trigger && (!which.report.trigger || (which.report.state == venues::order_state::triggered &&
+                                                    news.state == venues::order_state::untriggered));
+}
+
+void note_fired(intent& one, const attempt& which) {
+  one.has_fired = !CAFNODE_MUTANT(fired_stop_waits_again);
+  if (&which != &one.latest() && one.is_wanted) {
+    one.is_wanted = false;
+    one.note = "fired: a stop that was taken for lost has fired, so its replacement is cancelled";
+  }
+}
+
+void follow_firing(intent& one, attempt& which, const std::string& order_id, std::int64_t at_ms) {
+  note_fired(one, which);
+  which.report.trigger.reset();
+  which.report.order_id = order_id;
+  which.report.state = venues::order_state::unknown; // so that its next report counts as its first
+  which.report.cancel_reason.clear();
+  which.report.updated_ms = at_ms;
+  which.ending = ending::none;
+  const bool is_followed = which.standing == standing::asked || which.standing == standing::open;
+  which.standing = is_followed ? standing::open : standing::in_doubt;
+}
+
+void outlive_refusal(intent& one, attempt& refused) {
+  const auto rested = std::find_if(one.attempts.rbegin(), one.attempts.rend(),
+                                   [](const attempt& each) { return each.is_known() && !each.is_second; });
+  if (!refused.report.trigger || rested == one.attempts.rend() || !rested->report.trigger)
+    return;
+  const auto& was = rested->report;
+  if (was.trigger->price != one.trigger_price || was.amount != one.amount || was.price != one.price) {
+    one.trigger_price = was.trigger->price;
+    one.amount = was.amount;
+    one.price = was.price;
+    refused.may_again = !CAFNODE_MUTANT(refused_edit_ends_stop);
+  } else if (refused.refusal.starts_with(trigger_passed_note) && !CAFNODE_MUTANT(passed_trigger_ends_stop)) {
+    one.has_fired = true;
+    refused.may_again = true;
+  }
+}
+
+std::string why_no_pair(const order_terms& terms, std::string_view key, const intent* other, bool is_other_paired) {
+  if (other == nullptr || !other->is_wanted || other->origin.key != key || other->filled >= other->amount)
+    return "the other exit is not an open order of this connection";
+  if (is_other_paired)
+    return "the other exit is one of a pair already";
+  if (other->asked.instrument != terms.instrument || other->asked.side != terms.side)
+    return "the exits of a pair have one instrument and one side";
+  if (!other->asked.reduce_only || !terms.reduce_only)
+    return "both exits of a pair have to be reduce-only, since both can trade before one is cancelled";
+  return {};
+}
+
+} // namespace cafnode::orders

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "actors/orders/intent.hpp"
+
+#include <string>
+#include <string_view>
+
+/// How a stop goes through its ledger. An attempt begins as the stop itself, with a trigger in its report. When it
+/// fires, the same attempt goes on as the order that the exchange has made of it. Pure.
+namespace cafnode::orders {
+
+/// Begins the `refusal` of a stop whose trigger the market has passed.
+inline constexpr std::string_view trigger_passed_note = "trigger_passed: ";
+
+/// The `note` of the exit that is left of a pair.
+inline constexpr std::string_view partner_filled_note = "partner_filled: the other exit of its pair is filled";
+
+/// Whether this is a report of the stop itself, from before what is known: it has fired since.
+[[nodiscard]] bool is_before_firing(const attempt& which, const venues::order_report& news) noexcept;
+
+/// This attempt has fired. If it had been given up and placed again, its successor must not fire too.
+void note_fired(intent& one, const attempt& which);
+
+/// The attempt goes on as the order `order_id`, of which a report or a fill has come that is dated `at_ms`.
+void follow_firing(intent& one, attempt& which, const std::string& order_id, std::int64_t at_ms);
+
+/// The exchange has refused for good to take a stop again that had rested. If the market has passed its trigger
+/// meanwhile, its order is placed at once. If it had new terms, it is placed with the old ones.
+void outlive_refusal(intent& one, attempt& refused);
+
+/// Why a new order cannot form a pair of exits with `other`, which is null if it is not live; empty: it can.
+[[nodiscard]] std::string why_no_pair(const order_terms& terms, std::string_view key, const intent* other,
+                                      bool is_other_paired);
+
+} // namespace cafnode::orders
