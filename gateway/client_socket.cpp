@@ -14,6 +14,11 @@ namespace {
 constexpr std::size_t backlog_max = std::size_t{16} << 10U; // beyond it, changes wait in their feeds
 constexpr std::size_t events_at_once = 64;
 
+bool asks_to_reduce(std::span<const param> given) {
+  params in{given};
+  return in.flag("reduce_only").value_or(in.flag("protective").value_or(false) || in.take("pair_with") != nullptr);
+}
+
 } // namespace
 
 class client_outlet final : public control::outlet {
@@ -205,7 +210,7 @@ void client_socket::count_fault() {
 
 std::shared_ptr<void> client_socket::open_request(std::span<const param> given) {
   const auto open = static_cast<std::size_t>(open_requests_.use_count());
-  const bool is_reduce_only = open > open_requests_max && params{given}.flag("reduce_only").value_or(false);
+  const bool is_reduce_only = open > open_requests_max && asks_to_reduce(given);
   return open > session::queue_cap(open_requests_max, is_reduce_only) ? nullptr : open_requests_;
 }
 

@@ -299,4 +299,11 @@ std::string directory::pool_of(const std::string& connection) const {
   return std::string{inputs_.pools ? orders::pool_of_connection(connection) : connection};
 }
 
+std::string_view directory::exchange_of(std::string_view pool) {
+  refresh();
+  const auto& all = inputs_.pools ? cluster_pools_ : own_connections_;
+  const auto found = std::ranges::find(all, pool, &trading_pool::name);
+  return found != all.end() ? std::string_view{found->exchange->name} : std::string_view{};
+}
+
 } // namespace cafnode::gateway

@@ -97,6 +97,8 @@ public:
   [[nodiscard]] std::vector<orders::order_view> ended_orders(const std::string& pool, std::string_view key) const;
   /// The pool of a connection.
   [[nodiscard]] std::string pool_of(const std::string& connection) const;
+  /// Empty: the configuration no longer has that pool. Valid until the next call.
+  [[nodiscard]] std::string_view exchange_of(std::string_view pool);
 
 private:
   void refresh();

@@ -42,6 +42,19 @@ void write_names(json_buffer& out, const orders::order_view& order, std::string_
   (out << R"(,"side":)").quoted(side_word(order.terms.side));
 }
 
+/// The members that only a stop, or an exit of a pair, has.
+[[gnu::noinline]] void write_conditions(json_buffer& out, const orders::order_view& order) {
+  if (const auto& trigger = order.terms.trigger) {
+    out << R"(,"trigger_price":)" << trigger->price;
+    (out << R"(,"trigger":)").quoted(trigger->kind == venues::stop_kind::stop_loss ? "stop_loss" : "take_profit");
+    (out << R"(,"trigger_by":)").quoted(trigger->by == venues::price_source::mark ? "mark" : "last");
+    (out << R"(,"protective":)").truth(order.terms.is_protective);
+    (out << R"(,"fired":)").truth(order.has_fired);
+  }
+  if (!order.partner.empty())
+    (out << R"(,"pair_with":)").quoted(order.partner);
+}
+
 std::optional<std::string> unless_zero(base::numeric value) {
   return value.is_zero() ? std::nullopt : std::optional{value.to_string()};
 }
@@ -55,11 +68,12 @@ std::string error_data(std::string_view reason, session::was_sent sent, int exch
 }
 
 void write_fill_with(json_writer& to, const orders::order_event& event, std::string_view pool,
-                     std::string_view position_field, base::numeric position) {
+                     std::string_view exchange, std::string_view position_field, base::numeric position) {
   const auto& fill = event.fill->what;
   json_buffer out;
   (out << R"({"trade_id":)").quoted(fill.trade_id);
   write_names(out << ",", event.order, pool);
+  write_text_or_null(out << R"(,"exchange":)", exchange);
   out << R"(,"price":)" << fill.price << R"(,"amount":)" << fill.amount << R"(,"fee":)" << fill.fee;
   (out << R"(,"fee_currency":)").quoted(fill.fee_currency);
   (out << R"(,"maker":)").truth(fill.maker);
@@ -94,7 +108,9 @@ void write_order(json_writer& out, const orders::order_view& order, std::string_
   const bool is_limit = terms.kind == venues::order_kind::limit;
   json_buffer text;
   write_names(text << "{", order, pool);
-  (text << R"(,"type":)").quoted(is_limit ? "limit" : "market");
+  is_limit ? text << R"(,"type":"limit")" : text << R"(,"type":"market")";
+  if (terms.trigger || !order.partner.empty())
+    write_conditions(text, order);
   (text << R"(,"tif":)").quoted(time_in_force_words.at(static_cast<std::size_t>(terms.tif)));
   (text << R"(,"post_only":)").truth(terms.post_only);
   (text << R"(,"reduce_only":)").truth(terms.reduce_only);
@@ -113,12 +129,15 @@ void write_order(json_writer& out, const orders::order_view& order, std::string_
   out.raw(text.view());
 }
 
-void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool, base::numeric position) {
-  write_fill_with(out, event, pool, "position", position);
+void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool, std::string_view exchange,
+                base::numeric position) {
+  write_fill_with(out, event, pool, exchange, "position", position);
 }
 
-void write_early_fill(json_writer& out, const orders::order_event& event, std::string_view pool) {
-  write_fill_with(out, event, pool, "position_change", event.fill->what.position_change(event.order.terms.side));
+void write_early_fill(json_writer& out, const orders::order_event& event, std::string_view pool,
+                      std::string_view exchange) {
+  write_fill_with(out, event, pool, exchange, "position_change",
+                  event.fill->what.position_change(event.order.terms.side));
 }
 
 void write_version(json_writer& out, const orders::order_view& order) {
@@ -174,17 +193,22 @@ void write_instrument(json_writer& out, const venues::instrument_rules& rules) {
 void overlay(orders::order_view& order, const venues::order_report& report) {
   using venues::order_state;
   const bool is_pending = order.status == orders::order_status::pending;
-  const bool is_known = report.state == order_state::open || report.state == order_state::filled ||
-                        report.state == order_state::cancelled;
+  const bool is_open =
+      report.state == order_state::open || (report.state == order_state::untriggered && !order.has_fired);
+  const bool is_known = is_open || report.state == order_state::filled || report.state == order_state::cancelled;
   // A cancel by a loss is not the order's end.
   if (order.is_over() || !is_known || (!is_pending && report.updated_ms < order.updated_ms) ||
       (venues::cancel_cause_of(report.cancel_reason) == venues::cancel_cause::connection_lost && !order.is_cancelling))
     return;
-  order.status = report.state == order_state::open     ? orders::order_status::open
+  order.status = is_open                               ? orders::order_status::open
                  : report.state == order_state::filled ? orders::order_status::filled
                                                        : orders::order_status::cancelled;
   order.terms.amount = report.amount;
   order.terms.price = report.price;
+  if (order.terms.trigger) {
+    order.terms.trigger->price = report.trigger.value_or(*order.terms.trigger).price;
+    order.has_fired = order.has_fired || !report.filled.is_zero();
+  }
   if (report.filled > order.filled) {
     order.filled = report.filled;
     order.average_price = report.average_price;

@@ -26,9 +26,11 @@ inline constexpr int not_logged_in = 3;
 
 void write_order(json_writer& out, const orders::order_view& order, std::string_view pool);
 /// Of an event that has a fill.
-void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool, base::numeric position);
+void write_fill(json_writer& out, const orders::order_event& event, std::string_view pool, std::string_view exchange,
+                base::numeric position);
 /// Of an early event. Only the log knows the position, so it has the change instead.
-void write_early_fill(json_writer& out, const orders::order_event& event, std::string_view pool);
+void write_early_fill(json_writer& out, const orders::order_event& event, std::string_view pool,
+                      std::string_view exchange);
 /// Adds the fields `epoch` and `record`, if the view has a version.
 void write_version(json_writer& out, const orders::order_view& order);
 void write_positions(json_writer& out, const std::vector<orders::key_position>& positions,

@@ -34,13 +34,38 @@ std::optional<venues::side> read_side(params& in) {
   return in.word<venues::side>("side", {{"buy", venues::side::buy}, {"sell", venues::side::sell}});
 }
 
-std::string read_id(params& in) {
-  auto id = in.text("id", text_kind::order_id).value_or("");
+std::string read_id(params& in, std::string_view name = "id") {
+  auto id = in.text(name, text_kind::order_id).value_or("");
   if (const auto wrong = why_no_order_id(id); !wrong.empty())
-    in.fail("id", std::string{wrong});
+    in.fail(name, std::string{wrong});
   return id;
 }
 
+/// What makes an order a stop, or an exit of a pair.
+[[gnu::noinline]] void read_conditions(params& in, session::place_order& order) {
+  using venues::price_source;
+  using venues::stop_kind;
+  const auto kind =
+      in.word<stop_kind>("trigger", {{"stop_loss", stop_kind::stop_loss}, {"take_profit", stop_kind::take_profit}});
+  const auto by = in.word<price_source>("trigger_by", {{"mark", price_source::mark}, {"last", price_source::last}});
+  order.is_protective = in.flag("protective").value_or(false);
+  order.partner = read_id(in, "pair_with");
+  if (const auto price = in.amount("trigger_price"))
+    order.trigger = {*price, kind.value_or(stop_kind::stop_loss), by.value_or(price_source::mark)};
+  else if (kind || by || order.is_protective)
+    in.fail("trigger_price", "is missing: trigger, trigger_by and protective are for a stop");
+  if (order.trigger && in.take("price") == nullptr && in.take("type") == nullptr)
+    order.kind = venues::order_kind::market;
+  if (order.is_protective && order.after_loss.value_or(orders::after_loss::restore) != orders::after_loss::restore)
+    in.fail("after_loss", "is not restore, and a protective stop is always restored");
+  if (!order.is_protective && order.partner.empty())
+    return;
+  order.reduce_only = in.flag("reduce_only").value_or(true);
+  if (!order.reduce_only)
+    in.fail("reduce_only", "is false, and a protective stop or an exit of a pair is always reduce-only");
+}
+
+/// After the request's other parameters.
 session::place_order read_order(params& in) {
   using venues::order_kind;
   using venues::time_in_force;
@@ -71,6 +96,8 @@ session::place_order read_order(params& in) {
   order.origin.label = in.any_text("label", strategy_label_max).value_or("");
   const auto price = in.number("price");
   order.price = price.value_or(numeric{});
+  if (in.may_have_unread())
+    read_conditions(in, order);
   if (price.has_value() != (order.kind == order_kind::limit))
     in.fail("price",
             price ? "is given, and a market order has none" : "is missing; a market order has the type market");
@@ -177,24 +204,25 @@ bool is_fresh(const native_call& call) {
   return !is_stale;
 }
 
-/// Whatever a strategy asks for shows that its loop runs. False: it has no lease here, and the call is refused.
-bool renews_lease(const native_call& call, milliseconds timeout) {
+/// Whatever a strategy asks for shows that its loop runs. False: it has no lease here.
+bool renews_lease(const native_call& call) {
   const auto& state = *call.state;
   // While a lease that has run out here is asked for again, the log may have ended it without this node knowing.
   const bool is_held = state.lease != 0 && !call.context().orders.is_asking_for(call.key().name, state.session);
-  if (state.lease_timeout == milliseconds{0} ||
-      (is_held && call.context().inputs.strategies->renew(call.key().name, state.session) == state.lease))
-    return true;
+  return state.lease_timeout == milliseconds{0} ||
+         (is_held && call.context().inputs.strategies->renew(call.key().name, state.session) == state.lease);
+}
+
+void refuse_without_lease(const native_call& call, milliseconds timeout) {
   if (!call.context().inputs.strategies->is_current())
     call.refuse(
         refusal_reason::not_master,
         "this node is not in touch with the cluster's log: nothing was sent, and earlier orders may still rest");
-  else if (!state.has_had_lease)
+  else if (!call.state->has_had_lease)
     call.refuse(refusal_reason::not_master, "this node could not hold the lease at the login: nothing was sent, and "
                                             "earlier orders may still rest; lease.renew holds it");
   else
     refuse_late_request(call, timeout);
-  return false;
 }
 
 /// As the log has it, or else as the pool's home has told an early client of it, or as its successor has found it.
@@ -220,10 +248,15 @@ std::optional<trading_pool> pool_with(const native_call& call, const std::option
   return usual;
 }
 
+/// A protective stop needs no lease. It needs the log, and a client that hears `not_master` goes to another node.
+bool goes_without_lease(const native_call& call, bool is_protective) {
+  return is_protective && call.context().inputs.strategies->is_current();
+}
+
 void place(native_call& call) {
-  auto order = read_order(call.in);
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
+  auto order = read_order(call.in);
   if (call.is_faulty())
     return;
   auto& entry = call.context().orders;
@@ -231,13 +264,21 @@ void place(native_call& call) {
   if (!may_repeat)
     order.id = entry.new_id();
   order.id = orders::keyed_id(order.id, call.key().name);
-  const auto pool = may_repeat ? pool_with(call, named, order.id) : call.pool(named);
-  if (!pool || !renews_lease(call, timeout) || (!order.reduce_only && !is_fresh(call)))
+  const bool is_paired = !order.partner.empty();
+  if (is_paired)
+    order.partner = orders::keyed_id(order.partner, call.key().name);
+  const auto pool =
+      may_repeat || is_paired ? pool_with(call, named, is_paired ? order.partner : order.id) : call.pool(named);
+  if (!pool)
+    return;
+  if (!renews_lease(call) && !goes_without_lease(call, order.is_protective))
+    return refuse_without_lease(call, timeout);
+  if (!order.reduce_only && !is_fresh(call))
     return;
   order.is_early = call.state->is_early;
   order.id_use = may_repeat ? order.id_use : session::id_use::first;
   order.origin.key = call.key().name;
-  order.origin.lease = CAFNODE_MUTANT(order_without_lease) ? 0 : call.state->lease;
+  order.origin.lease = order.is_protective || CAFNODE_MUTANT(order_without_lease) ? 0 : call.state->lease;
   auto done = answering(call, pool->name, order.id, order.instrument);
   entry.place(pool->name, std::move(order), timeout, std::move(done));
 }
@@ -247,12 +288,20 @@ void edit(native_call& call) {
   session::edit_order change{orders::keyed_id(read_id(call.in), call.key().name), call.in.amount("amount"),
                              call.in.number("price")};
   change.is_early = call.state->is_early;
-  if (!change.amount && !change.price)
-    call.in.fail("price", "or amount has to be given");
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
+  if (call.in.may_have_unread())
+    change.trigger_price = call.in.amount("trigger_price");
+  if (!change.amount && !change.price && !change.trigger_price)
+    call.in.fail("price", "or amount has to be given, or a stop's trigger_price");
   const auto pool = call.is_faulty() ? std::nullopt : pool_with(call, named, change.name);
-  if (pool && renews_lease(call, timeout) && is_fresh(call))
+  if (!pool)
+    return;
+  if (!renews_lease(call))
+    if (const auto order = order_in(call, pool->name, change.name);
+        !goes_without_lease(call, order && order->terms.is_protective))
+      return refuse_without_lease(call, timeout);
+  if (is_fresh(call))
     call.context().orders.edit(pool->name, change, timeout, answering(call, pool->name, change.name));
 }
 
@@ -269,6 +318,7 @@ void cancel(native_call& call) {
 void cancel_all(native_call& call) {
   trading::cancel_all_request wanted;
   wanted.filter = {call.in.text("instrument", text_kind::instrument).value_or(""), read_side(call.in), call.key().name};
+  wanted.filter.with_protective = call.in.flag("protective").value_or(false);
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
   if (call.is_faulty() || (named && !call.pool(named)))
@@ -349,8 +399,14 @@ std::string early_notification(gateway_context& context, const orders::order_eve
   write_version(out, event.order);
   write_order(out.key("order"), event.order, pool);
   if (event.fill)
-    write_early_fill(out.key("fill"), event, pool);
+    write_early_fill(out.key("fill"), event, pool, context.names.exchange_of(pool));
   return std::move(out.close_object().close_object()).take();
+}
+
+void write_logged_fill(json_writer& out, gateway_context& context, const orders::order_event& event) {
+  const auto pool = context.names.pool_of(event.order.connection);
+  const auto position = position_after(context, event);
+  write_fill(out, event, pool, context.names.exchange_of(pool), position);
 }
 
 void follow(client_socket& socket, std::uint64_t stream, std::uint64_t after, side_notices notices, bool is_early) {
@@ -366,8 +422,7 @@ void follow(client_socket& socket, std::uint64_t stream, std::uint64_t after, si
           write_version(out, event.order);
         write_order(out.key("order"), event.order, context.names.pool_of(event.order.connection));
         if (event.fill)
-          write_fill(out.key("fill"), event, context.names.pool_of(event.order.connection),
-                     position_after(context, event));
+          write_logged_fill(out.key("fill"), context, event);
         return std::move(out.close_object().close_object()).take();
       },
       std::move(notices), is_early);
@@ -441,7 +496,7 @@ void list_fills(native_call& call) {
   json_writer out;
   out.open_object().key("fills").open_array();
   for (const auto& each : stream->fills(scope_of(call.key())))
-    write_fill(out, *each, call.context().names.pool_of(each->order.connection), position_after(call.context(), *each));
+    write_logged_fill(out, call.context(), *each);
   call.respond(finished(out.close_array()));
 }
 

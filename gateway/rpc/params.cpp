@@ -80,7 +80,7 @@ void params::require(std::initializer_list<std::string_view> names) {
 }
 
 std::optional<param_fault> params::finish() const {
-  if (fault_ && fault_->is_unsupported)
+  if (!may_have_unread() || (fault_ && fault_->is_unsupported))
     return fault_;
   for (std::size_t at = 0; members_.size() <= params_max && at < members_.size(); ++at)
     if ((taken_ >> at & 1U) == 0 && !members_[at].is(json::kind::null))

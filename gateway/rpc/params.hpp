@@ -83,6 +83,11 @@ public:
 
   [[nodiscard]] std::span<const param> members() const noexcept { return members_; }
 
+  /// False: all are read, so rare ones need not be looked for.
+  [[nodiscard]] bool may_have_unread() const noexcept {
+    return members_.size() >= 64 || taken_ + 1 != std::uint64_t{1} << members_.size();
+  }
+
   /// The first fault so far.
   [[nodiscard]] const std::optional<param_fault>& fault() const noexcept { return fault_; }
 
