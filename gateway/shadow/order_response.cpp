@@ -38,6 +38,13 @@ std::optional<numeric> read_amount(shadow_call& call, const std::string& instrum
   return counted;
 }
 
+std::optional<venues::price_source> read_price_source(params& in) {
+  using venues::price_source;
+  if (const auto* given = in.take("trigger"); given != nullptr && given->text == "index_price")
+    in.refuse("trigger", "caf-node triggers by mark_price or last_price");
+  return in.word<price_source>("trigger", {{"mark_price", price_source::mark}, {"last_price", price_source::last}});
+}
+
 bool is_stale(const shadow_call& call) {
   const bool has_waited = call.socket && call.socket->is_request_stale();
   if (has_waited)

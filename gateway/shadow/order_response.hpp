@@ -91,6 +91,9 @@ void allow_only(params& in, std::string_view name, bool usual);
 
 [[nodiscard]] std::optional<numeric> read_amount(shadow_call& call, const std::string& instrument);
 
+/// The parameter `trigger`.
+[[nodiscard]] std::optional<venues::price_source> read_price_source(params& in);
+
 /// True: the request may have waited through a stall of this node, and the call is answered.
 [[nodiscard]] bool is_stale(const shadow_call& call);
 

@@ -23,6 +23,22 @@ std::string read_client_id(shadow_call& call, const std::string& label) {
   return is_plain ? id : "x" + net::hmac_hex("order id", id).substr(0, hash_digits);
 }
 
+/// At Deribit a stop outlives its bot, unless its socket cancels on disconnect. Here that holds for one that can only
+/// reduce: any other needs the lease.
+void read_stop(shadow_call& call, std::string_view type, session::place_order& order) {
+  auto& in = call.in;
+  if (type != "stop_market" && type != "stop_limit" && type != "take_market" && type != "take_limit")
+    return in.refuse("type", "caf-node places limit, market, stop_market, stop_limit, take_market and take_limit");
+  in.require({"trigger_price", "trigger"});
+  order.trigger = {in.amount("trigger_price").value_or(numeric{}),
+                   type.starts_with("stop") ? venues::stop_kind::stop_loss : venues::stop_kind::take_profit,
+                   read_price_source(in).value_or(venues::price_source::mark)};
+  const bool ends_with_socket = call.state && call.state->cancels_on_disconnect;
+  order.is_protective = in.flag("protective").value_or(order.reduce_only && !ends_with_socket);
+  if (order.is_protective && !order.reduce_only)
+    in.fail("protective", "needs reduce_only");
+}
+
 session::place_order read_new_order(shadow_call& call) {
   using venues::order_kind;
   using venues::time_in_force;
@@ -32,9 +48,7 @@ session::place_order read_new_order(shadow_call& call) {
   order.instrument = in.text("instrument_name", text_kind::instrument).value_or("");
   order.side = call.method == "private/buy" ? venues::side::buy : venues::side::sell;
   const auto type = in.text("type", text_kind::word).value_or("limit");
-  if (type != "limit" && type != "market")
-    in.refuse("type", "caf-node places limit and market orders only");
-  order.kind = type == "market" ? order_kind::market : order_kind::limit;
+  order.kind = type.ends_with("market") ? order_kind::market : order_kind::limit;
   order.amount = read_amount(call, order.instrument).value_or(numeric{});
   if (order.amount.is_zero())
     in.fail("amount", "is missing");
@@ -49,6 +63,8 @@ session::place_order read_new_order(shadow_call& call) {
                   .value_or(order.tif);
   order.post_only = in.flag("post_only").value_or(false);
   order.reduce_only = in.flag("reduce_only").value_or(false);
+  if (type != "limit" && type != "market")
+    read_stop(call, type, order);
   allow_only(in, "mmp", false);
   order.origin = {call.key->name, 0, in.any_text("label", order_label_max).value_or("")};
   order.id = read_client_id(call, order.origin.label);
@@ -93,12 +109,14 @@ struct placement {
   void announce(bool closes_position) {
     open = response.context->placements.add({{},
                                              closes_position,
-                                             order.kind == venues::order_kind::limit &&
+                                             (order.kind == venues::order_kind::limit || order.trigger) &&
                                                  order.tif != venues::time_in_force::immediate_or_cancel &&
                                                  order.tif != venues::time_in_force::fill_or_kill});
     open->order.key = response.key;
     open->order.label = order.origin.label;
     open->order.terms.instrument = order.instrument;
+    open->order.terms.kind = order.kind;
+    open->order.terms.trigger = order.trigger;
     response.respond = [own = open, respond = std::move(response.respond)](const rpc_reply& reply) {
       own->is_answered = true;
       respond(reply);
@@ -183,7 +201,7 @@ void with_lease(const shadow_call& call, placement placing, void (*then)(const p
                       then](const base::result<std::uint64_t, session::order_outcome>& lease) mutable {
     if (!lease)
       return placing.response.respond(base::failure{deribit_error(lease.fault())});
-    placing.order.origin.lease = lease.value();
+    placing.order.origin.lease = placing.order.is_protective ? 0 : lease.value();
     then(placing);
   };
   if (call.state && call.state->cancels_on_disconnect)
@@ -195,13 +213,15 @@ void with_lease(const shadow_call& call, placement placing, void (*then)(const p
 // -- close_position ---------------------------------------------------------------------------------------------------
 
 /// The key's live reduce-only orders in the instrument, as the log has them. The exchange holds them only to the
-/// account's position, so beside a closing order they could take the key's past zero.
+/// account's position, so beside a closing order they could take the key's past zero. A protective stop stays:
+/// the closing order may rest, or fail.
 std::vector<order_view> other_exits(const placement& closing) {
   auto& context = *closing.response.context;
   const auto stream = context.stream();
   auto found = stream ? stream->snapshot(closing.response.key).orders : std::vector<order_view>{};
   std::erase_if(found, [&](const order_view& each) {
-    return each.is_over() || !each.terms.reduce_only || each.terms.instrument != closing.order.instrument ||
+    return each.is_over() || !each.terms.reduce_only || (each.terms.is_protective && !each.has_fired) ||
+           each.terms.instrument != closing.order.instrument ||
            context.names.pool_of(each.connection) != closing.response.pool;
   });
   return found;

@@ -10,7 +10,7 @@ namespace cafnode::gateway {
 
 /// A request in Deribit's API that places an order, until its response. The ledger may not have that order yet.
 struct open_placement {
-  orders::order_view order; // only its key, instrument and label
+  orders::order_view order; // only its key, instrument, type and label
   bool closes_position = false;
   bool may_rest = false;
   bool is_cancelled = false; // it places nothing more

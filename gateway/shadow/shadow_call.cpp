@@ -26,6 +26,24 @@ void keep_lease(gateway_context& context, const std::string& key, const std::str
     context.orders.with_lease(key, session, timeout, [](const auto&) {});
 }
 
+std::string_view read_order_type(params& in) {
+  return in
+      .word<std::string_view>("type", {{"all", ""},
+                                       {"limit", "limit"},
+                                       {"trigger_all", "trigger_all"},
+                                       {"stop", "stop"},
+                                       {"stop_all", "stop"},
+                                       {"stop_limit", "stop_limit"},
+                                       {"stop_market", "stop_market"},
+                                       {"take", "take"},
+                                       {"take_all", "take"},
+                                       {"take_limit", "take_limit"},
+                                       {"take_market", "take_market"},
+                                       {"trailing_all", "trailing"},
+                                       {"trailing_stop", "trailing"}})
+      .value_or("");
+}
+
 } // namespace
 
 /// By Deribit's names: BTC_USDC, BTC-PERPETUAL, BTC-25DEC26-60000-C, BTC-FS-25DEC26_PERP, BTC-CS-25DEC26-60000_70000.
@@ -115,7 +133,10 @@ bool order_selection::matches(const orders::order_view& order) const {
       (currency.empty() || is_in(currency)) && (currencies.empty() || std::ranges::any_of(currencies, is_in));
   const auto stem = name.substr(0, name.find('-')); // an inverse instrument leaves its USD out
   const bool is_of_pair = pair.empty() || pair == stem || pair == stem + "_USD";
-  return is_of_kind && is_of_currency && is_of_pair && (instrument.empty() || name == instrument) &&
+  const bool is_of_type =
+      type.empty() || (is_waiting_stop(order) ? type == "trigger_all" || deribit_type_of(order.terms).starts_with(type)
+                                              : type == "limit");
+  return is_of_kind && is_of_type && is_of_currency && is_of_pair && (instrument.empty() || name == instrument) &&
          (!label || order.label == *label);
 }
 
@@ -155,12 +176,7 @@ order_selection read_selection(const shadow_call& call) {
                     .value_or("");
   if (chosen.currency == "ANY")
     chosen.currency.clear();
-  // No order here has a trigger.
-  const auto type = in.text("type", text_kind::word).value_or("all");
-  if (type.starts_with("stop") || type.starts_with("take") || type.starts_with("trailing") || type == "trigger_all")
-    chosen.kind = "none";
-  else if (type != "all" && type != "limit")
-    in.fail("type", "is none of all, limit, trigger_all, stop, take and trailing_stop");
+  chosen.type = read_order_type(in);
   return chosen;
 }
 

@@ -99,11 +99,12 @@ struct order_selection {
   std::optional<std::string> label{};
   std::vector<std::string> currencies{}; // one of these; empty: any
   std::string pair{};                    // as in BTC_USD
+  std::string type{};                    // "limit", "trigger_all", or how the type of a waiting stop begins; empty: any
 
   [[nodiscard]] bool matches(const orders::order_view& order) const;
 };
 
-/// By the method's name: `instrument_name`, `currency`, `kind` and `label`, where it has them.
+/// By the method's name: `instrument_name`, `currency`, `kind`, `type` and `label`, where it has them.
 [[nodiscard]] order_selection read_selection(const shadow_call& call);
 
 /// Whether a bot knows of this order: the exchange has confirmed it, or the bot was told that it is open.

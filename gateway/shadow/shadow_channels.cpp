@@ -112,7 +112,7 @@ private:
 
   bool is_new_state(const orders::order_view& order, bool is_early) {
     const auto substance_of = [](const orders::order_view& of) {
-      return std::tuple{of.status, of.terms.amount, of.terms.price, of.filled};
+      return std::tuple{of.status, of.terms.amount, of.terms.price, of.filled, of.terms.trigger, of.has_fired};
     };
     const auto known = told_.find(order.order_id);
     if (known == told_.end()) {

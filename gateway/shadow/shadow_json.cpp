@@ -28,6 +28,7 @@ named_error error_for(refusal_reason reason) {
   switch (reason) {
   case filled:
   case cancelled:
+  case fired:
     return {11044, "not_open_order"};
   case not_found:
     return {10004, "order_not_found"};
@@ -49,6 +50,8 @@ named_error error_for(refusal_reason reason) {
     return {10040, "retry"};
   case expired:
     return {13888, "timed_out"};
+  case trigger_passed:
+    return {11036, "invalid_trigger_price"};
   case off_tick:
     return {10043, "price_wrong_tick"};
   case bad_amount:
@@ -115,11 +118,10 @@ std::string_view state_word(orders::order_status status) {
 }
 
 /// What the two records have in common.
-void write_order_head(json_writer& out, const orders::order_view& order) {
+void write_order_head(json_writer& out, const orders::order_view& order, std::string_view type) {
   const auto& terms = order.terms;
   out.open_object().field("order_id", order.order_id).field("instrument_name", terms.instrument);
-  out.field("direction", terms.side == venues::side::buy ? "buy" : "sell")
-      .field("order_type", terms.kind == venues::order_kind::limit ? "limit" : "market");
+  out.field("direction", terms.side == venues::side::buy ? "buy" : "sell").field("order_type", type);
   out.field("post_only", terms.post_only)
       .field("reduce_only", terms.reduce_only)
       .field("api", true)
@@ -130,6 +132,8 @@ void write_order_head(json_writer& out, const orders::order_view& order) {
 std::string_view cancel_word(const orders::order_view& order) {
   if (order.reason == "lease_ended" || order.status == orders::order_status::rejected)
     return "cancel_on_disconnect";
+  if (order.reason == "partner_filled")
+    return "oco_other_closed";
   const bool is_of_rule =
       order.reason == "halted" || order.reason == "not_permitted" || order.reason.starts_with("limit_");
   return is_of_rule ? "risk_mitigation" : std::string_view{order.reason};
@@ -180,14 +184,32 @@ rpc_error deribit_error(const read_result& failed) {
   return deribit_error(is_busy ? deribit_code::too_many_requests : deribit_code::retry, failed.text);
 }
 
+std::string_view deribit_type_of(const orders::order_terms& terms) noexcept {
+  const bool is_limit = terms.kind == venues::order_kind::limit;
+  if (!terms.trigger)
+    return is_limit ? "limit" : "market";
+  if (terms.trigger->kind == venues::stop_kind::stop_loss)
+    return is_limit ? "stop_limit" : "stop_market";
+  return is_limit ? "take_limit" : "take_market";
+}
+
 void write_deribit_order(json_writer& out, const orders::order_view& order) {
   constexpr std::array<std::string_view, 4> times_in_force{"good_til_cancelled", "good_til_day", "fill_or_kill",
                                                            "immediate_or_cancel"};
-  write_order_head(out, order);
+  write_order_head(out, order, deribit_type_of(order.terms));
   out.field("label", order.label)
-      .field("order_state", state_word(order.status))
+      .field("order_state", is_waiting_stop(order) && !order.is_over() ? "untriggered" : state_word(order.status))
       .field("time_in_force", times_in_force.at(static_cast<std::size_t>(order.terms.tif)));
-  number_field(out, "price", order.terms.kind == venues::order_kind::limit ? order.terms.price : order.average_price);
+  if (const auto& trigger = order.terms.trigger) {
+    out.field("trigger", trigger->by == venues::price_source::mark ? "mark_price" : "last_price");
+    number_field(out, "trigger_price", trigger->price);
+    number_field(out, "stop_price", trigger->price); // its older name, which ccxt reads
+    out.field("triggered", order.has_fired).field("protective", order.terms.is_protective);
+  }
+  if (is_waiting_stop(order) && order.terms.kind == venues::order_kind::market)
+    out.field("price", "market_price");
+  else
+    number_field(out, "price", order.terms.kind == venues::order_kind::limit ? order.terms.price : order.average_price);
   number_field(out, "amount", order.terms.amount);
   number_field(out, "filled_amount", order.filled);
   number_field(out, "average_price", order.average_price);
@@ -202,7 +224,7 @@ void write_deribit_order(json_writer& out, const orders::order_view& order) {
 
 void write_deribit_trade(json_writer& out, const orders::order_event& event) {
   const auto& [fill, trade_seq, market, position, unknown] = *event.fill;
-  write_order_head(out, event.order);
+  write_order_head(out, event.order, event.order.terms.kind == venues::order_kind::limit ? "limit" : "market");
   out.field("trade_id", fill.trade_id)
       .field("trade_seq", trade_seq)
       .field("timestamp", fill.at_ms)

@@ -35,6 +35,13 @@ enum class deribit_code : std::uint16_t {
 [[nodiscard]] rpc_error deribit_error(const session::order_outcome& refused);
 [[nodiscard]] rpc_error deribit_error(const read_result& failed);
 
+/// "limit", "market", "stop_limit", "take_market" and so on.
+[[nodiscard]] std::string_view deribit_type_of(const orders::order_terms& terms) noexcept;
+
+[[nodiscard]] inline bool is_waiting_stop(const orders::order_view& order) noexcept {
+  return order.terms.trigger && !order.has_fired;
+}
+
 /// What is pending is shown as open, and what is rejected as cancelled: clients drop other states.
 void write_deribit_order(json_writer& out, const orders::order_view& order);
 /// Of an event that has a fill.

@@ -48,12 +48,30 @@ std::optional<order_response> response_for(const shadow_call& call, const std::o
   return response_to(call, call.context.names.pool_of(order->connection), orders::keyed_id(order->id, order->key));
 }
 
+/// Bots repeat the terms that they do not change, also those that a stop has no use for.
+session::edit_order read_change(shadow_call& call, const orders::order_terms& terms, bool has_fired) {
+  auto& in = call.in;
+  session::edit_order change{{}, read_amount(call, terms.instrument), {}};
+  if (terms.trigger && terms.kind == venues::order_kind::market)
+    in.take("price");
+  else
+    change.price = in.number("price");
+  if (in.may_have_unread()) {
+    change.trigger_price = in.amount("trigger_price");
+    if (const auto by = read_price_source(in); by && terms.trigger && *by != terms.trigger->by)
+      in.refuse("trigger", "an edit keeps the kind of price that triggers its stop");
+  }
+  if (!change.amount && !change.price && !change.trigger_price)
+    in.fail("amount", "or price has to be given, or a stop's trigger_price");
+  else if (has_fired && (change.amount || change.price) && change.trigger_price == venues::price_of(terms.trigger))
+    change.trigger_price.reset();
+  return change;
+}
+
 void edit_order(shadow_call& call) {
   const auto order = named_order(call);
   const auto terms = order ? order->terms : orders::order_terms{};
-  session::edit_order change{{}, read_amount(call, terms.instrument), call.in.number("price")};
-  if (!change.amount && !change.price)
-    call.in.fail("amount", "or price has to be given");
+  auto change = read_change(call, terms, order && order->has_fired);
   call.in.take("instrument_name"); // the order's ID says it
   const auto post_only = call.in.flag("post_only");
   call.in.take("reject_post_only");
@@ -72,7 +90,8 @@ void edit_order(shadow_call& call) {
     response->earlier_trades.insert(each->fill->what.trade_id);
   const auto has_terms = [change](const order_view& view) {
     return view.terms.amount == change.amount.value_or(view.terms.amount) &&
-           view.terms.price == change.price.value_or(view.terms.price);
+           view.terms.price == change.price.value_or(view.terms.price) &&
+           (!change.trigger_price || *change.trigger_price == venues::price_of(view.terms.trigger));
   };
   call.context.orders.edit(
       response->pool, change, answer_patience,
@@ -125,18 +144,19 @@ void cancel_order(shadow_call& call) {
 
 // -- many cancels -----------------------------------------------------------------------------------------------------
 
-/// The result of a cancel with `detailed`: the cancelled ones of these orders, by instrument.
+/// The result of a cancel with `detailed`: the cancelled ones of these orders, by instrument and type.
 std::string cancel_report(gateway_context& context, const std::vector<order_view>& asked) {
-  std::map<std::string, std::vector<order_view>> by_instrument;
+  std::map<std::pair<std::string, bool>, std::vector<order_view>> by_instrument;
   for (const auto& each : asked)
     if (auto ended = newest_order(context, each.order_id); ended && ended->status == order_status::cancelled)
-      by_instrument[each.terms.instrument].push_back(std::move(*ended));
+      by_instrument[{each.terms.instrument, is_waiting_stop(each)}].push_back(std::move(*ended));
   json_writer out;
   out.open_array();
-  for (const auto& [instrument, cancelled] : by_instrument) {
+  for (const auto& [group, cancelled] : by_instrument) {
+    const auto& [instrument, are_stops] = group;
     out.open_object()
         .field("currency", deribit::currency_of(instrument))
-        .field("type", "limit")
+        .field("type", are_stops ? "trigger" : "limit")
         .field("instrument_name", instrument)
         .key("result")
         .open_array();
@@ -189,6 +209,16 @@ private:
   bool is_complete_ = true;
 };
 
+/// The cluster's cancel-all knows neither labels nor types. It does for the limit orders of a key that has no stop.
+bool needs_single_cancels(const shadow_call& call, const order_selection& chosen) {
+  if (chosen.label || chosen.type != "limit")
+    return chosen.label || !chosen.type.empty();
+  const auto is_stop = [](const order_view& each) { return each.terms.trigger.has_value(); };
+  return std::ranges::any_of(live_orders(call, {}), is_stop) ||
+         std::ranges::any_of(call.context.placements.of_key(call.key->name), is_stop, &open_placement::order);
+}
+
+/// Deribit's type `all` names stops, so it takes protective ones too.
 void cancel_many(shadow_call& call) {
   const auto chosen = read_selection(call);
   const bool is_detailed = call.in.flag("detailed").value_or(false);
@@ -196,7 +226,9 @@ void cancel_many(shadow_call& call) {
   auto known = live_orders(call, chosen);
   // Rather too many than too few: all combinations in the instrument's currency.
   if (call.in.flag("include_combos").value_or(false) && !chosen.instrument.empty())
-    for (auto& each : live_orders(call, {{}, std::string{deribit::currency_of(chosen.instrument)}, "combo"}))
+    for (auto& each : live_orders(
+             call,
+             {.currency = std::string{deribit::currency_of(chosen.instrument)}, .kind = "combo", .type = chosen.type}))
       if (!chosen.matches(each))
         known.push_back(std::move(each));
   if (known.empty() && call.context.names.is_unlisted(*call.key, chosen.instrument))
@@ -205,12 +237,13 @@ void cancel_many(shadow_call& call) {
     return;
   const auto count = std::make_shared<cancel_count>(call, known, is_detailed);
   std::set<std::string> instruments;
-  if (!chosen.label && chosen.currency.empty() && chosen.currencies.empty() && chosen.pair.empty() &&
+  const bool is_by_id = needs_single_cancels(call, chosen);
+  if (!is_by_id && chosen.currency.empty() && chosen.currencies.empty() && chosen.pair.empty() &&
       chosen.kind.empty()) // also what has not reached the ledger yet
     instruments.insert(chosen.instrument);
   std::set<std::pair<std::string, std::string>> singles; // pool and ID
   const auto add = [&](const order_view& order, const std::string& pool, const std::string& keyed_id) {
-    if (chosen.label)
+    if (is_by_id)
       singles.emplace(pool, keyed_id);
     else if (!instruments.contains(""))
       instruments.insert(order.terms.instrument);
@@ -234,7 +267,8 @@ void cancel_many(shadow_call& call) {
   }
   for (const auto& each : instruments) {
     count->expect();
-    call.context.orders.cancel_all({{}, {}, {each, {}, call.key->name}}, answer_patience, [count](const auto& report) {
+    const orders::order_filter filter{each, {}, call.key->name, chosen.type.empty()};
+    call.context.orders.cancel_all({{}, {}, filter}, answer_patience, [count](const auto& report) {
       count->take(report ? report.value().matched : 0, report && report.value().left == 0 && report.value().is_durable);
     });
   }
