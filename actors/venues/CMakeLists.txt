@@ -2,13 +2,13 @@ cafnode_module(venues
   HEADERS
     deaf_meter.hpp disposition.hpp event.hpp fault_meter.hpp http.hpp instrument.hpp label_rules.hpp lane.hpp
     machine.hpp cancel_cause.hpp combination_name.hpp market_price.hpp proof_rules.hpp rate_rule.hpp
-    forced_trade.hpp order.hpp pending_requests.hpp refusal_reason.hpp
+    forced_trade.hpp market_data.hpp order.hpp pending_requests.hpp refusal_reason.hpp
     deribit/refusal_reasons.hpp registry.hpp request_ledger.hpp settings.hpp
     deribit/auth.hpp deribit/decode.hpp deribit/encode.hpp deribit/errors.hpp deribit/make_machine.hpp
     deribit/rules.hpp deribit/subscription_table.hpp deribit/account_id.hpp
     bybit/venue.hpp okx/venue.hpp rest/clock_offset.hpp rest/pager.hpp rest/ping_watch.hpp rest/query_string.hpp
     rest/request_queue.hpp rest/signature.hpp
-    binance/venue.hpp wire/exact_number.hpp wire/json_text.hpp
+    binance/venue.hpp wire/exact_number.hpp wire/json_text.hpp wire/json_tree.hpp data_query.hpp
   SOURCES
     fault_meter.cpp listing_state.cpp market_price.cpp names.cpp registry.cpp request_ledger.cpp shared_timers.cpp
     deribit/auth.cpp deribit/decode_account.cpp deribit/decode_envelope.cpp deribit/decode_instruments.cpp
@@ -30,6 +30,8 @@ cafnode_module(venues
     binance/decode_answer.cpp binance/decode_market.cpp binance/encode.cpp binance/handshake.cpp binance/machine.cpp
     binance/market_feeds.cpp binance/probes.cpp binance/rest_client.cpp binance/signer.cpp
     binance/trade_history.cpp binance/venue.cpp
+    binance/decode_stop.cpp okx/stop_queries.cpp okx/stop_requests.cpp rest/known_stops.cpp wire/json_tree.cpp
+    data_query.cpp binance/data_dialect.cpp bybit/data_dialect.cpp deribit/data_dialect.cpp okx/data_dialect.cpp
   POINTS
     binance/countdown.cpp binance/errors.cpp binance/listen_key.cpp binance/order_requests.cpp binance/queries.cpp
     bybit/decode_account.cpp bybit/errors.cpp bybit/order_requests.cpp bybit/paged_list.cpp
@@ -39,4 +41,4 @@ cafnode_module(venues
   PRIVATE_DEPS simdjson::simdjson OpenSSL::Crypto)
 # In one batch with these, a flattened decoder would take in their slow paths too, and compile for minutes.
 set_source_files_properties(wire/json_reader.cpp wire/exact_number.cpp wire/json_index.cpp rest/fields.cpp
-                            PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+                            wire/json_tree.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

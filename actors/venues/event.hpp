@@ -120,6 +120,7 @@ struct positions_listed {
 struct balances_listed {
   request_id request = 0;
   std::vector<balance_report> balances;
+  std::optional<balance_report> total{}; // in USD, where the currencies are margined together
 };
 
 /// The answer to `machine::read`.

@@ -22,6 +22,8 @@ enum class instrument_state : std::uint8_t {
   over,   // it will never take an order again
 };
 
+enum class option_kind : std::uint8_t { none, call, put };
+
 /// What an exchange says of the orders that one of its instruments takes. A rule that it does not give is zero, and
 /// nothing is checked by it.
 struct instrument_rules {
@@ -43,6 +45,11 @@ struct instrument_rules {
   base::numeric amount_max{}; // of a limit order
   base::numeric market_amount_max{}; // of a market order
   base::numeric price_min{};         // the lowest price of an order
+  std::string base_currency{};       // empty: not told
+  std::string quote_currency{};      // of its prices; likewise
+  std::string settlement_currency{}; // of its profit, margin and funding; empty for a spot pair
+  base::numeric strike{};            // of an option
+  option_kind option = option_kind::none;
 
   /// Whether the exchange holds a reduce-only order to the position. Spot pairs and combinations have none.
   [[nodiscard]] bool enforces_reduce_only() const noexcept { return kind == "future" || kind == "option"; }

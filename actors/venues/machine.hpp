@@ -247,6 +247,12 @@ public:
   /// `read_answered`. The caller vouches for the method. Also without a login.
   virtual request_id read(std::string_view /*method*/, std::string_view /*params*/, base::moment, outbox&) { return 0; }
 
+  /// For both sides of one instrument. Answered by `read_answered`, also if the leverage was so already. 0 where an
+  /// exchange has no such setting.
+  virtual request_id set_leverage(std::string_view /*instrument*/, numeric /*leverage*/, base::moment, outbox&) {
+    return 0;
+  }
+
   /// What to `read` for the price of a marker. Empty where no marker follows the market.
   [[nodiscard]] virtual ticker_query ticker_of(std::string_view /*instrument*/) const { return {}; }
 

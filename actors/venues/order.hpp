@@ -169,6 +169,11 @@ struct position_report {
   numeric size; // signed: negative is short
   numeric average_price;
   std::int64_t changed_ms = 0; // when it last changed, by the exchange's clock; 0: not told. Not stored
+  // Only lists have the rest, and none of it is stored. Zero: the exchange does not say.
+  numeric mark_price{};
+  numeric liquidation_price{};
+  numeric leverage{};
+  std::optional<numeric> open_profit{}; // in the instrument's `settlement_currency`
 };
 
 /// What an account holds of one currency.
@@ -177,6 +182,8 @@ struct balance_report {
   numeric balance;
   numeric equity;
   numeric available;
+  std::optional<numeric> initial_margin{};     // in use by positions and orders; none: not told for this currency
+  std::optional<numeric> maintenance_margin{}; // liquidation begins when the equity falls below it
 };
 
 } // namespace cafnode::venues

@@ -3,6 +3,7 @@
 #include "actors/venues/binance/venue.hpp"
 #include "actors/venues/bybit/venue.hpp"
 #include "actors/venues/deribit/account_id.hpp"
+#include "actors/venues/deribit/data_dialect.hpp"
 #include "actors/venues/deribit/make_machine.hpp"
 #include "actors/venues/deribit/rules.hpp"
 #include "actors/venues/okx/venue.hpp"
@@ -32,7 +33,11 @@ constexpr std::array venues_known{
           {},
           {.account_lists = deribit::trade_currencies, .streams_requests = true},
           {},
-          {.counts_messages = true}},
+          {.counts_messages = true},
+          {},
+          false,
+          {},
+          &deribit::dialect_of_data},
     bybit::registry_row,
     okx::registry_row,
     binance::registry_row,

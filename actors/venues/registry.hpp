@@ -74,6 +74,8 @@ struct takeover_costs {
   std::int64_t lookup_requests = 1; // to find one order, at most
 };
 
+struct data_dialect;
+
 /// What others must know of a venue, so that none of them names one.
 struct venue {
   std::string_view name; // as configurations write it
@@ -93,6 +95,7 @@ struct venue {
   takeover_costs takeover{};
   bool has_public_socket = false; // market data comes on a socket of its own, and never needs a login
   market_rules market{};
+  const data_dialect* data = nullptr; // see data_query.hpp
 };
 
 /// All that this program speaks, each name once.

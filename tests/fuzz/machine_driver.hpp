@@ -65,6 +65,14 @@ public:
     expect(machine_->list_balances(now_, *this));
     if (!row_.account.method.empty())
       expect(machine_->read(row_.account.method, row_.account.params, now_, *this));
+    const venues::order_ref stop{instrument, {}, "s", false, true};
+    expect(machine_->place(
+        {.instrument = instrument, .amount = {}, .price = {}, .label = "s", .trigger = venues::trigger{}}, now_,
+        *this));
+    expect(machine_->cancel_order(stop, now_, *this));
+    expect(machine_->look_up_order(stop, now_, *this));
+    machine_->expect_stops_in(instrument);
+    expect(machine_->list_open_orders(now_, *this));
   }
 
 private:

@@ -1,6 +1,7 @@
 #include "actors/venues/binance/account_news.hpp"
 
 #include "actors/venues/binance/decode_answer.hpp"
+#include "actors/venues/binance/decode_stop.hpp"
 #include "actors/venues/forced_trade.hpp"
 
 #include <algorithm>
@@ -18,8 +19,7 @@ constexpr std::string_view order_event = "ORDER_TRADE_UPDATE";
 constexpr std::string_view account_event = "ACCOUNT_UPDATE";
 
 // TRADE_LITE tells a fill a second time, without its fee. The others are of things that this version does not trade.
-constexpr std::array<std::string_view, 6> ignored_events{"TRADE_LITE",      "ACCOUNT_CONFIG_UPDATE",
-                                                         "ALGO_UPDATE",     "GRID_UPDATE",
+constexpr std::array<std::string_view, 5> ignored_events{"TRADE_LITE", "ACCOUNT_CONFIG_UPDATE", "GRID_UPDATE",
                                                          "STRATEGY_UPDATE", "CONDITIONAL_ORDER_TRIGGER_REJECT"};
 
 /// What stands around the content of an event.
@@ -68,6 +68,8 @@ venues::request_id account_news::receive(std::string_view text, reader& in) {
   }
   if (head.is_usable)
     tell_order(update, in);
+  else if (head.type == "ALGO_UPDATE")
+    tell_stop(text, in);
   else if (head.id <= 0 && head.type != order_event && head.type != account_event)
     tell_other(head.type, text);
   for (const auto& note : in.notes())
@@ -77,6 +79,7 @@ venues::request_id account_news::receive(std::string_view text, reader& in) {
 
 void account_news::tell_order(order_update& update, reader& in) {
   auto& order = update.order;
+  link_.stops().relabel(order);
   const auto forced = forced_close_of(order.label);
   if (update.execution == "TRADE" || update.execution == "CALCULATED") {
     venues::fill_report fill;
@@ -98,6 +101,14 @@ void account_news::tell_order(order_update& update, reader& in) {
   link_.heard(update);
   if (!link_.is_over())
     link_.out().emit(news_);
+}
+
+void account_news::tell_stop(std::string_view text, reader& in) {
+  algo_row row;
+  if (!in.start(text) || !read_algo_update(in, row))
+    return complain(fault_of(in), text);
+  link_.stops().note(row);
+  link_.out().emit(venues::order_updated{std::move(row.order)});
 }
 
 /// An account in one-way mode may be told of the two empty sides of hedge mode too.

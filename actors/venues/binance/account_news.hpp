@@ -15,6 +15,7 @@ public:
 private:
   bool read_positions(reader& in);
   void tell_order(order_update& update, reader& in);
+  void tell_stop(std::string_view text, reader& in);
   void tell_other(std::string_view type, std::string_view text);
   void complain(venues::protocol_fault fault, std::string_view text);
 

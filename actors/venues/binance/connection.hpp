@@ -6,6 +6,7 @@
 #include "actors/venues/binance/known_labels.hpp"
 #include "actors/venues/binance/signer.hpp"
 #include "actors/venues/rest/connection.hpp"
+#include "actors/venues/rest/known_stops.hpp"
 
 namespace cafnode::binance {
 
@@ -28,6 +29,8 @@ public:
   [[nodiscard]] active_symbols& symbols() noexcept { return symbols_; }
 
   [[nodiscard]] known_labels& labels() noexcept { return labels_; }
+
+  [[nodiscard]] venues::rest::known_stops& stops() noexcept { return stops_; }
 
   [[nodiscard]] bool has_countdown() const noexcept {
     return trades() && config().cancel_on_disconnect && !config().timer_tag.empty();
@@ -58,6 +61,7 @@ private:
   signer secret_{config().client_secret};
   active_symbols symbols_{has_countdown(), config()};
   known_labels labels_;
+  venues::rest::known_stops stops_;
   base::time_point held_until_{};
 };
 

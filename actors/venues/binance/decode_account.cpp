@@ -1,5 +1,6 @@
 #include "actors/venues/binance/decode_account.hpp"
 
+#include "actors/venues/account_figures.hpp"
 #include "actors/venues/wire/json_plain.hpp"
 
 #include <array>
@@ -29,10 +30,14 @@ constexpr key_set<10> trade_keys{
     "trade", 7, {"id", "orderId", "symbol", "time", "side", "price", "qty", "commission", "commissionAsset", "maker"}};
 constexpr key_set<10> update_trade_keys{"trade", 7, {"t", "i", "s", "T", "S", "L", "l", "n", "N", "m"}};
 
-constexpr key_set<9> position_keys{
-    "position", 0, {"symbol", "s", "positionAmt", "pa", "entryPrice", "ep", "positionSide", "ps", "updateTime"}};
+constexpr key_set<14> position_keys{"position",
+                                    0,
+                                    {"symbol", "s", "positionAmt", "pa", "entryPrice", "ep", "positionSide", "ps",
+                                     "updateTime", "markPrice", "liquidationPrice", "leverage", "unRealizedProfit",
+                                     "positionInitialMargin"}};
 constexpr key_set<2> income_keys{"income", 2, {"symbol", "time"}};
-constexpr key_set<4> balance_keys{"balance", 2, {"asset", "balance", "availableBalance", "crossUnPnl"}};
+constexpr key_set<6> balance_keys{
+    "balance", 2, {"asset", "walletBalance", "availableBalance", "crossUnPnl", "initialMargin", "maintMargin"}};
 
 /// What is needed of an order beside its report, to tell why it ended.
 struct order_words {
@@ -230,7 +235,12 @@ bool read_row(reader& in, income_row& to) {
 bool read_row(reader& in, position_row& to) {
   auto& position = to.position;
   bool has_size = false;
+  base::numeric margin;
   const bool is_read = in.walk(position_keys, [&](std::size_t key, std::string_view name) {
+    if (key == 13)
+      margin = venues::json::figure_at(in).value_or(base::numeric{});
+    if (key > 8)
+      return key == 13 || read_position_figure(in, key - 9, position);
     has_size = has_size || key / 2 == 1;
     return key / 2 == 0   ? in.text(name, position.instrument)
            : key / 2 == 1 ? read_exact(in, name, position.size)
@@ -238,6 +248,10 @@ bool read_row(reader& in, position_row& to) {
            : key / 2 == 3 ? read_hedged(in, name, to.is_hedged)
                           : in.whole(name, position.changed_ms);
   });
+  if (position.leverage.is_zero() &&
+      !margin.is_zero()) // version 3 has only the margin, which is the value over the leverage
+    position.leverage =
+        multiply_divide(position.size.magnitude(), position.mark_price, margin, base::rounding::nearest).rounded(0);
   return is_read && ((has_size && !position.instrument.empty()) ||
                      in.fail(fault_kind::wrong_shape, "has no symbol or no size", "position"));
 }
@@ -245,6 +259,8 @@ bool read_row(reader& in, position_row& to) {
 bool read_row(reader& in, venues::balance_report& to) {
   base::numeric unrealized;
   const bool is_read = in.walk(balance_keys, [&](std::size_t key, std::string_view name) {
+    if (key > 3)
+      return read_balance_figure(in, key - 4, to);
     return key == 0 ? in.text(name, to.currency)
                     : read_rounded(in, name,
                                    key == 1   ? to.balance

@@ -20,8 +20,10 @@ constexpr key_set<6> best_price_keys{"bookTicker", 6, {"s", "E", "b", "B", "a", 
 constexpr key_set<4> rest_best_price_keys{"bookTicker", 4, {"bidPrice", "bidQty", "askPrice", "askQty"}};
 constexpr key_set<1> rest_last_price_keys{"ticker", 1, {"lastPrice"}};
 constexpr key_set<1> exchange_keys{"exchangeInfo", 1, {"symbols"}};
-constexpr key_set<6> symbol_keys{
-    "symbol", 3, {"symbol", "status", "filters", "contractType", "marginAsset", "deliveryDate"}};
+constexpr key_set<8> symbol_keys{
+    "symbol",
+    3,
+    {"symbol", "status", "filters", "contractType", "marginAsset", "deliveryDate", "baseAsset", "quoteAsset"}};
 constexpr key_set<7> filter_keys{
     "filter", 1, {"filterType", "tickSize", "minQty", "stepSize", "notional", "maxQty", "minPrice"}};
 
@@ -115,7 +117,7 @@ bool read_filter(reader& in, venues::instrument_rules& to) {
 }
 
 bool read_symbol(reader& in, venues::instrument_rules& rules) {
-  std::array<std::string_view, 5> words{};
+  std::array<std::string_view, 8> words{};
   const bool is_read = in.walk(symbol_keys, [&](std::size_t key, std::string_view name) {
     if (key == 2)
       return in.each(name, [&] { return read_filter(in, rules); });
@@ -126,7 +128,9 @@ bool read_symbol(reader& in, venues::instrument_rules& rules) {
   if (!rules.unusable.empty())
     rules.unusable.insert(0, rules.name.substr(0, 64) + " cannot be traded: ");
   rules.kind = "future";
-  rules.currency = words[4];
+  rules.currency = rules.settlement_currency = words[4];
+  rules.base_currency = words[6];
+  rules.quote_currency = words[7];
   constexpr std::int64_t year_2100_ms =
       4'102'444'800'000; // perpetuals have a date in that year, until they are delisted
   rules.expires_ms = rules.expires_ms >= year_2100_ms ? 0 : rules.expires_ms;

@@ -42,6 +42,25 @@ parameters place_parameters(const venues::order_request& order, venues::self_tra
   return all;
 }
 
+parameters stop_parameters(const venues::order_request& stop, venues::self_trade_rule self_trade) {
+  auto all = place_parameters(stop, self_trade);
+  std::erase_if(all, [](const parameter& one) { return one.name == "newClientOrderId" || one.name == "type"; });
+  const std::string type = stop.trigger->kind == venues::stop_kind::stop_loss ? "STOP" : "TAKE_PROFIT";
+  all.insert(all.end(),
+             {{"algoType", "CONDITIONAL"},
+              {"clientAlgoId", stop.label},
+              {"triggerPrice", stop.trigger->price.to_string()},
+              {"type", stop.kind == venues::order_kind::limit ? type : type + "_MARKET"},
+              {"workingType", stop.trigger->by == venues::price_source::mark ? "MARK_PRICE" : "CONTRACT_PRICE"}});
+  return all;
+}
+
+parameter stop_name(const venues::order_ref& stop) {
+  return stop.label.empty()
+             ? parameter{"algoId", std::string{stop.order_id}, venues::parse_whole(stop.order_id).has_value()}
+             : parameter{"clientAlgoId", std::string{stop.label}};
+}
+
 parameters modify_parameters(const venues::edit_request& change) {
   auto all = order_parameters({change.instrument, change.order_id, change.label});
   all.insert(

@@ -31,6 +31,11 @@ using parameters = std::vector<parameter>;
 /// Names an order by its id, or by its label if it has none.
 [[nodiscard]] parameters order_parameters(const venues::order_ref& order);
 
+[[nodiscard]] parameters stop_parameters(const venues::order_request& stop, venues::self_trade_rule self_trade);
+
+/// Names a stop by its label if it has one: the request has no symbol, and ids count per symbol.
+[[nodiscard]] parameter stop_name(const venues::order_ref& stop);
+
 /// Why Binance cannot take this order; empty: it can.
 [[nodiscard]] std::string_view unsupported_in(const venues::order_request& order);
 

@@ -20,6 +20,7 @@ const venues::error_table& known_errors() {
       // These also stand for a price off its tick, or an amount off its step.
       {{how::reject, why::exchange_refused, true}, {-1013, -1111}},
       {{how::reprice, why::price_out_of_range}, {-4001, -4002, -4013, -4016, -4024, -4131}},
+      {{how::reprice, why::trigger_passed}, {-2021, -4142}},
       {{how::reprice, why::would_cross}, {-5022}},
       {{how::reprice, why::off_tick, true}, {-4014}},
       {{how::reject, why::bad_amount, true}, {{-4003, -4005}, -4023, -4164, -5029}},
@@ -32,8 +33,8 @@ const venues::error_table& known_errors() {
       {{how::reject, why::not_permitted}, {-1109, -4056, -4411}},
       // Other rules of the exchange. Most are of order types and settings that the node does not use.
       {{how::reject, why::exchange_refused}, {-1004, -1005, -1108, -1110, -1112, -1113, -1120, -1126, -2010, -2016,
-          -2020, -2021, -2023, -2026, -4000, {-4006, -4012}, {-4017, -4022}, {-4025, -4033}, -4044, {-4046, -4049},
-          {-4052, -4055}, {-4057, -4082}, {-4084, -4088}, {-4104, -4107}, -4114, -4115, -4135, {-4137, -4139}, -4142,
+          -2020, -2023, -2026, -4000, {-4006, -4012}, {-4017, -4022}, {-4025, -4033}, -4044, {-4046, -4049},
+          {-4052, -4055}, {-4057, -4082}, {-4084, -4088}, {-4104, -4107}, -4114, -4115, -4135, {-4137, -4139},
           -4144, -4161, -4165, {-4167, -4172}, -4183, -4184, -4189, -4192, -4202, -4203, -4205, -4206, {-4208, -4211},
           {-4400, -4403}, -5021, {-5025, -5027}, {-5037, -5040}, -5047}},
   };

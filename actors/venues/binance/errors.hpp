@@ -15,6 +15,7 @@ inline constexpr int code_unknown_symbol = -1121;
 inline constexpr int code_unknown_listen_key = -1125;
 inline constexpr int code_no_such_order = -2013;
 inline constexpr int code_hedge_mode = -4061;
+inline constexpr int code_stop_is_firing = -4117;
 inline constexpr int code_no_change = -5027;
 inline constexpr int code_late_at_engine = -5028;
 

@@ -42,7 +42,8 @@ void listen_key::on_created(const rest_outcome& answer, base::time_point asked) 
   renewed_at(asked);
   std::string query;
   venues::rest::add_parameter(query, "listenKey", key_.reveal());
-  query += "&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/MARGIN_CALL/listenKeyExpired"; // the stream sends no others
+  // The stream sends no other events.
+  query += "&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/ALGO_UPDATE/MARGIN_CALL/listenKeyExpired";
   link_.out().open_lane(private_lane, {.name = "private", .path = "/private/ws?" + query});
 }
 

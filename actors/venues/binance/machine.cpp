@@ -134,6 +134,8 @@ public:
 
   void expect_orders_in(std::string_view instrument) override { link_.symbols().listing().use(instrument); }
 
+  void expect_stops_in(std::string_view instrument) override { queries_.expect_stops_in(instrument); }
+
   request_id list_order_fills(const venues::order_ref& order, bool is_old, base::moment now,
                               venues::outbox& out) override {
     return may_query(now, out) ? queries_.fills_of(order, is_old) : 0;

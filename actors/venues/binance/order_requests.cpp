@@ -1,5 +1,6 @@
 #include "actors/venues/binance/order_requests.hpp"
 
+#include "actors/venues/binance/decode_stop.hpp"
 #include "actors/venues/binance/venue.hpp"
 #include "actors/venues/rest/query_string.hpp"
 #include "actors/venues/wire/exact_number.hpp"
@@ -82,6 +83,11 @@ order_requests::request_id order_requests::place(const venues::order_request& or
     not_sent(id, weight_is_kept, venues::refusal_reason::over_budget);
     return id;
   }
+  if (order.trigger) { // it is to outlive the connection, so it starts no countdown
+    stops_.emplace(id, order.label);
+    send(id, "algoOrder.place", stop_parameters(order, link_.config().own.self_trade), order.valid_until_ms);
+    return id;
+  }
   link_.symbols().placing(order.instrument, link_.now().steady);
   if (!link_.has_countdown() || !may_stay_open(order) || countdown_.covers(order.instrument) ||
       CAFNODE_MUTANT(binance_order_before_timer))
@@ -128,6 +134,10 @@ order_requests::request_id order_requests::cancel(const venues::order_ref& order
   const auto id = calls_.begin(venues::endpoint_cancel, order.instrument, 0);
   if (id == 0)
     return 0;
+  if (order.is_stop) {
+    cancel_stop(id, order);
+    return id;
+  }
   // A cancel by label stays on the socket, where it cannot overtake its order.
   if (!weight_.takes_cancels(link_.exchange_ms()) && venues::parse_whole(order.order_id).has_value()) {
     batches_.add(id, std::string{order.order_id}, order.instrument);
@@ -136,6 +146,46 @@ order_requests::request_id order_requests::cancel(const venues::order_ref& order
   weight_.spend(1, link_.exchange_ms());
   send(id, method_of(venues::endpoint_cancel), order_parameters(order), 0);
   return id;
+}
+
+void order_requests::cancel_stop(request_id id, const venues::order_ref& stop) {
+  stops_.emplace(id, stop.label);
+  const auto name = stop_name(stop);
+  if (weight_.takes_cancels(link_.exchange_ms()) || stop.order_id.empty()) {
+    weight_.spend(1, link_.exchange_ms());
+    return send(id, "algoOrder.cancel", {name}, 0);
+  }
+  venues::rest::call what{.path = stop_path, .is_urgent = true, .method = "DELETE", .order_request = id};
+  venues::rest::add_parameter(what.query, name.name, name.value);
+  rest_.ask(std::move(what), [this, id](const rest_outcome& answer) {
+    if (calls_.take(id))
+      tell_stop_outcome(id, venues::endpoint_cancel, answer.failure, answer.result);
+    else
+      static_cast<void>(calls_.was_late(id));
+  });
+}
+
+void order_requests::tell_stop_outcome(request_id id, venues::endpoint kind,
+                                       std::optional<venues::request_failed> failure, reader* result) {
+  const auto label = std::move(stops_.extract(id).mapped());
+  const bool is_cancel = kind == venues::endpoint_cancel;
+  algo_row row;
+  error_report said;
+  if (!failure && !(is_cancel ? read_error(*result, said) && said.code == 200 : read_row(*result, row)))
+    failure = rest_.unreadable("algoOrder", *result);
+  if (failure) {
+    failure->request = id;
+    if (is_cancel && failure->code == code_stop_is_firing)
+      failure->disposition = venues::disposition::gone;
+    link_.out().emit(*failure);
+  } else if (!is_cancel) {
+    link_.stops().note(row);
+    link_.out().emit(venues::order_accepted{id, std::move(row.order), {}});
+  } else if (auto stop = link_.stops().take_cancelled(label, link_.exchange_ms())) {
+    link_.out().emit(venues::order_accepted{id, std::move(*stop), {}});
+  } else { // the stream tells its terms, or has done so
+    link_.out().emit(venues::order_acknowledged{id, {}});
+  }
 }
 
 void order_requests::heard_weight(limit_use told, base::time_point sent_at) {
@@ -228,8 +278,13 @@ void order_requests::on_answer(const answer_frame& answer, reader& in) {
     return;
   heard_weight(answer.weight, request->sent_at);
   tell_order_counts(answer, *request);
+  const bool is_stop = stops_.contains(answer.id);
+  if (is_stop && answer.has_error)
+    return tell_stop_outcome(answer.id, request->kind, failure_of("algoOrder", answer.error), nullptr);
   if (!answer.has_error) {
     in.go_to(answer.result);
+    if (is_stop)
+      return tell_stop_outcome(answer.id, request->kind, std::nullopt, &in);
     return tell_result(answer.id, request->kind, edit && !edit.mapped().changed_nothing, in);
   }
   auto failure = failure_of(method_of(request->kind), answer.error);
@@ -253,6 +308,7 @@ void order_requests::tell_result(request_id id, venues::endpoint kind, bool may_
                                                    venues::refusal_reason::would_cross});
   if (kind == venues::endpoint_place && order.created_ms == 0)
     order.created_ms = order.updated_ms;
+  link_.stops().relabel(order);
   link_.heard(row);
   link_.out().emit(venues::order_accepted{id, std::move(order), {}});
 }
@@ -281,6 +337,7 @@ bool order_requests::tick() {
       not_sent(one.id, "the countdown of its symbol was not set in time", venues::refusal_reason::expired);
     return one.due <= now;
   });
+  std::erase_if(stops_, [this](const auto& one) { return !calls_.waits(one.first); });
   countdown_.tick();
   send_batches();
   return calls_.tick();

@@ -64,6 +64,10 @@ private:
   void not_sent(request_id id, std::string why, venues::refusal_reason reason = venues::refusal_reason::none);
   bool refuse_if_held(request_id id);
   void release(const std::string& symbol, const std::optional<venues::request_failed>& failure);
+  void cancel_stop(request_id id, const venues::order_ref& stop);
+  /// `result` is null with a failure.
+  void tell_stop_outcome(request_id id, venues::endpoint kind, std::optional<venues::request_failed> failure,
+                         reader* result);
   void send_batches();
   void on_batch_answer(request_id first, const rest_outcome& answer);
   bool ask_if_unchanged(const answer_frame& answer);
@@ -78,6 +82,7 @@ private:
   countdown countdown_;
   std::vector<waiting_order> waiting_; // for a countdown; each is one of `calls_`
   std::map<request_id, sent_edit> edits_;
+  std::map<request_id, std::string> stops_; // the labels of those of `calls_` that are for stops
 };
 
 } // namespace cafnode::binance

@@ -1,6 +1,7 @@
 #include "actors/venues/binance/queries.hpp"
 
 #include "actors/venues/binance/decode_market.hpp"
+#include "actors/venues/binance/encode.hpp"
 #include "actors/venues/binance/trade_history.hpp"
 #include "actors/venues/binance/venue.hpp"
 #include "actors/venues/rest/query_string.hpp"
@@ -16,10 +17,11 @@ namespace cafnode::binance {
 namespace {
 
 constexpr const char* open_orders_path = "/fapi/v1/openOrders";
+constexpr const char* open_stops_path = "/fapi/v1/openAlgoOrders";
 constexpr const char* order_path = "/fapi/v1/order";
 constexpr const char* all_orders_path = "/fapi/v1/allOrders";
 constexpr const char* positions_path = "/fapi/v3/positionRisk";
-constexpr const char* balances_path = "/fapi/v3/balance";
+constexpr const char* balances_path = "/fapi/v3/account";
 constexpr const char* instruments_path = "/fapi/v1/exchangeInfo";
 constexpr const char* cancel_all_path = "/fapi/v1/allOpenOrders";
 constexpr std::size_t orders_per_page = 1000;
@@ -27,18 +29,39 @@ constexpr std::chrono::minutes whole_list_every{5};        // it finds a symbol 
 constexpr std::chrono::minutes whole_list_after_loss{1};   // so reconnects in a row pay for it once
 constexpr std::chrono::milliseconds whole_list_polled{10}; // while another connection asks for it
 constexpr const char* any_symbol = "BTCUSDT"; // with none in use, its list still shows that orders can be read
+constexpr key_set<1> assets_keys{"account", 1, {"assets"}};
 constexpr key_set<1> cancelled_keys{"answer", 1, {"code"}};
 
 venues::rest::call open_orders_call(std::string_view symbol) {
   return symbol_call(open_orders_path, symbol, symbol.empty() ? 40 : 1);
 }
 
+/// The answer to a look-up: one row, or none.
+template<class Row, class Test>
+row_list<Row> row_of(rest_client& rest, std::string_view path, const rest_outcome& outcome, Test is_wanted) {
+  row_list<Row> list{outcome.failure, {}};
+  if (list.failure && list.failure->code == code_no_such_order &&
+      list.failure->disposition == venues::disposition::gone)
+    list.failure.reset();
+  auto* in = outcome.result;
+  if (in == nullptr)
+    return list;
+  bool is_usable = false;
+  if (!in->record(is_usable, [&] { return read_row(*in, list.rows.emplace_back()); }))
+    list.failure = rest.unreadable(path, *in);
+  rest.link().tell_notes(*in);
+  // An answer with another order has not looked for ours, and proves nothing.
+  list.unreadable = std::erase_if(list.rows, [&](const Row& row) { return !is_usable || !is_wanted(row.order); });
+  return list;
+}
+
 /// The open orders of several symbols, which are one request each.
+template<class Row>
 struct symbol_lists {
   std::size_t waiting = 0;
-  row_list<order_row> list;
+  row_list<Row> list;
 
-  void add(row_list<order_row> part) {
+  void add(row_list<Row> part) {
     --waiting;
     if (part.failure && part.failure->code != code_unknown_symbol) // an order may have been tried in no symbol
       list.failure = std::move(part.failure);
@@ -62,6 +85,7 @@ queries::queries(rest_client& rest) : query_calls{rest, query_credits}, rest_{re
 venues::orders_listed queries::listing_of(request_id id, row_list<order_row>& list) {
   venues::orders_listed listed{id, {}, 0, list.unreadable};
   for (auto& row : list.rows) {
+    link_.stops().relabel(row.order);
     link_.heard(row);
     link_.labels().note(row.order);
     listed.orders.push_back(std::move(row.order));
@@ -72,8 +96,31 @@ venues::orders_listed queries::listing_of(request_id id, row_list<order_row>& li
 queries::request_id queries::open_orders() {
   const auto id = waiting_lists_.size() < link_.config().pending_max ? begin("open orders") : 0;
   if (id != 0)
-    list_open_orders(id);
+    stop_symbols_.empty() ? list_open_orders(id) : list_stops(id);
   return id;
+}
+
+/// The stops are read first, so that one that fires meanwhile is in either list.
+void queries::list_stops(request_id id) {
+  constexpr std::int64_t whole_weight = 40;
+  auto symbols = std::exchange(stop_symbols_, {});
+  if (std::ssize(symbols) >= whole_weight)
+    symbols = {std::string{}};
+  const auto all = std::make_shared<symbol_lists<algo_row>>();
+  all->waiting = symbols.size();
+  for (const auto& symbol : symbols)
+    rest_.ask(symbol_call(open_stops_path, symbol, symbol.empty() ? whole_weight : 1),
+              [this, id, all](const rest_outcome& outcome) {
+                all->add(rows_of<algo_row>(rest_, open_stops_path, outcome));
+                if (all->waiting != 0)
+                  return;
+                if (all->list.failure)
+                  return answer(id, all->list.failure, {});
+                for (const auto& row : all->list.rows)
+                  link_.stops().note(row);
+                listed_stops_.emplace(id, std::move(all->list));
+                list_open_orders(id);
+              });
 }
 
 void queries::retry_lists() {
@@ -103,7 +150,8 @@ void queries::list_open_orders(request_id id) {
   }
   if (symbols->empty())
     symbols->emplace(any_symbol);
-  const auto all = std::make_shared<symbol_lists>(symbol_lists{symbols->size(), {}});
+  const auto all = std::make_shared<symbol_lists<order_row>>();
+  all->waiting = symbols->size();
   for (const auto& symbol : *symbols)
     rest_.ask(open_orders_call(symbol), [this, id, asked, all](const rest_outcome& outcome) {
       all->add(rows_of<order_row>(rest_, open_orders_path, outcome));
@@ -129,6 +177,11 @@ void queries::end_open_orders(request_id id, base::time_point asked, row_list<or
   auto listed = listing_of(id, list);
   if (!list.failure && list.unreadable == 0)
     link_.symbols().listed(asked);
+  if (const auto stops = listed_stops_.extract(id)) {
+    listed.unreadable += stops.mapped().unreadable;
+    for (auto& row : stops.mapped().rows)
+      listed.orders.push_back(std::move(row.order));
+  }
   answer(id, list.failure, std::move(listed));
 }
 
@@ -137,30 +190,47 @@ queries::request_id queries::look_up(const venues::order_ref& order) {
   if (id == 0)
     return 0;
   link_.symbols().listing().use(order.instrument);
+  if (order.is_stop)
+    look_up_stop(id, order);
+  else
+    search(id, order, std::nullopt);
+  return id;
+}
+
+void queries::look_up_stop(request_id id, const venues::order_ref& stop) {
+  const auto name = stop_name(stop);
+  venues::rest::call what{stop_path};
+  venues::rest::add_parameter(what.query, name.name, name.value);
+  rest_.ask(std::move(what), [this, id, name = name.value](const rest_outcome& outcome) {
+    const auto list = row_of<algo_row>(rest_, stop_path, outcome, [&name](const venues::order_report& one) {
+      return one.label == name || one.order_id == name;
+    });
+    if (list.rows.empty())
+      return answer(id, list.failure, venues::orders_listed{id, {}, 0, list.unreadable});
+    const auto& row = list.rows.front();
+    link_.stops().note(row);
+    if (row.order.state == venues::order_state::triggered)
+      search(id, {row.order.instrument, row.made_id, row.order.label}, row.order);
+    else
+      answer(id, std::nullopt, venues::orders_listed{id, {row.order}});
+  });
+}
+
+void queries::search(request_id id, const venues::order_ref& order, std::optional<venues::order_report> stop) {
   const bool by_id = !order.order_id.empty();
   const std::string name{by_id ? order.order_id : order.label};
   auto what = symbol_call(order_path, order.instrument, 1);
   venues::rest::add_parameter(what.query, by_id ? "orderId" : "origClientOrderId", name);
-  rest_.ask(std::move(what),
-            [this, id, by_id, name, symbol = std::string{order.instrument}](const rest_outcome& outcome) {
-              row_list<order_row> list{outcome.failure, {}};
-              if (list.failure && list.failure->code == code_no_such_order &&
-                  list.failure->disposition == venues::disposition::gone)
-                list.failure.reset();
-              auto* in = outcome.result;
-              bool is_usable = false;
-              if (in != nullptr && !in->record(is_usable, [&] { return read_row(*in, list.rows.emplace_back()); }))
-                list.failure = rest_.unreadable(order_path, *in);
-              if (in != nullptr)
-                link_.tell_notes(*in);
-              // An answer with another order has not looked for ours, and proves nothing.
-              list.unreadable = std::erase_if(list.rows, [&](const order_row& row) {
-                return !is_usable ||
-                       (by_id ? row.order.order_id != name || row.order.instrument != symbol : row.order.label != name);
-              });
-              answer(id, list.failure, listing_of(id, list));
-            });
-  return id;
+  const auto is_it = [by_id, name, symbol = std::string{order.instrument}](const venues::order_report& one) {
+    return by_id ? one.order_id == name && one.instrument == symbol : one.label == name;
+  };
+  rest_.ask(std::move(what), [this, id, is_it, stop = std::move(stop)](const rest_outcome& outcome) {
+    auto list = row_of<order_row>(rest_, order_path, outcome, is_it);
+    auto listed = listing_of(id, list);
+    if (stop && listed.orders.empty())
+      listed.orders.push_back(*stop);
+    answer(id, list.failure, std::move(listed));
+  });
 }
 
 /// The latest orders by their creation. A later page ends where the one before began.
@@ -232,6 +302,12 @@ queries::request_id queries::balances() {
   const auto id = begin("balances");
   if (id != 0)
     rest_.ask(symbol_call(balances_path, {}, 5), [this, id](const rest_outcome& outcome) {
+      reader::mark assets = nullptr;
+      if (auto* in = outcome.result) {
+        if (!in->walk(assets_keys, [&](std::size_t, std::string_view) { return (assets = in->here()) != nullptr; }))
+          return answer(id, rest_.unreadable(balances_path, *in), {});
+        in->go_to(assets);
+      }
       auto list = rows_of<venues::balance_report>(rest_, balances_path, outcome);
       if (!list.failure && list.unreadable != 0) // a currency that is left out would look like zero
         list.failure =
@@ -259,11 +335,20 @@ queries::request_id queries::instruments() {
 
 /// The weight of an endpoint that this version does not use is not known, and is taken for the highest of a read.
 queries::request_id queries::read(std::string_view path, std::string_view params) {
-  constexpr std::array<std::string_view, 4> light{balances_path, positions_path, all_orders_path,
+  constexpr std::array<std::string_view, 5> light{balances_path, "/fapi/v3/balance", positions_path, all_orders_path,
                                                   "/fapi/v1/accountConfig"};
   const bool is_light = std::ranges::find(light, path) != light.end();
-  return read_path("/fapi/", {.path = std::string{path}, .is_signed = link_.has_login(), .weight = is_light ? 5 : 40},
-                   params);
+  const auto weight = path == "/fapi/v1/klines"                                            ? 2 // of fewer than 500
+                      : path == "/fapi/v1/premiumIndex" || path == "/fapi/v1/openInterest" ? 1 // of one symbol
+                      : is_light                                                           ? 5
+                                                                                           : 40;
+  return read_path("/fapi/", {.path = std::string{path}, .is_signed = link_.has_login(), .weight = weight}, params);
+}
+
+queries::request_id queries::set_leverage(std::string_view instrument, base::numeric leverage) {
+  auto what = symbol_call("/fapi/v1/leverage", instrument, 1, "leverage=" + leverage.to_string());
+  what.method = "POST";
+  return change_setting(std::move(what));
 }
 
 /// The open orders say which symbols there are, and how many orders: the answer to the cancel does not.

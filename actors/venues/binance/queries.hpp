@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/venues/binance/decode_stop.hpp"
 #include "actors/venues/binance/rest_client.hpp"
 #include "actors/venues/rest/query_calls.hpp"
 
@@ -17,6 +18,9 @@ public:
   /// of any connection with its key.
   request_id open_orders();
 
+  /// The next list of open orders has the stops of this symbol too.
+  void expect_stops_in(std::string_view symbol) { stop_symbols_.emplace(symbol); }
+
   /// For lists that wait for another connection's list of the whole account.
   void retry_lists();
   [[nodiscard]] std::optional<base::time_point> lists_due() const;
@@ -30,10 +34,15 @@ public:
   request_id balances();
   request_id instruments();
   request_id read(std::string_view path, std::string_view params);
+  request_id set_leverage(std::string_view instrument, base::numeric leverage);
   request_id cancel_all(std::string_view instrument);
 
 private:
   venues::orders_listed listing_of(request_id id, row_list<order_row>& list);
+  void list_stops(request_id id);
+  void look_up_stop(request_id id, const venues::order_ref& stop);
+  /// `stop` has made the order, and stands for it while it is not found.
+  void search(request_id id, const venues::order_ref& order, std::optional<venues::order_report> stop);
   void list_open_orders(request_id id);
   void list_whole_account(request_id id);
   void end_open_orders(request_id id, base::time_point asked, row_list<order_row>& list);
@@ -44,6 +53,8 @@ private:
   base::time_point whole_list_due_{};     // by the lists of this connection
   std::vector<request_id> waiting_lists_; // fewer than the owner may have open
   base::time_point lists_due_{};
+  std::set<std::string> stop_symbols_;
+  std::map<request_id, row_list<algo_row>> listed_stops_;      // of lists whose orders are being read
   std::map<std::string, std::string, std::less<>> next_pages_; // by symbol: the time up to which closed orders go on
 };
 

@@ -178,6 +178,7 @@ private:
     for (auto& fill : fills) {
       const auto& label = labels_.at(fill.order_id).label;
       fill.label = label.value_or("");
+      rest_.link().stops().relabel(fill);
       fill.forced = forced_close_of(fill.label);
       listed_.unreadable += label ? 0U : 1U;
     }

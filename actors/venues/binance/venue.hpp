@@ -21,6 +21,8 @@ namespace cafnode::binance {
 /// The account's alias in the answer of /fapi/v3/balance; empty: it has none.
 [[nodiscard]] std::string account_id_in(std::string_view result);
 
+extern const venues::data_dialect dialect_of_data;
+
 /// What each REST request costs of `credits::other`.
 inline constexpr std::int64_t query_credits = 500;
 
@@ -61,7 +63,8 @@ inline constexpr venues::venue registry_row{
                .poll_every = std::chrono::seconds{15},
                .list_gap = std::chrono::seconds{2},
                .streams_requests = true,
-               .edits_spent_code = -5026},
+               .edits_spent_code = -5026,
+               .edits_stops = false},
     .rate_rules = rate_rules,
     .address = {.http_requests = 2400,
                 .http_window = std::chrono::minutes{1},
@@ -84,6 +87,7 @@ inline constexpr venues::venue registry_row{
                .checks_quiet_tickers = false,
                .leaves_out_unknown = false,
                .load_of = &load_of,
-               .socket_room = 1'024}};
+               .socket_room = 1'024},
+    .data = &dialect_of_data};
 
 } // namespace cafnode::binance

@@ -1,6 +1,8 @@
 #include "actors/venues/bybit/decode_account.hpp"
 
+#include "actors/venues/account_figures.hpp"
 #include "actors/venues/wire/json_plain.hpp"
+#include "actors/venues/wire/json_tree.hpp"
 #include "runtime/base/points.hpp"
 
 #include <array>
@@ -27,12 +29,15 @@ constexpr key_set<16> execution_keys{"execution",
                                       "execQty", "orderLinkId", "execFee", "feeCurrency", "isMaker", "seq", "category",
                                       "markPrice", "indexPrice"}};
 
-constexpr key_set<8> position_keys{
-    "position", 3, {"symbol", "side", "size", "avgPrice", "entryPrice", "positionIdx", "category", "updatedTime"}};
+constexpr key_set<12> position_keys{"position",
+                                    3,
+                                    {"symbol", "side", "size", "avgPrice", "entryPrice", "positionIdx", "category",
+                                     "updatedTime", "markPrice", "liqPrice", "leverage", "unrealisedPnl"}};
 
 /// What is needed of an order beside its report, to tell why it ended.
 struct order_words {
   std::string_view time_in_force, cancel_type, unit;
+  bool is_deactivated = false;
 };
 
 bool read_order_state(reader& in, order_state& to) {
@@ -68,6 +73,7 @@ bool read_order_field(reader& in, std::size_t key, std::string_view name, order_
   case 3:
     return read_side(in, name, to.side);
   case 4:
+    words.is_deactivated = quoted(in) == "Deactivated";
     return read_order_state(in, to.state);
   case 5:
     return read_exact_or_blank(in, name, to.price);
@@ -140,7 +146,8 @@ cancel_cause cause_of(const order_row& row, const order_words& words) {
     order.amount = {};
     order.lacks |= venues::field_amount;
   }
-  row.edit_failed = order.state == order_state::open && has_reason && reason != "EC_CancelReplaceOrder";
+  row.edit_failed = has_reason && (order.state == order_state::open || order.state == order_state::untriggered) &&
+                    reason != "EC_CancelReplaceOrder";
   if (order.state == order_state::rejected) {
     row.edit_failed =
         reason == "EC_OrigClOrdIDDoesNotExist" || reason == "EC_TooLateToCancel" || reason == "EC_OrderNotExist";
@@ -153,6 +160,36 @@ cancel_cause cause_of(const order_row& row, const order_words& words) {
     order.state = order_state::rejected;
   const auto own_word = words.cancel_type.starts_with("Cancel") ? words.cancel_type : has_reason ? reason : "other";
   order.cancel_reason = cause == cancel_cause::other ? own_word.substr(0, 64) : to_string(cause);
+}
+
+/// A stop keeps its id and its trigger's fields when it fires, so only the status tells it from its order.
+bool may_be_stop(const venues::order_report& order, const order_words& words) noexcept {
+  if (order.state != order_state::cancelled)
+    return order.state != order_state::open && order.state != order_state::filled && !order.post_only;
+  // Nobody can cancel a market order, and a lost one that passed for fired would be sent to the market.
+  return words.is_deactivated || (order.kind == venues::order_kind::market && words.cancel_type == "CancelByDCP");
+}
+
+/// Reads the row again, so that other orders do not pay for the keys of a stop.
+[[gnu::cold, gnu::noinline]] bool complete_stop(reader& in, reader::mark begin, order_row& to) {
+  constexpr std::int64_t arrival_max_ms = 1000;
+  venues::json::tree row;
+  in.go_to(begin);
+  if (!read_tree(in, row))
+    return false;
+  auto& order = to.order;
+  const auto price = row["triggerPrice"].exact().value_or(base::numeric{});
+  if (price.is_zero() || !order.filled.is_zero()) // a trailing stop has neither a trigger nor a label at first
+    return order.state != order_state::untriggered || order.label.empty() ||
+           in.fail(fault_kind::bad_number, "cannot be read", "triggerPrice");
+  const bool is_loss = (row["triggerDirection"].whole() == 1) == (order.side == venues::side::buy);
+  order.trigger = {price, is_loss ? venues::stop_kind::stop_loss : venues::stop_kind::take_profit,
+                   row["triggerBy"].text == "MarkPrice" ? venues::price_source::mark : venues::price_source::last};
+  if (order.state == order_state::rejected && order.cause() != cancel_cause::duplicate_label &&
+      (order.cause() == cancel_cause::reduce_only ||
+       row["updatedTime"].whole() - row["createdTime"].whole() > arrival_max_ms))
+    order.state = order_state::cancelled;
+  return true;
 }
 
 bool read_execution_kind(reader& in, execution_kind& to) {
@@ -212,6 +249,7 @@ bool read_execution_field(reader& in, std::size_t key, std::string_view name, ex
 
 bool read_row(reader& in, order_row& to) {
   order_words words;
+  const auto begin = in.here();
   const auto read = [&](std::size_t key, std::string_view name) { return read_order_field(in, key, name, to, words); };
   if (!venues::json::walk_plain(in, order_keys, read)) {
     to = {};
@@ -226,7 +264,7 @@ bool read_row(reader& in, order_row& to) {
   if (to.order.order_id.empty() && to.order.label.empty())
     return in.fail(fault_kind::wrong_shape, "has neither an id nor a label", "order");
   interpret(to, words);
-  return true;
+  return !may_be_stop(to.order, words) || complete_stop(in, begin, to);
 }
 
 bool read_row(reader& in, execution_row& to) {
@@ -269,7 +307,7 @@ bool read_row(reader& in, position_row& to) {
     case 7:
       return read_whole(in, name, position.changed_ms);
     default:
-      return read_word(in, name, to.category);
+      return key == 6 ? read_word(in, name, to.category) : read_position_figure(in, key - 8, position);
     }
   });
   if (!read || position.size.is_zero())

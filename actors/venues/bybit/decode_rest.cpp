@@ -1,5 +1,7 @@
 #include "actors/venues/bybit/decode_rest.hpp"
 
+#include "actors/venues/account_figures.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -8,18 +10,23 @@ namespace cafnode::bybit {
 namespace {
 
 constexpr key_set<4> rest_keys{"answer", 1, {"retCode", "retMsg", "time", "result"}};
-constexpr key_set<8> instrument_keys{
-    "instrument",
-    4,
-    {"symbol", "status", "priceFilter", "lotSizeFilter", "contractType", "settleCoin", "quoteCoin", "deliveryTime"}};
+constexpr key_set<9> instrument_keys{"instrument",
+                                     4,
+                                     {"symbol", "status", "priceFilter", "lotSizeFilter", "contractType", "settleCoin",
+                                      "quoteCoin", "deliveryTime", "baseCoin"}};
 constexpr key_set<10> filter_keys{"filter",
                                   0,
                                   {"tickSize", "minOrderQty", "qtyStep", "basePrecision", "minNotionalValue",
                                    "minOrderAmt", "maxOrderQty", "maxLimitOrderQty", "maxMktOrderQty",
                                    "maxMarketOrderQty"}};
-constexpr key_set<1> wallet_keys{"wallet", 1, {"coin"}};
-constexpr key_set<7> coin_keys{
-    "coin", 2, {"coin", "walletBalance", "equity", "locked", "totalOrderIM", "totalPositionIM", "spotBorrow"}};
+constexpr key_set<6> wallet_keys{"wallet",
+                                 1,
+                                 {"coin", "totalInitialMargin", "totalMaintenanceMargin", "totalWalletBalance",
+                                  "totalMarginBalance", "totalAvailableBalance"}};
+constexpr key_set<8> coin_keys{
+    "coin",
+    2,
+    {"coin", "walletBalance", "equity", "locked", "totalOrderIM", "totalPositionIM", "spotBorrow", "totalPositionMM"}};
 constexpr key_set<1> cancelled_keys{"order", 1, {"orderId"}};
 constexpr key_set<1> dcp_keys{"result", 0, {"dcpInfos"}};
 constexpr key_set<3> dcp_info_keys{"dcpInfos", 2, {"product", "dcpStatus", "timeWindow"}};
@@ -40,6 +47,8 @@ bool read_coin(reader& in, venues::balance_report& to) {
   std::array<base::numeric, 3> held{};
   base::numeric borrowed;
   const bool read = in.walk(coin_keys, [&](std::size_t key, std::string_view name) {
+    if (key == 7)
+      return read_balance_figure(in, 1, to);
     return key == 0 ? in.text(name, to.currency)
                     : read_rounded(in, name,
                                    key == 1   ? to.balance
@@ -47,6 +56,8 @@ bool read_coin(reader& in, venues::balance_report& to) {
                                    : key == 6 ? borrowed
                                               : held[key - 3]);
   });
+  if (to.maintenance_margin) // all three are blank under portfolio margin
+    to.initial_margin = held[1] + held[2];
   to.balance = to.balance - borrowed; // `walletBalance` includes it
   // Bybit states what is available for the whole account only.
   to.available = std::max(to.balance, base::numeric{});
@@ -77,7 +88,7 @@ bool read_rest_head(reader& in, rest_head& to) {
 }
 
 bool read_row(reader& in, instrument_row& to) {
-  std::array<std::string_view, 8> words{};
+  std::array<std::string_view, 9> words{};
   auto& rules = to.rules;
   const bool read = in.walk(instrument_keys, [&](std::size_t key, std::string_view name) {
     if (key == 2 || key == 3)
@@ -89,6 +100,9 @@ bool read_row(reader& in, instrument_row& to) {
   rules.name = words[0];
   rules.kind = contract_type.empty() ? "spot" : "future";
   rules.currency = words[5].empty() ? words[6] : words[5];
+  rules.base_currency = words[8];
+  rules.quote_currency = words[6];
+  rules.settlement_currency = words[5];
   rules.is_inverse = contract_type.starts_with("Inverse");
   rules.contract = rules.amount_step;
   if (contract_type.empty())
@@ -100,7 +114,9 @@ bool read_row(reader& in, instrument_row& to) {
 }
 
 bool read_row(reader& in, wallet_row& to) {
-  return in.walk(wallet_keys, [&](std::size_t, std::string_view name) {
+  return in.walk(wallet_keys, [&](std::size_t key, std::string_view name) {
+    if (key != 0)
+      return read_balance_figure(in, key - 1, to.total);
     return in.records(name, to.coins, [&in](venues::balance_report& coin) { return read_coin(in, coin); });
   });
 }

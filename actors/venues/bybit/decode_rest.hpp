@@ -25,6 +25,7 @@ struct instrument_row {
 /// One account of /v5/account/wallet-balance.
 struct wallet_row {
   std::vector<venues::balance_report> coins;
+  venues::balance_report total{"USD", {}, {}, {}}; // it has margins only where the coins are margined together
 };
 
 /// One order that /v5/order/cancel-all has cancelled.

@@ -40,6 +40,11 @@ std::string_view time_in_force_of(const venues::order_request& order) {
   return order.post_only ? "PostOnly" : order.tif == venues::time_in_force::fill_or_kill ? "FOK" : "GTC";
 }
 
+void add_trigger(std::string& frame, const venues::trigger& trigger) {
+  add_text(frame, "triggerPrice", trigger.price.to_string());
+  add_text(frame, "triggerBy", trigger.by == venues::price_source::mark ? "MarkPrice" : "LastPrice");
+}
+
 } // namespace
 
 std::string write_login(const venues::machine_config& config, std::int64_t expires_ms) {
@@ -70,6 +75,10 @@ std::string write_place(const trade_request& head, const venues::order_request& 
     add_text(frame, "price", order.price.to_string());
   add_text(frame, "timeInForce", time_in_force_of(order));
   add_text(frame, "orderLinkId", order.label);
+  if (order.trigger) {
+    add_trigger(frame, *order.trigger);
+    frame.append(R"(,"triggerDirection":)") += order.trigger->fires_on_rise(order.side) ? '1' : '2';
+  }
   add_text(frame, "smpType", smp_type_of(head.self_trade));
   if (head.category != venues::bybit_category::spot)
     frame.append(R"(,"positionIdx":0,"reduceOnly":)").append(order.reduce_only ? "true" : "false");
@@ -84,7 +93,10 @@ std::string write_amend(const trade_request& head, const venues::edit_request& c
   name_order(frame, change.order_id, change.label);
   if (!change.keeps_amount)
     add_text(frame, "qty", change.amount.to_string());
-  add_text(frame, "price", change.price.to_string());
+  if (change.trigger)
+    add_trigger(frame, *change.trigger);
+  if (!change.trigger || !change.price.is_zero())
+    add_text(frame, "price", change.price.to_string());
   frame += "}]}";
   return frame;
 }
@@ -117,6 +129,8 @@ std::string_view unsupported_in(const venues::order_request& order, venues::bybi
     return "Bybit has no good-til-day orders";
   if (order.reduce_only && category == venues::bybit_category::spot)
     return "Bybit has no reduce-only orders on spot";
+  if (category == venues::bybit_category::spot && order.trigger)
+    return "stops are for futures and perpetuals";
   if (order.post_only && (is_market || order.tif != venues::time_in_force::good_til_cancelled))
     return "a post-only order at Bybit is a limit order that is good til cancelled";
   if (is_market && order.tif == venues::time_in_force::fill_or_kill)

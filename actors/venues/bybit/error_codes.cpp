@@ -19,8 +19,9 @@ const venues::error_table& known_errors() {
       {{how::our_bug, why::bad_request}, {10017, 10404, 20006, 170105, 170201, 3100181, 3100326}},
       // These also stand for a price off its tick, or an amount off its step.
       {{how::reject, why::exchange_refused, true}, {10001, 170130}},
-      {{how::reprice, why::price_out_of_range}, {30208, 30209, 110003, 110092, 110093, 110120, 110121, 170132, 170133,
+      {{how::reprice, why::price_out_of_range}, {30208, 30209, 110003, 110120, 110121, 170132, 170133,
           {170192, 170196}, 170203, 170204, 170371, 170372}},
+      {{how::reprice, why::trigger_passed}, {110092, 110093}},
       {{how::reprice, why::would_cross}, {170218}},
       {{how::reprice, why::off_tick, true}, {170134}},
       {{how::reject, why::bad_amount, true}, {110094, 170124, 170136, 170137, 170140, 170148, {170197, 170200},

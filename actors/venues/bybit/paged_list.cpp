@@ -28,7 +28,7 @@ template<>
 struct wire_of<venues::instrument_rules> : std::type_identity<instrument_row> {};
 
 template<>
-struct wire_of<venues::balance_report> : std::type_identity<wallet_row> {};
+struct wire_of<wallet_row> : std::type_identity<wallet_row> {};
 
 std::string key_of(const order_row& row) {
   return row.order.instrument + ' ' + row.order.order_id + ' ' + row.order.label;
@@ -88,8 +88,8 @@ void collect(connection&, const list_request&, instrument_row& row, list_outcome
   to.rows.push_back(std::move(row.rules));
 }
 
-void collect(connection&, const list_request&, wallet_row& row, list_outcome<venues::balance_report>& to) {
-  to.rows.insert(to.rows.end(), row.coins.begin(), row.coins.end());
+void collect(connection&, const list_request&, wallet_row& row, list_outcome<wallet_row>& to) {
+  to.rows.push_back(std::move(row));
 }
 
 template<class Row>
@@ -142,7 +142,7 @@ template void read_list(rest_client&, list_request, list_handler<venues::order_r
 template void read_list(rest_client&, list_request, list_handler<venues::fill_report>);
 template void read_list(rest_client&, list_request, list_handler<venues::position_report>);
 template void read_list(rest_client&, list_request, list_handler<venues::instrument_rules>);
-template void read_list(rest_client&, list_request, list_handler<venues::balance_report>);
+template void read_list(rest_client&, list_request, list_handler<wallet_row>);
 
 std::vector<std::string> queries_for(const connection& link, std::string_view instrument, std::string_view more) {
   const auto query = [&](std::string_view key, std::string_view value) {

@@ -1,8 +1,10 @@
 #include "actors/venues/bybit/queries.hpp"
 
+#include "actors/venues/bybit/decode_rest.hpp"
 #include "actors/venues/bybit/encode.hpp"
 #include "actors/venues/bybit/mass_cancel.hpp"
 #include "actors/venues/bybit/venue.hpp"
+#include "actors/venues/rest/json_params.hpp"
 #include "actors/venues/rest/query_string.hpp"
 
 #include <algorithm>
@@ -164,13 +166,17 @@ queries::request_id queries::positions() {
 queries::request_id queries::balances() {
   const auto id = begin("balances");
   if (id != 0)
-    read_list<venues::balance_report>(
-        rest_, {"/v5/account/wallet-balance", {"accountType=UNIFIED"}},
-        [this, id](list_outcome<venues::balance_report> list) {
+    read_list<wallet_row>(
+        rest_, {"/v5/account/wallet-balance", {"accountType=UNIFIED"}}, [this, id](list_outcome<wallet_row> list) {
           if (!list.failure && list.unreadable != 0) // a currency that is left out would look like zero
             list.failure = venues::request_failed{.request = id,
                                                   .text = "a balance does not fit: it is 10^18 or more, or no number"};
-          answer(id, list.failure, venues::balances_listed{id, std::move(list.rows)});
+          venues::balances_listed found{id, {}};
+          for (const auto& one : list.rows)
+            found.balances.insert(found.balances.end(), one.coins.begin(), one.coins.end());
+          if (!list.rows.empty() && list.rows.front().total.maintenance_margin)
+            found.total = list.rows.front().total;
+          answer(id, list.failure, found);
         });
   return id;
 }
@@ -194,6 +200,15 @@ queries::request_id queries::instruments() {
 queries::request_id queries::read(std::string_view path, std::string_view params) {
   const bool is_signed = link_.has_login() && !path.starts_with("/v5/market/");
   return read_path("/v5/", {.path = std::string{path}, .is_signed = is_signed}, params);
+}
+
+queries::request_id queries::set_leverage(std::string_view instrument, base::numeric leverage) {
+  constexpr int code_leverage_unchanged = 110043;
+  auto body = R"({"category":")" + std::string{word_of(link_.category())} + '"';
+  venues::rest::add_text(body, "symbol", instrument);
+  venues::rest::add_text(body, "buyLeverage", leverage.to_string());
+  venues::rest::add_text(body, "sellLeverage", leverage.to_string());
+  return change_setting({.path = "/v5/position/set-leverage", .body = body + '}'}, code_leverage_unchanged);
 }
 
 queries::request_id queries::cancel_all(std::string_view instrument) {

@@ -27,6 +27,7 @@ public:
   request_id balances();
   request_id instruments();
   request_id read(std::string_view path, std::string_view params);
+  request_id set_leverage(std::string_view instrument, base::numeric leverage);
   request_id cancel_all(std::string_view instrument);
 
 private:

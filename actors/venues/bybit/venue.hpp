@@ -21,6 +21,8 @@ namespace cafnode::bybit {
 /// The user ID in the result of /v5/user/query-api; empty: it has none.
 [[nodiscard]] std::string account_id_in(std::string_view result);
 
+extern const venues::data_dialect dialect_of_data;
+
 /// What each REST request costs of `credits::other`.
 inline constexpr std::int64_t query_credits = 500;
 
@@ -73,6 +75,7 @@ inline constexpr venues::venue registry_row{
                  .setup_queries = 5,
                  .lookup_requests = 2},
     .has_public_socket = true,
-    .market = {.leaves_out_unknown = false, .load_of = &load_of, .socket_room = 21'000}};
+    .market = {.leaves_out_unknown = false, .load_of = &load_of, .socket_room = 21'000},
+    .data = &dialect_of_data};
 
 } // namespace cafnode::bybit

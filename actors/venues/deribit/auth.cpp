@@ -85,6 +85,23 @@ std::string_view write_refresh(frame_writer& to, venues::request_id id, const ba
   return to.finish();
 }
 
+venues::http_request signed_post(request_kind kind, std::string_view body, const venues::machine_config& config,
+                                 std::int64_t exchange_ms, base::rng& chance) {
+  venues::http_request post{
+      .method = "POST", .target = "/api/v2/" + std::string{method_of(kind)}, .body = std::string{body}};
+  const auto nonce = make_nonce(chance);
+  const auto signature =
+      sign_login(config.client_secret, exchange_ms, nonce, "POST\n" + post.target + '\n' + post.body + '\n');
+  post.headers = {{"Content-Type", "application/json"},
+                  {"Authorization", "deri-hmac-sha256 id=" + config.client_id + ",ts=" + std::to_string(exchange_ms) +
+                                        ",sig=" + signature + ",nonce=" + nonce}};
+  return post;
+}
+
+bool forbids_trading(const std::string& scope) {
+  return scope.find("trade:") != std::string::npos && scope.find("trade:read_write") == std::string::npos;
+}
+
 login_clock::login_clock(base::duration patience) : patience_{patience}, pauses_{login_pauses} {}
 
 void login_clock::granted(token_grant grant, base::time_point now) {

@@ -31,6 +31,14 @@ namespace cafnode::deribit {
 [[nodiscard]] std::string_view write_refresh(frame_writer& to, venues::request_id id,
                                              const base::secret& refresh_token);
 
+/// A JSON-RPC request as a signed POST. The socket's token would not do: it holds only on its connection.
+[[nodiscard]] venues::http_request signed_post(request_kind kind, std::string_view body,
+                                               const venues::machine_config& config, std::int64_t exchange_ms,
+                                               base::rng& chance);
+
+/// Whether a login with this scope gives up the right to trade.
+[[nodiscard]] bool forbids_trading(const std::string& scope);
+
 /// What the exchange gives for a login. The access token is not kept: the socket itself is logged in.
 struct token_grant {
   base::secret refresh_token;

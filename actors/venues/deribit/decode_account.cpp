@@ -1,5 +1,6 @@
 #include "actors/venues/deribit/decode_state.hpp"
 #include "actors/venues/wire/json_plain.hpp"
+#include "actors/venues/wire/json_tree.hpp"
 
 #include <array>
 
@@ -72,6 +73,7 @@ void reset(venues::order_report& order) {
   order.label.clear();
   order.instrument.clear();
   order.cancel_reason.clear();
+  order.trigger.reset();
   order.side = venues::side::buy;
   order.kind = venues::order_kind::market; // until order_type says that it is a limit order
   order.state = order_state::unknown;
@@ -140,6 +142,9 @@ bool read_order_field(reader& in, std::size_t key, std::string_view name, venues
     return in.whole(name, to.updated_ms);
   case order_type:
     to.kind = in.token() == R"("limit")" ? venues::order_kind::limit : venues::order_kind::market;
+    if (to.kind != venues::order_kind::limit &&
+        (in.token().starts_with("\"stop_") || in.token().starts_with("\"take_")))
+      to.trigger.emplace(); // see complete_stop
     return in.skip();
   case label:
     return read_label(in, to);
@@ -188,14 +193,48 @@ bool settle_order(reader& in, venues::order_report& order) {
   return true;
 }
 
+/// Reads a row of a stop's type again, so that other orders do not pay for its keys. The order that a stop has made may
+/// have that type too.
+[[gnu::cold, gnu::noinline]] bool complete_stop(reader& in, reader::mark begin, venues::order_report& to) {
+  venues::json::tree row;
+  in.go_to(begin);
+  if (!read_tree(in, row))
+    return false;
+  const auto& type = row["order_type"].text;
+  to.kind = type.ends_with("_limit") ? venues::order_kind::limit : venues::order_kind::market;
+  to.trigger.reset();
+  const bool is_own = to.state == order_state::untriggered || to.state == order_state::triggered ||
+                      (to.state != order_state::open && to.state != order_state::filled && to.filled.is_zero() &&
+                       row["trigger_order_id"].text.empty());
+  if (!is_own)
+    return true;
+  const auto trigger_price = row["trigger_price"].exact();
+  if (!trigger_price)
+    return in.fail(fault_kind::bad_number, "cannot be read", "trigger_price");
+  to.trigger = {*trigger_price,
+                type.starts_with("take_") ? venues::stop_kind::take_profit : venues::stop_kind::stop_loss,
+                row["trigger"].text == "last_price" ? venues::price_source::last : venues::price_source::mark};
+  to.filled = to.average_price = {};
+  to.lacks &= static_cast<std::uint16_t>(~venues::field_filled);
+  if (to.kind == venues::order_kind::market)
+    to.price = {};
+  const auto& state = row["order_state"].text;
+  if (to.state == order_state::rejected && (state != "rejected" || row["triggered"].text == "true")) {
+    to.state = order_state::cancelled;
+    to.cancel_reason = state.find("reduce_") != std::string::npos ? "reduce_only" : state.substr(0, 64);
+  }
+  return true;
+}
+
 bool read_order_object(reader& in, venues::order_report& to) {
+  const auto begin = in.here();
+  const auto settle = [&] { return (!to.trigger || complete_stop(in, begin, to)) && settle_order(in, to); };
   const auto read = [&](std::size_t key, std::string_view name) { return read_order_field(in, key, name, to); };
   reset(to);
   if (json::walk_plain(in, order_keys, read))
-    return settle_order(in, to);
+    return settle();
   reset(to);
-  return in.walk_bearing(order_keys, read, [&](std::size_t key) { to.lacks |= order_field_bits[key]; }) &&
-         settle_order(in, to);
+  return in.walk_bearing(order_keys, read, [&](std::size_t key) { to.lacks |= order_field_bits[key]; }) && settle();
 }
 
 /// One order, or the wrapper {"order":{...}} of the exchange's notifications article, which no frame from the wire has.

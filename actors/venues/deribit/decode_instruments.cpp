@@ -10,11 +10,11 @@ namespace {
 using json::reader;
 using venues::instrument_state;
 
-constexpr json::key_set<9> instrument_keys{"instrument",
-                                           2,
-                                           {"instrument_name", "tick_size", "tick_size_steps", "min_trade_amount",
-                                            "contract_size", "settlement_currency", "expiration_timestamp", "state",
-                                            "kind"}};
+constexpr json::key_set<13> instrument_keys{"instrument",
+                                            2,
+                                            {"instrument_name", "tick_size", "tick_size_steps", "min_trade_amount",
+                                             "contract_size", "settlement_currency", "expiration_timestamp", "state",
+                                             "kind", "base_currency", "quote_currency", "strike", "option_type"}};
 constexpr json::key_set<2> step_keys{"tick_size_steps", 2, {"above_price", "tick_size"}};
 
 /// What is not known here, or may pass, is left to the exchange to judge.
@@ -55,8 +55,18 @@ bool read_field(reader& in, std::size_t key, std::string_view name, venues::inst
     to.state = state_of(word);
     return read;
   }
-  default:
+  case 8:
     return in.text(name, to.kind);
+  case 9:
+  case 10:
+    return in.is_null() || in.text(name, key == 9 ? to.base_currency : to.quote_currency);
+  case 11:
+    return in.rounded_or_null(name, to.strike);
+  default:
+    to.option = in.token() == R"("call")"  ? venues::option_kind::call
+                : in.token() == R"("put")" ? venues::option_kind::put
+                                           : venues::option_kind::none;
+    return true;
   }
 }
 
@@ -72,6 +82,8 @@ bool read_instrument(reader& in, venues::instrument_rules& to) {
   to.is_inverse = to.kind.starts_with("future") && !is_linear(to.name);
   if (to.currency.empty()) // spot pairs settle in nothing
     to.currency = currency_of(to.name);
+  if (to.kind != "spot")
+    to.settlement_currency = to.currency;
   return true;
 }
 

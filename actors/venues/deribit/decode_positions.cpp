@@ -1,3 +1,4 @@
+#include "actors/venues/account_figures.hpp"
 #include "actors/venues/deribit/decode_state.hpp"
 #include "actors/venues/deribit/rules.hpp"
 
@@ -8,8 +9,11 @@ namespace {
 using json::reader;
 using venues::fault_kind;
 
-constexpr json::key_set<6> position_keys{
-    "position", 3, {"instrument_name", "size", "direction", "average_price", "size_currency", "kind"}};
+constexpr json::key_set<10> position_keys{"position",
+                                          3,
+                                          {"instrument_name", "size", "direction", "average_price", "size_currency",
+                                           "kind", "mark_price", "estimated_liquidation_price", "leverage",
+                                           "total_profit_loss"}};
 
 /// What is needed to tell a position's size in the unit of its orders. Which of the two sizes that is depends on keys
 /// that may come later, and the other one may have more digits than a decimal holds: so only their places are kept.
@@ -36,9 +40,11 @@ bool read_position_field(reader& in, std::size_t key, std::string_view name, pos
   case 4:
     fields.size_currency = in.is_null() ? nullptr : in.here();
     return true;
-  default:
+  case 5:
     fields.is_future = in.token() == R"("future")";
     return true;
+  default: // `floating_profit_loss` would count only from the last daily settlement
+    return read_position_figure(in, key - 6, to);
   }
 }
 

@@ -171,6 +171,33 @@ std::string_view write_edit(frame_writer& to, venues::request_id id, const venue
   return finish_with_flags(to, change.post_only, change.reduce_only, change.valid_until_ms);
 }
 
+std::string_view write_stop(frame_writer& to, venues::request_id id, const venues::order_request& stop) {
+  const bool is_limit = stop.kind == venues::order_kind::limit;
+  const std::string family = stop.trigger->kind == venues::stop_kind::stop_loss ? "stop_" : "take_";
+  to.begin(id, stop.side == venues::side::buy ? request_kind::buy : request_kind::sell);
+  to.text("instrument_name", stop.instrument);
+  to.number("amount", stop.amount);
+  to.text("type", family + (is_limit ? "limit" : "market"));
+  if (is_limit) {
+    to.number("price", stop.price);
+    to.text("time_in_force", word_of(stop.tif));
+  }
+  to.number("trigger_price", stop.trigger->price);
+  to.text("trigger", stop.trigger->by == venues::price_source::mark ? "mark_price" : "last_price");
+  to.text("label", stop.label);
+  return finish_with_flags(to, false, stop.reduce_only, stop.valid_until_ms);
+}
+
+std::string_view write_stop(frame_writer& to, venues::request_id id, const venues::edit_request& change) {
+  to.begin(id, request_kind::edit);
+  to.text("order_id", change.order_id);
+  to.number("amount", change.amount);
+  if (!change.price.is_zero())
+    to.number("price", change.price);
+  to.number("trigger_price", change.trigger->price);
+  return finish_with_flags(to, false, change.reduce_only, change.valid_until_ms);
+}
+
 std::string_view write_subscriptions(frame_writer& to, venues::request_id id, request_kind kind,
                                      std::span<const std::string_view> channels) {
   to.begin(id, kind);

@@ -51,6 +51,8 @@ private:
 // One function a request. Prices and amounts are written exactly, in plain notation.
 [[nodiscard]] std::string_view write_place(frame_writer& to, venues::request_id id, const venues::order_request& order);
 [[nodiscard]] std::string_view write_edit(frame_writer& to, venues::request_id id, const venues::edit_request& change);
+[[nodiscard]] std::string_view write_stop(frame_writer& to, venues::request_id id, const venues::order_request& stop);
+[[nodiscard]] std::string_view write_stop(frame_writer& to, venues::request_id id, const venues::edit_request& change);
 [[nodiscard]] std::string_view write_subscriptions(frame_writer& to, venues::request_id id, request_kind kind,
                                                    std::span<const std::string_view> channels);
 [[nodiscard]] std::string_view write_set_heartbeat(frame_writer& to, venues::request_id id,

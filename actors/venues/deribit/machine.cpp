@@ -83,6 +83,15 @@ void protocol_machine::receive(venues::lane, std::string_view frame, base::momen
       receive_one(part, now, out);
 }
 
+void protocol_machine::answered(const venues::http_answer& answer, base::moment, venues::outbox& out) {
+  const auto request = pending_.find(answer.request);
+  if (!request || is_over()) // its owner was told that the outcome is unknown, and asks
+    return static_cast<void>(pending_.take_late(answer.request));
+  pending_.settle(request->id);
+  const open_frame reading{memory_of_thread()};
+  out.emit(outcome_of(*request, answer));
+}
+
 void protocol_machine::receive_one(std::string_view frame, base::moment now, venues::outbox& out) {
   auto& memory = memory_of_thread();
   if (const auto fault = memory.decoder.open(frame, memory.head))

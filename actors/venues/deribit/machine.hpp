@@ -58,6 +58,7 @@ public:
 
   void open(base::moment now, venues::outbox& out) override;
   void receive(venues::lane from, std::string_view frame, base::moment now, venues::outbox& out) override;
+  void answered(const venues::http_answer& answer, base::moment now, venues::outbox& out) override;
   [[nodiscard]] std::optional<base::time_point> next_due() const override;
   void tick(base::moment now, venues::outbox& out) override;
   void change(const venues::live_settings& to, base::moment now, venues::outbox& out) override;
@@ -70,6 +71,7 @@ public:
   venues::request_id cancel_by_label(std::string_view label, base::moment now, venues::outbox& out) override;
   venues::request_id cancel_all(std::string_view instrument, base::moment now, venues::outbox& out) override;
   venues::request_id list_open_orders(base::moment now, venues::outbox& out) override;
+  venues::request_id look_up_order(const venues::order_ref& order, base::moment now, venues::outbox& out) override;
   venues::request_id query_order(std::string_view order_id, base::moment now, venues::outbox& out) override;
   venues::request_id query_label(std::string_view label, std::string_view instrument, base::moment now,
                                  venues::outbox& out) override;
@@ -154,6 +156,9 @@ private:
                          venues::outbox& out);
   template<class Write>
   venues::request_id ask(request_kind kind, base::moment now, venues::outbox& out, Write write);
+  template<class Request>
+  venues::request_id post_stop(request_kind kind, const Request& stop, base::moment now, venues::outbox& out);
+  [[nodiscard]] venues::event outcome_of(const pending_request& request, const venues::http_answer& answer);
   [[nodiscard]] decode_fault read_answer(const pending_request& request, venues::event& to);
   void complete(const pending_request& request, venues::event& answer, base::moment now) const;
   void on_result(base::moment now, venues::outbox& out);

@@ -31,6 +31,35 @@ void continue_with_recent(venues::fills_listed& page, std::int64_t recent_from_m
   page.has_more = true;
 }
 
+venues::request_failed failure_of(const pending_request& request, const envelope& head) {
+  const auto text = text_of_error(request.kind, head);
+  return {request.id,
+          head.code,
+          disposition_of(head.code, head.reason, changes_orders(request.kind)),
+          text,
+          breaks_a_rule(head.code, head.reason),
+          refusal_reason_of(head.code, text),
+          find_error(head.code) == nullptr};
+}
+
+/// The answer to the cancel of a stop may show the stop as it was before.
+[[gnu::cold, gnu::noinline]] void settle_stop_cancel(venues::event& answer, std::int64_t exchange_ms) {
+  auto& [request, stop, fills] = std::get<venues::order_accepted>(answer);
+  if (stop.state == venues::order_state::triggered) {
+    answer = venues::request_failed{request, 0, disposition::gone, "private/cancel: the stop has fired"};
+  } else if (stop.state == venues::order_state::untriggered) {
+    stop.state = venues::order_state::cancelled;
+    stop.cancel_reason = to_string(venues::cancel_cause::user);
+    stop.updated_ms = std::max(stop.updated_ms, exchange_ms);
+  }
+}
+
+/// Among the rows of one label, the order that a stop has made stands for the stop.
+void drop_fired_stop(std::vector<venues::order_report>& rows) {
+  if (std::ranges::any_of(rows, [](const auto& each) { return !each.trigger; }))
+    std::erase_if(rows, [](const auto& each) { return each.trigger.has_value(); });
+}
+
 } // namespace
 
 bool protocol_machine::takes_requests() const noexcept {
@@ -46,10 +75,46 @@ request_id protocol_machine::ask(request_kind kind, std::string_view key, std::s
   return id;
 }
 
+/// Cancel-on-disconnect takes the stops of a socket too, and does not apply to HTTP.
+template<class Request>
+[[gnu::noinline]] request_id protocol_machine::post_stop(request_kind kind, const Request& stop, base::moment now,
+                                                         venues::outbox& out) {
+  const auto id = pending_.last_id() + 1;
+  const auto body = write_stop(memory_of_thread().writer, id, stop);
+  if (forbids_trading(config_.own.deribit.scope)) { // a signed request has all rights of the key; the socket is refused
+    out.send(body);
+    return pending_.add(kind, now.steady);
+  }
+  auto post = signed_post(kind, body, config_, base::to_unix_ms(now.wall) + exchange_lead_ms_, chance_);
+  post.request = post.order_request = id;
+  post.deadline = config_.answer_deadline * 9 / 10; // before the deadline that counts against the socket
+  return out.ask(post) ? pending_.add(kind, now.steady) : 0;
+}
+
+/// Nothing that comes by HTTP speaks of the socket or of its login.
+venues::event protocol_machine::outcome_of(const pending_request& request, const venues::http_answer& answer) {
+  const auto failed = [&request](disposition how, const std::string& why) {
+    return venues::request_failed{request.id, 0, how, std::string{method_of(request.kind)} + " by HTTP: " + why};
+  };
+  if (answer.status == 0)
+    return failed(answer.sent ? disposition::unknown : disposition::retry, answer.fault);
+  auto& memory = memory_of_thread();
+  const auto padded = answer.body + std::string(64, ' ');
+  const bool is_open = !memory.decoder.open({padded.data(), answer.body.size()}, memory.head);
+  if (is_open && memory.head.kind == frame_kind::error)
+    return failure_of(request, memory.head);
+  if (venues::event accepted; is_open && memory.head.kind == frame_kind::result && !read_answer(request, accepted))
+    return accepted;
+  return failed(answer.status == 429 ? disposition::retry : disposition::unknown,
+                "the answer with status " + std::to_string(answer.status) + " cannot be read");
+}
+
 request_id protocol_machine::place(const venues::order_request& order, base::moment now, venues::outbox& out) {
   if (!takes_requests())
     return 0;
   const auto kind = order.side == venues::side::buy ? request_kind::buy : request_kind::sell;
+  if (order.trigger)
+    return post_stop(kind, order, now, out);
   const auto id = pending_.add(kind, now.steady);
   out.send(write_place(memory_of_thread().writer, id, order));
   return id;
@@ -58,6 +123,8 @@ request_id protocol_machine::place(const venues::order_request& order, base::mom
 request_id protocol_machine::edit(const venues::edit_request& change, base::moment now, venues::outbox& out) {
   if (!takes_requests())
     return 0;
+  if (change.trigger)
+    return post_stop(request_kind::edit, change, now, out);
   const auto id = pending_.add(request_kind::edit, now.steady);
   out.send(write_edit(memory_of_thread().writer, id, change));
   return id;
@@ -88,6 +155,12 @@ request_id protocol_machine::cancel_all(std::string_view instrument, base::momen
 
 request_id protocol_machine::list_open_orders(base::moment now, venues::outbox& out) {
   return ask(request_kind::open_orders, {}, {}, now, out);
+}
+
+/// Only its label leads from a stop to the order that it has made.
+request_id protocol_machine::look_up_order(const venues::order_ref& order, base::moment now, venues::outbox& out) {
+  return order.is_stop && !order.label.empty() ? query_label(order.label, order.instrument, now, out)
+                                               : query_order(order.order_id, now, out);
 }
 
 request_id protocol_machine::query_order(std::string_view order_id, base::moment now, venues::outbox& out) {
@@ -191,13 +264,13 @@ decode_fault protocol_machine::read_answer(const pending_request& request, venue
   case request_kind::cancel: {
     auto& accepted = to.emplace<venues::order_accepted>();
     accepted.request = request.id;
-    return decoder.read_order(accepted.order);
+    auto fault = decoder.read_order(accepted.order);
+    if (accepted.order.trigger)
+      settle_stop_cancel(to, memory_of_thread().head.exchange_us / 1000);
+    return fault;
   }
-  case request_kind::cancel_by_label: {
-    auto& counted = to.emplace<venues::cancel_counted>();
-    counted.request = request.id;
-    return decoder.read_count(counted.count);
-  }
+  case request_kind::cancel_by_label:
+    return decoder.read_count(to.emplace<venues::cancel_counted>(venues::cancel_counted{request.id}).count);
   case request_kind::cancel_all:
   case request_kind::cancel_all_of_instrument: {
     auto& cancelled = to.emplace<venues::all_cancelled>();
@@ -246,6 +319,8 @@ void protocol_machine::complete(const pending_request& request, venues::event& a
     orders->unreadable = memory.decoder.passed_over();
     orders->has_more = request.kind == request_kind::closed_orders &&
                        orders->orders.size() + orders->unreadable >= std::size_t{rows_per_page_max};
+    if (request.kind == request_kind::order_state_by_label)
+      drop_fired_stop(orders->orders);
   }
   if (auto* fills = std::get_if<venues::fills_listed>(&answer)) {
     fills->exchange_ms = memory.head.exchange_us / 1000;
@@ -306,14 +381,13 @@ void protocol_machine::on_error(base::moment now, venues::outbox& out) {
 
 void protocol_machine::on_owners_error(const pending_request& request, base::moment now, venues::outbox& out) {
   const auto& head = memory_of_thread().head;
-  const auto meaning = disposition_of(head.code, head.reason, changes_orders(request.kind));
-  const auto text = text_of_error(request.kind, head);
-  out.emit(venues::request_failed{request.id, head.code, meaning, text, breaks_a_rule(head.code, head.reason),
-                                  refusal_reason_of(head.code, text), find_error(head.code) == nullptr});
+  const auto failure = failure_of(request, head);
+  const auto meaning = failure.disposition;
+  out.emit(failure);
   if (is_over())
     return;
   if (meaning == disposition::back_off)
-    shut(venues::give_up::over_rate, text + ": back off, the exchange ends this session", out, head.wait);
+    shut(venues::give_up::over_rate, failure.text + ": back off, the exchange ends this session", out, head.wait);
   else if (meaning == disposition::reauthenticate && progress_ == progress::live)
     on_unauthorized(request, now, out);
 }

@@ -6,17 +6,23 @@
 
 namespace cafnode::deribit {
 
+/// Of the codes whose text tells the cause.
+[[nodiscard]] constexpr venues::refusal_reason reason_in_text(int code, std::string_view text) noexcept {
+  using reason = venues::refusal_reason;
+  const auto says = [text](std::string_view part) { return text.find(part) != std::string_view::npos; };
+  if (code == -32602)
+    return says("tick size") ? reason::off_tick : says("contract size") ? reason::bad_amount : reason::none;
+  return code == 11030 && says("reduce_only") ? reason::not_reducing : reason::none;
+}
+
 /// Our word for an error in answer to an order, an edit or a cancel; `text` is all that the error says. `none`: the
 /// code has no word of its own.
 [[nodiscard]] constexpr venues::refusal_reason refusal_reason_of(int code, std::string_view text) noexcept {
   using reason = venues::refusal_reason;
   switch (code) {
-  case -32602:
-    return text.find("tick size") != std::string_view::npos       ? reason::off_tick
-           : text.find("contract size") != std::string_view::npos ? reason::bad_amount
-                                                                  : reason::none;
   case 10026:
   case 10043:
+  case 10044:
     return reason::off_tick;
   case 10002:
   case 10021:
@@ -44,6 +50,9 @@ namespace cafnode::deribit {
   case 11022:
   case 11035:
     return reason::too_many_orders;
+  case 10034:
+  case 10035:
+    return reason::trigger_passed;
   case 10020:
     return reason::unknown_instrument;
   case 10012:
@@ -57,14 +66,12 @@ namespace cafnode::deribit {
   case 11021:
   case 11054:
     return reason::would_cross;
-  case 11030:
-    return text.find("reduce_only") != std::string_view::npos ? reason::not_reducing : reason::none;
   case 11098:
     return reason::not_permitted;
   case 13888:
     return reason::expired;
   default:
-    return reason::none;
+    return reason_in_text(code, text);
   }
 }
 

@@ -3,6 +3,7 @@
 #include "actors/venues/okx/errors.hpp"
 #include "actors/venues/okx/fields.hpp"
 #include "actors/venues/rest/connection.hpp"
+#include "actors/venues/rest/known_stops.hpp"
 
 namespace cafnode::okx {
 
@@ -30,7 +31,10 @@ public:
 
   void set_trade_mode(venues::okx_trade_mode mode) noexcept { trade_mode_ = mode; }
 
+  [[nodiscard]] venues::rest::known_stops& stops() noexcept { return stops_; }
+
 private:
+  venues::rest::known_stops stops_;
   std::optional<venues::okx_trade_mode> trade_mode_;
 };
 

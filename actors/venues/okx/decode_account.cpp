@@ -1,5 +1,6 @@
 #include "actors/venues/okx/decode_account.hpp"
 
+#include "actors/venues/account_figures.hpp"
 #include "actors/venues/wire/json_plain.hpp"
 #include "runtime/base/points.hpp"
 
@@ -14,12 +15,12 @@ namespace {
 using venues::cancel_cause;
 using venues::order_state;
 
-constexpr key_set<31> order_keys{
-    "order", 9, {"ordId",     "clOrdId",    "instId",   "side",   "state",   "px",          "sz",
-                 "accFillSz", "uTime",      "cTime",    "avgPx",  "ordType", "reduceOnly",  "cancelSource",
-                 "posSide",   "tgtCcy",     "category", "tag",    "reqId",   "amendResult", "code",
-                 "msg",       "tradeId",    "fillPx",   "fillSz", "fillFee", "fillFeeCcy",  "fillTime",
-                 "execType",  "fillMarkPx", "fillIdxPx"}};
+constexpr key_set<32> order_keys{
+    "order", 9, {"ordId",     "clOrdId",    "instId",    "side",       "state",   "px",          "sz",
+                 "accFillSz", "uTime",      "cTime",     "avgPx",      "ordType", "reduceOnly",  "cancelSource",
+                 "posSide",   "tgtCcy",     "category",  "tag",        "reqId",   "amendResult", "code",
+                 "msg",       "tradeId",    "fillPx",    "fillSz",     "fillFee", "fillFeeCcy",  "fillTime",
+                 "execType",  "fillMarkPx", "fillIdxPx", "algoClOrdId"}};
 constexpr std::array<std::uint16_t, 9> order_fields{
     venues::field_id,    venues::field_label,  venues::field_instrument, venues::field_side,   venues::field_state,
     venues::field_price, venues::field_amount, venues::field_filled,     venues::field_updated};
@@ -29,12 +30,13 @@ constexpr key_set<15> fill_keys{"fill",
                                 9,
                                 {"billId", "tradeId", "ordId", "instId", "fillTime", "clOrdId", "side", "fillPx",
                                  "fillSz", "fee", "feeCcy", "execType", "fillMarkPx", "fillIdxPx", "subType"}};
-constexpr key_set<6> position_keys{"position", 3, {"instId", "pos", "posSide", "avgPx", "mgnMode", "uTime"}};
-constexpr key_set<3> result_keys{"result", 1, {"sCode", "sMsg", "ordId"}};
+constexpr key_set<10> position_keys{
+    "position", 3, {"instId", "pos", "posSide", "avgPx", "mgnMode", "uTime", "markPx", "liqPx", "lever", "upl"}};
+constexpr key_set<4> result_keys{"result", 1, {"sCode", "sMsg", "ordId", "algoId"}};
 
 /// What is needed of an order beside its report.
 struct order_words {
-  std::string_view type, cancel_source, unit;
+  std::string_view type, cancel_source, unit, stop_label;
 };
 
 bool read_order_state(reader& in, order_state& to) {
@@ -121,6 +123,8 @@ bool read_order_field(reader& in, std::size_t key, std::string_view name, order_
     return read_word(in, name, row.code);
   case 21:
     return read_word(in, name, row.message);
+  case 31:
+    return read_word(in, name, words.stop_label);
   default:
     return read_trade_field(in, key - first_trade_key, name, row.trade);
   }
@@ -158,6 +162,8 @@ cancel_cause cause_of_source(std::string_view source) {
 
 void complete_order(order_row& row, const order_words& words) {
   auto& order = row.order;
+  if (!words.stop_label.empty()) // OKX gives the order that a stop makes a `clOrdId` of its own
+    order.label = words.stop_label;
   const bool is_market = words.type == "market" || words.type == "optimal_limit_ioc";
   order.kind = is_market ? venues::order_kind::market : venues::order_kind::limit;
   order.post_only = words.type.ends_with("post_only");
@@ -318,7 +324,8 @@ bool read_row(reader& in, position_row& to) {
     case 5:
       return read_whole(in, name, position.changed_ms);
     default:
-      return read_word(in, name, key == 2 ? side : to.margin_mode);
+      return key > 5 ? read_position_figure(in, key - 6, position)
+                     : read_word(in, name, key == 2 ? side : to.margin_mode);
     }
   });
   to.is_hedged = is_one_side(side);

@@ -1,5 +1,7 @@
 #include "actors/venues/okx/decode_rest.hpp"
 
+#include "actors/venues/account_figures.hpp"
+
 #include <array>
 #include <limits>
 #include <optional>
@@ -14,8 +16,8 @@ constexpr key_set<15> instrument_keys{"instrument",
                                       {"instId", "state", "tickSz", "lotSz", "minSz", "ctVal", "ctMult", "expTime",
                                        "instIdCode", "instType", "ctType", "settleCcy", "quoteCcy", "maxLmtSz",
                                        "maxMktSz"}};
-constexpr key_set<1> wallet_keys{"balance", 1, {"details"}};
-constexpr key_set<4> coin_keys{"coin", 2, {"ccy", "cashBal", "eq", "availBal"}};
+constexpr key_set<6> wallet_keys{"balance", 1, {"details", "imr", "mmr", "totalEq", "adjEq", "availEq"}};
+constexpr key_set<6> coin_keys{"coin", 2, {"ccy", "cashBal", "eq", "availBal", "imr", "mmr"}};
 constexpr key_set<4> account_keys{"account", 1, {"posMode", "acctLv", "autoLoan", "enableSpotBorrow"}};
 constexpr key_set<1> time_keys{"time", 1, {"ts"}};
 
@@ -55,6 +57,8 @@ std::optional<base::numeric> contract_size(const instrument_words& words) {
 bool read_coin(reader& in, venues::balance_report& to) {
   const std::array amounts{&to.balance, &to.equity, &to.available};
   return in.walk(coin_keys, [&](std::size_t key, std::string_view name) {
+    if (key > 3)
+      return read_balance_figure(in, key - 4, to);
     return key == 0 ? in.text(name, to.currency) : read_rounded(in, name, *amounts[key - 1]);
   });
 }
@@ -92,6 +96,12 @@ bool read_row(reader& in, instrument_row& to) {
   rules.name = words.texts[0];
   rules.kind = is_spot ? "spot" : "future";
   rules.currency = words.texts[is_spot ? 12 : 11];
+  // A contract has its pair only in its name, as BTC-USDT-SWAP or BTC-USD_UM-SWAP.
+  const auto pair = words.texts[0];
+  const auto behind_base = pair.substr(pair.find('-') + 1);
+  rules.base_currency = pair.substr(0, pair.find('-'));
+  rules.quote_currency = behind_base.substr(0, behind_base.find_first_of("-_"));
+  rules.settlement_currency = words.texts[11];
   rules.is_inverse = words.texts[10] == "inverse";
   rules.contract = is_spot ? rules.amount_step : base::numeric::whole(1);
   rules.unit_size = is_spot ? base::numeric{} : contract_size(words).value_or(base::numeric{});
@@ -109,7 +119,9 @@ bool read_row(reader& in, instrument_row& to) {
 }
 
 bool read_row(reader& in, wallet_row& to) {
-  return in.walk(wallet_keys, [&](std::size_t, std::string_view name) {
+  return in.walk(wallet_keys, [&](std::size_t key, std::string_view name) {
+    if (key != 0)
+      return read_balance_figure(in, key - 1, to.total);
     return in.records(name, to.coins, [&in](venues::balance_report& coin) { return read_coin(in, coin); });
   });
 }

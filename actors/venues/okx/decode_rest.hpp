@@ -26,6 +26,7 @@ struct instrument_row {
 /// The account of /api/v5/account/balance.
 struct wallet_row {
   std::vector<venues::balance_report> coins;
+  venues::balance_report total{"USD", {}, {}, {}}; // it has margins only where the coins are margined together
 };
 
 /// Of /api/v5/account/config.

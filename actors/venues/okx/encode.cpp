@@ -157,6 +157,8 @@ std::string_view unsupported_in(const venues::order_request& order, venues::okx_
     return "OKX has no good-til-day orders";
   if (order.reduce_only && market == venues::okx_market::spot)
     return "OKX has no reduce-only orders on spot";
+  if (market == venues::okx_market::spot && order.trigger)
+    return "stops are for futures and perpetuals";
   if (order.post_only && (is_market || order.tif != venues::time_in_force::good_til_cancelled))
     return "a post-only order at OKX is a limit order that is good til cancelled";
   if (is_market && order.tif == venues::time_in_force::fill_or_kill)

@@ -3,6 +3,7 @@
 #include "actors/venues/okx/handshake.hpp"
 #include "actors/venues/okx/market_news.hpp"
 #include "actors/venues/okx/queries.hpp"
+#include "actors/venues/okx/stop_requests.hpp"
 #include "actors/venues/okx/venue.hpp"
 #include "actors/venues/rest/ping_watch.hpp"
 #include "actors/venues/rest/query_machine.hpp"
@@ -124,16 +125,18 @@ public:
   }
 
   request_id place(const venues::order_request& order, base::moment now, venues::outbox& out) override {
-    return may_trade(now, out) ? orders_.place(order) : 0;
+    return !may_trade(now, out) ? 0 : order.trigger ? stops_.place(order) : orders_.place(order);
   }
 
   request_id edit(const venues::edit_request& change, base::moment now, venues::outbox& out) override {
-    return may_trade(now, out) ? orders_.amend(change) : 0;
+    return !may_trade(now, out) ? 0 : change.trigger ? stops_.amend(change) : orders_.amend(change);
   }
 
   request_id cancel_order(const venues::order_ref& order, base::moment now, venues::outbox& out) override {
-    return may_trade(now, out) ? orders_.cancel(order) : 0;
+    return !may_trade(now, out) ? 0 : order.is_stop ? stops_.cancel(order) : orders_.cancel(order);
   }
+
+  void expect_stops_in(std::string_view) override { queries_.expect_stops(); }
 
   request_id list_order_fills(const venues::order_ref& order, bool is_old, base::moment now,
                               venues::outbox& out) override {
@@ -223,6 +226,7 @@ private:
   cancel_timer timer_{rest_};
   handshake handshake_{rest_, codes_, timer_};
   order_requests orders_{rest_, codes_, timer_};
+  stop_requests stops_{rest_, orders_.calls()};
   account_news account_{link_, orders_, timer_};
   market_news market_{link_};
   std::optional<base::time_point> asked_ping_at_; // nothing before `open`

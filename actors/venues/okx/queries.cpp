@@ -2,9 +2,11 @@
 
 #include "actors/venues/okx/decode_frame.hpp"
 #include "actors/venues/okx/decode_rest.hpp"
+#include "actors/venues/okx/encode.hpp"
 #include "actors/venues/okx/instrument_codes.hpp"
 #include "actors/venues/okx/mass_cancel.hpp"
 #include "actors/venues/okx/venue.hpp"
+#include "actors/venues/rest/json_params.hpp"
 #include "actors/venues/rest/query_string.hpp"
 
 #include <algorithm>
@@ -26,6 +28,11 @@ const char* fills_path(bool is_old) noexcept {
   return is_old ? "/api/v5/trade/fills-history" : "/api/v5/trade/fills";
 }
 
+/// Whether a `clOrdId` has the form that OKX gives to the order of a stop.
+bool is_made_by_okx(std::string_view label) noexcept {
+  return label.size() > 1 && label.front() == 'O' && label.find_first_not_of("0123456789", 1) == std::string_view::npos;
+}
+
 /// An instrument has one row for each margin mode. False: the sum cannot be held.
 bool add_position(std::vector<venues::position_report>& to, venues::position_report one) {
   const auto same =
@@ -37,10 +44,16 @@ bool add_position(std::vector<venues::position_report>& to, venues::position_rep
   const auto sum = same->size + one.size;
   if (sum.magnitude() == base::numeric::most())
     return false;
-  if (!one.size.is_zero()) // two positions have no one price
-    same->average_price = same->size.is_zero() ? one.average_price : base::numeric{};
+  const auto changed_ms = std::max(same->changed_ms, one.changed_ms);
+  if (same->size.is_zero()) {
+    *same = std::move(one);
+  } else if (!one.size.is_zero()) { // two positions have no one price
+    same->average_price = same->liquidation_price = same->leverage = {};
+    same->open_profit =
+        same->open_profit && one.open_profit ? std::optional{*same->open_profit + *one.open_profit} : std::nullopt;
+  }
   same->size = sum;
-  same->changed_ms = std::max(same->changed_ms, one.changed_ms);
+  same->changed_ms = changed_ms;
   return true;
 }
 
@@ -68,11 +81,24 @@ queries::request_id queries::ask_rows(std::string_view what, venues::rest::call 
 
 queries::request_id queries::open_orders() {
   const auto id = begin("open orders");
-  if (id != 0)
-    read_orders(rest_, {open_orders_path, {page_query(link_, {})}, open_order_pages_max}, [this, id](order_list list) {
-      answer(id, list.failure, venues::orders_listed{id, std::move(list.rows), 0, list.unreadable});
-    });
+  if (id != 0 && std::exchange(lists_stops_, false))
+    read_waiting_stops(rest_, [this, id](list_outcome<stop_row> stops) { list_orders(id, std::move(stops)); });
+  else if (id != 0)
+    list_orders(id, {});
   return id;
+}
+
+/// The stops are read first, so that one that fires meanwhile is in either list.
+void queries::list_orders(request_id id, list_outcome<stop_row> stops) {
+  if (stops.failure)
+    return answer(id, stops.failure, {});
+  read_orders(rest_, {open_orders_path, {page_query(link_, {})}, open_order_pages_max},
+              [this, id, stops = std::move(stops)](order_list list) {
+                for (const auto& each : stops.rows)
+                  list.rows.push_back(each.order);
+                answer(id, list.failure,
+                       venues::orders_listed{id, std::move(list.rows), 0, list.unreadable + stops.unreadable});
+              });
 }
 
 queries::request_id queries::look_up(const venues::order_ref& order) {
@@ -80,14 +106,32 @@ queries::request_id queries::look_up(const venues::order_ref& order) {
   const auto id = is_named ? begin("the look-up of an order") : 0;
   if (id == 0)
     return 0;
+  if (order.is_stop)
+    look_up_stop(id, order);
+  else
+    search({id, std::string{order.instrument}, std::string{order.order_id}, std::string{order.label}});
+  return id;
+}
+
+void queries::look_up_stop(request_id id, const venues::order_ref& stop) {
+  has_had_stops_ = true;
+  read_stop(rest_, stop, [this, id](list_outcome<stop_row> list) {
+    if (list.rows.empty())
+      return answer(id, list.failure, venues::orders_listed{id, {}, 0, list.unreadable});
+    const auto& [own, made_id] = list.rows.front();
+    if (made_id.empty())
+      return answer(id, std::nullopt, venues::orders_listed{id, {own}});
+    search({id, own.instrument, made_id, own.label, own});
+  });
+}
+
+void queries::search(const order_search& wanted) {
+  const bool by_id = !wanted.order_id.empty();
   std::string query;
-  venues::rest::add_parameter(query, "instId", order.instrument);
-  venues::rest::add_parameter(query, order.order_id.empty() ? "clOrdId" : "ordId",
-                              order.order_id.empty() ? order.label : order.order_id);
-  const order_search wanted{id, std::string{order.instrument}, std::string{order.order_id}, std::string{order.label}};
+  venues::rest::add_parameter(query, "instId", wanted.instrument);
+  venues::rest::add_parameter(query, by_id ? "ordId" : "clOrdId", by_id ? wanted.order_id : wanted.label);
   rest_.ask({order_path, std::move(query)},
             [this, wanted](const rest_outcome& outcome) { on_looked_up(wanted, outcome); });
-  return id;
 }
 
 void queries::on_looked_up(const order_search& wanted, const rest_outcome& outcome) {
@@ -95,6 +139,8 @@ void queries::on_looked_up(const order_search& wanted, const rest_outcome& outco
   if (code == code_no_instrument)
     return search_history(wanted);
   venues::orders_listed found{wanted.id, {}};
+  if (code == code_no_order && wanted.stop)
+    found.orders.push_back(*wanted.stop);
   if (outcome.failure)
     return answer(wanted.id, code == code_no_order ? std::nullopt : outcome.failure, found);
   std::vector<order_row> rows;
@@ -139,10 +185,14 @@ queries::request_id queries::fills_of(const venues::order_ref& order, bool is_ol
   auto query = page_query(link_, {}); // its instrument may not be listed any more
   venues::rest::add_parameter(query, "ordId", order.order_id);
   read_fills(rest_, {fills_path(is_old), {std::move(query)}},
-             [this, id, name = std::string{order.instrument}](fill_list list) {
+             [this, id, name = std::string{order.instrument}, order_id = std::string{order.order_id},
+              label = std::string{order.label}](fill_list list) {
                std::erase_if(list.rows, [&name](const venues::fill_report& one) {
                  return !name.empty() && one.instrument != name;
                });
+               for (auto& one : list.rows)
+                 if (!label.empty() && one.order_id == order_id) // a stop may have made the order
+                   one.label = label;
                answer(id, list.failure, venues::rest::fill_span{id, {}}.listed(list));
              });
   return id;
@@ -170,8 +220,27 @@ void queries::read_span(venues::rest::fill_span span, bool is_old) {
              [this, span, is_old](fill_list list) mutable {
                if (span.cut(list, archive_kept_ms))
                  return read_span(std::move(span), is_old);
-               answer(span.id, list.failure, span.listed(list));
+               if (list.failure)
+                 return answer(span.id, list.failure, {});
+               label_fills(span, span.listed(list));
              });
+}
+
+/// A fill does not name the stop that has made its order. The list of fired stops names their orders.
+void queries::label_fills(const venues::rest::fill_span& span, venues::fills_listed listed) {
+  bool lacks_label = false;
+  for (auto& one : listed.fills)
+    if (!link_.stops().relabel(one) && one.forced == venues::forced_by::none)
+      lacks_label = lacks_label || is_made_by_okx(one.label) || (one.label.empty() && has_had_stops_);
+  if (!lacks_label)
+    return answer(span.id, std::nullopt, std::move(listed));
+  read_fired_stops(rest_, span.instrument,
+                   [this, listed = std::move(listed)](const list_outcome<stop_row>& stops) mutable {
+                     for (auto& one : listed.fills)
+                       if (!link_.stops().relabel(one) && is_made_by_okx(one.label))
+                         one.label.clear(); // so that its order is found by its id
+                     answer(listed.request, stops.failure, listed);
+                   });
 }
 
 queries::request_id queries::positions() {
@@ -203,6 +272,8 @@ queries::request_id queries::balances() {
         venues::balances_listed found{id, {}};
         for (const auto& one : rows)
           found.balances.insert(found.balances.end(), one.coins.begin(), one.coins.end());
+        if (!rows.empty() && rows.front().total.maintenance_margin)
+          found.total = rows.front().total;
         return found;
       });
 }
@@ -220,6 +291,13 @@ queries::request_id queries::instruments() {
 queries::request_id queries::read(std::string_view path, std::string_view params) {
   const bool is_public = path.starts_with("/api/v5/public/") || path.starts_with("/api/v5/market/");
   return read_path("/api/v5/", {.path = std::string{path}, .is_signed = link_.has_login() && !is_public}, params);
+}
+
+queries::request_id queries::set_leverage(std::string_view instrument, base::numeric leverage) {
+  std::string members;
+  venues::rest::add_text(members, "lever", leverage.to_string());
+  venues::rest::add_text(members, "mgnMode", word_of(link_.trade_mode()));
+  return change_setting({.path = "/api/v5/account/set-leverage", .body = write_rest_row(instrument, members)});
 }
 
 queries::request_id queries::cancel_all(std::string_view instrument) {

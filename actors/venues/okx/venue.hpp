@@ -21,6 +21,8 @@ namespace cafnode::okx {
 /// The `uid` in the data of /api/v5/account/config; empty: it has none.
 [[nodiscard]] std::string account_id_in(std::string_view result);
 
+extern const venues::data_dialect dialect_of_data;
+
 /// What each REST request costs of `credits::other`.
 inline constexpr std::int64_t query_credits = 500;
 
@@ -56,7 +58,8 @@ inline constexpr venues::venue registry_row{
                .polled_per_account = true,
                .has_cancel_timer = true,
                .cancel_batch_min = 2,
-               .streams_requests = true},
+               .streams_requests = true,
+               .fences_stops = false},
     .rate_rules = rate_rules,
     .address = {.dials = 3, .dial_window = std::chrono::seconds{1}, .region_status = 451},
     // Trips: the socket (4), the time and the instruments over new REST connections (4), the login beside the check of
@@ -72,6 +75,7 @@ inline constexpr venues::venue registry_row{
                .checks_quiet_tickers = false,
                .leaves_out_unknown = false,
                .reader_requests = 80, // of 480 an hour on a socket; each is followed by one that unsubscribes
-               .reader_request_every = std::chrono::seconds{60}}};
+               .reader_request_every = std::chrono::seconds{60}},
+    .data = &dialect_of_data};
 
 } // namespace cafnode::okx

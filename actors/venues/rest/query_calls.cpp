@@ -49,6 +49,16 @@ request_id query_calls::read_path(std::string_view prefix, call what, std::strin
   return id;
 }
 
+request_id query_calls::change_setting(call what, std::optional<int> unchanged_code) {
+  const auto id = begin("the change of a setting");
+  if (id != 0)
+    client_.ask(std::move(what), [this, id, unchanged_code](const outcome& answered) {
+      const bool is_so = answered.failure && answered.failure->code == unchanged_code;
+      answer(id, is_so ? std::nullopt : answered.failure, read_answered{id, "{}"});
+    });
+  return id;
+}
+
 request_id query_calls::begin_cancel_all() {
   const auto id = begin("cancel all", true);
   traffic_.sent.matching += id == 0 ? 0 : 1;

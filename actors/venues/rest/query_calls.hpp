@@ -38,6 +38,9 @@ protected:
   /// `machine::read` of a path that begins with `prefix`.
   request_id read_path(std::string_view prefix, call what, std::string_view params);
 
+  /// Answered by `read_answered`. `unchanged_code` refuses a setting that is so already, and counts as success.
+  request_id change_setting(call what, std::optional<int> unchanged_code = {});
+
   /// A mass cancel counts as one request for orders.
   request_id begin_cancel_all();
   void end_cancel_all(request_id id, std::int64_t count, std::optional<request_failed> failure);

@@ -60,6 +60,10 @@ public:
     return may_read(now, out) ? queries_.read(method, params) : 0;
   }
 
+  request_id set_leverage(std::string_view instrument, numeric leverage, base::moment now, outbox& out) override {
+    return may_query(now, out) ? queries_.set_leverage(instrument, leverage) : 0;
+  }
+
   [[nodiscard]] std::int64_t take_exchange_ms() noexcept override { return link_.take_heard_ms(); }
 
   [[nodiscard]] std::optional<base::time_point> exchange_ms_asked_at() const noexcept override {

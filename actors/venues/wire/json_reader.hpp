@@ -42,7 +42,7 @@ class key_set {
 public:
   consteval key_set(std::string_view what, std::size_t required, std::array<std::string_view, N> names)
       : what_{what}, required_{required}, names_{names} {
-    static_assert(N < 32);
+    static_assert(N <= 32);
     first_.fill(N);
     for (std::size_t i = N; i-- > 0;) {
       next_[i] = first_[slot_of(names[i])];

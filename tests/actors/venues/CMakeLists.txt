@@ -7,6 +7,12 @@ cafnode_test(venues_tests
     deribit_subscription_test.cpp deribit_tables_test.cpp deribit_tomorrow_test.cpp deribit_upkeep_test.cpp
   DEPS cafnode::venues LABELS unit)
 
+cafnode_test(venue_stops_tests
+  SOURCES
+    account_figures_test.cpp binance_stops_test.cpp bybit_stops_test.cpp data_query_test.cpp deribit_stops_test.cpp
+    okx_stops_test.cpp deribit_rig.cpp frame_files.cpp
+  DEPS cafnode::venues LABELS unit)
+
 cafnode_test(bybit_tests POINTS
   SOURCES
     bybit_frames_test.cpp bybit_market_test.cpp bybit_orders_test.cpp bybit_queries_test.cpp bybit_setup_test.cpp

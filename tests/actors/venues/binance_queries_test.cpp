@@ -304,8 +304,10 @@ TEST_CASE("binance: balances, and the account's name among them") {
   rig one;
   one.go_live();
   one.venue->list_balances(one.now, one);
-  one.answer(body);
+  one.answer(R"({"assets":[{"asset":"USDT","walletBalance":"100","crossUnPnl":"-1.5","availableBalance":"80",)"
+             R"("initialMargin":"18.5","maintMargin":"2"}],"positions":[]})");
   const auto balance = one.take<balances_listed>().balances.at(0);
+  CHECK((balance.initial_margin == number("18.5") && balance.maintenance_margin == number("2")));
   CHECK((balance.currency == "USDT" && balance.equity == number("98.5") && balance.available == number("80")));
   one.venue->read(binance::registry_row.account.method, "{}", one.now, one);
   one.answer(body);
@@ -334,7 +336,8 @@ TEST_CASE("binance: a balance that does not fit fails the list") {
   rig one;
   one.go_live();
   one.venue->list_balances(one.now, one);
-  one.answer(R"([{"asset":"USDT","balance":"1"},{"asset":"PEPE","balance":"1000000000000000000"}])");
+  one.answer(R"({"assets":[{"asset":"USDT","walletBalance":"1"},)"
+             R"({"asset":"PEPE","walletBalance":"1000000000000000000"}]})");
   CHECK(one.take<request_failed>().text.starts_with("a balance does not fit"));
 }
 

@@ -11,8 +11,8 @@ TEST_CASE("binance: a connection is resumed once the account is checked and its 
          one.asked.at(1).headers.at(0).second == "key"));
   one.tell_time();
   CHECK(one.answer(key_answer) == "/fapi/v1/listenKey");
-  CHECK(one.dialed ==
-        "/private/ws?listenKey=" + the_key + "&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/MARGIN_CALL/listenKeyExpired");
+  CHECK(one.dialed == "/private/ws?listenKey=" + the_key +
+                          "&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/ALGO_UPDATE/MARGIN_CALL/listenKeyExpired");
   CHECK(one.asked.at(0).weight == 5);
   CHECK(one.answer(R"({"dualSidePosition":false})").starts_with("/fapi/v1/accountConfig?recvWindow=5000&timestamp="));
   CHECK((!one.is_resumed() && one.place() == 0));

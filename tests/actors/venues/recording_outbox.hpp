@@ -32,6 +32,12 @@ public:
     close_retry_after = retry_after;
   }
 
+  bool ask(const venues::http_request& request) override {
+    if (takes_requests)
+      posted.push_back(request);
+    return takes_requests;
+  }
+
   bool may_spend(const venues::credits& cost) override {
     asked_for.push_back(cost);
     return may_spend_more;
@@ -60,6 +66,8 @@ public:
   std::vector<venues::book_level> bids, asks; // of the last book_changed
   std::string raw_data;                       // of the last raw_notification
   std::vector<venues::credits> asked_for;     // by may_spend
+  std::vector<venues::http_request> posted;
+  bool takes_requests = true;
   bool may_spend_more = true;
   std::function<void(const venues::event&)> on_emit;
 };

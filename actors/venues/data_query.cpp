@@ -1,0 +1,112 @@
+#include "actors/venues/data_query.hpp"
+
+#include "runtime/base/json_text.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace cafnode::venues {
+
+namespace {
+
+constexpr std::string_view unreadable_data = "the exchange's answer cannot be read";
+
+void add_member(std::string& object, std::string_view key, const std::string& value) {
+  object.insert(object.size() - 1, (object.size() > 2 ? "," : "") + base::json_string(key) + ':' + value);
+}
+
+} // namespace
+
+data_call& data_call::with(std::string_view key, std::string_view text) {
+  if (!text.empty())
+    add_member(params, key, base::json_string(text));
+  return *this;
+}
+
+data_call& data_call::with(std::string_view key, std::int64_t number) {
+  add_member(params, key, std::to_string(number));
+  return *this;
+}
+
+bool read_candle_rows(const json::tree& rows, std::size_t volume_column, std::vector<candle>& to) {
+  for (const auto& row : rows.items) {
+    const auto open = row.at(1).rounded();
+    const auto high = row.at(2).rounded();
+    const auto low = row.at(3).rounded();
+    const auto close = row.at(4).rounded();
+    const auto volume = row.at(volume_column).rounded();
+    if (row.at(0).whole() == 0 || !open || !high || !low || !close || !volume)
+      return false;
+    to.push_back({row.at(0).whole(), *open, *high, *low, *close, *volume});
+  }
+  return rows.is_list;
+}
+
+bool read_payment_rows(const json::tree& rows, const payment_keys& keys, std::vector<funding_payment>& to) {
+  for (const auto& row : rows.items) {
+    if (row[keys.time].whole() == 0 || row[keys.id].text.empty())
+      return false;
+    const auto& instrument = row[keys.instrument].text;
+    // The payments of one moment may share the exchange's id.
+    if (const auto amount = row[keys.amount].rounded())
+      to.push_back(
+          {row[keys.id].text + '/' + instrument, instrument, row[keys.currency].text, *amount, row[keys.time].whole()});
+    else if (!row[keys.amount].text.empty())
+      return false;
+  }
+  return rows.is_list;
+}
+
+std::optional<data_call> stats_reading::next() const {
+  return calls_.empty() ? std::nullopt : std::optional{calls_.front()};
+}
+
+std::string_view stats_reading::take(std::string_view answer) {
+  calls_.erase(calls_.begin());
+  return dialect_->read_stats(json::tree_of(answer), stats_) ? "" : unreadable_data;
+}
+
+candle_reading::candle_reading(const data_dialect& dialect, venue_settings own, candle_query wanted,
+                               std::int64_t now_ms)
+    : dialect_{&dialect}, own_{std::move(own)}, wanted_{std::move(wanted)} {
+  constexpr std::int64_t minute_ms = 60'000;
+  const auto until_ms = wanted_.until_ms == 0 ? now_ms : std::min(wanted_.until_ms, now_ms);
+  wanted_.until_ms = until_ms - until_ms % minute_ms + minute_ms - 1; // so that the reads of one minute are equal
+  call_ = dialect.candles_call(wanted_, now_ms, own_);
+}
+
+std::string_view candle_reading::take(std::string_view answer) {
+  call_.reset();
+  if (!dialect_->read_candles(json::tree_of(answer), own_, candles_))
+    return unreadable_data;
+  std::erase_if(candles_, [this](const candle& one) { return one.start_ms > wanted_.until_ms; });
+  std::ranges::sort(candles_, {}, &candle::start_ms);
+  candles_.erase(candles_.begin(), candles_.end() - std::min<std::int64_t>(std::ssize(candles_), wanted_.count));
+  return {};
+}
+
+funding_reading::funding_reading(const data_dialect& dialect, venue_settings own, std::int64_t since_ms,
+                                 std::int64_t now_ms)
+    : dialect_{&dialect}, own_{std::move(own)} {
+  const auto from_ms = std::clamp(since_ms, now_ms - std::chrono::milliseconds{age_max}.count(), now_ms - 1);
+  at_ = {from_ms, std::min(from_ms + std::chrono::milliseconds{span_max}.count(), now_ms), now_ms};
+}
+
+std::string_view funding_reading::take(std::string_view answer) {
+  if (!dialect_->read_funding(json::tree_of(answer), at_, payments_))
+    return unreadable_data;
+  at_.part += at_.page.empty() ? 1U : 0U;
+  return ++pages_ >= pages_max && next() ? "the list of funding payments has too many pages" : "";
+}
+
+funding_page funding_reading::result() const {
+  auto all = payments_;
+  std::erase_if(all, [this](const funding_payment& one) {
+    return one.amount.is_zero() || one.at_ms < at_.from_ms || one.at_ms > at_.until_ms;
+  });
+  std::ranges::sort(all, {}, [](const funding_payment& one) { return std::tie(one.at_ms, one.id); });
+  all.erase(std::ranges::unique(all, {}, &funding_payment::id).begin(), all.end());
+  return {std::move(all), at_.until_ms, at_.until_ms < at_.now_ms};
+}
+
+} // namespace cafnode::venues

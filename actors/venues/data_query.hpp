@@ -1,0 +1,120 @@
+#pragma once
+
+#include "actors/venues/market_data.hpp"
+#include "actors/venues/settings.hpp"
+#include "actors/venues/wire/json_tree.hpp"
+
+#include <initializer_list>
+#include <utility>
+
+/// Statistics, candles and funding payments come by `machine::read`. A query here says what to read next, and takes the
+/// answer. Pure.
+namespace cafnode::venues {
+
+/// The arguments of `machine::read`.
+struct data_call {
+  std::string method;
+  std::string params = "{}";
+
+  /// Adds a parameter. An empty text is left out.
+  data_call& with(std::string_view key, std::string_view text);
+  data_call& with(std::string_view key, std::int64_t number);
+};
+
+/// Where a list of funding payments stands.
+struct funding_cursor {
+  std::int64_t from_ms = 0;
+  std::int64_t until_ms = 0;
+  std::int64_t now_ms = 0;
+  std::size_t part = 0; // of an exchange that has several lists
+  std::string page{};   // empty: the first
+};
+
+/// One venue's words for this data. A reader gives false if the answer has not the documented shape.
+struct data_dialect {
+  std::vector<data_call> (*stats_calls)(const std::string& instrument, const venue_settings& own) = nullptr;
+  /// Adds what the answer to one of those calls says.
+  bool (*read_stats)(const json::tree& result, instrument_stats& to) = nullptr;
+  /// The part of a ticker's frame for `read_stats`. Null: the frames have no such part.
+  const json::tree& (*stats_in_ticker)(const json::tree& frame) = nullptr;
+  /// `until_ms` is set.
+  data_call (*candles_call)(const candle_query& wanted, std::int64_t now_ms, const venue_settings& own) = nullptr;
+  bool (*read_candles)(const json::tree& result, const venue_settings& own, std::vector<candle>& to) = nullptr;
+  /// None: there is no such part.
+  std::optional<data_call> (*funding_call)(const funding_cursor& at, const venue_settings& own) = nullptr;
+  /// Sets `at.page` to the next page, or clears it.
+  bool (*read_funding)(const json::tree& result, funding_cursor& at, std::vector<funding_payment>& to) = nullptr;
+  /// Why this leverage cannot be set; empty: the exchange decides.
+  std::string_view (*why_no_leverage)(base::numeric leverage, const venue_settings& own) = nullptr;
+};
+
+/// For dialects: rows that begin with the time, open, high, low and close.
+bool read_candle_rows(const json::tree& rows, std::size_t volume_column, std::vector<candle>& to);
+
+/// For dialects: the keys of a payment.
+struct payment_keys {
+  std::string_view id, instrument, currency, amount, time;
+};
+
+/// Rows with a blank amount are left out.
+bool read_payment_rows(const json::tree& rows, const payment_keys& keys, std::vector<funding_payment>& to);
+
+// Each query has `next`, which gives none when it is done; `take`, which says why it has failed or is empty; and
+// `result`.
+
+class stats_reading {
+public:
+  stats_reading(const data_dialect& dialect, const venue_settings& own, const std::string& instrument)
+      : dialect_{&dialect}, calls_{dialect.stats_calls(instrument, own)} {}
+
+  [[nodiscard]] std::optional<data_call> next() const;
+  [[nodiscard]] std::string_view take(std::string_view answer);
+
+  [[nodiscard]] instrument_stats result() const { return stats_; }
+
+private:
+  const data_dialect* dialect_;
+  std::vector<data_call> calls_; // that are left
+  instrument_stats stats_;
+};
+
+class candle_reading {
+public:
+  candle_reading(const data_dialect& dialect, venue_settings own, candle_query wanted, std::int64_t now_ms);
+
+  [[nodiscard]] std::optional<data_call> next() const { return call_; }
+
+  [[nodiscard]] std::string_view take(std::string_view answer);
+
+  [[nodiscard]] std::vector<candle> result() const { return candles_; }
+
+private:
+  const data_dialect* dialect_;
+  venue_settings own_;
+  candle_query wanted_;
+  std::optional<data_call> call_;
+  std::vector<candle> candles_;
+};
+
+class funding_reading {
+public:
+  static constexpr std::chrono::hours span_max{48};
+  static constexpr std::chrono::hours age_max{89 * 24}; // what all exchanges keep
+  static constexpr std::size_t pages_max = 32;
+
+  funding_reading(const data_dialect& dialect, venue_settings own, std::int64_t since_ms, std::int64_t now_ms);
+
+  [[nodiscard]] std::optional<data_call> next() const { return dialect_->funding_call(at_, own_); }
+
+  [[nodiscard]] std::string_view take(std::string_view answer);
+  [[nodiscard]] funding_page result() const;
+
+private:
+  const data_dialect* dialect_;
+  venue_settings own_;
+  funding_cursor at_;
+  std::size_t pages_ = 0;
+  std::vector<funding_payment> payments_;
+};
+
+} // namespace cafnode::venues

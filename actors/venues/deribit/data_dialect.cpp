@@ -1,0 +1,92 @@
+#include "actors/venues/deribit/data_dialect.hpp"
+
+#include <algorithm>
+
+namespace cafnode::deribit {
+
+namespace {
+
+using venues::data_call;
+using venues::json::tree;
+
+constexpr std::array<std::string_view, 4> perpetual_currencies{"BTC", "ETH", "USDC", "USDT"};
+
+const tree& stats_in_ticker(const tree& frame) {
+  return frame["params"]["data"];
+}
+
+std::vector<data_call> stats_calls(const std::string& instrument, const venues::venue_settings& /*own*/) {
+  return {data_call{"public/ticker"}.with("instrument_name", instrument)};
+}
+
+bool read_stats(const tree& result, venues::instrument_stats& to) {
+  const auto& greeks = result["greeks"];
+  to = {.funding_rate = result["funding_8h"].rounded(),
+        .open_interest = result["open_interest"].rounded(),
+        .mark_iv = result["mark_iv"].rounded(),
+        .bid_iv = result["bid_iv"].rounded(),
+        .ask_iv = result["ask_iv"].rounded(),
+        .underlying_price = result["underlying_price"].rounded(),
+        .delta = greeks["delta"].rounded(),
+        .gamma = greeks["gamma"].rounded(),
+        .vega = greeks["vega"].rounded(),
+        .theta = greeks["theta"].rounded(),
+        .rho = greeks["rho"].rounded()};
+  return !result["instrument_name"].text.empty();
+}
+
+data_call candles_call(const venues::candle_query& wanted, std::int64_t /*now_ms*/,
+                       const venues::venue_settings& /*own*/) {
+  const auto span_ms = std::chrono::milliseconds{wanted.period.length}.count() * wanted.count;
+  return data_call{"public/get_tradingview_chart_data"}
+      .with("instrument_name", wanted.instrument)
+      .with("start_timestamp", std::max<std::int64_t>(wanted.until_ms + 1 - span_ms, 0))
+      .with("end_timestamp", wanted.until_ms)
+      .with("resolution", wanted.period.word == "1d" ? "1D" : std::to_string(wanted.period.length.count()));
+}
+
+bool read_candles(const tree& result, const venues::venue_settings& /*own*/, std::vector<venues::candle>& to) {
+  tree rows{.is_list = result["ticks"].is_list || result["status"].text == "no_data"};
+  for (std::size_t at = 0; at < result["ticks"].items.size(); ++at) {
+    auto& row = rows.items.emplace_back(tree{.is_list = true});
+    for (const auto* column : {"ticks", "open", "high", "low", "close", "volume"})
+      row.items.push_back(result[column].at(at));
+  }
+  return read_candle_rows(rows, 5, to);
+}
+
+std::optional<data_call> funding_call(const venues::funding_cursor& at, const venues::venue_settings& /*own*/) {
+  if (at.part >= perpetual_currencies.size())
+    return std::nullopt;
+  // Funding accrues all the time, and is booked by the daily settlement.
+  return data_call{"private/get_settlement_history_by_currency"}
+      .with("currency", perpetual_currencies.at(at.part))
+      .with("type", "settlement")
+      .with("count", 200)
+      .with("search_start_timestamp", at.until_ms)
+      .with("continuation", at.page);
+}
+
+bool read_funding(const tree& result, venues::funding_cursor& at, std::vector<venues::funding_payment>& to) {
+  const auto& rows = result["settlements"];
+  const auto known = to.size();
+  const bool is_read =
+      read_payment_rows(rows, {"timestamp", "instrument_name", "currency", "funding", "timestamp"}, to);
+  for (auto added = known; added < to.size(); ++added)
+    to[added].currency = perpetual_currencies.at(at.part);
+  at.page = result["continuation"].text;
+  if (at.page == "none" || rows.items.empty() || rows.items.back()["timestamp"].whole() < at.from_ms)
+    at.page.clear();
+  return is_read;
+}
+
+std::string_view why_no_leverage(base::numeric /*leverage*/, const venues::venue_settings& /*own*/) {
+  return "Deribit has no setting for leverage: its margin follows the size of the position";
+}
+
+} // namespace
+
+const venues::data_dialect dialect_of_data{&stats_calls,  &read_stats,   &stats_in_ticker, &candles_call,
+                                           &read_candles, &funding_call, &read_funding,    &why_no_leverage};
+
+} // namespace cafnode::deribit
