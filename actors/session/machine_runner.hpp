@@ -112,6 +112,13 @@ public:
     return std::invoke(method, *machine_, arguments..., at, out_);
   }
 
+  /// See venues::machine.
+  void expect_stops_in(std::string_view instrument) {
+    if (recorder_)
+      recorder_->add("expect_stops_in", tools_.now(), instrument);
+    machine_->expect_stops_in(instrument);
+  }
+
   /// The machine hears nothing more, and its HTTP requests are dropped.
   void mute();
   /// Closes the lanes. Unless it is muted, the machine hears what still comes.

@@ -61,6 +61,10 @@ private:
       frame.append(net::frame_padding, ' ');
       ++result_.frames;
       machine_->receive(lane, {frame.data(), size}, now_, *this);
+    } else if (kind == "expect_stops_in") {
+      std::string instrument;
+      read(instrument);
+      machine_->expect_stops_in(instrument);
     } else if (kind == "http_request") {
       match_request(read);
     } else if (kind == "http_answer") {

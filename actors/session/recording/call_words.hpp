@@ -45,18 +45,27 @@ template<class Method>
 
 // The arguments of a call are a list of words. Append fields: a reader takes the default for a missing word.
 
+void each_word(auto& all, std::optional<venues::trigger>& of) {
+  auto trigger = of.value_or(venues::trigger{});
+  all(trigger.price, trigger.kind, trigger.by);
+  of = trigger.price.is_zero() ? std::nullopt : std::optional{trigger};
+}
+
 void each_word(auto& all, venues::order_request& of) {
   all(of.instrument, of.side, of.kind, of.amount, of.price, of.label, of.tif, of.post_only, of.reduce_only,
-      of.valid_until_ms);
+      of.valid_until_ms, of.trigger);
 }
 
 void each_word(auto& all, venues::edit_request& of) {
   all(of.order_id, of.amount, of.price, of.post_only, of.reduce_only, of.valid_until_ms, of.instrument, of.side,
-      of.label, of.keeps_amount);
+      of.label, of.keeps_amount, of.trigger);
 }
 
 void each_word(auto& all, venues::order_ref& of) {
-  all(of.instrument, of.order_id, of.label, of.in_batch);
+  int flags = (of.in_batch ? 1 : 0) + (of.is_stop ? 2 : 0); // in one word, since another argument may follow
+  all(of.instrument, of.order_id, of.label, flags);
+  of.in_batch = flags % 2 != 0;
+  of.is_stop = flags >= 2;
 }
 
 void each_word(auto& all, venues::live_settings& of) {
