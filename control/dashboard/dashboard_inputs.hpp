@@ -2,10 +2,13 @@
 
 #include "conf/node_config.hpp"
 #include "conf/places.hpp"
+#include "control/dashboard/profit_curve.hpp"
 #include "runtime/base/time.hpp"
 #include "runtime/cluster/members/member.hpp"
+#include "runtime/observe/metrics.hpp"
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -56,6 +59,8 @@ private:
   sites current_;
 };
 
+using refusal_counters = std::map<std::string_view, const observe::counter*>; // by reason
+
 /// What the dashboard needs beside the node's views. The functions are called on the control thread, and may be empty.
 struct dashboard_inputs {
   site_table sites;
@@ -63,6 +68,8 @@ struct dashboard_inputs {
   std::string page_url;                                                  // "http://127.0.0.1:7601/"
   std::function<void(base::duration, std::function<void()>)> post_after; // runs it on the control thread
   std::function<cluster::health()> measure;                              // a node that is in no cluster
+  refusal_counters refusals;
+  profit_curve day_profit; // on the control thread
 };
 
 } // namespace cafnode::control

@@ -82,7 +82,7 @@ boost::json::object node_orders(const dashboard_parts& parts, const boost::json:
         open += json_access::number(connection, "open");
         in_doubt += json_access::number(connection, "in_doubt");
       }
-  auto orders = pick(own, {"sent", "fills", "deserted"});
+  auto orders = pick(own, {"sent", "fills", "own_fills", "pool_fills", "deserted"});
   orders["open"] = own.is_object() ? boost::json::value(open) : nullptr;
   orders["in_doubt"] = own.is_object() ? boost::json::value(in_doubt) : nullptr;
   orders["known_open"] = open;

@@ -3,6 +3,8 @@
 #include "control/body_fields.hpp"
 #include "control/dashboard/stream_client.hpp"
 #include "control/json_writer.hpp"
+#include "control/request_reader.hpp"
+#include "control/telemetry/trading_metrics.hpp"
 #include "runtime/net/ws_request.hpp"
 
 #include <algorithm>
@@ -70,6 +72,8 @@ void get_dashboard_node(api_call& call) {
 }
 
 void get_dashboard_history(api_call& call) {
+  if (has_flag(call.request, "sample_profit"))
+    sample_day_profit(call.views);
   call.answer(call.dashboard->service->meter().history_json());
 }
 

@@ -36,30 +36,38 @@ public:
 
 private:
   struct totals {
-    std::uint64_t orders_sent = 0, trips = 0, trips_us = 0;
+    std::uint64_t orders_sent = 0, trips = 0, trips_us = 0, answers = 0, answers_us = 0;
   };
 
   struct exchange_figures {
     std::uint32_t connections = 0, live = 0;
-    std::uint64_t round_trip_us = 0; // the mean of the latest heartbeats; 0: none yet
+    std::uint64_t round_trip_us = 0;           // the mean of the latest heartbeats; 0: none yet
+    std::uint64_t answers = 0, answers_us = 0; // to order requests, since the last sample
+    std::int64_t budget_permille = 0;
   };
 
   struct sample {
     std::int64_t at_ms;
     std::uint32_t cpu_permille, memory_permille, live;
     std::uint64_t round_trip_us, orders_sent;
+    std::map<std::string, exchange_figures> exchanges{};
+    std::map<std::string_view, std::uint64_t> refusals{}; // since the sample before; no zeros
   };
 
   void count_connections();
   void count_fills();
+  void write_exchange_history(json_writer& out) const;
+  void write_refusal_history(json_writer& out) const;
 
   const node_views& views_;
   const dashboard_inputs& inputs_;
   // A connection that moves away takes its counters along, so each is held until it has been read a last time.
   std::map<std::shared_ptr<session::connection_record>, totals> counted_;
   std::map<std::string, exchange_figures> exchanges_;
-  std::uint64_t orders_sent_ = 0, fills_ = 0;
-  std::uint64_t own_open_ = 0, own_in_doubt_ = 0; // outside pools
+  std::uint64_t orders_sent_ = 0, own_fills_ = 0;
+  std::uint64_t pool_fills_ = 0, pool_fills_here_ = 0;
+  std::map<std::string_view, std::uint64_t> refusals_; // at the last sample
+  std::uint64_t own_open_ = 0, own_in_doubt_ = 0;      // outside pools
   std::uint64_t last_own_fill_ = 0, last_pool_fill_ = 0;
   std::deque<sample> samples_;
   alarm_tally alarms_;

@@ -1,5 +1,6 @@
 #include "control/telemetry/board_metrics.hpp"
 
+#include "actors/session/rate_budget.hpp"
 #include "runtime/observe/metric_names.hpp"
 
 #include <algorithm>
@@ -139,6 +140,14 @@ void add_sums(observe::registry& to, const std::shared_ptr<session::board>& boar
 
 } // namespace
 
+std::int64_t budget_used_permille(const session::board& board, const std::string& exchange, base::time_point now) {
+  std::int64_t most = 0;
+  for (const auto& record : board.all())
+    if (const auto budget = record->exchange() == exchange ? record->budget() : nullptr)
+      most = std::max(most, budget->used_permille(now));
+  return most;
+}
+
 void add_board_metrics(observe::registry& to, const std::shared_ptr<session::board>& board,
                        const base::clock_source& clock, const conf::node_config& config) {
   namespace metric = observe::metric;
@@ -150,6 +159,11 @@ void add_board_metrics(observe::registry& to, const std::shared_ptr<session::boa
                              durations(board, exchange.name, &connection_counters::answer_time));
     to.add_histogram_reading(metric::exchange_rtt, {exchange.name},
                              durations(board, exchange.name, &connection_counters::round_trip));
+    to.add_histogram_reading(metric::order_latency, {exchange.name},
+                             durations(board, exchange.name, &connection_counters::order_round_trip));
+    to.add_reading(metric::rate_budget_used, {exchange.name}, [board, &clock, name = exchange.name] {
+      return static_cast<double>(budget_used_permille(*board, name, clock.now().steady)) / 1000;
+    });
     for (const auto& connection : conf::expand_connections(exchange))
       if (!connection.is_pool && own++ < own_series_max)
         add_own_series(to, board, clock, exchange.name, connection.name);
@@ -163,7 +177,8 @@ void renew_board_metrics(observe::registry& to, const std::shared_ptr<session::b
   to.forget_readings({&metric::connection_up, &metric::silence, &metric::connection_answer, &metric::connection_rtt,
                       &metric::connection_opens, &metric::frames, &metric::frame_bytes, &metric::heartbeat_answers,
                       &metric::heartbeats_missed, &metric::probes_sent, &metric::orders, &metric::connections,
-                      &metric::frame_faults, &metric::heartbeat_answer, &metric::exchange_rtt});
+                      &metric::frame_faults, &metric::heartbeat_answer, &metric::exchange_rtt, &metric::order_latency,
+                      &metric::rate_budget_used});
   add_board_metrics(to, board, clock, config);
 }
 

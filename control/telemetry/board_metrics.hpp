@@ -22,4 +22,8 @@ void add_board_metrics(observe::registry& to, const std::shared_ptr<session::boa
 void renew_board_metrics(observe::registry& to, const std::shared_ptr<session::board>& board,
                          const base::clock_source& clock, const conf::node_config& config);
 
+/// How much of its rate budget for orders this node has spent, in the busiest account of the exchange.
+[[nodiscard]] std::int64_t budget_used_permille(const session::board& board, const std::string& exchange,
+                                                base::time_point now);
+
 } // namespace cafnode::control

@@ -18,7 +18,8 @@ bool goes_well(const session::notice& happened) {
   using namespace session::fact;
   return std::holds_alternative<phase_changed>(happened.what) || std::holds_alternative<order_changed>(happened.what) ||
          std::holds_alternative<reconciled>(happened.what) || std::holds_alternative<fill_seen>(happened.what) ||
-         std::holds_alternative<others_traded>(happened.what) || std::holds_alternative<order_dropped>(happened.what);
+         std::holds_alternative<others_traded>(happened.what) || std::holds_alternative<order_dropped>(happened.what) ||
+         std::holds_alternative<order_restored>(happened.what);
 }
 
 } // namespace

@@ -108,6 +108,8 @@ std::vector<const metric_spec*> all() {
                     &strategy_leases};
   specs.insert(specs.end(),
                {&process_cpu, &process_resident, &process_threads, &process_files, &process_files_max, &process_start});
+  specs.insert(specs.end(), {&order_latency, &order_refusals, &fills, &rate_budget_used, &exposure, &position_value,
+                             &position_unprotected, &day_profit, &limit_used, &margin_used, &liquidation_distance});
   specs.insert(specs.end(), of_cluster.begin(), of_cluster.end());
   const auto egress = of_egress();
   specs.insert(specs.end(), egress.begin(), egress.end());

@@ -81,6 +81,61 @@ inline const metric_spec order_requests{metric_kind::counter,
                                         "Order requests by kind and outcome.",
                                         {"exchange", "kind", "outcome"},
                                         {}};
+inline const metric_spec order_latency{metric_kind::histogram,
+                                       "caf_node_order_latency_seconds",
+                                       "From sending an order, edit or cancel to the exchange's answer.",
+                                       {"exchange"},
+                                       powers_of_two_us(25)};
+inline const metric_spec order_refusals{metric_kind::counter,
+                                        "caf_node_order_refusals_total",
+                                        "Order requests to this node that it or the exchange refused.",
+                                        {"reason"},
+                                        {}};
+inline const metric_spec fills{metric_kind::counter,
+                               "caf_node_fills_total",
+                               "Fills of all pools, and of this node's own connections.",
+                               {"of"},
+                               {}};
+inline const metric_spec rate_budget_used{metric_kind::gauge,
+                                          "caf_node_rate_budget_used_ratio",
+                                          "Of this node's budget for orders, in the busiest account.",
+                                          {"exchange"},
+                                          {}};
+inline const metric_spec exposure{metric_kind::gauge,
+                                  "caf_node_exposure",
+                                  "The net value of the pools' positions in a coin; short is negative.",
+                                  {"coin", "currency"},
+                                  {}};
+inline const metric_spec position_value{metric_kind::gauge,
+                                        "caf_node_position_value",
+                                        "The value of a position; short is negative.",
+                                        {"scope", "pool", "instrument", "currency"},
+                                        {}};
+inline const metric_spec position_unprotected{metric_kind::gauge,
+                                              "caf_node_position_unprotected_ratio",
+                                              "The part of a position that no protective stop covers.",
+                                              {"scope", "pool", "instrument"},
+                                              {}};
+inline const metric_spec day_profit{metric_kind::gauge,
+                                    "caf_node_day_profit",
+                                    "The profit of a key or a pool since midnight UTC.",
+                                    {"scope", "currency"},
+                                    {}};
+inline const metric_spec limit_used{metric_kind::gauge,
+                                    "caf_node_limit_used_ratio",
+                                    "Of a limit of a key or a pool: loss, position.",
+                                    {"scope", "limit"},
+                                    {}};
+inline const metric_spec margin_used{metric_kind::gauge,
+                                     "caf_node_margin_used_ratio",
+                                     "An account's margin as a part of its equity: initial, maintenance.",
+                                     {"account", "currency", "margin"},
+                                     {}};
+inline const metric_spec liquidation_distance{metric_kind::gauge,
+                                              "caf_node_liquidation_distance_ratio",
+                                              "From the mark price to a position's liquidation price.",
+                                              {"account", "instrument"},
+                                              {}};
 inline const metric_spec reconcile{metric_kind::histogram,
                                    "caf_node_reconcile_seconds",
                                    "How long a reconciliation took.",

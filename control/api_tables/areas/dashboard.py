@@ -1,7 +1,7 @@
 """What feeds the dashboard, and its logins."""
 from ..common import IGNORED_TIMEOUT
-from ..model import (BOOLEAN, INTEGER, NUMBER, TEXT, TIME, Area, Field, ListOf, Media, Object, OrNull, Route, Words,
-                     optional)
+from ..model import (BOOLEAN, DECIMAL, INTEGER, NUMBER, TEXT, TIME, Area, Field, ListOf, Media, Object, OrNull, Route,
+                     Words, optional)
 from .cluster import BACKEND, CLUSTER_MEMBER, ETCD_STATUS, MEMBER_HEALTH, NODE_LINK, NODE_LIST, ROLE, SUFFRAGE
 from .egress import PROXY
 from .node import ALARM_TALLY, NODE_HEALTH, PROXY_COUNTS, VERDICT
@@ -35,6 +35,8 @@ NODE_SUMMARY_ORDERS = Object(
     "node_summary_orders", "The orders that a node counts itself.",
     Field("sent", INTEGER, "orders sent since the node's start"),
     Field("fills", INTEGER, "fills since the node's start; a pool's fill counts where its connection runs"),
+    Field("own_fills", INTEGER, "fills outside the pools, since the node's start"),
+    Field("pool_fills", INTEGER, "the pools' fills on all nodes, since this node's start"),
     Field("deserted", INTEGER, "unfinished orders of removed connections"),
     Field("own_open", INTEGER, "open orders outside the pools"),
     Field("own_in_doubt", INTEGER, "orders in doubt outside the pools"))
@@ -61,14 +63,34 @@ NODE_SUMMARY = Object(
     Field("exchanges", ListOf(NODE_SUMMARY_EXCHANGE)))
 
 SERIES = ListOf(INTEGER)
+EXCHANGE_HISTORY = Object(
+    "exchange_history", "A node's samples of one exchange, at the times of `at_ms`.",
+    Field("name", TEXT),
+    Field("round_trip_us", SERIES, "of the heartbeats; 0 if not measured"),
+    Field("answers", SERIES, "the exchange's answers to orders, edits and cancels since the sample before"),
+    Field("answers_us", SERIES, "the sum of their round trips"),
+    Field("budget_permille", SERIES, "the spent part of the node's rate budget for orders, in the busiest account"))
+REFUSAL_SAMPLE = Object(
+    "refusal_sample", "Order requests to a node that were refused since the sample before.",
+    Field("at_ms", INTEGER, "the sample's time, in Unix milliseconds"),
+    Field("reason", TEXT),
+    Field("count", INTEGER))
+PROFIT_SAMPLE = Object(
+    "profit_sample", "The day's profit of all pools at one time.",
+    Field("at_ms", INTEGER, "in Unix milliseconds"),
+    Field("profit", OrNull(DECIMAL), "null if it was not known"),
+    Field("currency", TEXT))
 HISTORY = Object(
-    "history", "A node's recent samples. Each list has an entry for each sample, oldest first.",
+    "history", "A node's recent samples. Each list of numbers has an entry for each sample, oldest first.",
     Field("at_ms", SERIES, "the sample's time, in Unix milliseconds"),
     Field("cpu_permille", SERIES, "the process's use of one core"),
     Field("memory_permille", SERIES, "memory in use"),
     Field("live", SERIES, "live connections"),
     Field("round_trip_us", SERIES, "the heartbeats' round trip to the slowest exchange; 0 if not measured"),
-    Field("orders_sent", SERIES, "orders sent since the node's start"))
+    Field("orders_sent", SERIES, "orders sent since the node's start"),
+    Field("exchanges", ListOf(EXCHANGE_HISTORY)),
+    Field("refusals", ListOf(REFUSAL_SAMPLE)),
+    Field("day_profit", ListOf(PROFIT_SAMPLE), "up to 300 points of one day, from `sample_profit` and `/metrics`"))
 
 # The snapshot
 
@@ -92,6 +114,8 @@ CLUSTER_NODE_ORDERS = Object(
     "cluster_node_orders", "A node's orders, in the snapshot. Null means that the node does not answer.",
     Field("sent", OrNull(INTEGER), "orders sent since the node's start"),
     Field("fills", OrNull(INTEGER), "fills since the node's start; a pool's fill counts where its connection runs"),
+    Field("own_fills", OrNull(INTEGER), "fills outside the pools, since the node's start"),
+    Field("pool_fills", OrNull(INTEGER), "the pools' fills on all nodes, since this node's start"),
     Field("deserted", OrNull(INTEGER), "unfinished orders of removed connections"),
     Field("open", OrNull(INTEGER), "open orders, in pools and outside"),
     Field("in_doubt", OrNull(INTEGER), "orders in doubt, in pools and outside"),
@@ -182,6 +206,7 @@ AREA = Area("Dashboard", (
           {200: NODE_SUMMARY}),
     Route("GET /api/v1/dashboard/history", "read", "get_dashboard_history",
           "Returns the samples for this node's plots.", {200: HISTORY},
+          query=(optional("sample_profit", BOOLEAN, "add a point to `day_profit` if one is due"),),
           notes="The node takes a sample every 2 s, and keeps the last 150."),
     Route("GET /api/v1/stream", "read", "get_stream",
           "Opens the WebSocket of the dashboard's [stream](dashboard-api.md#the-stream).",

@@ -1,4 +1,5 @@
 #include "control/dashboard/dashboard_model.hpp"
+#include "control/dashboard/node_meter.hpp"
 #include "control/dashboard/view_poller.hpp"
 #include "tests/control/api_rig.hpp"
 
@@ -170,4 +171,51 @@ TEST_CASE("a build without the page says so") {
   const auto answer = test::api_rig{}.ask("GET", "/")->response;
   CHECK(answer.status == 404);
   CHECK(answer.body.find("built without its dashboard page") != std::string::npos);
+}
+
+TEST_CASE("each answer and each refusal is in one sample, also after its connection has moved away") {
+  test::api_rig rig;
+  observe::counter refused;
+  control::dashboard_inputs inputs;
+  inputs.sites.use(conf::built_in_config());
+  inputs.refusals.emplace("halted", &refused);
+  control::node_views views;
+  views.stage = rig.stage;
+  views.clock = rig.clock;
+  views.board = rig.board;
+  views.tree = rig.tree;
+  views.events = rig.events;
+  control::node_meter meter{views, inputs};
+  rig.board->open("staying", "deribit", "tokyo/deribit/staying");
+  const auto moving = rig.board->open("moving", "deribit", "tokyo/deribit/moving");
+  moving->counters.order_round_trip.record(3ms);
+  refused.increment(2);
+  REQUIRE_FALSE(meter.summary_json().empty()); // which reads the counters too
+  meter.take_sample();
+  moving->counters.order_round_trip.record(5ms);
+  rig.board->close("moving");
+  meter.take_sample();
+  meter.take_sample();
+  const auto history = boost::json::parse(meter.history_json());
+  CHECK(history.at_pointer("/exchanges/0/answers") == boost::json::parse("[1,1,0]"));
+  CHECK(history.at_pointer("/exchanges/0/answers_us") == boost::json::parse("[3000,5000,0]"));
+  CHECK(history.at("refusals").as_array().size() == 1);
+  CHECK(history.at_pointer("/refusals/0/count") == 2);
+}
+
+TEST_CASE("the curve of profit spans the whole day with a bounded number of points, and begins anew at midnight") {
+  constexpr std::int64_t midnight = 86'400'000;
+  control::profit_curve curve;
+  for (std::int64_t at = 0; at < midnight; at += 2'000)
+    if (curve.is_due(at))
+      curve.add({at, std::to_string(at)});
+  CHECK(curve.points().size() <= control::profit_curve::points_max);
+  CHECK(curve.points().front().profit == "0");
+  CHECK(curve.points().back().at_ms > midnight - 600'000);
+  REQUIRE(curve.is_due(1'000)); // the clock was set back
+  curve.add({1'000, std::nullopt});
+  CHECK(curve.points().size() == 2);
+  curve.add({midnight, "0"});
+  CHECK(curve.points().size() == 1);
+  CHECK(curve.is_due(midnight + control::profit_curve::first_step_ms));
 }

@@ -1,4 +1,5 @@
 // What the board counts, as metrics.
+#include "actors/session/rate_budget.hpp"
 #include "control/telemetry/board_metrics.hpp"
 #include "runtime/observe/metric_names.hpp"
 #include "tests/control/api_rig.hpp"
@@ -104,4 +105,24 @@ SCENARIO("so many connections, and no more, have series of their own, however of
     rig.push(names);
   CHECK(rig.names("c" + std::to_string(control::own_series_max - 1)));
   CHECK_FALSE(rig.names("c" + std::to_string(control::own_series_max)));
+}
+
+SCENARIO("the use of the rate budget is that of its fullest limit, and the reserve for cancels is no part of it") {
+  board_rig rig{{"alpha"}};
+  session::rate_limits limits{{10, 10}};
+  limits.rules.push_back({.endpoints = venues::endpoint_edit, .limit = 2, .window = 1s});
+  const auto& now = rig.clock.at.steady;
+  const auto budget = std::make_shared<session::rate_budget>(limits, now);
+  rig.open("alpha").set_budget(budget);
+  const auto uses = [&rig](const std::string& part) {
+    return rig.shows(R"(caf_node_rate_budget_used_ratio{exchange="deribit"} )" + part);
+  };
+  rig.clock.pass(2s);
+  CHECK(uses("0"));
+  REQUIRE(budget->take_order(now));
+  CHECK(uses("0.125"));
+  REQUIRE(budget->take_slot({venues::endpoint_edit}, now).is_taken);
+  CHECK(uses("0.5"));
+  budget->drain(now);
+  CHECK(uses("1"));
 }
