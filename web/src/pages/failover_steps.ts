@@ -17,6 +17,7 @@ export interface Lane {
   title: string;
   steps: Step[];
   isOpen?: boolean;
+  unconfirmed?: number; // orders that were placed again, without word that the exchange took them
   connection?: string;
 }
 export interface Failover {
@@ -30,7 +31,7 @@ export interface Failover {
 export const FAILOVER_KINDS = [
   "role_changed,node_changed,connection_lost,connection_assigned,replaced",
   "phase_changed",
-  "order_again",
+  "order_again,order_restored",
 ];
 
 const SAME_FAILOVER_MS = 4000;
@@ -149,6 +150,24 @@ function electionLane(takeover: TimedEvent): Lane {
   };
 }
 
+/** An order is back once the exchange has confirmed it, which may take several attempts. */
+function restoreSteps(events: TimedEvent[], orders: number): {steps: [string, number][]; unconfirmed: number} {
+  const awaited = new Set<unknown>();
+  const confirmed: number[] = [];
+  let sent: number | undefined;
+  for (const {kind, fields, ms} of events) {
+    if (kind === "order_restored" && awaited.delete(fields.label)) confirmed.push(ms);
+    if (kind === "order_again" && (awaited.delete(fields.before) || awaited.size + confirmed.length < orders)) {
+      awaited.add(fields.label);
+      sent = ms;
+    }
+  }
+  if (sent === undefined) return {steps: [], unconfirmed: 0};
+  const share = awaited.size > 0 ? `${confirmed.length} of ` : "";
+  const label = `restore ${share}${counted(confirmed.length + awaited.size, "order")}`;
+  return {steps: [[label, Math.max(sent, ...confirmed)]], unconfirmed: awaited.size};
+}
+
 function connectionLane(loss: TimedEvent, start: number, events: TimedEvent[]): Lane {
   const later = laterOf(loss, events);
   const again = later.find(({kind}) => kind === "connection_lost")?.ms ?? Infinity;
@@ -168,30 +187,31 @@ function connectionLane(loss: TimedEvent, start: number, events: TimedEvent[]): 
   const phases = there
     .slice(0, live < 0 ? undefined : live + 1)
     .filter(({kind, ms}) => kind === "phase_changed" && ms < (replaced?.ms ?? Infinity) + CLOCK_SLACK_MS);
-  const restored = there.filter(({kind}) => kind === "order_again").slice(0, Number(loss.fields.orders));
+  const {steps: restoring, unconfirmed} = restoreSteps(there, Number(loss.fields.orders));
   const ends: [string, number][] = [
     ["declare it lost, choose a node", Math.min(loss.ms, phases[0]?.ms ?? Infinity)],
     ...phases.map(({fields, ms}): [string, number] => [PHASES[String(fields.from)] ?? String(fields.from), ms]),
   ];
   if (live < 0 && replaced) ends.push(["take it over", replaced.ms]);
-  const last = restored.at(-1);
-  if (last) ends.push([`restore ${counted(restored.length, "order")}`, last.ms]);
   return {
     title: `${loss.subject} → ${owner ?? "no node yet"}, with ${counted(Number(loss.fields.orders), "order")}`,
-    steps: chain(start, ends),
+    steps: chain(start, [...ends, ...restoring]),
+    unconfirmed,
     isOpen: !replaced && again === Infinity,
     connection: loss.subject,
   };
 }
 
-/** The newest first. */
+const endOf = ({steps}: Lane): number => steps.at(-1)?.to ?? 0;
+
+/** The newest first, each with its slowest connection first. */
 export function failoversOf(all: TimedEvent[]): Failover[] {
   const events = all.filter(({fields}) => !fields.replayed).sort((a, b) => a.ms - b.ms || a.seq - b.seq);
   return groupsOf(events)
     .map(({start, lostNode, takeover, losses}) => {
       const lanes = [
         ...(takeover ? [electionLane(takeover)] : []),
-        ...losses.map((loss) => connectionLane(loss, start, events)),
+        ...losses.map((loss) => connectionLane(loss, start, events)).sort((a, b) => endOf(b) - endOf(a)),
       ];
       const title = lostNode ? `${lostNode} was lost` : `${takeover?.source} took over as master`;
       return {title, start, end: Math.max(start, ...lanes.flatMap(({steps}) => steps.map(({to}) => to))), lanes};

@@ -44,7 +44,14 @@ function Waterfall({
       <header>
         <h2>{title}</h2>
         <span class="muted">{time(start, stream.now)} UTC</span>
-        {lanes.some(isRunning) ? <b class="warn">not complete</b> : <b>{span(end - start)}</b>}
+        {lanes.some(isRunning) ? (
+          <b class="warn">not complete</b>
+        ) : (
+          <b>
+            {lanes.some(({unconfirmed}) => unconfirmed) && "at least "}
+            {span(end - start)}
+          </b>
+        )}
       </header>
       {lanes.slice(0, LANES_SHOWN).map((lane) => {
         const longest = Math.max(...lane.steps.map(({from, to}) => to - from));
@@ -53,7 +60,8 @@ function Waterfall({
             <h3>
               {lane.title}
               <span class="muted">
-                {isRunning(lane) ? "so far" : "done after"} {span((lane.steps.at(-1)?.to ?? start) - start)}
+                {isRunning(lane) ? "so far" : lane.unconfirmed ? "not confirmed after" : "done after"}{" "}
+                {span((lane.steps.at(-1)?.to ?? start) - start)}
               </span>
             </h3>
             <ol>
@@ -81,7 +89,7 @@ function Waterfall({
 export function FailoversPage({dashboard}: {dashboard: Dashboard}): VNode {
   const tables = useViews<NodeEvent>(
     memberNames(dashboard).flatMap((node) =>
-      FAILOVER_KINDS.map((kind) => ({view: "events", node, query: {kind, limit: "300"}})),
+      FAILOVER_KINDS.map((kind) => ({view: "events", node, query: {kind, limit: "500"}})),
     ),
   );
   const failovers = useFailovers(tables, dashboard).slice(0, FAILOVERS_SHOWN);
