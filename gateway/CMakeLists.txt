@@ -19,6 +19,7 @@ cafnode_module(gateway PRECOMPILED caf
     market/exchange_route.hpp market/feed_clock.hpp market/feed_watch.hpp market/topic_health.hpp
     backlog_table.hpp early_orders.hpp native/status_reader.hpp refused_logins.hpp status_board.hpp wait_table.hpp
     native/rpc_responder.hpp rpc/json_buffer.hpp rpc/plain_request.hpp
+    account_reads.hpp account_views.hpp market/polled_topics.hpp
   SOURCES
     client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
@@ -30,7 +31,8 @@ cafnode_module(gateway PRECOMPILED caf
     shadow/shadow_session_methods.cpp shadow/order_response.cpp shadow/placement.cpp
     market/exchange_connection.cpp market/exchange_dialer.cpp market/feed_item.cpp market/feed_publisher.cpp
     market/handover.cpp market/overlap_filter.cpp market/read_queue.cpp market/exchange_route.cpp
-    market/feed_clock.cpp native/rpc_responder.cpp rpc/plain_request.cpp
+    market/feed_clock.cpp market/polled_topics.cpp native/rpc_responder.cpp rpc/plain_request.cpp account_reads.cpp
+    account_views.cpp native/account_methods.cpp
     backlog_table.cpp early_orders.cpp refused_logins.cpp status_board.cpp wait_table.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
   POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/position_notices.cpp

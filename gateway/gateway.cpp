@@ -1,6 +1,7 @@
 #include "gateway/gateway.hpp"
 
 #include "actors/orders/early_stream.hpp"
+#include "gateway/account_reads.hpp"
 #include "gateway/native/native_call.hpp"
 #include "gateway/native/native_socket.hpp"
 #include "gateway/operator_routes.hpp"
@@ -218,8 +219,10 @@ void gateway::tick() {
     close_all(close_code::elsewhere, "this node has lost touch with the cluster: go to another", true);
   context.stalls.note(context.loop.now());
   context.ring_order_followers();
-  if (context.loop.make_link)
+  if (context.loop.make_link) {
+    read_accounts(context);
     context.market.tick();
+  }
   context.orders.tick();
   context.waits.check_all();
   tick_sockets();

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/orders/order_stream.hpp"
-#include "actors/risk/risk_board.hpp"
 #include "control/stream/subscription_hub.hpp"
+#include "gateway/account_views.hpp"
 #include "gateway/backlog_table.hpp"
 #include "gateway/directory.hpp"
 #include "gateway/early_orders.hpp"
@@ -78,6 +78,7 @@ struct gateway_context {
   order_entry orders;
   wait_table waits{loop};
   status_board status;
+  account_views accounts{*risk};
   backlog_table backlogs;
   refused_logins refused;
   stall_watch stalls;

@@ -3,6 +3,7 @@
 #include "control/api_fault.hpp"
 #include "control/cluster/relay.hpp"
 #include "control/request_reader.hpp"
+#include "gateway/account_reads.hpp"
 #include "gateway/market/market_json.hpp"
 #include "runtime/net/tls_source.hpp"
 
@@ -88,6 +89,8 @@ void answer_operator(gateway_context& context, const std::string& url, const net
                      const std::shared_ptr<net::http_reply>& reply) {
   if (request.path.starts_with("/api/v1/market/"))
     return answer_market(context, request, reply);
+  if (request.path == "/api/v1/leverage")
+    return answer_leverage(context, request, reply);
   json_writer out;
   out.open_object().field("url", url);
   if (request.path == relay_route) {

@@ -10,20 +10,48 @@
 
 namespace cafnode::gateway {
 
-// Market data, instruments and the account; and the same market data for other nodes.
+// Market data and instruments; and the same market data for other nodes.
 
 namespace {
 
 constexpr std::int64_t depth_max = 1'000;
 constexpr std::int64_t interval_max_ms = 60'000;
+constexpr std::int64_t unix_max_ms = 9'999'999'999'999; // a larger time is in a finer unit
 constexpr std::size_t relayed_bytes_max = 16'384;
 constexpr std::int64_t full_socket_cost = 2; // it takes a look at each of its subscriptions
 
-topic_name read_topic(params& in) {
+venues::candle_period read_period(params& in) {
+  const auto period = venues::candle_period_of(in.text("period", text_kind::word).value_or("1m"));
+  if (period)
+    return *period;
+  std::string known;
+  for (const auto& each : venues::candle_periods)
+    known.append(known.empty() ? "" : ", ").append(each.word);
+  in.fail("period", "is not one of " + known);
+  return venues::candle_periods.front();
+}
+
+struct asked_channel {
+  topic_name name;
+  std::string instrument;
+  std::string_view period{}; // of candles
+};
+
+asked_channel read_topic(params& in) {
   in.require({"channel", "instrument"});
-  const auto kind = in.word<topic_kind>(
-      "channel", {{"ticker", topic_kind::ticker}, {"book", topic_kind::book}, {"trades", topic_kind::trades}});
-  return {kind.value_or(topic_kind::ticker), in.text("instrument", text_kind::instrument).value_or("")};
+  const auto kind = in.word<topic_kind>("channel", {{"ticker", topic_kind::ticker},
+                                                    {"book", topic_kind::book},
+                                                    {"trades", topic_kind::trades},
+                                                    {"stats", topic_kind::stats},
+                                                    {"candles", topic_kind::candles}});
+  const auto instrument = in.text("instrument", text_kind::instrument).value_or("");
+  if (kind == topic_kind::candles) {
+    const auto period = read_period(in).word;
+    return {candle_topic(instrument, period), instrument, period};
+  }
+  if (in.take("period") != nullptr)
+    in.fail("period", "is only for candles");
+  return {{kind.value_or(topic_kind::ticker), instrument}, instrument};
 }
 
 /// That of the key's default pool, unless one is named.
@@ -55,14 +83,14 @@ bool read_topic_into(client_socket& socket, const std::shared_ptr<topic>& source
 }
 
 void subscribe(native_call& call) {
-  const auto name = read_topic(call.in);
+  const auto [name, instrument, period] = read_topic(call.in);
   const auto named = call.in.text("exchange", text_kind::connection);
   const auto depth = call.in.whole("depth", 1, depth_max);
   const auto interval = call.in.whole("interval_ms", 0, interval_max_ms);
   if (depth && name.kind != topic_kind::book)
     call.in.fail("depth", "is only for a book");
-  if (interval && name.kind == topic_kind::trades)
-    call.in.fail("interval_ms", "is not for trades, which cannot be merged");
+  if (interval && (name.kind == topic_kind::trades || name.kind == topic_kind::candles))
+    call.in.fail("interval_ms", fmt::format("is not for {}, which cannot be merged", to_string(name.kind)));
   if (call.is_faulty())
     return;
   const auto exchange = exchange_for(call, named);
@@ -75,7 +103,7 @@ void subscribe(native_call& call) {
   const auto source = call.context().market.subscribe(call.key().name, exchange, name);
   if (!source) {
     const auto listing = source.fault().reason == refusal_reason::unknown_instrument
-                             ? call.context().names.exchange_listing(name.name)
+                             ? call.context().names.exchange_listing(instrument)
                              : std::string{};
     call.refuse(source.fault().reason,
                 listing.empty() || listing == exchange
@@ -86,14 +114,15 @@ void subscribe(native_call& call) {
     return;
   }
   json_writer out;
-  call.respond(finished(out.open_object().field("exchange", exchange).field("instrument", name.name)));
+  out.open_object().field("exchange", exchange).field("instrument", instrument);
+  call.respond(finished(period.empty() ? out : out.field("period", period)));
   read_topic_into(*call.socket, source.value(),
                   {static_cast<std::size_t>(depth.value_or(0)), std::chrono::milliseconds{interval.value_or(0)}},
                   false);
 }
 
 void unsubscribe(native_call& call) {
-  const auto name = read_topic(call.in);
+  const auto name = read_topic(call.in).name;
   const auto named = call.in.text("exchange", text_kind::connection);
   if (call.is_faulty())
     return;
@@ -151,30 +180,39 @@ void list_instruments(native_call& call) {
       });
 }
 
-void read_account(native_call& call, exchange_read::kind what) {
-  const auto named = call.in.text("pool", text_kind::connection);
-  const auto pool = call.is_faulty() ? std::nullopt : call.pool(named);
-  if (!pool)
+void get_stats(native_call& call) {
+  call.in.require({"instrument"});
+  const auto instrument = call.in.text("instrument", text_kind::instrument).value_or("");
+  const auto exchange = exchange_for(call, call.in.text("exchange", text_kind::connection));
+  if (call.is_faulty())
     return;
-  call.context().market.read_private(
-      *pool, {what}, {{}, call.key().name}, [respond = call.respond, what](const read_result& read) {
-        if (read.reason != refusal_reason::none)
-          return respond(base::failure{native_refusal(read.reason, read.text)});
-        json_writer out;
-        out.open_object().key(what == exchange_read::kind::positions ? "positions" : "balances").open_array();
-        for (const auto& each : read.positions)
-          if (!each.size.is_zero())
-            out.open_object()
-                .field("instrument", each.instrument)
-                .field("size", each.size.to_string())
-                .field("average_price", each.average_price.to_string())
-                .close_object();
-        for (const auto& each : read.balances) {
-          out.open_object().field("currency", each.currency).field("balance", each.balance.to_string());
-          out.field("equity", each.equity.to_string()).field("available", each.available.to_string()).close_object();
-        }
-        respond(finished(out.close_array()));
-      });
+  const auto answer = [respond = call.respond, exchange, instrument](const auto& read) {
+    if (!read)
+      return respond(base::failure{native_refusal(read.fault().reason, read.fault().text)});
+    json_writer out;
+    write_stats(out.open_object().field("exchange", exchange).field("instrument", instrument), read.value());
+    respond(finished(out));
+  };
+  call.context().market.read_stats(call.key().name, exchange, instrument, answer);
+}
+
+void get_candles(native_call& call) {
+  call.in.require({"instrument"});
+  venues::candle_query wanted{call.in.text("instrument", text_kind::instrument).value_or(""), read_period(call.in)};
+  wanted.count = call.in.whole("count", 1, venues::candle_query::count_max).value_or(wanted.count);
+  wanted.until_ms = call.in.whole("until_ms", 1, unix_max_ms).value_or(0);
+  const auto exchange = exchange_for(call, call.in.text("exchange", text_kind::connection));
+  if (call.is_faulty())
+    return;
+  const auto answer = [respond = call.respond, exchange, wanted](const auto& read) {
+    if (!read)
+      return respond(base::failure{native_refusal(read.fault().reason, read.fault().text)});
+    json_writer out;
+    out.open_object().field("exchange", exchange).field("instrument", wanted.instrument);
+    write_candles(out.field("period", wanted.period.word), read.value());
+    respond(finished(out));
+  };
+  call.context().market.read_candles(call.key().name, exchange, wanted, answer);
 }
 
 // -- for other nodes --------------------------------------------------------------------------------------------------
@@ -250,10 +288,8 @@ constexpr std::array methods_of_data{
     native_method{"market.subscribe", native_access::key, subscribe},
     native_method{"market.unsubscribe", native_access::key, unsubscribe},
     native_method{"instruments", native_access::key, list_instruments},
-    native_method{"account.positions", native_access::key,
-                  [](native_call& call) { read_account(call, exchange_read::kind::positions); }},
-    native_method{"account.balances", native_access::key,
-                  [](native_call& call) { read_account(call, exchange_read::kind::balances); }},
+    native_method{"market.stats", native_access::key, get_stats},
+    native_method{"market.candles", native_access::key, get_candles, 100},
     native_method{"relay.login", native_access::anybody, relay_login, 100},
     native_method{"relay.subscribe", native_access::node, relay_subscribe},
     native_method{"relay.unsubscribe", native_access::node, relay_unsubscribe},

@@ -13,6 +13,17 @@
 
 namespace cafnode::gateway {
 
+/// A subscription to the notification `account`.
+struct account_subscription {
+  std::string currency;
+  base::time_point after{}; // the next view is younger
+  base::time_point due{};
+  std::string sent{};
+};
+
+/// Sends the view if it is due and has changed. A slow reader just gets the latest.
+void push_account(client_socket& socket, account_subscription& wanted);
+
 /// What a socket of the native API has beside a login.
 struct native_state {
   std::string session;
@@ -23,6 +34,7 @@ struct native_state {
   bool has_had_lease = false;   // false: the node could not hold one at the login, or since
   std::string relayed_exchange; // of another node's socket
   std::optional<status_reader> status{};
+  std::optional<account_subscription> account{};
 };
 
 /// One request on its way through a method.
@@ -60,6 +72,7 @@ struct native_method {
 [[nodiscard]] std::span<const native_method> session_methods();
 [[nodiscard]] std::span<const native_method> order_methods();
 [[nodiscard]] std::span<const native_method> data_methods();
+[[nodiscard]] std::span<const native_method> account_methods();
 
 /// The API's description.
 [[nodiscard]] std::string_view openrpc_document() noexcept;

@@ -187,6 +187,14 @@ void write_instrument(json_writer& out, const venues::instrument_rules& rules) {
       .field("amount_step", unless_zero(rules.amount_step))
       .field("value_min", unless_zero(rules.value_min))
       .field("unit_size", unless_zero(rules.unit_size));
+  const auto unless_empty = [](std::string_view text) { return text.empty() ? std::nullopt : std::optional{text}; };
+  constexpr std::array<std::string_view, 3> option_kinds{"", "call", "put"};
+  out.field("base_currency", unless_empty(rules.base_currency))
+      .field("quote_currency", unless_empty(rules.quote_currency))
+      .field("settlement_currency", unless_empty(rules.settlement_currency))
+      .field("contract_size", unless_zero(rules.unit_size.is_zero() ? rules.contract : rules.unit_size))
+      .field("strike", unless_zero(rules.strike))
+      .field("option_kind", unless_empty(option_kinds.at(static_cast<std::size_t>(rules.option))));
   out.field("expires_ms", rules.expires_ms == 0 ? std::nullopt : std::optional{rules.expires_ms}).close_object();
 }
 

@@ -14,9 +14,11 @@ constexpr std::size_t batch_max = 100;
 constexpr std::chrono::seconds login_within{10};
 
 const native_method* find_method(std::string_view name) {
-  for (const auto some : {order_methods(), session_methods(), data_methods()})
+  for (const auto methods : {order_methods, session_methods, data_methods, account_methods}) {
+    const auto some = methods();
     if (const auto found = std::ranges::find(some, name, &native_method::name); found != some.end())
       return &*found;
+  }
   return nullptr;
 }
 
@@ -53,6 +55,8 @@ public:
       close(close_code::elsewhere, "it does not reach the exchange either");
     if (state_->status && is_open())
       state_->status->tell(*this);
+    if (state_->account && is_open())
+      push_account(*this, *state_->account);
     if (state_->lease == 0 || context().rules()->leases().contains(state_->lease))
       return;
     auto out = begin_notification("lease_ended");

@@ -113,12 +113,12 @@ async def what_is_not_listed_is_refused(nodes):
                 await client.refused(code, f"private/{name}", currency="BTC", amount=1)
         await client.refused(13021, "public/exchange_token", subject_id=1)
         await client.refused(13021, "private/get_positions", subaccount_id=2)
-        for more in ({"valid_until": now_ms()}, {"type": "stop_limit"}, {"trigger_price": 1},
+        for more in ({"valid_until": now_ms()}, {"type": "trailing_stop"}, {"trigger_price": 1},
                      {"display_amount": 10}, {"advanced": "usd"}, {"mmp": True}, {"prize": 1},
                      {"linked_order_type": "one_cancels_other"}):
             error = await client.refused(10033, "private/buy", **BUY | more)
             expect(error["data"]["param"] in more, f"the parameter is named: {error}")
-        for more in ({"post_only": True}, {"reduce_only": True}, {"valid_until": now_ms()}, {"trigger_price": 1}):
+        for more in ({"post_only": True}, {"reduce_only": True}, {"valid_until": now_ms()}, {"trigger_offset": 1}):
             await client.refused(10033, "private/edit", **order | more)
         for more in ({"amount": "ten"}, {"amount": -10}, {"time_in_force": "soon"}, {"label": "x" * 65}):
             await client.refused(-32602, "private/buy", **BUY | more)

@@ -55,7 +55,12 @@ async def every_method_is_as_described(binaries):
         await eventually("the position is set", lambda: nodes.ask(
             TOKYO, "position", "set", BTC, "-30", "--key", "bot", "--reason", "a test")[0] == 0)
         expect((await bot.notice("position"))["size"] == "-30", "the strategy is told")
-        for channel in ("ticker", "book", "trades"):
+        expect((await bot.call("market.stats", instrument=BTC))["funding_rate"], "a perpetual has funding")
+        expect((await bot.call("market.candles", instrument=BTC, count=1))["candles"], "and a candle")
+        expect((await bot.call("account.summary"))["keys"][0]["positions"][0]["size"] == "-30", "the summary")
+        await bot.call("account.subscribe")
+        await bot.notice("account")
+        for channel in ("ticker", "book", "trades", "stats", "candles"):
             await bot.call("market.subscribe", channel=channel, instrument=BTC)
             await bot.notice(channel)
         expect((await bot.call("market.unsubscribe", channel="book", instrument=BTC))["was_subscribed"], "it was")
@@ -69,6 +74,7 @@ async def every_method_is_as_described(binaries):
         await silent.notice("lease_ended")
         missing = {*METHODS, *DOCUMENT["x-notifications"]} - Socket.seen
         missing -= {"early_order", "early_fill"}  # they need a pool: see direct_pool.py
+        missing -= {"account.set_leverage"}  # Deribit has no leverage: see strategy_stops.py
         expect(not missing, f"described, and not tested: {missing}")
 
 
