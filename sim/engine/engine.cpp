@@ -9,7 +9,7 @@ engine::engine(exchange_options options, venue_rules rules, matching_listener& l
       rules_{std::move(rules)},
       listings_{rules_.instruments, options_},
       orders_{options_, rules_.ids == id_scope::instrument},
-      ledger_{options_, listings_.instruments()},
+      ledger_{options_, listings_},
       matching_{options_, rules_, listings_, orders_, ledger_, listener, recorder},
       entry_{options_, rules_, listings_, orders_, ledger_, matching_, recorder},
       flow_{options_, listings_, matching_} {}
@@ -66,7 +66,8 @@ std::vector<order_report> engine::open_orders() {
   std::vector<order_report> all;
   for (const order* each : orders_.all_live())
     all.push_back({each->id, each->account, each->label, listings_.at(each->on).what.shown_name(), each->connection,
-                   each->amount, each->filled});
+                   each->amount, each->filled, is_trigger(each->type) ? each->trigger_price : numeric{},
+                   each->stop_id});
   return all;
 }
 
@@ -92,6 +93,37 @@ bool engine::cancel_order(const std::string& order_id, std::string_view reason, 
   found->cancel_note = reason;
   matching_.cancel(*found, cancel_reason::by_exchange, now);
   return true;
+}
+
+bool engine::move_price(const price_move& move, base::moment now) {
+  listing* const at = listings_.find(move.instrument);
+  if (at == nullptr)
+    return false;
+  flow_.move(*at, move, now);
+  entry_.watch(now);
+  return true;
+}
+
+bool engine::set_balance(const std::string& account, const std::string& currency, numeric amount) {
+  auto* const owner = ledger_.of(account);
+  if (owner == nullptr || !owner->wallets.contains(currency))
+    return false;
+  owner->wallets[currency].balance = amount;
+  return true;
+}
+
+std::vector<position_report> engine::positions() {
+  std::vector<position_report> all;
+  for (const auto& [name, owner] : ledger_.all())
+    for (const auto* group : {&owner.positions, &owner.spot_trades})
+      for (const auto& [on, held] : *group) {
+        const listing& at = listings_.at(on);
+        all.push_back({name, at.what.name, name_of(at.what.style), at.what.settlement, held.size,
+                       average_of(at.what, held.size, held.cost), at.mark, held.realized,
+                       ledger_.profit_of(on, held, at.mark), held.fees, held.base_fees, held.funding,
+                       ledger_.figures_of(owner, on, held)});
+      }
+  return all;
 }
 
 order* engine::find_controlled(const std::string& order_id) {

@@ -41,6 +41,9 @@ public:
   [[nodiscard]] std::vector<label_report> labels_used_twice() override;
   bool fill_order(const std::string& order_id, numeric amount, base::moment now) override;
   bool cancel_order(const std::string& order_id, std::string_view reason, base::moment now) override;
+  bool move_price(const price_move& move, base::moment now) override;
+  bool set_balance(const std::string& account, const std::string& currency, numeric amount) override;
+  [[nodiscard]] std::vector<position_report> positions() override;
 
   [[nodiscard]] const exchange_options& options() const noexcept { return options_; }
 

@@ -24,4 +24,8 @@ std::string_view name_of(instrument_kind kind) {
   return "future";
 }
 
+std::string_view name_of(pay_style style) {
+  return style == pay_style::inverse ? "inverse" : style == pay_style::linear ? "linear" : "spot";
+}
+
 } // namespace cafnode::sim

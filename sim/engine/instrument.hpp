@@ -55,8 +55,9 @@ struct instrument {
   numeric max_market_amount; // zero: the venue has no limit of its own for market orders
   numeric maker_fee;
   numeric taker_fee;
-  bool buyer_pays_in_base = false; // on spot: the fee of a buy is taken from the coins that it brings
-  int leverage = 1;
+  bool buyer_pays_in_base = false;                  // on spot: the fee of a buy is taken from the coins that it brings
+  int leverage = 1;                                 // of an account that has set none
+  numeric maintenance_rate = numeric::scaled(4, 3); // of a future: the share of its value that must stay covered
   std::int64_t created_ms = 0;
   std::int64_t expires_ms = 0;
   numeric strike;               // options
@@ -81,6 +82,7 @@ struct instrument {
 };
 
 [[nodiscard]] std::string_view name_of(instrument_kind kind);
+[[nodiscard]] std::string_view name_of(pay_style style);
 
 /// The `index` of an instrument with this base coin.
 [[nodiscard]] inline std::string index_of_coin(std::string_view base) {

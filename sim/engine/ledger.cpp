@@ -45,9 +45,14 @@ ledger::booked ledger::book(account& who, std::size_t on, side direction, numeri
   if (what.style == pay_style::spot) {
     add_to(settled.balance, -multiply(signed_amount, price));
     add_to(who.wallets[what.base].balance, signed_amount);
+    auto& traded = who.spot_trades[on];
+    traded.realized += move_position(traded, what, signed_amount, price);
+    (pays_in_base ? traded.base_fees : traded.fees) += result.fee;
     return result;
   }
   auto& held = who.positions[on];
+  held.fees += result.fee;
+  floor_.at(on).open_interest += std::max(numeric{}, held.size + signed_amount) - std::max(numeric{}, held.size);
   result.profit = move_position(held, what, signed_amount, price);
   add_to(held.realized, result.profit);
   if (what.kind == instrument_kind::option)
@@ -104,7 +109,7 @@ numeric ledger::margin_for(const account& who, std::size_t on, side direction, n
   numeric opening = amount;
   if (held != who.positions.end() && (held->second.size > numeric{}) == (direction == side::sell))
     opening = std::max(numeric{}, amount - absolute(held->second.size));
-  return scale(value_of(what, opening, price), 1, what.leverage);
+  return divide(value_of(what, opening, price), leverage_of(who, on));
 }
 
 numeric ledger::profit_of(std::size_t on, const position& held, numeric mark) const {
@@ -116,11 +121,11 @@ numeric ledger::profit_of(std::size_t on, const position& held, numeric mark) co
   return (gains_when_up ? worth - held.cost : held.cost - worth).rounded(base::decimal::places);
 }
 
-numeric ledger::margin_of(std::size_t on, const position& held, numeric mark) const {
+numeric ledger::margin_of(const account& who, std::size_t on, const position& held, numeric mark) const {
   const auto& what = instruments_[on];
   if (what.kind == instrument_kind::option)
     return held.size < numeric{} ? scale(-held.size, 15, 100) : numeric{};
-  return scale(value_of(what, absolute(held.size), mark), 1, what.leverage);
+  return divide(value_of(what, absolute(held.size), mark), leverage_of(who, on));
 }
 
 numeric ledger::unrealized(const account& who, const std::string& currency, const mark_prices& marks) const {
@@ -135,7 +140,7 @@ numeric ledger::positions_margin(const account& who, const std::string& currency
   numeric sum;
   for (const auto& [on, held] : who.positions)
     if (instruments_[on].settlement == currency)
-      add_to(sum, margin_of(on, held, marks[on]));
+      add_to(sum, margin_of(who, on, held, marks[on]));
   return sum;
 }
 
@@ -151,6 +156,83 @@ numeric ledger::available(const account& who, const std::string& currency, const
   const auto mine = wallet_of(who, currency);
   const auto free = mine.balance + unrealized(who, currency, marks);
   return free - (mine.held + positions_margin(who, currency, marks));
+}
+
+funding_payment ledger::pay_funding(account& who, std::size_t on, numeric size, numeric mark, base::moment now) {
+  const auto& at = floor_.at(on);
+  const auto amount = -multiply(value_of(at.what, size, mark), at.funding_rate);
+  who.positions[on].funding += amount;
+  const auto balance = add_to(who.wallets[at.what.settlement].balance, amount);
+  const funding_payment paid{++last_payment_, on, size, mark, at.funding_rate, amount, balance, now};
+  auto& kept = payments_[who.name];
+  kept.push_back(paid);
+  if (kept.size() > options_.trades_max)
+    kept.pop_front();
+  return paid;
+}
+
+numeric ledger::leverage_of(const account& who, std::size_t on) const {
+  const auto found = who.leverages.find(on);
+  return found == who.leverages.end() ? whole(instruments_[on].leverage) : found->second;
+}
+
+bool ledger::set_leverage(account& who, std::size_t on, numeric leverage) const {
+  const auto before = leverage_of(who, on);
+  who.leverages[on] = leverage;
+  if (leverage >= before || available(who, instruments_[on].settlement, floor_.marks()) >= numeric{})
+    return true;
+  who.leverages[on] = before;
+  return false;
+}
+
+margin_figures ledger::figures_of(const account& who, std::size_t on, const position& held) const {
+  if (instruments_[on].style == pay_style::spot)
+    return {};
+  return {leverage_of(who, on), margin_of(who, on, held, floor_.at(on).mark), maintenance_of(who, on, held),
+          liquidation_price(who, on, held)};
+}
+
+numeric ledger::maintenance_of(const account& who, std::size_t on, const position& held) const {
+  const auto& at = floor_.at(on);
+  if (at.what.kind == instrument_kind::option)
+    return scale(margin_of(who, on, held, at.mark), 1, 2);
+  return multiply(value_of(at.what, absolute(held.size), at.mark), at.what.maintenance_rate);
+}
+
+numeric ledger::maintenance_margin(const account& who, const std::string& currency) const {
+  numeric sum;
+  for (const auto& [on, held] : who.positions)
+    if (instruments_[on].settlement == currency)
+      sum += maintenance_of(who, on, held);
+  return sum;
+}
+
+/// Solves for the price at which collateral and open profit together equal the maintenance margin.
+numeric ledger::liquidation_price(const account& who, std::size_t on, const position& held) const {
+  const auto& what = instruments_[on];
+  if (what.kind != instrument_kind::future || held.size.is_zero())
+    return {};
+  numeric collateral = wallet_of(who, what.settlement).balance;
+  for (const auto& [other, its] : who.positions) {
+    if (other == on || instruments_[other].settlement != what.settlement)
+      continue;
+    if (instruments_[other].kind == instrument_kind::future)
+      collateral += profit_of(other, its, floor_.at(other).mark);
+    collateral += -maintenance_of(who, other, its);
+  }
+  const auto size = multiply(held.size, what.multiplier);
+  const auto cost = held.size > numeric{} ? held.cost : -held.cost;
+  const auto covered = product(absolute(size), what.maintenance_rate, base::rounding::nearest);
+  const auto price = what.style == pay_style::inverse ? divide(size + covered, collateral + cost)
+                                                      : divide(cost - collateral, size - covered);
+  return std::max(numeric{}, price.rounded_to(what.tick, base::rounding::nearest));
+}
+
+numeric reducible(const account& who, std::size_t on, side direction) {
+  const auto held = who.positions.find(on);
+  if (held == who.positions.end())
+    return {};
+  return std::max(numeric{}, direction == side::sell ? held->second.size : -held->second.size);
 }
 
 wallet wallet_of(const account& who, const std::string& currency) {

@@ -1,8 +1,11 @@
 #pragma once
 
+#include "sim/engine/listing.hpp"
+#include "sim/engine/market_control.hpp"
 #include "sim/engine/options.hpp"
 #include "sim/engine/order.hpp"
 
+#include <deque>
 #include <map>
 #include <string>
 #include <vector>
@@ -14,6 +17,22 @@ struct position {
   numeric size;
   numeric cost{}; // unrounded, never negative
   numeric realized;
+  numeric fees{};
+  numeric base_fees{}; // of spot buys that pay in the base coin
+  numeric funding{};   // received
+};
+
+struct funding_payment {
+  std::uint64_t id = 0; // rises over all accounts
+  std::size_t on = 0;
+  numeric size; // of the position
+  numeric mark;
+  numeric rate;
+  numeric amount;  // received
+  numeric balance; // afterwards
+  base::moment at;
+
+  [[nodiscard]] std::int64_t at_ms() const { return base::to_unix_ms(at.wall); }
 };
 
 struct wallet {
@@ -27,6 +46,9 @@ struct account {
   std::int64_t user_id = 0;
   std::map<std::string, wallet> wallets;
   std::map<std::size_t, position> positions;
+  std::map<std::size_t, position> spot_trades{}; // what they add up to; the coins are in the wallets
+  std::map<std::size_t, numeric> leverages{};
+  bool has_used_stops = false;
 };
 
 /// The price each instrument is valued at, by its index.
@@ -35,8 +57,8 @@ using mark_prices = std::vector<numeric>;
 /// The accounts' money and positions. Accounts come into being when first asked for.
 class ledger {
 public:
-  ledger(const exchange_options& options, const std::vector<instrument>& instruments)
-      : options_{options}, instruments_{instruments} {}
+  ledger(const exchange_options& options, listings& floor)
+      : options_{options}, floor_{floor}, instruments_{floor.instruments()} {}
 
   /// Null when there are too many accounts already.
   [[nodiscard]] account* of(const std::string& name);
@@ -51,13 +73,28 @@ public:
   /// Books one side of a trade.
   booked book(account& who, std::size_t on, side direction, numeric amount, numeric price, bool maker);
 
+  /// Books the funding of a position of `size` at the instrument's rate.
+  funding_payment pay_funding(account& who, std::size_t on, numeric size, numeric mark, base::moment now);
+
+  /// The latest `trades_max`, oldest first.
+  [[nodiscard]] const std::deque<funding_payment>& funding_of(const std::string& name) { return payments_[name]; }
+
+  [[nodiscard]] numeric leverage_of(const account& who, std::size_t on) const;
+
+  /// False, and nothing changes, if the position would need more margin than is free. Open orders keep what they hold.
+  bool set_leverage(account& who, std::size_t on, numeric leverage) const;
+
+  /// Under cross margin within the settlement currency, while the other positions stay at their marks.
+  [[nodiscard]] margin_figures figures_of(const account& who, std::size_t on, const position& held) const;
+  [[nodiscard]] numeric maintenance_margin(const account& who, const std::string& currency) const;
+
   /// The currency that holds margin for such an order, and how much a new order needs.
   [[nodiscard]] const std::string& margin_currency(std::size_t on, side direction) const;
   [[nodiscard]] numeric margin_for(const account& who, std::size_t on, side direction, numeric amount,
                                    numeric price) const;
 
   [[nodiscard]] numeric profit_of(std::size_t on, const position& held, numeric mark) const;
-  [[nodiscard]] numeric margin_of(std::size_t on, const position& held, numeric mark) const;
+  [[nodiscard]] numeric margin_of(const account& who, std::size_t on, const position& held, numeric mark) const;
 
   /// Sums over an account's positions settled in `currency`.
   [[nodiscard]] numeric unrealized(const account& who, const std::string& currency, const mark_prices& marks) const;
@@ -67,15 +104,23 @@ public:
   [[nodiscard]] numeric available(const account& who, const std::string& currency, const mark_prices& marks) const;
 
 private:
+  [[nodiscard]] numeric maintenance_of(const account& who, std::size_t on, const position& held) const;
+  [[nodiscard]] numeric liquidation_price(const account& who, std::size_t on, const position& held) const;
   numeric fee_of(const instrument& on, numeric amount, numeric price, bool maker) const;
   numeric move_position(position& held, const instrument& on, numeric change, numeric price) const;
 
   exchange_options options_;
+  listings& floor_;
   const std::vector<instrument>& instruments_;
   std::map<std::string, account> accounts_;
+  std::map<std::string, std::deque<funding_payment>> payments_;
+  std::uint64_t last_payment_ = 0;
 };
 
 /// The wallet of a currency; an empty one when the account has none.
 [[nodiscard]] wallet wallet_of(const account& who, const std::string& currency);
+
+/// How much an order of this side can trade before it opens a position.
+[[nodiscard]] numeric reducible(const account& who, std::size_t on, side direction);
 
 } // namespace cafnode::sim

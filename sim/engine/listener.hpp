@@ -22,7 +22,7 @@ public:
   virtual void on_user_trade(const user_trade& made) = 0;
 };
 
-enum class order_event : std::uint8_t { placed, triggered, edited, cancelled };
+enum class order_event : std::uint8_t { placed, triggered, edited, cancelled, failed };
 
 /// What the audit log hears of the engine; sim/host/order_audit.hpp implements it for every venue.
 class order_recorder {

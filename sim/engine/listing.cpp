@@ -36,6 +36,31 @@ numeric listing::highest_price(std::int64_t band_permille) const {
   return ceil_to(scale(mark, 1'000 + band_permille, 1'000), what.tick);
 }
 
+numeric listing::price_of(trigger_source source) const {
+  if (source == trigger_source::last_price)
+    return last.is_zero() ? first_mark : last;
+  return source == trigger_source::mark_price ? mark : index;
+}
+
+std::vector<candle> listing::candles_of(std::int64_t span_ms, std::int64_t from_ms, std::int64_t to_ms) const {
+  std::vector<candle> bars;
+  for (const auto& minute : candles) {
+    const auto start = minute.start_ms - minute.start_ms % span_ms;
+    if (start < from_ms || start > to_ms)
+      continue;
+    if (bars.empty() || bars.back().start_ms != start)
+      bars.push_back({start, minute.open, minute.high, minute.low, {}, {}, {}});
+    auto& bar = bars.back();
+    bar.high = std::max(bar.high, minute.high);
+    bar.low = std::min(bar.low, minute.low);
+    bar.close = minute.close;
+    bar.volume += minute.volume;
+    bar.cost += minute.cost;
+    bar.trades += minute.trades;
+  }
+  return bars;
+}
+
 void listing::record(const trade& made) {
   trades.add(made);
   const auto start = made.at_ms - made.at_ms % minute_ms;
@@ -50,6 +75,7 @@ void listing::record(const trade& made) {
   const auto [coins, cost] = sizes_of(what, made);
   bar.volume += coins;
   bar.cost += cost;
+  ++bar.trades;
   last = made.price;
   ++changes;
 }
@@ -59,6 +85,8 @@ listings::listings(std::vector<instrument> instruments, const exchange_options& 
   for (std::size_t i = 0; i < instruments_.size(); ++i) {
     all_.push_back(std::make_unique<listing>(instruments_[i], i, options.tape_max));
     by_name_.emplace(instruments_[i].name, i);
+    if (instruments_[i].style != pay_style::spot && !instruments_[i].is_spread())
+      all_.back()->open_interest = instruments_[i].max_amount; // what the others hold
   }
 }
 

@@ -12,7 +12,7 @@
 
 namespace cafnode::sim {
 
-/// One minute of trades.
+/// The trades of a span of time.
 struct candle {
   std::int64_t start_ms = 0;
   numeric open;
@@ -21,6 +21,7 @@ struct candle {
   numeric close;
   numeric volume; // in base coin
   numeric cost;   // in the quote currency
+  std::int64_t trades = 0;
 };
 
 /// One instrument with everything that moves: its book, prices, trades and statistics.
@@ -39,12 +40,18 @@ struct listing {
   std::uint64_t trade_seq = 0;
   std::uint64_t change_id = 0; // of the book's latest change; drawn from a counter that all books share
   std::uint64_t changes = 0;   // of anything that a ticker shows
-  numeric open_interest;
+  numeric open_interest;       // in units of an order's amount
+  numeric funding_rate = numeric::scaled(1, 4); // what a long position of a perpetual pays each time
   tape trades;
-  std::deque<candle> candles; // oldest first
+  std::deque<candle> candles; // of a minute each, oldest first
 
   [[nodiscard]] numeric lowest_price(std::int64_t band_permille) const;
   [[nodiscard]] numeric highest_price(std::int64_t band_permille) const;
+
+  [[nodiscard]] numeric price_of(trigger_source source) const;
+
+  /// The candles of `span_ms` that start within the two times, oldest first. A span without trades has none.
+  [[nodiscard]] std::vector<candle> candles_of(std::int64_t span_ms, std::int64_t from_ms, std::int64_t to_ms) const;
 
   /// Adds a trade to the tape and the statistics.
   void record(const trade& made);

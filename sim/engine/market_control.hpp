@@ -4,6 +4,7 @@
 #include "sim/engine/number.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,6 +20,44 @@ struct order_report {
   std::uint64_t connection = 0;
   numeric amount;
   numeric filled;
+  numeric trigger_price{}; // of a stop that waits
+  std::string stop_id{};   // of the stop that made it
+};
+
+/// What a position ties up, in its settlement currency.
+struct margin_figures {
+  numeric leverage{};
+  numeric initial{};
+  numeric maintenance{};
+  numeric liquidation_price{}; // zero: no price would liquidate it
+};
+
+/// What one account has made of one instrument. Profits are before fees and funding.
+struct position_report {
+  std::string account;
+  std::string instrument;
+  std::string_view style; // linear, inverse or spot
+  std::string currency;
+  numeric size;
+  numeric entry_price;
+  numeric mark_price;
+  numeric realized_profit;
+  numeric open_profit;
+  numeric fees;      // paid
+  numeric base_fees; // paid in the base coin, on spot
+  numeric funding;   // received
+  margin_figures margin;
+};
+
+/// A move of one instrument's market. What has no value stays as it is.
+struct price_move {
+  std::string instrument{};
+  std::optional<numeric> mark{}; // these two then stand still
+  std::optional<numeric> index{};
+  std::optional<numeric> last{};
+  std::optional<numeric> funding_rate{};
+  numeric liquidity{};   // rests on each side of the mark until the next move
+  bool releases = false; // mark and index follow the market again
 };
 
 struct label_report {
@@ -41,6 +80,15 @@ public:
   /// is no such open order. `order_id` may be written ID@SYMBOL, and must be if two open orders have the id.
   virtual bool fill_order(const std::string& order_id, numeric amount, base::moment now) = 0;
   virtual bool cancel_order(const std::string& order_id, std::string_view reason, base::moment now) = 0;
+
+  /// Fires the stops that the move reaches. False: there is no such instrument.
+  virtual bool move_price(const price_move& move, base::moment now) = 0;
+
+  /// False: there is no such currency, or no room for the account.
+  virtual bool set_balance(const std::string& account, const std::string& currency, numeric amount) = 0;
+
+  /// Every instrument that an account has traded.
+  [[nodiscard]] virtual std::vector<position_report> positions() = 0;
 };
 
 } // namespace cafnode::sim

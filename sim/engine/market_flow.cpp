@@ -1,6 +1,7 @@
 #include "sim/engine/market_flow.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::sim {
 
@@ -51,6 +52,44 @@ void market_flow::step(base::moment now) {
   }
 }
 
+void market_flow::move(listing& at, const price_move& asked, base::moment now) {
+  auto& mine = quotes_[at.number];
+  for (const auto& each : std::exchange(mine.liquidity, {}))
+    engine_.cancel(*each, cancel_reason::none, now);
+  if (asked.releases)
+    mine.mark = mine.index = std::nullopt;
+  if (asked.mark || asked.index) {
+    mine.mark = asked.mark.value_or(at.mark);
+    mine.index = asked.index.value_or(at.index);
+  }
+  at.funding_rate = asked.funding_rate.value_or(at.funding_rate);
+  price(at);
+  ++at.changes;
+  if (options_.market_tick_ms > 0 && !at.what.is_spread())
+    requote(at, now);
+  const auto tick = at.what.tick_at(at.mark);
+  add_liquidity(at, side::buy, floor_to(at.mark, tick) - tick, asked.liquidity, now);
+  add_liquidity(at, side::sell, floor_to(at.mark, tick) + tick, asked.liquidity, now);
+  if (asked.last)
+    engine_.print_trade(at, *asked.last, now);
+}
+
+/// `amount` is what rests after the orders that the price has passed are filled.
+void market_flow::add_liquidity(listing& at, side of, numeric price, numeric amount, base::moment now) {
+  if (amount.is_zero() || price <= numeric{})
+    return;
+  auto made = std::make_unique<order>();
+  made->key = engine_.next_key();
+  made->on = at.number;
+  made->direction = of;
+  made->price = price;
+  made->amount = numeric::most();
+  engine_.take(*made, price, now);
+  made->amount = made->filled + ceil_to(amount, at.what.amount_step);
+  engine_.rest(*made);
+  quotes_[at.number].liquidity.push_back(std::move(made));
+}
+
 void market_flow::tick(base::moment now) {
   walk();
   for (auto& each : floor_.all()) {
@@ -74,6 +113,7 @@ void market_flow::price(listing& at) const {
   at.index = at.what.index.starts_with("btc") ? btc_
              : at.what.index == "pepe"        ? product(eth_, pepe_per_eth_price, base::rounding::nearest)
                                               : eth_;
+  at.index = quotes_[at.number].index.value_or(at.index);
   at.mark = scale(at.index, (at.what.is_spread() ? 0 : 1'000'000) + at.what.basis_ppm, 1'000'000);
   if (at.what.kind == instrument_kind::option) {
     const auto inside = at.what.call ? at.index - at.what.strike : at.what.strike - at.index;
@@ -81,6 +121,7 @@ void market_flow::price(listing& at) const {
     const auto time_value = std::max(numeric::scaled(2, 3), numeric::scaled(3, 2) - scale(distance, 1, 4));
     at.mark = std::max(numeric{}, divide(inside, at.index)) + time_value;
   }
+  at.mark = quotes_[at.number].mark.value_or(at.mark);
   if (at.first_mark.is_zero())
     at.first_mark = at.mark;
   if (at.mark != before)

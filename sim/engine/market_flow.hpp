@@ -20,10 +20,16 @@ public:
   /// Does every tick that has come due, at most 50 per call: after a long pause the market does not race to catch up.
   void step(base::moment now);
 
+  /// Draws no chance in a still market.
+  void move(listing& at, const price_move& asked, base::moment now);
+
 private:
   struct quotes {
     std::map<numeric, std::unique_ptr<order>> bids;
     std::map<numeric, std::unique_ptr<order>> asks;
+    std::vector<std::unique_ptr<order>> liquidity; // these three are set by `move`
+    std::optional<numeric> mark;
+    std::optional<numeric> index;
   };
 
   void tick(base::moment now);
@@ -32,6 +38,7 @@ private:
   void requote(listing& at, base::moment now);
   void drop_stale(std::map<numeric, std::unique_ptr<order>>& mine, numeric low, numeric high, base::moment now);
   void quote(listing& at, side of, numeric price, base::moment now);
+  void add_liquidity(listing& at, side of, numeric price, numeric amount, base::moment now);
   void send_taker(listing& at, base::moment now);
   numeric size_for(const listing& at);
 

@@ -75,6 +75,10 @@ void matching::fill_resting(order& maker, numeric amount, base::moment now) {
   fill(nobody, maker, std::min(amount, maker.left()), now);
 }
 
+void matching::print_trade(listing& at, numeric price, base::moment now) {
+  listener_.on_trade(make_trade(at, price < at.last ? side::sell : side::buy, at.what.min_amount, price, now));
+}
+
 user_trade matching::liquidate(const std::string& account, std::size_t on, base::moment now) {
   auto& at = floor_.at(on);
   auto& owner = *accounts_.of(account);
@@ -144,6 +148,12 @@ std::string matching::next_trade_id(const instrument& on) {
 }
 
 void matching::fill(order& taker, order& maker, numeric amount, base::moment now) {
+  // A stop may have closed the position while this order rested.
+  if (maker.reduce_only && accounts_.of(maker.account)->has_used_stops) {
+    amount = std::min(amount, reducible(*accounts_.of(maker.account), maker.on, maker.direction));
+    if (amount.is_zero())
+      return cancel(maker, cancel_reason::reduce_only, now);
+  }
   auto& at = floor_.at(maker.on);
   const auto price = maker.price;
   at.book.reduce(maker, amount);

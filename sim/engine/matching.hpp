@@ -31,6 +31,9 @@ public:
   void cancel(order& closing, cancel_reason reason, base::moment now, bool in_book = true);
   /// Trades `amount` of a resting order with nobody in particular.
   void fill_resting(order& maker, numeric amount, base::moment now);
+  /// A public trade of the least amount, outside the book.
+  void print_trade(listing& at, numeric price, base::moment now);
+
   /// Closes a position at the mark price, by an order of the exchange's that never rests. The recorder is not told.
   user_trade liquidate(const std::string& account, std::size_t on, base::moment now);
 

@@ -36,6 +36,7 @@ struct exchange_options {
   self_trade_mode self_trades = self_trade_mode::reject_taker;
   std::int64_t price_band_permille = 15; // around the mark
   std::size_t open_orders_max = 10'000;  // an account
+  std::size_t stops_max = 10'000;        // an account
   std::size_t label_max = 64;
 
   // Memory.

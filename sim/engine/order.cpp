@@ -50,6 +50,10 @@ std::string_view name_of(order_state value) {
     return "cancelled";
   case order_state::untriggered:
     return "untriggered";
+  case order_state::triggered:
+    return "triggered";
+  case order_state::rejected:
+    return "rejected";
   }
   return "open";
 }
@@ -76,6 +80,10 @@ numeric average_of(const instrument& on, numeric amount, numeric cost) {
   const auto size = absolute(multiply(amount, on.multiplier));
   const auto average = on.style == pay_style::inverse ? quotient(size, absolute(cost), base::rounding::toward_zero)
                                                       : quotient(cost, size, base::rounding::toward_zero);
+  // The cost of an inverse fill is rounded, so dividing by it can miss the price that it came from.
+  if (const auto price = average.rounded_to(on.tick, base::rounding::nearest);
+      on.style == pay_style::inverse && cost_of(on, absolute(amount), price) == absolute(cost))
+    return price;
   return on.tick.ends_within(base::decimal::places) ? average.rounded(base::decimal::places) : average;
 }
 

@@ -18,7 +18,8 @@ enum class self_match : std::uint8_t { usual, cancel_maker, cancel_taker, cancel
 enum class side : std::uint8_t { buy, sell };
 enum class order_type : std::uint8_t { limit, market, market_limit, stop_limit, stop_market, take_limit, take_market };
 enum class time_in_force : std::uint8_t { good_til_cancelled, good_til_day, fill_or_kill, immediate_or_cancel };
-enum class order_state : std::uint8_t { open, filled, cancelled, untriggered };
+/// A stop waits as `untriggered`. It ends as `cancelled`, as `triggered`, or as `rejected` if its order is refused.
+enum class order_state : std::uint8_t { open, filled, cancelled, untriggered, triggered, rejected };
 enum class trigger_source : std::uint8_t { index_price, mark_price, last_price };
 
 [[nodiscard]] constexpr side opposite(side of) {
@@ -38,6 +39,21 @@ enum class trigger_source : std::uint8_t { index_price, mark_price, last_price }
 
 [[nodiscard]] constexpr bool is_trigger(order_type type) {
   return type >= order_type::stop_limit;
+}
+
+[[nodiscard]] constexpr bool is_stop_loss(order_type type) {
+  return type == order_type::stop_limit || type == order_type::stop_market;
+}
+
+[[nodiscard]] constexpr order_type stop_type(bool stops_loss, bool has_price) {
+  if (stops_loss)
+    return has_price ? order_type::stop_limit : order_type::stop_market;
+  return has_price ? order_type::take_limit : order_type::take_market;
+}
+
+/// A buying stop-loss and a selling take-profit fire at or above their trigger; the other two at or below.
+[[nodiscard]] constexpr bool is_reached(order_type type, side direction, numeric trigger_price, numeric price) {
+  return is_stop_loss(type) == (direction == side::buy) ? price >= trigger_price : price <= trigger_price;
 }
 
 /// One order. Accounts' orders live in the order store for as long as they are remembered; the market's own (account
@@ -71,7 +87,9 @@ struct order {
   bool is_liquidation = false; // the exchange has placed it, to close a position
   numeric trigger_price;
   trigger_source trigger = trigger_source::last_price;
-  bool triggered = false;
+  std::string stop_id;  // of the stop that made this order
+  std::string fired_id; // of the order that this stop made
+  check_result failure; // why this stop's order was refused
   std::int64_t created_ms = 0;
   std::int64_t updated_ms = 0;
   base::time_point created_at{};

@@ -32,9 +32,11 @@ bool order_entry::is_late(const order_request& asked, base::moment now) {
 }
 
 bool order_entry::is_label_taken(const order_request& asked, base::moment now) const {
-  if (rules_.labels == label_reuse::always)
+  if (rules_.labels == label_reuse::always || !asked.stop_id.empty())
     return false;
   return std::ranges::any_of(orders_.with_label(asked.account, asked.label), [&](const order* each) {
+    if (is_trigger(each->type) != is_trigger(asked.type)) // stops have labels of their own
+      return false;
     return rules_.labels == label_reuse::once_closed ? each->is_live() : orders_.is_remembered(*each, now);
   });
 }
@@ -54,25 +56,42 @@ check_result order_entry::check_shape(const order_request& asked) const {
     return refusal{refusal_kind::amount_too_low};
   if (asked.amount > what.max_amount)
     return refusal{refusal_kind::amount_too_high, what.max_amount};
-  const bool market = asked.type == order_type::market || asked.type == order_type::market_limit;
+  const bool market = !has_limit(asked.type);
   if (market && !what.max_market_amount.is_zero() && asked.amount > what.max_market_amount)
     return refusal{refusal_kind::amount_too_high, what.max_market_amount};
   if (asked.post_only &&
       (market || asked.tif == time_in_force::fill_or_kill || asked.tif == time_in_force::immediate_or_cancel))
     return refusal{refusal_kind::post_only_not_allowed};
-  if (is_trigger(asked.type) && (asked.trigger_price <= numeric{}))
-    return refusal{refusal_kind::invalid_trigger_price};
+  if (auto why = check_trigger(asked))
+    return why;
   if (!has_limit(asked.type))
     return {};
   if (asked.price <= numeric{} && !what.is_spread())
     return refusal{refusal_kind::price_not_positive};
   if (!asked.price.is_multiple_of(what.tick_at(asked.price)))
     return refusal{refusal_kind::price_off_tick};
-  return check_band(*asked.at, asked.direction, asked.price);
+  return is_trigger(asked.type) ? check_result{} : check_band(*asked.at, asked.direction, asked.price);
+}
+
+check_result order_entry::check_trigger(const order_request& asked) {
+  if (!is_trigger(asked.type))
+    return {};
+  if (asked.trigger_price <= numeric{})
+    return refusal{refusal_kind::invalid_trigger_price};
+  if (!asked.trigger_price.is_multiple_of(asked.at->what.tick_at(asked.trigger_price)))
+    return refusal{refusal_kind::trigger_off_tick};
+  const auto price = asked.at->price_of(asked.trigger);
+  if (!is_reached(asked.type, asked.direction, asked.trigger_price, price))
+    return {};
+  const bool waits_for_rise = is_stop_loss(asked.type) == (asked.direction == side::buy);
+  return refusal{waits_for_rise ? refusal_kind::trigger_too_low : refusal_kind::trigger_too_high, price};
 }
 
 check_result order_entry::check_limits(const order_request& asked) {
-  if (orders_.live_count(asked.account) < options_.open_orders_max)
+  if (const auto most = static_cast<std::int64_t>(options_.stops_max);
+      is_trigger(asked.type) && orders_.stop_count(asked.account) >= most)
+    return refusal{refusal_kind::too_many_stops, whole(most)};
+  if (!asked.stop_id.empty() || orders_.live_count(asked.account) < options_.open_orders_max)
     return {};
   return refusal{refusal_kind::too_many_orders,
                  whole(static_cast<std::int64_t>(options_.open_orders_max)),
@@ -82,15 +101,12 @@ check_result order_entry::check_limits(const order_request& asked) {
 
 /// A reduce-only order never opens: it is cut to the position, and refused when there is none to reduce.
 check_result order_entry::check_reduce_only(order_request& asked) {
-  if (!asked.reduce_only)
+  if (!asked.reduce_only || is_trigger(asked.type))
     return {};
-  const auto& positions = accounts_.of(asked.account)->positions;
-  const auto held = positions.find(asked.at->number);
-  const bool reduces = held != positions.end() && !held->second.size.is_zero() &&
-                       (held->second.size > numeric{}) == (asked.direction == side::sell);
-  if (!reduces)
+  const auto room = reducible(*accounts_.of(asked.account), asked.at->number, asked.direction);
+  if (room.is_zero())
     return refusal{refusal_kind::nothing_to_reduce};
-  asked.amount = std::min(asked.amount, absolute(held->second.size));
+  asked.amount = std::min(asked.amount, room);
   return {};
 }
 

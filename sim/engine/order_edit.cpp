@@ -8,17 +8,12 @@ namespace {
 
 /// The order as it would be after the edit.
 order_request wish_of(const order& changing, const edit_request& asked, listing& at) {
-  order_request wish;
-  wish.account = changing.account;
-  wish.connection = changing.connection;
-  wish.at = &at;
-  wish.direction = changing.direction;
-  wish.type = changing.type;
-  wish.tif = changing.tif;
+  order_request wish = terms_of(changing, at);
+  wish.type = asked.type.value_or(changing.type);
   wish.amount = asked.amount.value_or(changing.amount);
   wish.price = asked.price.value_or(changing.price);
-  wish.trigger_price = changing.trigger_price;
-  wish.label = changing.label;
+  wish.trigger_price = asked.trigger_price.value_or(changing.trigger_price);
+  wish.trigger = asked.trigger.value_or(changing.trigger);
   wish.post_only = asked.post_only.value_or(changing.post_only);
   wish.reject_post_only = asked.reject_post_only.value_or(changing.reject_post_only);
   wish.reduce_only = asked.reduce_only.value_or(changing.reduce_only);
@@ -44,6 +39,9 @@ order_result order_entry::edit(order& changing, const edit_request& asked, base:
   changing.post_only = wish.post_only;
   changing.reject_post_only = wish.reject_post_only;
   changing.reduce_only = wish.reduce_only;
+  changing.type = wish.type;
+  changing.trigger_price = wish.trigger_price;
+  changing.trigger = wish.trigger;
   changing.replaced = true;
   changing.updated_ms = base::to_unix_ms(now.wall);
   ++changing.edits;
@@ -63,6 +61,8 @@ check_result order_entry::refuse_edit(const order& changing, order_request& wish
     return refusal{refusal_kind::order_closed};
   if (is_late(wish, now))
     return refusal{refusal_kind::deadline_passed};
+  if (!is_trigger(changing.type) && (wish.trigger_price != changing.trigger_price || wish.trigger != changing.trigger))
+    return refusal{changing.stop_id.empty() ? refusal_kind::invalid_trigger_price : refusal_kind::stop_has_fired};
   if (auto why = check_shape(wish))
     return why;
   if (wish.amount <= changing.filled)

@@ -4,6 +4,28 @@
 
 namespace cafnode::sim {
 
+order_request terms_of(const order& placed, listing& at) {
+  order_request terms;
+  terms.at = &at;
+  terms.account = placed.account;
+  terms.connection = placed.connection;
+  terms.direction = placed.direction;
+  terms.type = placed.type;
+  terms.tif = placed.tif;
+  terms.amount = placed.amount;
+  terms.price = placed.price;
+  terms.trigger_price = placed.trigger_price;
+  terms.trigger = placed.trigger;
+  terms.label = placed.label;
+  terms.post_only = placed.post_only;
+  terms.reject_post_only = placed.reject_post_only;
+  terms.reduce_only = placed.reduce_only;
+  terms.mmp = placed.mmp;
+  terms.on_self_match = placed.on_self_match;
+  terms.stop_id = placed.stop_id;
+  return terms;
+}
+
 order_entry::order_entry(const exchange_options& options, const venue_rules& rules, listings& floor,
                          order_store& orders, ledger& accounts, matching& engine, order_recorder& recorder)
     : options_{options},
@@ -34,6 +56,13 @@ order_result order_entry::place(order_request asked, base::moment now) {
     recorder_.on_refusal(asked, *why);
     return base::failure{std::move(*why)};
   }
+  const auto before = engine_.user_trades_made(asked.account);
+  auto& placed = create(asked, now);
+  work(placed, now);
+  return order_outcome{&placed, trades_since(before, placed)};
+}
+
+order& order_entry::create(const order_request& asked, base::moment now) {
   order created;
   created.key = engine_.next_key();
   created.account = asked.account;
@@ -52,21 +81,20 @@ order_result order_entry::place(order_request asked, base::moment now) {
   created.on_self_match = asked.on_self_match;
   created.trigger_price = asked.trigger_price;
   created.trigger = asked.trigger;
+  created.stop_id = asked.stop_id;
   created.created_ms = created.updated_ms = base::to_unix_ms(now.wall);
   created.created_at = now.steady;
   created.id = asked.id;
   if (created.id.empty())
     created.id = is_trigger(asked.type) ? engine_.next_trigger_id(asked.at->what, created)
                                         : engine_.next_order_id(asked.at->what);
-  const auto before = engine_.user_trades_made(asked.account);
-  auto& placed = orders_.add(std::move(created));
-  work(placed, now);
-  return order_outcome{&placed, trades_since(before, placed)};
+  return orders_.add(std::move(created));
 }
 
 void order_entry::work(order& placed, base::moment now) {
   auto& at = floor_.at(placed.on);
-  if (is_trigger(placed.type) && !placed.triggered) {
+  if (is_trigger(placed.type)) {
+    accounts_.of(placed.account)->has_used_stops = true;
     placed.state = order_state::untriggered;
     engine_.announce(order_event::placed, placed);
     return;
@@ -74,8 +102,8 @@ void order_entry::work(order& placed, base::moment now) {
   if (!placed.reduce_only)
     engine_.hold_margin(placed, accounts_.margin_for(*accounts_.of(placed.account), placed.on, placed.direction,
                                                      placed.left(), placed.price));
-  if (!placed.triggered)
-    engine_.announce(order_event::placed, placed);
+
+  engine_.announce(order_event::placed, placed);
   if (rules_.cancels_crossing_post_only && placed.post_only &&
       at.book.first_against(placed.direction, placed.price) != nullptr)
     return engine_.cancel(placed, cancel_reason::post_only, now, false);
@@ -86,8 +114,7 @@ void order_entry::work(order& placed, base::moment now) {
   engine_.take(placed, placed.price, now);
   if (placed.state != order_state::open)
     return;
-  const bool market = placed.type == order_type::market || placed.type == order_type::stop_market ||
-                      placed.type == order_type::take_market;
+  const bool market = placed.type == order_type::market;
   if (placed.type == order_type::market_limit && !placed.filled.is_zero()) {
     placed.original_type = "market_limit";
     placed.type = order_type::limit;
@@ -101,34 +128,53 @@ void order_entry::work(order& placed, base::moment now) {
 void order_entry::watch(base::moment now) {
   const auto today = std::chrono::floor<std::chrono::days>(now.wall) + std::chrono::hours{8};
   const auto day_end = base::to_unix_ms(today <= now.wall ? today : today - std::chrono::days{1});
-  for (order* each : orders_.waiting()) {
-    if (each->tif == time_in_force::good_til_day && each->created_ms < day_end)
+  // By id: an order that fires may end others of the list, and the store may forget those.
+  std::vector<std::pair<std::string, std::size_t>> due;
+  const auto has_lapsed = [day_end](const order& one) {
+    return one.tif == time_in_force::good_til_day && one.created_ms < day_end;
+  };
+  for (const order* each : orders_.waiting())
+    if (has_lapsed(*each) ||
+        (each->state == order_state::untriggered &&
+         is_reached(each->type, each->direction, each->trigger_price, floor_.at(each->on).price_of(each->trigger))))
+      due.emplace_back(each->id, each->on);
+  for (const auto& [id, on] : due) {
+    order* const each = orders_.find(id, on);
+    if (each == nullptr || !each->is_live())
+      continue;
+    if (has_lapsed(*each))
       engine_.cancel(*each, cancel_reason::day_ended, now);
-    else if (each->state == order_state::untriggered)
-      set_off(*each, now);
+    else
+      fire(*each, now);
   }
 }
 
-void order_entry::set_off(order& waiting, base::moment now) {
-  const auto& at = floor_.at(waiting.on);
-  const auto price = waiting.trigger == trigger_source::index_price  ? at.index
-                     : waiting.trigger == trigger_source::mark_price ? at.mark
-                                                                     : at.last;
-  const bool stop = waiting.type == order_type::stop_limit || waiting.type == order_type::stop_market;
-  const bool waits_for_rise = stop == (waiting.direction == side::buy);
-  if (price.is_zero() || (waits_for_rise ? price < waiting.trigger_price : price > waiting.trigger_price))
-    return;
-  orders_.about_to_change(waiting, now);
-  waiting.triggered = true;
-  waiting.state = order_state::open;
-  waiting.updated_ms = base::to_unix_ms(now.wall);
-  if (!has_limit(waiting.type))
-    waiting.price = waiting.direction == side::buy ? at.highest_price(options_.price_band_permille)
-                                                   : at.lowest_price(options_.price_band_permille);
-  engine_.announce(order_event::triggered, waiting);
-  const bool own = options_.self_trades == self_trade_mode::reject_taker &&
-                   at.book.meets_own(waiting.direction, waiting.price, waiting.left(), waiting.account);
-  own ? engine_.cancel(waiting, cancel_reason::self_trade, now, false) : work(waiting, now);
+/// The order of a stop passes the checks of any new order, only now.
+void order_entry::fire(order& stop, base::moment now) {
+  auto asked = terms_of(stop, floor_.at(stop.on));
+  asked.type = has_limit(stop.type) ? order_type::limit : order_type::market;
+  asked.stop_id = stop.id;
+  orders_.about_to_change(stop, now);
+  stop.updated_ms = base::to_unix_ms(now.wall);
+  stop.failure = check(asked, now);
+  if (stop.failure) {
+    stop.state = order_state::rejected;
+    engine_.announce(order_event::failed, stop);
+    return orders_.retire(stop, now);
+  }
+  stop.state = order_state::triggered;
+  stop.fired_id = asked.id = rules_.stops_keep_id ? stop.id : engine_.next_order_id(asked.at->what);
+  engine_.announce(order_event::triggered, stop);
+  if (!rules_.stops_keep_id) {
+    orders_.retire(stop, now);
+    return work(create(asked, now), now);
+  }
+  stop.state = order_state::open;
+  stop.stop_id = stop.id;
+  stop.type = asked.type;
+  stop.price = asked.price;
+  stop.amount = asked.amount;
+  work(stop, now);
 }
 
 std::vector<user_trade> order_entry::trades_since(std::uint64_t before, const order& taker) {

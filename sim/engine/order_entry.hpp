@@ -28,7 +28,8 @@ struct order_request {
   bool mmp = false;
   self_match on_self_match = self_match::usual;
   std::optional<std::int64_t> valid_until_ms;
-  std::string id; // reserved before; empty: the next one
+  std::string id;      // reserved before; empty: the next one
+  std::string stop_id; // set by the engine when a stop fires
 };
 
 /// What a client asks for with edit; what is not given stays.
@@ -39,7 +40,13 @@ struct edit_request {
   std::optional<bool> reject_post_only;
   std::optional<bool> reduce_only;
   std::optional<std::int64_t> valid_until_ms;
+  std::optional<numeric> trigger_price{}; // these three only of a stop
+  std::optional<trigger_source> trigger{};
+  std::optional<order_type> type{};
 };
+
+/// The request that would place this order as it is now.
+[[nodiscard]] order_request terms_of(const order& placed, listing& at);
 
 /// An order as its call left it, with the trades that the call made.
 struct order_outcome {
@@ -73,6 +80,7 @@ private:
   [[nodiscard]] bool meets_own(const order_request& asked) const;
   [[nodiscard]] std::vector<user_trade> trades_since(std::uint64_t before, const order& taker);
   check_result check_shape(const order_request& asked) const;
+  [[nodiscard]] static check_result check_trigger(const order_request& asked);
   check_result check_limits(const order_request& asked);
   check_result check_reduce_only(order_request& asked);
   check_result check_band(const listing& at, side direction, numeric price) const;
@@ -80,7 +88,8 @@ private:
   check_result slide_post_only(const listing& at, side direction, numeric& price, bool reject) const;
   void work(order& placed, base::moment now);
   void requeue(order& changing, numeric amount, numeric price, base::moment now);
-  void set_off(order& waiting, base::moment now);
+  order& create(const order_request& asked, base::moment now);
+  void fire(order& stop, base::moment now);
 
   exchange_options options_;
   const venue_rules& rules_;

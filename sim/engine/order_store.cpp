@@ -29,7 +29,7 @@ order& order_store::add(order created) {
     waiting_.emplace(placed.key, &placed);
   if (!placed.label.empty()) {
     mine.labels[placed.label].push_back(&placed);
-    if (mine.label_uses.size() < options_.labels_max)
+    if (placed.stop_id.empty() && mine.label_uses.size() < options_.labels_max)
       ++mine.label_uses[placed.label];
   }
   return placed;
@@ -64,6 +64,13 @@ std::vector<order*> order_store::live_of_connection(std::uint64_t connection) {
 std::size_t order_store::live_count(const std::string& account) const {
   const auto found = accounts_.find(account);
   return found == accounts_.end() ? 0 : found->second.live.size();
+}
+
+std::int64_t order_store::stop_count(const std::string& account, std::optional<std::size_t> on) const {
+  return std::ranges::count_if(waiting_, [&](const auto& each) {
+    const order& one = *each.second;
+    return one.state == order_state::untriggered && one.account == account && one.on == on.value_or(one.on);
+  });
 }
 
 std::vector<order*> order_store::with_label(const std::string& account, const std::string& label) {

@@ -8,6 +8,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 #include <unordered_map>
 #include <vector>
 
@@ -32,6 +33,8 @@ public:
   [[nodiscard]] std::vector<order*> live(const std::string& account);
   [[nodiscard]] std::vector<order*> live_of_connection(std::uint64_t connection);
   [[nodiscard]] std::size_t live_count(const std::string& account) const;
+  /// The stops that wait, in one instrument or in all.
+  [[nodiscard]] std::int64_t stop_count(const std::string& account, std::optional<std::size_t> on = {}) const;
   [[nodiscard]] std::vector<order*> with_label(const std::string& account, const std::string& label);
   [[nodiscard]] std::vector<order*> all_live();
   /// Live orders that wait for a price or for the end of the day.

@@ -22,6 +22,16 @@ std::string_view name_of(refusal_kind kind) {
     return "post_only_not_allowed";
   case refusal_kind::invalid_trigger_price:
     return "invalid_trigger_price";
+  case refusal_kind::trigger_off_tick:
+    return "trigger_off_tick";
+  case refusal_kind::trigger_too_high:
+    return "trigger_too_high";
+  case refusal_kind::trigger_too_low:
+    return "trigger_too_low";
+  case refusal_kind::too_many_stops:
+    return "too_many_stops";
+  case refusal_kind::stop_has_fired:
+    return "stop_has_fired";
   case refusal_kind::price_not_positive:
     return "price_not_positive";
   case refusal_kind::price_off_tick:
@@ -65,6 +75,8 @@ std::string_view name_of(cancel_reason reason) {
     return "edit_below_filled";
   case cancel_reason::day_ended:
     return "settlement";
+  case cancel_reason::reduce_only:
+    return "reduce_only";
   case cancel_reason::by_exchange:
     return "by_exchange";
   }

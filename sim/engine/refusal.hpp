@@ -20,6 +20,11 @@ enum class refusal_kind : std::uint8_t {
   amount_too_high, // `limit`
   post_only_not_allowed,
   invalid_trigger_price,
+  trigger_off_tick,
+  trigger_too_high, // it waits for a fall; `limit` is the price now
+  trigger_too_low,  // it waits for a rise; the same
+  too_many_stops,   // `limit`
+  stop_has_fired,   // an edit of the trigger comes too late
   price_not_positive,
   price_off_tick,
   price_too_high,  // `limit`
@@ -54,7 +59,8 @@ enum class cancel_reason : std::uint8_t {
   edit_below_filled, // an edit to no more than what is filled, where that cancels
   self_trade,
   day_ended,
-  by_exchange // through the control API; `order::cancel_note` has the reason that was given
+  reduce_only, // it rested, and the position is gone
+  by_exchange  // through the control API; `order::cancel_note` has the reason that was given
 };
 
 /// The words of the audit log, the same for every venue.

@@ -37,6 +37,7 @@ struct venue_rules {
   id_format trade_id{};
   std::function<std::string(const instrument&, const order&, std::uint64_t)> trigger_id{}; // empty: as `order_id`
   label_reuse labels = label_reuse::always;
+  bool stops_keep_id = false;              // the order that a stop makes has the id of the stop
   bool edits_lose_place = false;           // also an edit to less at the same price
   bool cuts_reducing_edits = false;        // an edit raises a reduce-only order to the position at most
   bool cancels_crossing_post_only = false; // takes such an order and cancels it; false: refuses it, or moves its price

@@ -38,7 +38,10 @@ json::value index() {
       {"POST /faults/renew", "{run}: it is still there, and its faults last on for their leases"},
       {"DELETE /faults, /faults?run=RUN, /faults/ID", "ends all, those of a run, or one"},
       {"POST /kill", "{target, how: rst|fin|code, code, reason}"},
-      {"POST /market", "{action: fill|cancel, order_id, amount, reason}: as others on the market would"},
+      {"POST /market", "{action: fill|cancel, order_id, amount, reason}: as others on the market would; "
+                       "{action: price|release, instrument, price, mark, index, last, liquidity, funding_rate}; "
+                       "{action: balance, account, currency, amount}"},
+      {"GET /books?account=NAME&instrument=NAME", "positions with entry price, profit, fees, funding and margin"},
       {"GET /settings, POST /settings", "the settings; some only matter to new connections"},
   };
 }
@@ -85,6 +88,45 @@ std::optional<std::vector<std::string>> read_allow_list(const json::object& body
   return out;
 }
 
+json::object describe_order(const order_report& one) {
+  json::object out{{"order_id", one.order_id},
+                   {"account", one.account},
+                   {"label", one.label},
+                   {"instrument_name", one.instrument},
+                   {"connection", one.connection},
+                   {"amount", marked_number(one.amount.to_string())},
+                   {"filled_amount", marked_number(one.filled.to_string())}};
+  if (!one.trigger_price.is_zero())
+    out["trigger_price"] = marked_number(one.trigger_price.to_string());
+  if (!one.stop_id.empty())
+    out["stop_id"] = one.stop_id;
+  return out;
+}
+
+json::object describe_position(const position_report& one) {
+  return {{"account", one.account},
+          {"instrument", one.instrument},
+          {"style", one.style},
+          {"currency", one.currency},
+          {"size", one.size.to_string()},
+          {"entry_price", one.entry_price.to_string()},
+          {"mark_price", one.mark_price.to_string()},
+          {"realized_profit", one.realized_profit.to_string()},
+          {"open_profit", one.open_profit.to_string()},
+          {"fees", one.fees.to_string()},
+          {"base_fees", one.base_fees.to_string()},
+          {"funding", one.funding.to_string()},
+          {"leverage", one.margin.leverage.to_string()},
+          {"initial_margin", one.margin.initial.to_string()},
+          {"maintenance_margin", one.margin.maintenance.to_string()},
+          {"liquidation_price", one.margin.liquidation_price.to_string()}};
+}
+
+std::optional<numeric> number_param(const json::object& body, std::string_view name) {
+  const auto* given = body.if_contains(name);
+  return given == nullptr ? std::nullopt : decimal_of(*given);
+}
+
 } // namespace
 
 control_answer control_api::serve(const http_call& call) {
@@ -120,6 +162,8 @@ control_answer control_api::get(std::string_view path, const json::object& query
     return {200, list_faults()};
   if (path == "/orders")
     return list_orders(query);
+  if (path == "/books")
+    return list_books(query);
   if (path == "/labels_used_twice")
     return {200, list_labels_used_twice()};
   if (path == "/settings")
@@ -242,13 +286,7 @@ control_answer control_api::list_orders(const json::object& query) {
   json::array out;
   for (const auto& order : dialect_.market()->open_orders())
     if ((!account || *account == order.account) && (!label || *label == order.label))
-      out.push_back(json::object{{"order_id", order.order_id},
-                                 {"account", order.account},
-                                 {"label", order.label},
-                                 {"instrument_name", order.instrument},
-                                 {"connection", order.connection},
-                                 {"amount", marked_number(order.amount.to_string())},
-                                 {"filled_amount", marked_number(order.filled.to_string())}});
+      out.push_back(describe_order(order));
   return {200, std::move(out)};
 }
 
@@ -292,9 +330,14 @@ control_answer control_api::move_market(const json::object& body) {
   if (dialect_.market() == nullptr)
     return wrong(501, "this exchange cannot be looked into");
   const auto action = text_param(body, "action").value_or("");
+  if (action == "price" || action == "release")
+    return move_price(body, action == "release");
+  if (action == "balance")
+    return set_balance(body);
   const auto id = text_param(body, "order_id");
   if ((action != "fill" && action != "cancel") || !id)
-    return wrong(400, "'action' must be fill or cancel, and 'order_id' names an open order");
+    return wrong(400,
+                 "'action' must be fill or cancel, and 'order_id' names an open order; or price, release or balance");
   const auto* given = body.if_contains("amount");
   const auto amount = given == nullptr ? numeric{} : decimal_of(*given).value_or(numeric::scaled(-1, 8));
   if (amount < numeric{})
@@ -305,6 +348,50 @@ control_answer control_api::move_market(const json::object& body) {
           : dialect_.market()->cancel_order(*id, text_param(body, "reason").value_or("risk_mitigation"), host_.now());
   dialect_.publish();
   return done ? control_answer{200, json::object{{"done", true}}} : wrong(404, "no such open order");
+}
+
+control_answer control_api::move_price(const json::object& body, bool releases) {
+  for (const std::string name : {"price", "mark", "index", "last", "liquidity"})
+    if (const auto value = number_param(body, name).value_or(numeric{});
+        body.contains(name) && (value <= numeric{} || value > whole(1'000'000'000'000)))
+      return wrong(400, "'" + name + "' must be a number above 0, and at most 1e12");
+  const auto rate = number_param(body, "funding_rate");
+  if (body.contains("funding_rate") && (!rate || absolute(*rate) > whole(1)))
+    return wrong(400, "'funding_rate' must be a number from -1 to 1");
+  const auto price = [&body](std::string_view name) {
+    return number_param(body, body.contains(name) ? name : "price");
+  };
+  const price_move move{
+      text_param(body, "instrument").value_or(""),         price("mark"), price("index"), price("last"), rate,
+      number_param(body, "liquidity").value_or(numeric{}), releases};
+  if (!dialect_.market()->move_price(move, host_.now()))
+    return wrong(404, "no such 'instrument'");
+  dialect_.publish();
+  return {200, json::object{{"done", true}}};
+}
+
+control_answer control_api::set_balance(const json::object& body) {
+  const auto account = text_param(body, "account").value_or("");
+  const auto amount = number_param(body, "amount");
+  if (!amount || *amount < numeric{})
+    return wrong(400, "'amount' must be a number that is not negative");
+  if (std::ranges::count(host_.keys.all(), account, &account_entry::name) == 0)
+    return wrong(404, "no such 'account'");
+  if (!dialect_.market()->set_balance(account, text_param(body, "currency").value_or(""), *amount))
+    return wrong(404, "no such 'currency'");
+  return {200, json::object{{"done", true}}};
+}
+
+control_answer control_api::list_books(const json::object& query) {
+  if (dialect_.market() == nullptr)
+    return wrong(501, "this exchange cannot be looked into");
+  const auto account = text_param(query, "account");
+  const auto instrument = text_param(query, "instrument");
+  json::array out;
+  for (const auto& each : dialect_.market()->positions())
+    if ((!account || *account == each.account) && (!instrument || *instrument == each.instrument))
+      out.push_back(describe_position(each));
+  return {200, std::move(out)};
 }
 
 control_answer control_api::put_key(const json::object& body) {

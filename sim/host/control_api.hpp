@@ -39,6 +39,9 @@ private:
   control_answer renew(const boost::json::object& body);
   control_answer kill(boost::json::object body);
   control_answer move_market(const boost::json::object& body);
+  control_answer move_price(const boost::json::object& body, bool releases);
+  control_answer set_balance(const boost::json::object& body);
+  control_answer list_books(const boost::json::object& query);
   control_answer change_settings(const boost::json::object& body);
   control_answer put_key(const boost::json::object& body);
   control_answer revoke_key(std::string_view client_id);

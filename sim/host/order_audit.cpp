@@ -32,6 +32,12 @@ boost::json::object audit_fields(const order& of, const instrument& on) {
     fields["reduce_only"] = true;
   if (of.tif == time_in_force::immediate_or_cancel || of.tif == time_in_force::fill_or_kill)
     fields["immediate"] = true;
+  if (is_trigger(of.type)) {
+    fields["trigger_price"] = of.trigger_price.to_string();
+    fields["trigger_by"] = name_of(of.trigger);
+  }
+  if (!of.stop_id.empty())
+    fields["stop_id"] = of.stop_id;
   return fields;
 }
 
@@ -39,13 +45,20 @@ boost::json::object audit_fields(const order& of, const instrument& on) {
 
 void order_audit::on_change(order_event event, const order& changed, const instrument& on,
                             std::optional<std::uint64_t> by) {
-  constexpr std::array<std::string_view, 4> kinds{"order_placed", "order_triggered", "order_edited", "order_cancelled"};
+  constexpr std::array<std::string_view, 5> verbs{"placed", "fired", "edited", "cancelled", "failed"};
   auto fields = audit_fields(changed, on);
   if (event == order_event::cancelled && !reason_text(changed).empty())
     fields["reason"] = reason_text(changed);
   if (by && (event == order_event::cancelled || event == order_event::edited))
     fields["by"] = *by;
-  write(audit_, kinds.at(static_cast<std::size_t>(event)), std::move(fields), on);
+  if (event == order_event::triggered)
+    fields["fired_order_id"] = changed.fired_id;
+  if (changed.failure) {
+    fields["code"] = words_(*changed.failure).code;
+    fields["reason"] = name_of(changed.failure->kind);
+  }
+  std::string kind = is_trigger(changed.type) ? "stop_" : "order_";
+  write(audit_, kind.append(verbs.at(static_cast<std::size_t>(event))), std::move(fields), on);
 }
 
 void order_audit::on_fill(const user_trade& made, const order& of, const instrument& on) {
@@ -83,18 +96,28 @@ void order_audit::on_liquidation(const user_trade& made, const instrument& on) {
 
 void order_audit::on_refusal(const order_request& asked, const refusal& why) {
   const refusal_words said = words_(why);
-  write(audit_, "order_rejected",
-        {{"label", asked.label},
-         {"account", asked.account},
-         {"connection", asked.connection},
-         {"instrument", asked.at->what.shown_name()},
-         {"side", name_of(asked.direction)},
-         {"type", name_of(asked.type)},
-         {"price", asked.price.to_string()},
-         {"amount", asked.amount.to_string()},
-         {"code", said.code},
-         {"reason", said.reason}},
-        asked.at->what);
+  boost::json::object fields{{"label", asked.label},
+                             {"account", asked.account},
+                             {"connection", asked.connection},
+                             {"instrument", asked.at->what.shown_name()},
+                             {"side", name_of(asked.direction)},
+                             {"type", name_of(asked.type)},
+                             {"price", asked.price.to_string()},
+                             {"amount", asked.amount.to_string()},
+                             {"code", said.code},
+                             {"reason", said.reason}};
+  if (is_trigger(asked.type))
+    fields["trigger_price"] = asked.trigger_price.to_string();
+  write(audit_, "order_rejected", std::move(fields), asked.at->what);
+}
+
+void order_audit::on_funding(const std::string& account, numeric size, numeric received, const instrument& on) {
+  write(audit_, "funding_paid",
+        {{"account", account},
+         {"instrument", on.shown_name()},
+         {"position", size.to_string()},
+         {"fee", (-received).to_string()}},
+        on);
 }
 
 } // namespace cafnode::sim

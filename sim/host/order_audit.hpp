@@ -15,8 +15,7 @@ struct refusal_words {
   std::string reason;
 };
 
-/// Writes what the engine does to the audit log: order_placed, order_triggered, order_edited, order_cancelled,
-/// order_filled, leg_traded, order_rejected and liquidated.
+/// Writes what the engine does to the audit log: the order_ and stop_ lines, leg_traded, liquidated and funding_paid.
 class order_audit final : public order_recorder {
 public:
   using wording = std::function<refusal_words(const refusal&)>;
@@ -33,6 +32,9 @@ public:
 
   /// A dialect calls this itself after `matching::liquidate`.
   void on_liquidation(const user_trade& made, const instrument& on);
+
+  /// The same after `ledger::pay_funding`.
+  void on_funding(const std::string& account, numeric size, numeric received, const instrument& on);
 
 private:
   audit_sink& audit_;

@@ -44,8 +44,14 @@ std::string describe_account(query& asked) {
     if (each.coin == "USDT")
       usdt = each;
   }
-  return fmt::format(R"({{"totalWalletBalance":"{}","totalUnrealizedProfit":"{}","assets":[{}],"positions":{}}})",
-                     usdt.balance.to_string(), usdt.unrealized.to_string(), assets, list_positions(asked));
+  const numeric equity = usdt.balance + usdt.unrealized;
+  const numeric initial = usdt.order_margin + usdt.position_margin;
+  return fmt::format(R"({{"totalWalletBalance":"{}","totalUnrealizedProfit":"{}","totalMarginBalance":"{}",)"
+                     R"("totalInitialMargin":"{}","totalMaintMargin":"{}","availableBalance":"{}","assets":[{}],)"
+                     R"("positions":{}}})",
+                     usdt.balance.to_string(), usdt.unrealized.to_string(), equity.to_string(), initial.to_string(),
+                     usdt.maintenance_margin.to_string(), (equity - initial).to_string(), assets,
+                     list_positions(asked));
 }
 
 std::string describe_config(query& asked) {
@@ -55,12 +61,30 @@ std::string describe_config(query& asked) {
 }
 
 std::string list_symbol_configs(query& asked) {
-  return list_by_symbol(asked, R"("marginType":"CROSSED","isAutoAddMargin":false,"leverage":20,)"
-                               R"("maxNotionalValue":"100000000")");
+  std::string list;
+  for (const symbol_row* on : asked.symbols())
+    add_row(list,
+            fmt::format(R"({{"symbol":"{}","marginType":"CROSSED","isAutoAddMargin":false,"leverage":{},)"
+                        R"("maxNotionalValue":"100000000"}})",
+                        on->symbol,
+                        margin_of(asked.exchange.core(), asked.tag.account, on->number, {}, {}).leverage.to_string()));
+  return "[" + list + "]";
+}
+
+std::string set_leverage(query& asked) {
+  const symbol_row* on = asked.exchange.read_symbol(asked.given);
+  const std::int64_t wanted = asked.given.integer("leverage").value_or(0);
+  if (wanted < 1 || wanted > 125)
+    refuse_with(asked.given, -4028);
+  if (asked.given.mistake().failed())
+    return {};
+  if (!change_leverage(asked.exchange.core(), asked.tag.account, on->number, whole(wanted)))
+    refuse_with(asked.given, -2028);
+  return fmt::format(R"({{"leverage":{},"maxNotionalValue":"100000000","symbol":"{}"}})", wanted, on->symbol);
 }
 
 std::string list_brackets(query& asked) {
-  return list_by_symbol(asked, R"("brackets":[{"bracket":1,"initialLeverage":20,"notionalCap":100000000,)"
+  return list_by_symbol(asked, R"("brackets":[{"bracket":1,"initialLeverage":125,"notionalCap":100000000,)"
                                R"("notionalFloor":0,"maintMarginRatio":0.004,"cum":0.0}])");
 }
 

@@ -10,6 +10,7 @@ namespace cafnode::sim::binance {
 [[nodiscard]] std::string describe_config(query& asked);
 [[nodiscard]] std::string list_symbol_configs(query& asked);
 [[nodiscard]] std::string list_brackets(query& asked);
+[[nodiscard]] std::string set_leverage(query& asked);
 [[nodiscard]] std::string read_position_mode(query& asked);
 [[nodiscard]] std::string change_position_mode(query& asked);
 [[nodiscard]] std::string set_countdown(query& asked);

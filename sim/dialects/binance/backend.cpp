@@ -60,6 +60,19 @@ order_result backend::place(const order_request& asked, const order_row& row) {
   return outcome;
 }
 
+order_result backend::place(const order_request& asked, const algo_row& row) {
+  placing_algo_ = &row;
+  order_result outcome = engine_.place(asked, host_.now());
+  placing_algo_ = nullptr;
+  return outcome;
+}
+
+const algo_records::order_record* backend::find_algo(const std::string& account, std::string_view id,
+                                                     std::string_view label) {
+  const algo_records& algos = state_of(account).algos;
+  return id.empty() ? algos.with_label(label) : algos.with_id_among(symbols_, id);
+}
+
 order_result backend::edit(order& open, const edit_request& asked, std::uint64_t by,
                            std::optional<std::int64_t> modify_id) {
   modify_id_ = modify_id;
@@ -80,14 +93,11 @@ std::vector<std::pair<std::string, position_row>> backend::open_positions(std::s
 
 void backend::pay_funding(std::string_view account) {
   for (const auto& [name, held] : open_positions(account)) {
-    const numeric fee = multiply(multiply(held.size, listing_of(*held.on).mark), funding_rate);
-    numeric& balance = engine_.accounts().of(name)->wallets[held.on->quote].balance;
-    balance = balance - fee;
-    host_.audit.record("funding_paid", {{"account", name},
-                                        {"instrument", held.on->symbol},
-                                        {"position", held.size.to_string()},
-                                        {"fee", fee.to_string()}});
-    report_position(name, held, -fee);
+    ledger& money = engine_.accounts();
+    const listing& at = listing_of(*held.on);
+    const auto paid = money.pay_funding(*money.of(name), at.number, held.size, at.mark, host_.now());
+    audit_.on_funding(name, held.size, paid.amount, at.what);
+    report_position(name, held, paid.amount);
   }
 }
 
@@ -127,16 +137,54 @@ void backend::liquidate(std::string_view account, std::string_view how) {
 
 void backend::forget_closed(std::string_view account) {
   for (auto& [name, state] : accounts_)
-    if (account.empty() || account == name)
+    if (account.empty() || account == name) {
       state.records.forget_recent();
+      state.algos.forget_recent();
+    }
 }
 
 void backend::on_order(const order& changed) {
+  if (is_trigger(changed.type))
+    return on_stop(changed);
+  const auto* maker = changed.stop_id.empty() ? nullptr : find_algo(changed.account, changed.stop_id);
+  if (maker == nullptr)
+    return on_plain_order(changed, placing_);
+  algo_row stop = maker->row.latest();
+  const order_row first = stop.order;
+  const std::string_view before = std::exchange(stop.status, changed.is_live() ? "TRIGGERED" : "FINISHED");
+  stop.order.id = changed.id;
+  stop.order.filled = changed.filled;
+  stop.order.average = average_of(listing_of(*stop.on).what, changed.filled, changed.cost);
+  stop.order.updated_ms = changed.updated_ms;
+  const bool order_first = host_.chance.chance(1, 2); // Binance promises no order between the two types
+  if (order_first)
+    on_plain_order(changed, &first);
+  if (stop.status != before)
+    report_algo(changed.account, stop);
+  if (!order_first)
+    on_plain_order(changed, &first);
+}
+
+void backend::on_stop(const order& changed) {
+  const auto* known = find_algo(changed.account, changed.id);
+  CAFNODE_INVARIANT(known != nullptr || placing_algo_ != nullptr, "the engine has a stop that the gateway never took");
+  algo_row row = known != nullptr ? known->row.latest() : *placing_algo_;
+  update_row(row, changed);
+  report_algo(changed.account, row);
+}
+
+void backend::report_algo(const std::string& account, const algo_row& row) {
+  state_of(account).algos.put(row, host_.now().steady);
+  events_.push_back({account, "ALGO_UPDATE", encode_algo_update(row)});
+}
+
+/// `first` is its row if it is new.
+void backend::on_plain_order(const order& changed, const order_row* first) {
   const symbol_row& on = symbols_[changed.on];
   account_records& records = state_of(changed.account).records;
   const auto* known = records.with_id(on, changed.id);
-  CAFNODE_INVARIANT(known != nullptr || placing_ != nullptr, "the engine has an order that the gateway never took");
-  order_row row = known != nullptr ? known->row.latest() : *placing_;
+  CAFNODE_INVARIANT(known != nullptr || first != nullptr, "the engine has an order that the gateway never took");
+  order_row row = known != nullptr ? known->row.latest() : *first;
   const bool has_traded = row.filled != changed.filled;
   update_row(row, changed, listing_of(on).what, options_);
   if (has_traded)

@@ -11,9 +11,11 @@
 namespace cafnode::sim::binance {
 
 using account_records = order_records<order_row, trade_row, position_row>;
+using algo_records = order_records<algo_row, trade_row, position_row>;
 
 struct account_state {
   account_records records;
+  algo_records algos;
   bool is_hedged = false;
 };
 
@@ -47,8 +49,13 @@ public:
 
   /// `row` has what the engine does not keep. `modify_id` is echoed in the event of the edit.
   [[nodiscard]] order_result place(const order_request& asked, const order_row& row);
+  [[nodiscard]] order_result place(const order_request& asked, const algo_row& row);
   [[nodiscard]] order_result edit(order& open, const edit_request& asked, std::uint64_t by,
                                   std::optional<std::int64_t> modify_id);
+
+  /// By its id, or the latest with the label if that is empty. Null when there is none.
+  [[nodiscard]] const algo_records::order_record* find_algo(const std::string& account, std::string_view id,
+                                                            std::string_view label = {});
 
   /// Each is for one account, or for all if it is empty. A liquidation closes every position at the mark price.
   void pay_funding(std::string_view account);
@@ -68,6 +75,9 @@ private:
   void on_trade(const trade& made) override { trades_.push_back(made); }
 
   void on_user_trade(const user_trade& made) override;
+  void on_stop(const order& changed);
+  void on_plain_order(const order& changed, const order_row* first);
+  void report_algo(const std::string& account, const algo_row& row);
   void report_order(const std::string& account, const order_row& row, std::string_view execution);
   void report_trade(const std::string& account, trade_row made);
   void report_position(const std::string& account, const position_row& held, std::optional<numeric> funding);
@@ -85,6 +95,7 @@ private:
   std::vector<std::uint64_t> book_ids_;
   level_listener on_level_;
   const order_row* placing_ = nullptr;
+  const algo_row* placing_algo_ = nullptr;
   std::optional<std::int64_t> modify_id_;
 };
 

@@ -7,9 +7,9 @@ namespace cafnode::sim::binance {
 namespace {
 
 std::string_view audit_op(std::string_view method) {
-  if (method == "order.place" || method == "order.modify")
-    return method == "order.place" ? "place" : "edit";
-  return method == "order.cancel-all" ? "cancel_all" : "cancel";
+  if (method.ends_with(".place") || method == "order.modify")
+    return method.ends_with(".place") ? "place" : "edit";
+  return method.ends_with(".cancel-all") ? "cancel_all" : "cancel";
 }
 
 /// The socket's own calls, which the faults of requests spare.
@@ -64,7 +64,7 @@ api_reply dispatcher::admit(client& from, api_call& call, request_tag& tag) {
     reply.outcome = check_window(call, tag);
   if (!reply.outcome.failed() && !is_about_session(tag))
     reply = refusal_by_fault(from, tag);
-  if (!reply.outcome.failed() && (tag.method == "order.place" || tag.method == "order.modify"))
+  if (!reply.outcome.failed() && (tag.method.ends_with(".place") || tag.method == "order.modify"))
     reply = limits_.count_order(tag);
   reply.used.weight = of_address.weight;
   reply.used.counted_ms = of_address.counted_ms;
@@ -78,10 +78,13 @@ api_status dispatcher::check_window(api_call& call, const request_tag& tag) {
   api_status outcome = window.check(now_ms(host_));
   if (!tag.is_order)
     return outcome;
-  const std::string label = call.given.logged(tag.method == "order.place" ? "newClientOrderId" : "origClientOrderId");
+  const bool is_algo = tag.method.starts_with("algo");
+  const std::string label = call.given.logged(is_algo                       ? "clientAlgoId"
+                                              : tag.method == "order.place" ? "newClientOrderId"
+                                                                            : "origClientOrderId");
   const auto names = tag.method == "order.cancel-batch"
                          ? read_order_names(call.given, exchange_)
-                         : std::vector<order_name>{{nullptr, call.given.logged("orderId"), label}};
+                         : std::vector<order_name>{{nullptr, call.given.logged(is_algo ? "algoId" : "orderId"), label}};
   for (const order_name& each : names)
     note_order_request(host_, tag,
                        {audit_op(tag.method), call.given.logged("symbol"), each.label, each.id, window.deadline_ms});

@@ -65,18 +65,19 @@ std::string encode_commission(const trade_row& row) {
                      of.on->symbol, money(-row.fee), of.on->quote, row.id, of.updated_ms, row.id, row.id);
 }
 
-std::string encode_position(const position_row& row, numeric mark) {
+std::string encode_position(const position_row& row, numeric mark, const margin_figures& figures, bool with_leverage) {
   const numeric value = multiply(row.size, mark);
-  const std::string margin = money(scale(absolute(value), 1, 20));
+  const std::string margin = money(figures.initial);
   return fmt::format(
       R"({{"symbol":"{}","positionSide":"{}","positionAmt":"{}","entryPrice":"{}","breakEvenPrice":"{}",)"
-      R"("markPrice":"{}","unRealizedProfit":"{}","liquidationPrice":"0","isolatedMargin":"0","notional":"{}",)"
+      R"("markPrice":"{}","unRealizedProfit":"{}","liquidationPrice":"{}","isolatedMargin":"0","notional":"{}",)"
       R"("marginAsset":"{}","isolatedWallet":"0","initialMargin":"{}","maintMargin":"{}",)"
       R"("positionInitialMargin":"{}","openOrderInitialMargin":"0","adl":0,"bidNotional":"0","askNotional":"0",)"
-      R"("updateTime":{}}})",
+      R"("updateTime":{}{}}})",
       row.on->symbol, position_side(row.position_idx), padded(row.size, row.on->step), row.entry.to_string(),
-      row.entry.to_string(), money(mark), money(unrealized_of(row, mark)), money(value), row.on->quote, margin,
-      money(scale(absolute(value), 4, 1'000)), margin, row.updated_ms);
+      row.entry.to_string(), money(mark), money(unrealized_of(row, mark)), figures.liquidation_price.to_string(),
+      money(value), row.on->quote, margin, money(figures.maintenance), margin, row.updated_ms,
+      with_leverage ? fmt::format(R"(,"leverage":"{}","marginType":"cross")", figures.leverage.to_string()) : "");
 }
 
 std::string encode_balance(const coin_row& row, const std::string& account) {
@@ -88,13 +89,13 @@ std::string encode_balance(const coin_row& row, const std::string& account) {
 
 std::string encode_asset(const coin_row& row) {
   return fmt::format(
-      R"({{"asset":"{0}","walletBalance":"{1}","unrealizedProfit":"{2}","marginBalance":"{3}","maintMargin":"0",)"
+      R"({{"asset":"{0}","walletBalance":"{1}","unrealizedProfit":"{2}","marginBalance":"{3}","maintMargin":"{8}",)"
       R"("initialMargin":"{4}","positionInitialMargin":"{5}","openOrderInitialMargin":"{6}",)"
       R"("crossWalletBalance":"{1}","crossUnPnl":"{2}","availableBalance":"{7}","maxWithdrawAmount":"{7}",)"
       R"("updateTime":1569398400000}})",
       row.coin, money(row.balance), money(row.unrealized), money(row.balance + row.unrealized),
       money(row.order_margin + row.position_margin), money(row.position_margin), money(row.order_margin),
-      money(available_of(row)));
+      money(available_of(row)), money(row.maintenance_margin));
 }
 
 std::string encode_order_update(const trade_row& made, std::string_view execution) {
@@ -131,6 +132,42 @@ std::string encode_account_update(const position_row& held, numeric mark, numeri
                      R"("bc":"{4}"}}],"P":[{5}]}}}})",
                      at_ms, funding ? "FUNDING_FEE" : "ORDER", held.on->quote, money(balance),
                      funding.value_or(numeric{}).to_string(), funding ? "" : position);
+}
+
+std::string encode_funding_fee(const symbol_row& on, const funding_payment& paid) {
+  return fmt::format(R"({{"symbol":"{}","incomeType":"FUNDING_FEE","income":"{}","asset":"{}","info":"FUNDING_FEE",)"
+                     R"("time":{},"tranId":{},"tradeId":""}})",
+                     on.symbol, money(paid.amount), on.quote, paid.at_ms(), paid.id);
+}
+
+std::string encode_algo(const algo_row& row) {
+  const order_row& of = row.order;
+  const symbol_row& on = *row.on;
+  return fmt::format(
+      R"({{"algoId":{},"clientAlgoId":"{}","algoType":"CONDITIONAL","orderType":"{}","symbol":"{}","side":"{}",)"
+      R"("positionSide":"{}","timeInForce":"{}","quantity":"{}","algoStatus":"{}","actualOrderId":"{}",)"
+      R"("actualPrice":"{}","triggerPrice":"{}","price":"{}","icebergQuantity":null,)"
+      R"("selfTradePreventionMode":"EXPIRE_MAKER","workingType":"{}","priceMatch":"NONE","closePosition":false,)"
+      R"("priceProtect":false,"reduceOnly":{},"createTime":{},"updateTime":{},"triggerTime":{},"goodTillDate":0}})",
+      row.id, row.label, row.type, on.symbol, of.side_name(), position_side(of.position_idx), of.time_in_force,
+      padded(of.qty, on.step), row.status, of.id, padded(of.average, on.tick), padded(row.trigger_price, on.tick),
+      padded(of.price, on.tick), row.working_type, of.reduce_only, of.created_ms, of.updated_ms, row.triggered_ms);
+}
+
+std::string encode_algo_update(const algo_row& row) {
+  const order_row& of = row.order;
+  std::string more = of.id.empty() ? ""
+                                   : fmt::format(R"(,"ap":"{}","aq":"{}","act":"{}")", of.average.to_string(),
+                                                 of.filled.to_string(), of.type);
+  if (!row.failure.empty())
+    more.append(R"(,"rm":)").append(quote(row.failure));
+  return fmt::format(
+      R"({{"e":"ALGO_UPDATE","T":{},"E":{},"o":{{"caid":"{}","aid":{},"at":"CONDITIONAL","o":"{}","s":"{}","S":"{}",)"
+      R"("ps":"{}","f":"{}","q":"{}","X":"{}","ai":"{}","tp":"{}","p":"{}","V":"EXPIRE_MAKER","wt":"{}","pm":"NONE",)"
+      R"("cp":false,"pP":false,"R":{},"tt":{},"gtd":0{}}}}})",
+      of.updated_ms, of.updated_ms, row.label, row.id, row.type, row.on->symbol, of.side_name(),
+      position_side(of.position_idx), of.time_in_force, of.qty.to_string(), row.status, of.id,
+      row.trigger_price.to_string(), of.price.to_string(), row.working_type, of.reduce_only, row.triggered_ms, more);
 }
 
 } // namespace cafnode::sim::binance

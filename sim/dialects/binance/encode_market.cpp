@@ -1,6 +1,5 @@
 #include "sim/dialects/binance/encode_market.hpp"
 
-#include "sim/dialects/binance/engine_terms.hpp"
 #include "sim/dialects/common/request_params.hpp"
 
 #include <fmt/format.h>
@@ -38,7 +37,8 @@ std::string encode_symbol(const symbol_row& on, const settings& options, std::in
       R"("liquidationFee":"0.012500","marketTakeBound":"0.05","filters":[{{"minPrice":"{4}","maxPrice":"4529764",)"
       R"("filterType":"PRICE_FILTER","tickSize":"{4}"}},{5},{6},{{"limit":{7},"filterType":"MAX_NUM_ORDERS"}},)"
       R"({{"notional":"{8}","filterType":"MIN_NOTIONAL"}},{{"multiplierDown":"{9}","multiplierUp":"{10}",)"
-      R"("multiplierDecimal":"4","filterType":"PERCENT_PRICE"}}],"orderTypes":["LIMIT","MARKET"],)"
+      R"("multiplierDecimal":"4","filterType":"PERCENT_PRICE"}}],"orderTypes":["LIMIT","MARKET",)"
+      R"("STOP","STOP_MARKET","TAKE_PROFIT","TAKE_PROFIT_MARKET"],)"
       R"("timeInForce":["GTC","IOC","FOK","GTX"]}})",
       on.symbol, on.base, on.quote, places_of(on.step), padded(on.tick, numeric::scaled(1, 2)),
       lots("LOT_SIZE", on.qty_max), lots("MARKET_LOT_SIZE", market_qty_max), options.open_orders_max,
@@ -122,8 +122,8 @@ std::string encode_premium_index(const market_state& now) {
   return fmt::format(
       R"({{"symbol":"{0}","markPrice":"{1}","indexPrice":"{2}","estimatedSettlePrice":"{2}","lastFundingRate":"{3}",)"
       R"("interestRate":"0.0001","nextFundingTime":{4},"time":{5}}})",
-      now.on.symbol, now.at.mark.to_string(), now.at.index.to_string(), funding_rate.to_string(), now.next_funding_ms,
-      now.at_ms);
+      now.on.symbol, now.at.mark.to_string(), now.at.index.to_string(), now.at.funding_rate.to_string(),
+      now.next_funding_ms, now.at_ms);
 }
 
 std::string encode_depth_event(const market_state& now, const book_view& levels, std::uint64_t first_id,
@@ -150,7 +150,7 @@ std::string encode_day_event(const market_state& now, bool is_short) {
 std::string encode_mark_event(const market_state& now) {
   return fmt::format(R"({{"e":"markPriceUpdate","E":{0},"s":"{1}","p":"{2}","i":"{3}","P":"{3}","r":"{4}","T":{5}}})",
                      now.at_ms, now.on.symbol, now.at.mark.to_string(), now.at.index.to_string(),
-                     funding_rate.to_string(), now.next_funding_ms);
+                     now.at.funding_rate.to_string(), now.next_funding_ms);
 }
 
 std::string encode_trade_event(const market_state& now, const trade& made, bool is_aggregate) {
@@ -160,6 +160,26 @@ std::string encode_trade_event(const market_state& now, const trade& made, bool 
   return fmt::format(R"({{"e":"{}","E":{},"s":"{}",{},"p":"{}","q":"{}","T":{},"m":{}}})",
                      is_aggregate ? "aggTrade" : "trade", now.at_ms, now.on.symbol, own,
                      padded(made.price, now.on.tick), size, made.at_ms, made.direction == side::sell);
+}
+
+std::string encode_open_interest(const market_state& now) {
+  return fmt::format(R"({{"symbol":"{}","openInterest":"{}","time":{}}})", now.on.symbol,
+                     padded(now.at.open_interest, now.on.step), now.at_ms);
+}
+
+std::string encode_kline(const candle& bar, std::int64_t span_ms) {
+  return fmt::format(R"([{},"{}","{}","{}","{}","{}",{},"{}",{},"0","0","0"])", bar.start_ms, bar.open.to_string(),
+                     bar.high.to_string(), bar.low.to_string(), bar.close.to_string(), bar.volume.to_string(),
+                     bar.start_ms + span_ms - 1, bar.cost.to_string(), bar.trades);
+}
+
+std::string encode_kline_event(const market_state& now, const candle& bar, std::string_view interval) {
+  const std::int64_t end_ms = bar.start_ms + period_named(interval, intervals) - 1;
+  return fmt::format(R"({{"e":"kline","E":{},"s":"{}","k":{{"t":{},"T":{},"s":"{}","i":"{}","f":0,"L":0,"o":"{}",)"
+                     R"("h":"{}","l":"{}","c":"{}","v":"{}","n":{},"x":{},"q":"{}","V":"0","Q":"0","B":"0"}}}})",
+                     now.at_ms, now.on.symbol, bar.start_ms, end_ms, now.on.symbol, interval, bar.open.to_string(),
+                     bar.high.to_string(), bar.low.to_string(), bar.close.to_string(), bar.volume.to_string(),
+                     bar.trades, now.at_ms > end_ms, bar.cost.to_string());
 }
 
 } // namespace cafnode::sim::binance

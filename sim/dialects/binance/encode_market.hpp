@@ -23,6 +23,8 @@ struct market_state {
 [[nodiscard]] std::string encode_last_price(const market_state& now);
 [[nodiscard]] std::string encode_day(const market_state& now);
 [[nodiscard]] std::string encode_premium_index(const market_state& now);
+[[nodiscard]] std::string encode_open_interest(const market_state& now);
+[[nodiscard]] std::string encode_kline(const candle& bar, std::int64_t span_ms);
 
 /// On streams. `first_id` and `previous_id` are `U` and `pu`.
 [[nodiscard]] std::string encode_depth_event(const market_state& now, const book_view& levels, std::uint64_t first_id,
@@ -30,6 +32,7 @@ struct market_state {
 [[nodiscard]] std::string encode_best_prices_event(const market_state& now);
 [[nodiscard]] std::string encode_day_event(const market_state& now, bool is_short);
 [[nodiscard]] std::string encode_mark_event(const market_state& now);
+[[nodiscard]] std::string encode_kline_event(const market_state& now, const candle& bar, std::string_view interval);
 [[nodiscard]] std::string encode_trade_event(const market_state& now, const trade& made, bool is_aggregate);
 
 } // namespace cafnode::sim::binance

@@ -12,6 +12,7 @@ namespace cafnode::sim::binance {
 namespace {
 
 constexpr std::int64_t usual_depth = 500;
+constexpr std::int64_t usual_klines = 500;
 
 std::string say_nothing(query& /*asked*/) {
   return "{}";
@@ -41,6 +42,28 @@ std::string read_depth(query& asked) {
   return encode_snapshot(asked.exchange.market_of(*on), static_cast<std::size_t>(depth));
 }
 
+std::string list_klines(query& asked) {
+  const symbol_row* on = asked.exchange.read_symbol(asked.given);
+  const auto start = asked.given.integer("startTime");
+  const candle_range range{period_named(asked.given.text("interval"), intervals), start, asked.given.integer("endTime"),
+                           asked.given.integer("limit").value_or(usual_klines), start.has_value()};
+  if (range.span_ms == 0)
+    refuse_with(asked.given, -1120);
+  if (range.count_max < 1 || range.count_max > 1'500)
+    asked.given.refuse(-1130, "Data sent for parameter 'limit' is not valid.");
+  if (on == nullptr)
+    return {};
+  std::string list;
+  for (const candle& bar : candles_in(asked.exchange.listing_of(*on), range))
+    add_row(list, encode_kline(bar, range.span_ms));
+  return "[" + list + "]";
+}
+
+std::string read_open_interest(query& asked) {
+  const symbol_row* on = asked.exchange.read_symbol(asked.given);
+  return on == nullptr ? "" : encode_open_interest(asked.exchange.market_of(*on));
+}
+
 /// One object for a symbol, and a list without one.
 template<std::string (*Encode)(const market_state&)>
 std::string read_prices(query& asked) {
@@ -59,6 +82,8 @@ constexpr auto endpoints = std::to_array<endpoint>({
     {"GET", "/fapi/v1/time", "time", anybody, 1, tell_time},
     {"GET", "/fapi/v1/exchangeInfo", "", anybody, 1, describe_exchange},
     {"GET", "/fapi/v1/depth", "depth", anybody, 2, read_depth},
+    {"GET", "/fapi/v1/klines", "", anybody, 5, list_klines},
+    {"GET", "/fapi/v1/openInterest", "", anybody, 1, read_open_interest},
     {"GET", "/fapi/v1/premiumIndex", "", anybody, 1, read_prices<encode_premium_index>, 10},
     {"GET", "/fapi/v1/ticker/24hr", "", anybody, 1, read_prices<encode_day>, 40},
     {"GET", "/fapi/v1/ticker/bookTicker", "ticker.book", anybody, 2, read_prices<encode_best_prices>, 5},
@@ -70,7 +95,12 @@ constexpr auto endpoints = std::to_array<endpoint>({
     {"DELETE", "/fapi/v1/allOpenOrders", "", with_signature, 1},
     {"GET", "/fapi/v1/order", "order.status", with_signature, 1, query_order},
     {"GET", "/fapi/v1/openOrders", "", with_signature, 1, list_open_orders, 40},
-    {"GET", "/fapi/v1/openAlgoOrders", "", with_signature, 1, list_nothing, 40},
+    {"GET", "/fapi/v1/openAlgoOrders", "", with_signature, 1, list_open_algos, 40},
+    {"GET", "/fapi/v1/allAlgoOrders", "", with_signature, 5, list_all_algos},
+    {"GET", "/fapi/v1/algoOrder", "", with_signature, 1, query_algo},
+    {"POST", "/fapi/v1/algoOrder", "algoOrder.place", with_signature, 0},
+    {"DELETE", "/fapi/v1/algoOrder", "algoOrder.cancel", with_signature, 1},
+    {"DELETE", "/fapi/v1/algoOpenOrders", "", with_signature, 1},
     {"GET", "/fapi/v1/allOrders", "", with_signature, 5, list_all_orders},
     {"GET", "/fapi/v1/userTrades", "", with_signature, 5, list_trades},
     {"GET", "/fapi/v1/income", "", with_signature, 30, list_income},
@@ -83,6 +113,7 @@ constexpr auto endpoints = std::to_array<endpoint>({
     {"GET", "/fapi/v1/accountConfig", "", with_signature, 5, describe_config},
     {"GET", "/fapi/v1/symbolConfig", "", with_signature, 5, list_symbol_configs},
     {"GET", "/fapi/v1/leverageBracket", "", with_signature, 1, list_brackets},
+    {"POST", "/fapi/v1/leverage", "", with_signature, 1, set_leverage},
     {"GET", "/fapi/v1/positionSide/dual", "", with_signature, 30, read_position_mode},
     {"POST", "/fapi/v1/positionSide/dual", "", with_signature, 1, change_position_mode},
     {"POST", "/fapi/v1/countdownCancelAll", "", with_signature, 10, set_countdown},
@@ -101,12 +132,18 @@ constexpr auto endpoints = std::to_array<endpoint>({
 } // namespace
 
 std::string_view endpoint::name(bool over_http) const {
+  if (path.ends_with("algoOpenOrders"))
+    return "algoOrder.cancel-all";
   if (read == nullptr && method.empty())
     return path.ends_with("batchOrders") ? "order.cancel-batch" : "order.cancel-all";
-  return over_http && !method.starts_with("order.") ? path : method;
+  return over_http && read != nullptr && !method.starts_with("order.") ? path : method;
 }
 
 std::int64_t endpoint::weight_of(const request_params& given) const {
+  if (read == list_klines) {
+    const std::int64_t count = read_integer(std::string_view{given.logged("limit")}).value_or(usual_klines);
+    return count < 100 ? 1 : count < 500 ? 2 : count <= 1'000 ? 5 : 10;
+  }
   if (read != read_depth)
     return weight_of_all > 0 && given.logged("symbol").empty() ? weight_of_all : weight;
   const std::int64_t depth = read_integer(std::string_view{given.logged("limit")}).value_or(usual_depth);

@@ -1,5 +1,7 @@
 #include "sim/dialects/binance/engine_terms.hpp"
 
+#include "sim/dialects/binance/errors.hpp"
+
 namespace cafnode::sim::binance {
 
 namespace {
@@ -31,6 +33,8 @@ void explain_cancel(order_row& row, cancel_reason reason, const settings& option
   if (reason == cancel_reason::none) {
     row.status = "EXPIRED";
     row.expiry_reason = row.type == "MARKET" ? 9 : 2;
+  } else if (reason == cancel_reason::reduce_only) {
+    row.status = "EXPIRED";
   } else if (reason == cancel_reason::self_trade) {
     row.status = "EXPIRED_IN_MATCH";
     row.expiry_reason = 1;
@@ -55,6 +59,9 @@ venue_rules rules_for(const std::vector<symbol_row>& symbols, const settings& op
   rules.ids = options.shared_order_ids ? id_scope::instrument : id_scope::exchange;
   rules.order_id = [](const instrument&, std::uint64_t number) { return std::to_string(800'000'000'000 + number); };
   rules.trade_id = [](const instrument&, std::uint64_t number) { return std::to_string(6'000'000'000 + number); };
+  rules.trigger_id = [](const instrument&, const order&, std::uint64_t number) {
+    return std::to_string(2'000'000'000'000'000 + number);
+  };
   rules.labels = label_reuse::once_closed;
   rules.edits_lose_place = true;
   return rules;
@@ -97,6 +104,31 @@ void update_row(order_row& row, const order& from, const instrument& on, const s
   if (from.state == order_state::cancelled)
     return explain_cancel(row, from.cancelled_for, options);
   row.status = from.state == order_state::filled ? "FILLED" : from.filled.is_zero() ? "NEW" : "PARTIALLY_FILLED";
+}
+
+order_request request_of(const algo_row& row, listing& at) {
+  order_request asked = request_of(row.order, at);
+  asked.type = stop_type(row.type.starts_with("STOP"), row.order.type == "LIMIT");
+  asked.label = row.label;
+  asked.trigger_price = row.trigger_price;
+  asked.trigger = row.working_type == "MARK_PRICE" ? trigger_source::mark_price : trigger_source::last_price;
+  return asked;
+}
+
+void update_row(algo_row& row, const order& from) {
+  row.id = from.id;
+  row.order.label = from.label;
+  row.order.created_ms = from.created_ms;
+  row.order.updated_ms = from.updated_ms;
+  if (from.state == order_state::cancelled) {
+    row.status = from.cancelled_for == cancel_reason::by_exchange ? "EXPIRED" : "CANCELED";
+  } else if (!from.is_live()) {
+    row.status = from.failure ? "REJECTED" : "TRIGGERING";
+    row.triggered_ms = from.updated_ms;
+  }
+  if (from.failure)
+    row.failure =
+        from.failure->kind == refusal_kind::nothing_to_reduce ? "Reduce Only reject" : error_of(*from.failure).message;
 }
 
 } // namespace cafnode::sim::binance

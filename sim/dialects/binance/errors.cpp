@@ -20,6 +20,7 @@ api_status error_of(int code) {
       {-1115, "Invalid timeInForce."},
       {-1116, "Invalid orderType."},
       {-1117, "Invalid side."},
+      {-1120, "Invalid interval."},
       {-1121, "Invalid symbol."},
       {-1125, "This listenKey does not exist."},
       {-1127, "Lookup interval is too big."},
@@ -30,16 +31,21 @@ api_status error_of(int code) {
       {-2014, "API-key format invalid."},
       {-2015, "Invalid API-key, IP, or permissions for action."},
       {-2019, "Margin is insufficient."},
+      {-2021, "Order would immediately trigger."},
       {-2022, "ReduceOnly Order is rejected."},
       {-2025, "Reach max open order limit."},
+      {-2028, "Leverage is smaller than permitted: insufficient margin balance."},
       {-4001, "Price less than 0."},
       {-4003, "Quantity less than or equal to zero."},
       {-4004, "Quantity less than min quantity."},
       {-4005, "Quantity greater than max quantity."},
+      {-4006, "Stop price less than zero."},
       {-4014, "Price not increased by tick size."},
       {-4015, "Client order id is not valid."},
       {-4021, "Invalid depth limit."},
       {-4023, "Qty not increased by step size."},
+      {-4028, "Leverage is not valid."},
+      {-4045, "Reach max stop order limit."},
       {-4056, "HMAC_SHA256 API key is not supported."},
       {-4059, "No need to change position side."},
       {-4061, "Order's position side does not match user's setting."},
@@ -63,11 +69,12 @@ api_status error_of(int code) {
 api_status error_of(const refusal& why) {
   using enum refusal_kind;
   static const std::map<refusal_kind, int> codes{
-      {deadline_passed, -5028},    {duplicate_label, -4116},  {amount_not_positive, -4003},
-      {amount_off_step, -4023},    {amount_too_low, -4004},   {amount_too_high, -4005},
-      {price_not_positive, -4001}, {price_off_tick, -4014},   {too_many_orders, -2025},
-      {nothing_to_reduce, -2022},  {not_enough_funds, -2019}, {post_only_would_trade, -5022},
-      {order_closed, -2013}};
+      {deadline_passed, -5028},    {duplicate_label, -4116},       {amount_not_positive, -4003},
+      {amount_off_step, -4023},    {amount_too_low, -4004},        {amount_too_high, -4005},
+      {price_not_positive, -4001}, {price_off_tick, -4014},        {too_many_orders, -2025},
+      {nothing_to_reduce, -2022},  {not_enough_funds, -2019},      {post_only_would_trade, -5022},
+      {order_closed, -2013},       {trigger_too_high, -2021},      {trigger_too_low, -2021},
+      {trigger_off_tick, -4014},   {invalid_trigger_price, -4006}, {too_many_stops, -4045}};
   if (why.kind == price_too_high)
     return {-4016, fmt::format("Limit price can't be higher than {}.", why.limit.to_string())};
   if (why.kind == price_too_low)

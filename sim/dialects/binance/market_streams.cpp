@@ -8,7 +8,7 @@ namespace {
 
 using feed = market_streams::feed;
 
-constexpr std::array<market_streams::stream_type, 20> stream_types{{
+constexpr std::array<market_streams::stream_type, 21> stream_types{{
     {"depth", feed::diffs, socket_kind::books, 250},
     {"depth@100ms", feed::diffs, socket_kind::books, 100},
     {"depth@250ms", feed::diffs, socket_kind::books, 250},
@@ -28,8 +28,14 @@ constexpr std::array<market_streams::stream_type, 20> stream_types{{
     {"markPrice", feed::mark, socket_kind::market, 3'000},
     {"markPrice@1s", feed::mark, socket_kind::market, 1'000},
     {"ticker", feed::day, socket_kind::market, 2'000},
+    {"kline_", feed::candles, socket_kind::market, 250},
     {"miniTicker", feed::short_day, socket_kind::market, 2'000},
 }};
+
+/// What follows the underscore of a stream of candles.
+std::string_view interval_in(std::string_view name) {
+  return name.substr(name.rfind('_') + 1);
+}
 
 } // namespace
 
@@ -45,8 +51,10 @@ void market_streams::subscribe(const client& to, const std::string& name) {
     const std::string head = lower_case(on.symbol) + "@";
     if (!name.starts_with(head))
       continue;
-    const auto* type =
-        std::ranges::find(stream_types, std::string_view{name}.substr(head.size()), &stream_type::suffix);
+    std::string_view suffix = std::string_view{name}.substr(head.size());
+    if (suffix.starts_with("kline_"))
+      suffix = period_named(interval_in(name), intervals) != 0 ? "kline_" : "";
+    const auto* type = std::ranges::find(stream_types, suffix, &stream_type::suffix);
     if (type == stream_types.end() || type->served_on != state.kind)
       return;
     stream& of = streams_.try_emplace(name, stream{.type = type, .on = &on, .sent_id = exchange_.market_of(on).book_id})
@@ -90,6 +98,10 @@ void market_streams::publish() {
       for (const trade& made : trades)
         if (made.on == each.on->number)
           send(name, each, encode_trade_event(exchange_.market_of(*each.on), made, kind == feed::aggregate_trades));
+    } else if (kind == feed::candles) {
+      const market_state state = exchange_.market_of(*each.on);
+      for (const candle& bar : each.candles.advance(state.at, period_named(interval_in(name), intervals), state.at_ms))
+        send(name, each, encode_kline_event(state, bar, interval_in(name)));
     } else if (each.first_id != 0) {
       publish_book(name, each);
     }

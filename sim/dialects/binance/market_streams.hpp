@@ -18,7 +18,17 @@ public:
   void unsubscribe(const client& from, const std::string& name);
   void publish();
 
-  enum class feed : std::uint8_t { diffs, top_levels, best_prices, trades, aggregate_trades, mark, day, short_day };
+  enum class feed : std::uint8_t {
+    diffs,
+    top_levels,
+    best_prices,
+    trades,
+    aggregate_trades,
+    mark,
+    day,
+    short_day,
+    candles
+  };
 
   /// What follows the symbol in a stream's name, and what it means.
   struct stream_type {
@@ -41,6 +51,7 @@ private:
     // Also levels that have changed back: a snapshot may have been taken in between.
     std::set<std::pair<side, numeric>> touched{};
     book_view best{};
+    candle_cursor candles{};
   };
 
   void on_level(const symbol_row& on, side of, numeric price, std::uint64_t book_id);

@@ -97,11 +97,36 @@ api_reply order_actions::cancel(const order_sender& by, const order_name& named)
   return answer_with(row_of(*open));
 }
 
-api_reply order_actions::cancel_all(const order_sender& by, const symbol_row& on) {
+api_reply order_actions::cancel_all(const order_sender& by, const symbol_row& on, bool of_algos) {
   for (order* each : exchange_.core().orders().live(by.tag.account))
-    if (each->on == on.number)
+    if (each->on == on.number && is_trigger(each->type) == of_algos)
       exchange_.core().cancel(*each, socket_of(by.tag), host_.now());
   return {.result = R"({"code":200,"msg":"The operation of cancel all open order is done."})"};
+}
+
+api_reply order_actions::place_algo(const order_sender& by, const algo_row& row) {
+  order_request asked = request_of(row, exchange_.listing_of(*row.on));
+  asked.account = by.tag.account;
+  asked.connection = socket_of(by.tag);
+  asked.valid_until_ms = by.deadline_ms;
+  if (exchange_.core().orders().stop_count(asked.account) >= options_.stops_max) {
+    note_rejected(host_, asked, error_of(-4045));
+    return {error_of(-4045)};
+  }
+  const order_result outcome = exchange_.place(asked, row);
+  if (!outcome)
+    return {error_of(outcome.fault())};
+  return {.result = encode_algo(exchange_.find_algo(asked.account, outcome.value().placed->id)->row.latest())};
+}
+
+api_reply order_actions::cancel_algo(const order_sender& by, const order_name& named) {
+  const auto* known = exchange_.find_algo(by.tag.account, named.id, named.label);
+  if (known == nullptr || !known->row.latest().is_open())
+    return {error_of(-2011)};
+  const algo_row row = known->row.latest();
+  exchange_.core().cancel(*exchange_.core().orders().find(row.id, row.on->number), socket_of(by.tag), host_.now());
+  return {.result =
+              fmt::format(R"({{"algoId":{},"clientAlgoId":"{}","code":"200","msg":"success"}})", row.id, row.label)};
 }
 
 order* order_actions::find_open(const std::string& account, const order_name& named) {

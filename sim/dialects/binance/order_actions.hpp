@@ -22,7 +22,9 @@ public:
   [[nodiscard]] api_reply place(const order_sender& by, const order_row& row, bool wants_result);
   [[nodiscard]] api_reply modify(const order_sender& by, const order_name& named, const order_change& change);
   [[nodiscard]] api_reply cancel(const order_sender& by, const order_name& named);
-  [[nodiscard]] api_reply cancel_all(const order_sender& by, const symbol_row& on);
+  [[nodiscard]] api_reply cancel_all(const order_sender& by, const symbol_row& on, bool of_algos);
+  [[nodiscard]] api_reply place_algo(const order_sender& by, const algo_row& row);
+  [[nodiscard]] api_reply cancel_algo(const order_sender& by, const order_name& named);
 
 private:
   [[nodiscard]] api_status check_new(const order_request& asked, const order_row& row);

@@ -7,31 +7,14 @@
 namespace cafnode::sim::binance {
 
 void order_gateway::serve(order_call call) {
-  /// The answer leaves when the engine has acted and the host lets it go, in whichever order these come.
-  struct pending_answer {
-    std::optional<api_reply> outcome{};
-    bool is_due = false;
-  };
-
   const auto send = [this, tag = call.tag, answer = call.answer](const api_reply& reply) {
     deliver_reply(host_, tag, [answer, reply](client& to) { answer(to, reply); });
   };
-  const auto pending = std::make_shared<pending_answer>();
-  const outcome_sink done = [pending, send](const api_reply& reply) {
-    if (pending->is_due)
-      send(reply);
-    else
-      pending->outcome = reply;
-  };
   order_steps steps;
+  const outcome_sink done = answer_after_engine<api_reply>(steps, send);
   steps.execute = prepare(call, done);
   if (!steps.execute)
     return send({call.given.mistake()});
-  steps.answer_taken = [pending, send] {
-    pending->is_due = true;
-    if (pending->outcome)
-      send(*pending->outcome);
-  };
   steps.answer_unknown = [send, why = unknown_outcome(call.tag)] { send({why}); };
   if (call.tag.method == "order.modify")
     steps.fail_late = [done] { done({error_of(-2010)}); };
@@ -46,11 +29,13 @@ std::function<void()> order_gateway::prepare(order_call& call, const outcome_sin
     return prepare_place(call, by, done);
   if (call.tag.method == "order.cancel-batch")
     return prepare_batch(call, by, done);
-  if (call.tag.method == "order.cancel-all") {
+  if (call.tag.method == "algoOrder.place" || call.tag.method == "algoOrder.cancel")
+    return prepare_algo(call, done);
+  if (call.tag.method.ends_with(".cancel-all")) {
     const symbol_row* on = exchange_.read_symbol(call.given);
     if (on == nullptr)
       return {};
-    return [this, by, on, done] { done(actions_.cancel_all(by, *on)); };
+    return [this, by, on, done] { done(actions_.cancel_all(by, *on, by.tag.method.starts_with("algo"))); };
   }
   const order_name named = read_order_name(call.given, exchange_);
   const auto change = call.tag.method == "order.modify" ? std::optional{read_order_change(call.given)} : std::nullopt;
@@ -73,6 +58,25 @@ std::function<void()> order_gateway::prepare_place(order_call& call, const order
   return pipeline_.enter(call.tag.account, std::move(row), [this, by, wants_result, done](const order_row& arrived) {
     done(actions_.place(by, arrived, wants_result));
   });
+}
+
+/// A cancel does not wait for an algo order that a fault holds back.
+std::function<void()> order_gateway::prepare_algo(order_call& call, const outcome_sink& done) {
+  order_sender by{call.tag};
+  if (settings_of(host_).engine_checks_stop_window)
+    by.deadline_ms = call.deadline_ms;
+  if (call.tag.method == "algoOrder.cancel") {
+    const order_name named = read_algo_name(call.given);
+    if (call.given.mistake().failed())
+      return {};
+    return [this, by, named, done] { done(actions_.cancel_algo(by, named)); };
+  }
+  algo_row row = read_new_algo(call.given, exchange_, exchange_.is_hedged(call.tag.account));
+  if (call.given.mistake().failed())
+    return {};
+  if (row.label.empty())
+    row.label = random_name(host_.chance, 22);
+  return [this, by, row, done] { done(actions_.place_algo(by, row)); };
 }
 
 /// The answer has an order or an error for each name, in the order of the request.

@@ -6,7 +6,7 @@
 namespace cafnode::sim::binance {
 
 /// An order request of a known account that is within its window and its limits. The tag's method is order.place,
-/// order.modify, order.cancel, order.cancel-batch or order.cancel-all.
+/// order.modify, order.cancel, order.cancel-batch or order.cancel-all; or algoOrder.place, .cancel or .cancel-all.
 struct order_call {
   request_tag tag;
   request_params given;
@@ -34,6 +34,7 @@ private:
   [[nodiscard]] std::function<void()> prepare(order_call& call, const outcome_sink& done);
   [[nodiscard]] std::function<void()> prepare_place(order_call& call, const order_sender& by, const outcome_sink& done);
   [[nodiscard]] std::function<void()> prepare_batch(order_call& call, const order_sender& by, const outcome_sink& done);
+  [[nodiscard]] std::function<void()> prepare_algo(order_call& call, const outcome_sink& done);
   [[nodiscard]] std::weak_ptr<pipeline::in_flight> under_way(order_call& call, const order_name& named);
   [[nodiscard]] api_status unknown_outcome(const request_tag& tag);
 

@@ -48,17 +48,8 @@ void read_type(request_params& given, order_row& row) {
       given.refuse(-1106, "Parameter '" + lower_case(name) + "' sent when not required.");
 }
 
-} // namespace
-
-const account_records::order_record* order_name::find_in(const account_records& records) const {
-  const auto* found = id.empty() ? records.with_label(label) : records.with_id(*on, id);
-  return found != nullptr && found->row.latest().on == on ? found : nullptr;
-}
-
-order_row read_new_order(request_params& given, const backend& exchange, bool is_hedged) {
-  order_row row{.on = exchange.read_symbol(given), .label = std::string{given.text("newClientOrderId")}};
-  row.is_buy = read_word(given, "side", {"BUY", "SELL"}, -1117) == "BUY";
-  read_type(given, row);
+/// What plain and algo orders have in common.
+void read_terms(request_params& given, order_row& row, bool is_hedged) {
   row.qty = read_required(given, "quantity");
   row.on_self_match = self_match_named(
       given.word("selfTradePreventionMode", {"NONE", "EXPIRE_MAKER", "EXPIRE_TAKER", "EXPIRE_BOTH"}, false));
@@ -71,7 +62,48 @@ order_row read_new_order(request_params& given, const backend& exchange, bool is
     refuse_with(given, -4061);
   if (is_hedged && row.reduce_only)
     refuse_with(given, -1106);
+}
+
+} // namespace
+
+const account_records::order_record* order_name::find_in(const account_records& records) const {
+  const auto* found = id.empty() ? records.with_label(label) : records.with_id(*on, id);
+  return found != nullptr && found->row.latest().on == on ? found : nullptr;
+}
+
+order_row read_new_order(request_params& given, const backend& exchange, bool is_hedged) {
+  order_row row{.on = exchange.read_symbol(given), .label = std::string{given.text("newClientOrderId")}};
+  row.is_buy = read_word(given, "side", {"BUY", "SELL"}, -1117) == "BUY";
+  read_type(given, row);
+  read_terms(given, row, is_hedged);
   return row;
+}
+
+algo_row read_new_algo(request_params& given, const backend& exchange, bool is_hedged) {
+  algo_row row{.on = exchange.read_symbol(given), .label = std::string{given.text("clientAlgoId")}};
+  row.order = {.on = row.on, .label = row.label, .is_buy = read_word(given, "side", {"BUY", "SELL"}, -1117) == "BUY"};
+  if (given.text("algoType") != "CONDITIONAL")
+    given.refuse_param("algoType");
+  row.type = read_word(given, "type", {"STOP_MARKET", "STOP", "TAKE_PROFIT_MARKET", "TAKE_PROFIT"}, -1116);
+  if (given.flag("closePosition") || lower_case(given.text("priceProtect")) == "true")
+    given.refuse(-1106, "closePosition and priceProtect are not simulated.");
+  if (!given.text("timeInForce").empty())
+    row.order.time_in_force = read_word(given, "timeInForce", {"GTC", "IOC", "FOK"}, -1115);
+  if (row.type.ends_with("MARKET"))
+    row.order.type = "MARKET";
+  else
+    row.order.price = read_required(given, "price");
+  row.trigger_price = read_required(given, "triggerPrice");
+  row.working_type = given.word("workingType", {"CONTRACT_PRICE", "MARK_PRICE"}, false);
+  read_terms(given, row.order, is_hedged);
+  return row;
+}
+
+order_name read_algo_name(request_params& given) {
+  order_name named{nullptr, std::string{given.text("algoId")}, std::string{given.text("clientAlgoId")}};
+  if (named.id.empty() && named.label.empty())
+    given.refuse(-1102, "Param 'algoId' or 'clientAlgoId' must be sent, but both were empty/null!");
+  return named;
 }
 
 order_name read_order_name(request_params& given, const backend& exchange) {

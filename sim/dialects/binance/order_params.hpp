@@ -24,6 +24,8 @@ struct order_change {
 
 /// Each notes its mistakes in `given`, and what it gives is then of no use.
 [[nodiscard]] order_row read_new_order(request_params& given, const backend& exchange, bool is_hedged);
+[[nodiscard]] algo_row read_new_algo(request_params& given, const backend& exchange, bool is_hedged);
+[[nodiscard]] order_name read_algo_name(request_params& given); // without a symbol
 [[nodiscard]] order_name read_order_name(request_params& given, const backend& exchange);
 [[nodiscard]] std::vector<order_name> read_order_names(request_params& given, const backend& exchange); // of a batch
 [[nodiscard]] order_change read_order_change(request_params& given);

@@ -4,7 +4,9 @@
 #include "sim/dialects/binance/order_params.hpp"
 #include "sim/dialects/common/requests.hpp"
 
+#include <functional>
 #include <limits>
+#include <map>
 
 namespace cafnode::sim::binance {
 
@@ -50,8 +52,7 @@ history_range read_range(query& asked, std::string_view cursor) {
 }
 
 template<class Row>
-std::string encode_history(const std::vector<const Row*>& rows, const history_range& range,
-                           std::string (*encode)(const Row&)) {
+std::string encode_history(const std::vector<const Row*>& rows, const history_range& range, const auto& encode) {
   const std::size_t count = std::min(rows.size(), range.limit);
   const std::size_t first = range.keeps_oldest ? 0 : rows.size() - count;
   std::string list;
@@ -86,9 +87,20 @@ std::string encode_positions(query& asked, bool with_flat) {
       const position_row held = asked.records().position(*on, idx, then);
       const bool shows_flat = is_hedged == (idx != 0) && (with_flat || asked.records().open_count(*on) > 0);
       if (shows_flat || !held.size.is_zero())
-        add_row(list, encode_position(held, asked.exchange.listing_of(*on).mark));
+        add_row(list,
+                encode_position(held, asked.exchange.listing_of(*on).mark,
+                                margin_of(asked.exchange.core(), asked.tag.account, on->number, held.size, held.entry),
+                                with_flat));
     }
   return "[" + list + "]";
+}
+
+const algo_row* seen_algo(const query& asked, const algo_records::order_record& record, base::time_point then) {
+  const algo_row* row = record.row.at(then);
+  if (row == nullptr || (row->status != "CANCELED" && row->status != "EXPIRED"))
+    return row;
+  const bool is_old = now_ms(asked.host) - row->order.created_ms > settings_of(asked.host).unfilled_history_ms;
+  return is_old || !asked.exchange.state_of(asked.tag.account).algos.is_recent(record) ? nullptr : row;
 }
 
 } // namespace
@@ -154,12 +166,63 @@ std::string list_income(query& asked) {
   const auto symbols = asked.symbols();
   const history_range range = read_range(asked, "fromId");
   const base::time_point then = history_view(asked);
-  std::vector<const trade_row*> rows;
-  for (const auto& each : asked.records().executions())
-    if (each.at <= then && std::ranges::count(symbols, each.row.order.on) > 0 &&
-        range.takes(each.row.id, each.row.order.updated_ms))
-      rows.push_back(&each.row);
-  return encode_history(rows, range, encode_commission);
+  const std::string_view type = asked.given.text("incomeType");
+  std::multimap<std::int64_t, std::string> by_time;
+  if (type.empty() || type == "COMMISSION")
+    for (const auto& each : asked.records().executions())
+      if (each.at <= then && std::ranges::count(symbols, each.row.order.on) > 0 &&
+          range.takes(each.row.id, each.row.order.updated_ms))
+        by_time.emplace(each.row.order.updated_ms, encode_commission(each.row));
+  if (type.empty() || type == "FUNDING_FEE")
+    for (const funding_payment& each : asked.exchange.core().accounts().funding_of(asked.tag.account))
+      if (const symbol_row& on = asked.exchange.symbols()[each.on]; each.at.steady <= then &&
+                                                                    std::ranges::count(symbols, &on) > 0 &&
+                                                                    range.takes(std::to_string(each.id), each.at_ms()))
+        by_time.emplace(each.at_ms(), encode_funding_fee(on, each));
+  std::vector<const std::string*> rows;
+  for (const auto& each : by_time)
+    rows.push_back(&each.second);
+  return encode_history(rows, range, std::identity{});
+}
+
+std::string query_algo(query& asked) {
+  const order_name named = read_algo_name(asked.given);
+  const auto* record = asked.exchange.find_algo(asked.tag.account, named.id, named.label);
+  if (const algo_row* row = record == nullptr ? nullptr : seen_algo(asked, *record, recent_view(asked)))
+    return encode_algo(*row);
+  refuse_with(asked.given, -2013);
+  return {};
+}
+
+std::string list_open_algos(query& asked) {
+  const auto symbols = asked.symbols();
+  const std::string_view id = asked.given.text("algoId");
+  const auto& all = asked.exchange.state_of(asked.tag.account).algos.orders();
+  if (all.empty()) // draws no lag
+    return "[]";
+  const base::time_point then = recent_view(asked);
+  std::string list;
+  for (const auto& [key, record] : all)
+    if (const algo_row* row = record.row.at(then);
+        row != nullptr && row->is_open() && std::ranges::count(symbols, row->on) > 0 && (id.empty() || id == row->id))
+      add_row(list, encode_algo(*row));
+  return "[" + list + "]";
+}
+
+std::string list_all_algos(query& asked) {
+  const symbol_row* on = asked.exchange.read_symbol(asked.given);
+  // These ids are too long for `integer`, and all of one length.
+  const std::string_view first = asked.given.text("algoId");
+  history_range range = read_range(asked, "");
+  range.keeps_oldest = range.keeps_oldest || !first.empty();
+  const base::time_point then = history_view(asked);
+  std::vector<const algo_row*> rows;
+  for (const auto& [key, record] : asked.exchange.state_of(asked.tag.account).algos.orders())
+    if (const algo_row* row = seen_algo(asked, record, then); row != nullptr && row->on == on &&
+                                                              (first.size() < row->id.size() || row->id >= first) &&
+                                                              range.takes(row->id, row->order.created_ms))
+      rows.push_back(row);
+  return encode_history(rows, range, encode_algo);
 }
 
 std::string list_positions(query& asked) {

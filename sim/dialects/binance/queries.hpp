@@ -27,8 +27,11 @@ struct query {
 [[nodiscard]] std::string query_order(query& asked);
 [[nodiscard]] std::string list_open_orders(query& asked);
 [[nodiscard]] std::string list_all_orders(query& asked);
+[[nodiscard]] std::string query_algo(query& asked);
+[[nodiscard]] std::string list_open_algos(query& asked);
+[[nodiscard]] std::string list_all_algos(query& asked);
 [[nodiscard]] std::string list_trades(query& asked);
-/// Only the fees of trades.
+/// Only the fees of trades, and funding.
 [[nodiscard]] std::string list_income(query& asked);
 [[nodiscard]] std::string list_positions(query& asked); // where there is a position or an open order
 [[nodiscard]] std::string list_all_positions(query& asked);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sim/dialects/common/candles.hpp"
 #include "sim/engine/number.hpp"
 #include "sim/engine/order.hpp"
 
@@ -53,6 +54,22 @@ struct order_row {
   [[nodiscard]] std::string_view side_name() const { return is_buy ? "BUY" : "SELL"; }
 };
 
+/// A stop, which Binance calls an algo order.
+struct algo_row {
+  const symbol_row* on = nullptr;
+  std::string id{};
+  std::string label{};
+  order_row order{}; // what it will place; with an id and its fills once it has
+  std::string_view type = "STOP_MARKET";
+  std::string_view status = "NEW";
+  std::string_view working_type = "CONTRACT_PRICE";
+  numeric trigger_price{};
+  std::string failure{};
+  std::int64_t triggered_ms = 0;
+
+  [[nodiscard]] bool is_open() const { return status == "NEW"; }
+};
+
 /// One execution.
 struct trade_row {
   order_row order{}; // as it was right after
@@ -72,5 +89,7 @@ struct position_row {
   numeric realized{};
   std::int64_t updated_ms = 0;
 };
+
+inline constexpr period_names intervals{"1m", "3m", "5m", "15m", "30m", "1h", "2h", "4h", "6h", "12h", "1d"};
 
 } // namespace cafnode::sim::binance

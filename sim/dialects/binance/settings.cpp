@@ -23,12 +23,14 @@ std::vector<setting> settings::rows() {
       {"refuses_unknown_listen_key", &refuses_unknown_listen_key,
        "the upgrade with such a key gets 400; else the stream is silent"},
       {"open_orders_max", &open_orders_max, "of an account in one symbol"},
+      {"stops_max", &stops_max, "waiting algo orders of an account, then -4045"},
       {"market_lots_max", &market_lots_max,
        "of a market order in a contract; 0: as of a limit order; read at the start", 0, 1'000'000},
       {"notional_min", &notional_min, "least value of an order that does not only reduce"},
       {"engine_delay_ms", &engine_delay_ms, "the way from the gateway to the engine takes up to this long"},
       {"engine_checks_socket_window", &engine_checks_socket_window,
        "the engine checks recvWindow for the order socket, as for REST"},
+      {"engine_checks_stop_window", &engine_checks_stop_window, "the engine checks recvWindow for algo orders"},
       {"cancel_follows_orders", &cancel_follows_orders,
        "a cancel or edit waits for an order that is on its way to the engine"},
       {"cancelling_edit_is_refused", &cancelling_edit_is_refused,
@@ -53,6 +55,7 @@ std::vector<setting> settings::rows() {
        2'000},
       {"countdown_delay_ms", &countdown_delay_ms, "from the end of a countdown to its first cancel"},
       {"countdown_cancel_every_ms", &countdown_cancel_every_ms, "pause between its cancels"},
+      {"countdown_takes_stops", &countdown_takes_stops, "a countdown cancels waiting algo orders, too"},
       {"funding_every_ms", &funding_every_ms, "positions pay funding at multiples of this; 0: never"},
   };
   std::vector<setting> all = host_settings::rows();

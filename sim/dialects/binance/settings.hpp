@@ -27,11 +27,13 @@ struct settings final : host_settings {
   std::int64_t listen_key_life_ms = 3'600'000;
   bool refuses_unknown_listen_key = false;
   std::int64_t open_orders_max = 200;
+  std::int64_t stops_max = 200;
   std::int64_t market_lots_max = 0;
   std::int64_t maker_levels = 0;
   std::int64_t notional_min = 5;
   std::int64_t engine_delay_ms = 2;
   bool engine_checks_socket_window = true;
+  bool engine_checks_stop_window = false;
   bool cancel_follows_orders = true;
   bool cancelling_edit_is_refused = false;
   bool edit_cancels_as_expired = false;
@@ -48,6 +50,7 @@ struct settings final : host_settings {
   bool allows_self_trades = false;
   std::int64_t countdown_delay_ms = 0;
   std::int64_t countdown_cancel_every_ms = 0;
+  bool countdown_takes_stops = false;
   std::int64_t funding_every_ms = 28'800'000;
 };
 

@@ -5,6 +5,7 @@
 #include "sim/dialects/binance/rest_api.hpp"
 #include "sim/dialects/binance/stream_socket.hpp"
 #include "sim/dialects/common/holdings.hpp"
+#include "sim/engine/funding_clock.hpp"
 
 namespace cafnode::sim::binance {
 
@@ -127,12 +128,15 @@ private:
   request_limits limits_{host_};
   user_streams users_{host_, exchange_};
   market_streams market_{host_, exchange_};
-  cancel_timers countdowns_{
-      host_,
-      exchange_.core(),
-      {"instrument",
-       [this](const order& open, const std::string& symbol) { return exchange_.symbols()[open.on].symbol == symbol; },
-       [this] { users_.publish(); }, options_.countdown_delay_ms, options_.countdown_cancel_every_ms}};
+  cancel_timers countdowns_{host_,
+                            exchange_.core(),
+                            {"instrument",
+                             [this](const order& open, const std::string& symbol) {
+                               return exchange_.symbols()[open.on].symbol == symbol &&
+                                      (!is_trigger(open.type) || options_.countdown_takes_stops);
+                             },
+                             [this] { users_.publish(); }, options_.countdown_delay_ms,
+                             options_.countdown_cancel_every_ms}};
   dispatcher calls_{host_, exchange_, limits_, users_, countdowns_};
   order_socket orders_{host_, limits_, calls_};
   stream_socket streams_{host_, market_, users_};

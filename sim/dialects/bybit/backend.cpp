@@ -7,8 +7,6 @@ namespace cafnode::sim::bybit {
 
 namespace {
 
-constexpr numeric funding_rate = numeric::scaled(1, 4); // 0.01 %
-
 /// Bybit lets an account trade with itself unless an order asks otherwise.
 exchange_options with_self_trades(exchange_options market) {
   market.self_trades = self_trade_mode::allow;
@@ -89,10 +87,9 @@ void backend::settle(const std::string& account, const position_row& held, std::
                .status = "Filled"};
   auto& owner = *engine_.accounts().of(account);
   if (is_funding) {
-    row.fee_rate = row.order.is_buy ? funding_rate : -funding_rate;
-    row.fee = multiply(value_of(on, row.qty, row.price), row.fee_rate);
-    numeric& balance = owner.wallets[on.settle].balance;
-    balance = balance - row.fee;
+    const auto paid = engine_.accounts().pay_funding(owner, on.number, held.size, row.price, host_.now());
+    row.fee_rate = row.order.is_buy ? paid.rate : -paid.rate;
+    row.fee = -paid.amount;
   } else {
     const auto booked =
         engine_.accounts().book(owner, on.number, row.order.is_buy ? side::buy : side::sell, row.qty, row.price, false);
@@ -118,6 +115,11 @@ void backend::forget_closed(std::string_view account, bool frees_labels) {
   }
 }
 
+position_row backend::with_margin(const std::string& account, position_row held) {
+  held.margin = margin_of(engine_, account, held.on->number, held.size, held.entry);
+  return held;
+}
+
 ticker_row backend::ticker_of(const symbol_row& on) {
   const listing& at = listing_of(on);
   const day_summary day = day_of(at);
@@ -128,7 +130,8 @@ ticker_row backend::ticker_of(const symbol_row& on) {
   row.turnover = is_inverse ? day.volume : day.cost;
   row.bid = {at.book.best_price(side::buy), at.book.best_amount(side::buy)};
   row.ask = {at.book.best_price(side::sell), at.book.best_amount(side::sell)};
-  row.funding_rate = funding_rate;
+  row.funding_rate = at.funding_rate;
+  row.open_interest = at.open_interest;
   if (const std::int64_t every = options_.funding_every_ms; every > 0)
     row.next_funding_ms = (now_ms(host_) / every + 1) * every;
   return row;
@@ -166,12 +169,14 @@ void backend::on_user_trade(const user_trade& made) {
                                 .at_ms = made.what.at_ms});
 }
 
-/// The stream shows only the last state that one step of the engine left an order in.
+/// The stream shows only the last state that one step of the engine left an order in, and that a stop has fired.
 void backend::keep_order(const std::string& account, const order_row& row) {
   state_of(account).records.put(row, host_.now().steady, row.reject_reason != "EC_DuplicatedClOrdID",
                                 static_cast<std::size_t>(row.on->group));
   auto& queued = events_[account].orders;
-  std::erase_if(queued, [&row](const order_row& each) { return each.on == row.on && each.id == row.id; });
+  std::erase_if(queued, [&row](const order_row& each) {
+    return each.on == row.on && each.id == row.id && each.status != "Triggered";
+  });
   queued.push_back(row);
 }
 
@@ -194,7 +199,7 @@ void backend::keep_execution(const std::string& account, execution_row row) {
     std::erase_if(queued.positions, [&held](const position_row& each) {
       return each.on == held.on && each.position_idx == held.position_idx;
     });
-    queued.positions.push_back(held);
+    queued.positions.push_back(with_margin(account, held));
   }
   queued.executions.push_back(row);
   records.put(std::move(row), now);

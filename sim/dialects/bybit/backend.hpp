@@ -64,6 +64,7 @@ public:
 
   [[nodiscard]] std::vector<coin_row> coins_of(const std::string& account) { return balances_of(engine_, account); }
 
+  [[nodiscard]] position_row with_margin(const std::string& account, position_row held);
   [[nodiscard]] ticker_row ticker_of(const symbol_row& on);
   [[nodiscard]] book_view book_of(const symbol_row& on, std::size_t depth);
 

@@ -71,7 +71,8 @@ void dcp::watch() {
 void dcp::fire(const timer_key& key, std::uint64_t connection) {
   std::int64_t count = 0;
   for (const order* each : exchange_.core().orders().live(key.first)) {
-    if ((exchange_.symbols()[each->on].group == category::spot) != key.second)
+    if ((exchange_.symbols()[each->on].group == category::spot) != key.second ||
+        (is_trigger(each->type) && !options_.dcp_takes_stops))
       continue;
     host_.after(std::chrono::milliseconds{options_.dcp_cancel_every_ms * count++},
                 [this, id = each->id, on = each->on] {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sim/dialects/bybit/rows.hpp"
+#include "sim/engine/ledger.hpp"
 
 #include <span>
 #include <string>
@@ -20,6 +21,7 @@ enum class medium : std::uint8_t { rest, stream };
 [[nodiscard]] std::string encode_order(const order_row& row, medium over);
 [[nodiscard]] std::string encode_execution(const execution_row& row, medium over);
 [[nodiscard]] std::string encode_position(const position_row& row, medium over);
+[[nodiscard]] std::string encode_settlement(const symbol_row& on, const funding_payment& paid);
 [[nodiscard]] std::string encode_wallet(std::span<const coin_row> coins);
 [[nodiscard]] std::string encode_order_ids(std::string_view id, std::string_view label);
 

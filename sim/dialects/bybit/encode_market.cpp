@@ -52,8 +52,8 @@ ticker_fields fields_of(const ticker_row& row, bool with_best_prices) {
     fields.insert(fields.end(), {{"markPrice", price(row.mark)},
                                  {"indexPrice", price(row.index)},
                                  {"prevPrice1h", price(row.open)},
-                                 {"openInterest", "0"},
-                                 {"openInterestValue", "0"},
+                                 {"openInterest", row.open_interest.to_string()},
+                                 {"openInterestValue", value_of(*row.on, row.open_interest, row.mark).to_string()},
                                  {"fundingIntervalHour", "8"},
                                  {"fundingCap", "0.005"},
                                  {"fundingRate", row.funding_rate.to_string()},
@@ -95,6 +95,24 @@ std::string encode_instrument(const symbol_row& on, numeric market_qty_max, std:
       on.symbol, on.number + 1, on.group == category::linear ? "Linear" : "Inverse", status, on.base, on.quote, tick,
       tick, most, on.qty_step.to_string(), on.qty_step.to_string(), most, padded(market_qty_max, on.qty_step),
       on.value_min.to_string(), on.settle);
+}
+
+std::string encode_kline(const symbol_row& on, const candle& bar) {
+  const bool is_inverse = on.group == category::inverse;
+  return fmt::format(R"(["{}","{}","{}","{}","{}","{}","{}"])", bar.start_ms, bar.open.to_string(),
+                     bar.high.to_string(), bar.low.to_string(), bar.close.to_string(),
+                     (is_inverse ? bar.cost : bar.volume).to_string(),
+                     (is_inverse ? bar.volume : bar.cost).to_string());
+}
+
+std::string encode_kline_event(const symbol_row& on, const candle& bar, std::string_view interval, std::int64_t at_ms) {
+  const bool is_inverse = on.group == category::inverse;
+  const std::int64_t end_ms = bar.start_ms + period_named(interval, intervals) - 1;
+  return fmt::format(R"({{"start":{},"end":{},"interval":"{}","open":"{}","high":"{}","low":"{}","close":"{}",)"
+                     R"("volume":"{}","turnover":"{}","confirm":{},"timestamp":{}}})",
+                     bar.start_ms, end_ms, interval, bar.open.to_string(), bar.high.to_string(), bar.low.to_string(),
+                     bar.close.to_string(), (is_inverse ? bar.cost : bar.volume).to_string(),
+                     (is_inverse ? bar.volume : bar.cost).to_string(), at_ms > end_ms, at_ms);
 }
 
 } // namespace cafnode::sim::bybit

@@ -22,4 +22,9 @@ using ticker_fields = std::vector<std::pair<std::string_view, std::string>>;
 
 [[nodiscard]] std::string encode_instrument(const symbol_row& on, numeric market_qty_max, std::string_view status);
 
+/// A candle as REST lists it, and as the stream has it at `at_ms`.
+[[nodiscard]] std::string encode_kline(const symbol_row& on, const candle& bar);
+[[nodiscard]] std::string encode_kline_event(const symbol_row& on, const candle& bar, std::string_view interval,
+                                             std::int64_t at_ms);
+
 } // namespace cafnode::sim::bybit

@@ -32,6 +32,7 @@ instrument instrument_of(const symbol_row& row) {
   made.taker_fee = figure(is_spot ? "0.001" : "0.00055");
   made.buyer_pays_in_base = row.buyer_pays_in_base;
   made.leverage = is_spot ? 1 : 10;
+  made.maintenance_rate = figure("0.005");
   return made;
 }
 
@@ -48,6 +49,8 @@ std::string_view cancel_type_named(std::string_view note) {
 
 void explain_cancel(order_row& row, const order& from, const settings& options) {
   row.status = row.on->group == category::spot && !from.filled.is_zero() ? "PartiallyFilledCanceled" : "Cancelled";
+  if (is_trigger(from.type))
+    row.status = "Deactivated";
   row.reject_reason = "EC_PerCancelRequest";
   switch (from.cancelled_for) {
   case cancel_reason::none:
@@ -62,11 +65,24 @@ void explain_cancel(order_row& row, const order& from, const settings& options) 
   case cancel_reason::self_trade:
     row.cancel_type = "CancelBySmp";
     return;
+  case cancel_reason::reduce_only:
+    row.cancel_type = "CancelByReduceOnly";
+    return;
   case cancel_reason::by_exchange:
     row.cancel_type = cancel_type_named(from.cancel_note);
     return;
   default:
     row.cancel_type = cancel_type_named(name_of(from.cancelled_for));
+  }
+}
+
+void explain_failure(order_row& row, refusal_kind why) {
+  if (why == refusal_kind::nothing_to_reduce || why == refusal_kind::not_enough_funds) {
+    row.status = "Cancelled";
+    row.cancel_type = why == refusal_kind::nothing_to_reduce ? "CancelByReduceOnly" : "CancelByCannotAffordOrderCost";
+  } else {
+    row.status = "Rejected";
+    row.reject_reason = "EC_Others";
   }
 }
 
@@ -105,6 +121,7 @@ venue_rules rules_for(const std::vector<symbol_row>& symbols, const settings& op
     return uuid_of((seed << 40U) + (static_cast<std::uint64_t>(on.id + 1) << 36U) + number);
   };
   rules.cancels_crossing_post_only = true;
+  rules.stops_keep_id = true;
   return rules;
 }
 
@@ -129,6 +146,12 @@ status status_of(const refusal& why) {
     return {either(110003, 170193), "Order price cannot be higher than " + why.limit.to_string()};
   case refusal_kind::price_too_low:
     return {either(110003, 170194), "Order price cannot be lower than " + why.limit.to_string()};
+  case refusal_kind::trigger_too_low:
+    return {110092, "expect Rising, but trigger_price <= current[" + why.limit.to_string() + "]"};
+  case refusal_kind::trigger_too_high:
+    return {110093, "expect Falling, but trigger_price >= current[" + why.limit.to_string() + "]"};
+  case refusal_kind::too_many_stops:
+    return {110009, "The number of stop orders exceeds the maximum allowable limit"};
   case refusal_kind::too_many_orders:
     return {110020, "Not allowed to have more than " + why.limit.to_string() + " active orders."};
   case refusal_kind::nothing_to_reduce:
@@ -152,9 +175,16 @@ void update_row(order_row& row, const order& from, const instrument& on, const s
   row.average = average_of(on, from.filled, from.cost);
   row.created_ms = from.created_ms;
   row.updated_ms = from.updated_ms;
+  row.trigger_price = from.trigger_price;
+  row.trigger_by = from.trigger;
+  if (from.failure)
+    return explain_failure(row, from.failure->kind);
   if (from.state == order_state::cancelled)
     return explain_cancel(row, from, options);
-  row.status = from.state == order_state::filled ? "Filled" : from.filled.is_zero() ? "New" : "PartiallyFilled";
+  if (is_trigger(from.type))
+    row.status = from.state == order_state::triggered ? "Triggered" : "Untriggered";
+  else
+    row.status = from.state == order_state::filled ? "Filled" : from.filled.is_zero() ? "New" : "PartiallyFilled";
 }
 
 } // namespace cafnode::sim::bybit

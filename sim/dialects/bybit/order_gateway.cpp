@@ -178,15 +178,18 @@ status order_gateway::check_new(const order_request& asked, const order_row& row
   const int idx = row.position_idx;
   if (exchange_.is_hedged(asked.account, on) ? idx != 1 && idx != 2 : idx != 0)
     return {10001, "position idx not match position mode"};
-  std::int64_t open = records.open_count(on);
+  const std::int64_t stops = exchange_.core().orders().stop_count(asked.account, on.number);
+  std::int64_t open = row.is_stop() ? stops : records.open_count(on) - stops; // of its own kind
   bool is_used = is_label_used(asked.account, row.label);
   for (const auto& each : pipeline_.under_way(asked.account)) {
-    open += each->row.on == &on ? 1 : 0;
+    open += each->row.on == &on && each->row.is_stop() == row.is_stop() ? 1 : 0;
     is_used = is_used || (!row.label.empty() && each->row.label == row.label);
   }
   if (is_used && options_.gateway_checks_label)
     return exchange_.refuse(asked, {refusal_kind::duplicate_label});
-  if (open >= options_.open_orders_max)
+  if (row.is_stop() && open >= options_.stops_max)
+    return exchange_.refuse(asked, {refusal_kind::too_many_stops});
+  if (!row.is_stop() && open >= options_.open_orders_max)
     return exchange_.refuse(asked, {refusal_kind::too_many_orders, whole(options_.open_orders_max)});
   const bool closes_side = idx != 0 && (idx == 2) == row.is_buy;
   if (closes_side && absolute(records.position(on, idx, base::time_point::max()).size) < row.qty)
@@ -248,6 +251,8 @@ order_gateway::decision order_gateway::amend(order_call& call, const target& nam
   edit_request asked;
   asked.amount = call.given.number("qty");
   asked.price = call.given.number("price");
+  asked.trigger_price = call.given.number("triggerPrice");
+  asked.trigger = read_trigger_by(call.given);
   if (call.given.mistake().failed())
     return {call.given.mistake()};
   if (asked.price && row.is_buy && row.on->group != category::spot && options_.edit_band_percent != 0) {
@@ -260,13 +265,16 @@ order_gateway::decision order_gateway::amend(order_call& call, const target& nam
     total.amount = *asked.amount + row.filled;
   const numeric qty = total.amount.value_or(row.qty);
   const numeric price = total.price.value_or(row.price);
-  if (qty == row.qty && price == row.price && pipeline_.is_idle(call.tag.account))
+  const numeric trigger_price = asked.trigger_price.value_or(row.trigger_price);
+  if (qty == row.qty && price == row.price && trigger_price == row.trigger_price &&
+      asked.trigger.value_or(row.trigger_by) == row.trigger_by && pipeline_.is_idle(call.tag.account))
     return {{10001, "The order remains unchanged as the parameters entered match the existing ones."}};
   if (const order* open = in_engine(row))
     if (const auto why = exchange_.core().check_edit(*open, total, host_.now());
         why && why->kind != refusal_kind::post_only_would_trade)
       return {status_on(*row.on, *why)};
-  if (status low = check_value(*row.on, qty, price); low.failed() && !row.reduce_only)
+  if (status low = check_value(*row.on, qty, row.is_stop() && row.is_market ? trigger_price : price);
+      low.failed() && !row.reduce_only)
     return {std::move(low)};
   if (options_.engine_checks_window)
     asked.valid_until_ms = call.timestamp_ms + call.window_ms;
@@ -318,6 +326,7 @@ order_gateway::decision order_gateway::cancel(const order_call& call, const targ
 order_gateway::decision order_gateway::cancel_all(order_call& call) {
   const symbol_filter filter = read_filter(call.given, exchange_);
   const bool is_spot = filter.group == category::spot;
+  const std::string_view kind = call.given.text("orderFilter");
   if (filter.is_empty() && !is_spot)
     call.given.refuse("symbol, baseCoin or settleCoin is required");
   if (call.given.mistake().failed())
@@ -327,6 +336,8 @@ order_gateway::decision order_gateway::cancel_all(order_call& call) {
   for (const order* each : exchange_.core().orders().live(call.tag.account)) {
     const symbol_row& on = exchange_.symbols()[each->on];
     if (!filter.takes(on) || (!is_spot && chosen.size() == 500))
+      continue;
+    if (!kind.empty() && (is_trigger(each->type) ? kind != "StopOrder" : kind != "Order" && kind != "OpenOrder"))
       continue;
     chosen.push_back({.on = &on, .id = each->id});
     list.append(list.empty() ? "" : ",").append(encode_order_ids(each->id, each->label));

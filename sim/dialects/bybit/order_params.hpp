@@ -13,6 +13,9 @@ namespace cafnode::sim::bybit {
 /// The order that order.create asks for, without its id.
 [[nodiscard]] order_row read_new_order(params& given, const symbol_row& on, numeric mark);
 
+/// `triggerBy`, if it is given.
+[[nodiscard]] std::optional<trigger_source> read_trigger_by(params& given);
+
 /// The same order for the engine.
 [[nodiscard]] order_request request_of(const order_row& row, listing& at);
 

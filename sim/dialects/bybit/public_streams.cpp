@@ -25,6 +25,10 @@ std::optional<public_streams::stream> public_streams::parse(category group, std:
   const std::string_view head = name.substr(0, dot);
   if (head == "tickers" || head == "publicTrade")
     return stream{head == "tickers" ? feed::ticker : feed::trades, on, std::string{name}};
+  if (constexpr std::string_view kline = "kline.";
+      head.starts_with(kline) && period_named(head.substr(kline.size()), intervals) != 0)
+    return stream{
+        .kind = feed::candles, .on = on, .name = std::string{name}, .interval = std::string{head.substr(kline.size())}};
   constexpr std::string_view book = "orderbook.";
   const auto depth =
       static_cast<std::size_t>(head.starts_with(book) ? read_integer(head.substr(book.size())).value_or(0) : 0);
@@ -45,7 +49,7 @@ void public_streams::subscribe(client& to, const std::string& name) {
       of.ticker = fields_of(exchange_.ticker_of(*of.on), group != category::spot);
   }
   of.subscribers.add(host_, to, name);
-  if (of.kind != feed::trades)
+  if (of.kind == feed::book || of.kind == feed::ticker)
     deliver_market_data(host_, to, name,
                         of.kind == feed::book ? book_frame(of, "snapshot", of.book) : ticker_frame(of, {}));
 }
@@ -62,6 +66,8 @@ void public_streams::publish() {
   for (auto& [key, each] : streams_) {
     if (each.kind == feed::trades)
       publish_trades(each, trades);
+    else if (each.due <= now && each.kind == feed::candles)
+      publish_candles(each);
     else if (each.due <= now)
       each.kind == feed::book ? publish_book(each) : publish_ticker(each);
   }
@@ -127,6 +133,15 @@ void public_streams::publish_trades(const stream& of, const std::vector<trade>& 
   if (!rows.empty())
     of.subscribers.send(host_, make_frame(fmt::format(R"({{"topic":"{}","type":"snapshot","ts":{},"data":[{}]}})",
                                                       of.name, now_ms(host_), rows)));
+}
+
+void public_streams::publish_candles(stream& of) {
+  const std::int64_t now = now_ms(host_);
+  of.due = host_.clock.now().steady + std::chrono::seconds{1};
+  for (const candle& bar : of.candles.advance(exchange_.listing_of(*of.on), period_named(of.interval, intervals), now))
+    of.subscribers.send(host_,
+                        make_frame(fmt::format(R"({{"topic":"{}","type":"snapshot","ts":{},"data":[{}]}})", of.name,
+                                               now, encode_kline_event(*of.on, bar, of.interval, now))));
 }
 
 } // namespace cafnode::sim::bybit

@@ -6,7 +6,8 @@
 
 namespace cafnode::sim::bybit {
 
-/// orderbook.DEPTH.SYMBOL, tickers.SYMBOL and publicTrade.SYMBOL. A topic that nobody hears costs nothing.
+/// orderbook.DEPTH.SYMBOL, tickers.SYMBOL, kline.INTERVAL.SYMBOL and publicTrade.SYMBOL. A topic that nobody hears
+/// costs nothing.
 class public_streams {
 public:
   public_streams(host_services& host, backend& exchange) : host_{host}, exchange_{exchange} {}
@@ -21,7 +22,7 @@ public:
   void publish();
 
 private:
-  enum class feed : std::uint8_t { book, ticker, trades };
+  enum class feed : std::uint8_t { book, ticker, trades, candles };
 
   struct stream {
     feed kind = feed::trades;
@@ -35,6 +36,8 @@ private:
     std::uint64_t update = 0;
     std::uint64_t seq = 0;
     ticker_fields ticker{};
+    std::string interval{};
+    candle_cursor candles{};
   };
 
   [[nodiscard]] std::optional<stream> parse(category group, std::string_view name) const;
@@ -42,6 +45,7 @@ private:
   [[nodiscard]] frame_text ticker_frame(const stream& of, const ticker_fields& before) const;
   void publish_book(stream& of);
   void publish_ticker(stream& of);
+  void publish_candles(stream& of);
   void publish_trades(const stream& of, const std::vector<trade>& trades);
 
   host_services& host_;

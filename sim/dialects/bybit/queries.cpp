@@ -61,12 +61,14 @@ template<class Shows>
 std::string list_orders(query& asked, const order_filter& filter, base::time_point then, const Shows& shows) {
   page rows = open_page(asked, 20, 50, true);
   const std::string_view kind = asked.given.text("orderFilter");
-  if (!kind.empty() && kind != "Order") // there are no conditional orders
-    return rows.finish(name_of(filter.symbols.group));
+  const auto is_of_kind = [kind](const order_row& row) {
+    return kind.empty() || kind == (row.is_stop() ? "StopOrder" : "Order");
+  };
   const auto& orders = asked.exchange.state_of(asked.account).records.orders();
   for (auto each = orders.rbegin(); each != orders.rend() && !rows.is_full(); ++each) {
     const order_row* seen = each->second.row.at(then);
-    if (seen != nullptr && filter.takes(*seen) && shows(each->second, *seen) && rows.wants(each->first))
+    if (seen != nullptr && filter.takes(*seen) && is_of_kind(*seen) && shows(each->second, *seen) &&
+        rows.wants(each->first))
       rows.add(each->first, encode_order(*seen, medium::rest));
   }
   return rows.finish(name_of(filter.symbols.group));
@@ -189,7 +191,7 @@ std::string list_positions(query& asked) {
       held.mark = asked.exchange.listing_of(on).mark;
       const bool is_named = !filter.symbol.empty() && (idx != 0) == asked.exchange.is_hedged(asked.account, on);
       if (filter.takes(on) && (is_named || !held.size.is_zero()) && rows.wants(key))
-        rows.add(key, encode_position(held, medium::rest));
+        rows.add(key, encode_position(asked.exchange.with_margin(asked.account, held), medium::rest));
     }
   return rows.finish(name_of(filter.group));
 }
@@ -264,6 +266,58 @@ std::string list_coins(query& asked) {
     rows.append(rows.empty() ? "" : ",")
         .append(fmt::format(R"({{"name":"{}","coin":"{}","remainAmount":"0","chains":[]}})", each.coin, each.coin));
   return fmt::format(R"({{"rows":[{}]}})", rows);
+}
+
+std::string list_klines(query& asked) {
+  const symbol_row* on = read_symbol(asked.given, asked.exchange);
+  const candle_range range{period_named(asked.given.text("interval"), intervals), asked.given.integer("start"),
+                           asked.given.integer("end"),
+                           std::clamp<std::int64_t>(asked.given.integer("limit").value_or(200), 1, 1'000)};
+  if (range.span_ms == 0)
+    asked.given.refuse_param("interval");
+  if (on == nullptr)
+    return {};
+  const auto bars = candles_in(asked.exchange.listing_of(*on), range);
+  std::string list;
+  for (auto each = bars.rbegin(); each != bars.rend(); ++each)
+    add_row(list, encode_kline(*on, *each));
+  return fmt::format(R"({{"category":"{}","symbol":"{}","list":[{}]}})", name_of(on->group), on->symbol, list);
+}
+
+std::string set_leverage(query& asked) {
+  const symbol_row* on = read_symbol(asked.given, asked.exchange);
+  const numeric wanted = asked.given.number("buyLeverage").value_or(numeric{});
+  if (wanted < whole(1) || wanted > whole(100) || !wanted.ends_within(2))
+    asked.given.refuse("leverage invalid");
+  if (asked.given.number("sellLeverage") != wanted)
+    asked.given.refuse("buyLeverage must equal sellLeverage");
+  if (on != nullptr && on->group == category::spot)
+    asked.given.refuse("category only supports linear or inverse");
+  if (asked.given.mistake().failed())
+    return {};
+  if (asked.exchange.with_margin(asked.account, {on}).margin.leverage == wanted)
+    asked.given.refuse(110043, "leverage not modified");
+  else if (!change_leverage(asked.exchange.core(), asked.account, on->number, wanted))
+    asked.given.refuse(110012, "Insufficient available balance");
+  return "{}";
+}
+
+std::string list_transactions(query& asked) {
+  const time_span span{asked};
+  const auto allows = [&asked](std::string_view name, std::string_view value) {
+    return asked.given.text(name).empty() || asked.given.text(name) == value;
+  };
+  const base::time_point then = seen_at(asked.host, asked.lag, settings_of(asked.host).history_lag_ms);
+  page rows = open_page(asked, 20, 50, true);
+  const auto& all = asked.exchange.core().accounts().funding_of(asked.account);
+  for (auto each = all.rbegin(); each != all.rend() && !rows.is_full(); ++each) {
+    const symbol_row& on = asked.exchange.symbols()[each->on];
+    if (each->at.steady <= then && span.has(each->at_ms()) && allows("type", "SETTLEMENT") &&
+        allows("category", name_of(on.group)) && allows("currency", on.settle) && allows("baseCoin", on.base) &&
+        rows.wants(each->id))
+      rows.add(each->id, encode_settlement(on, *each));
+  }
+  return rows.finish("");
 }
 
 } // namespace cafnode::sim::bybit

@@ -30,5 +30,8 @@ struct query {
 [[nodiscard]] std::string describe_account(query& asked);
 [[nodiscard]] std::string describe_key(query& asked);
 [[nodiscard]] std::string list_coins(query& asked);
+[[nodiscard]] std::string list_klines(query& asked);
+[[nodiscard]] std::string set_leverage(query& asked);
+[[nodiscard]] std::string list_transactions(query& asked); // only funding
 
 } // namespace cafnode::sim::bybit

@@ -15,11 +15,12 @@ struct rest_api::endpoint {
 
 namespace {
 
-constexpr std::array<rest_api::endpoint, 19> endpoints{{
+constexpr std::array<rest_api::endpoint, 22> endpoints{{
     {"GET", "/v5/market/time", server_time},
     {"GET", "/v5/market/instruments-info", list_instruments},
     {"GET", "/v5/market/tickers", list_tickers},
     {"GET", "/v5/market/orderbook", read_book},
+    {"GET", "/v5/market/kline", list_klines},
     {"POST", "/v5/order/create", nullptr, "order.create"},
     {"POST", "/v5/order/amend", nullptr, "order.amend"},
     {"POST", "/v5/order/cancel", nullptr, "order.cancel"},
@@ -29,6 +30,8 @@ constexpr std::array<rest_api::endpoint, 19> endpoints{{
     {"GET", "/v5/execution/list", list_executions},
     {"GET", "/v5/position/list", list_positions},
     {"POST", "/v5/position/switch-mode", switch_mode},
+    {"POST", "/v5/position/set-leverage", set_leverage},
+    {"GET", "/v5/account/transaction-log", list_transactions},
     {"GET", "/v5/account/wallet-balance", read_wallet},
     {"GET", "/v5/account/info", describe_account},
     {"GET", "/v5/user/query-api", describe_key},

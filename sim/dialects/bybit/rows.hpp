@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sim/dialects/common/api_status.hpp"
+#include "sim/dialects/common/candles.hpp"
 #include "sim/dialects/common/holdings.hpp"
 #include "sim/dialects/common/market_view.hpp"
 #include "sim/engine/order.hpp"
@@ -65,8 +66,19 @@ struct order_row {
   numeric profit{};
   std::int64_t created_ms = 0;
   std::int64_t updated_ms = 0;
+  numeric trigger_price{};
+  int trigger_direction = 0; // 1: it waits for a rise, 2: for a fall
+  trigger_source trigger_by = trigger_source::last_price;
+  bool closes_on_trigger = false;
 
-  [[nodiscard]] bool is_open() const { return status == "New" || status == "PartiallyFilled"; }
+  /// Also after it has fired.
+  [[nodiscard]] bool is_stop() const { return trigger_direction != 0; }
+
+  [[nodiscard]] bool is_waiting() const { return status == "Untriggered"; }
+
+  [[nodiscard]] bool is_open() const {
+    return status == "New" || status == "PartiallyFilled" || is_waiting() || status == "Triggered";
+  }
 
   [[nodiscard]] numeric leaves() const { return is_open() ? qty - filled : numeric{}; }
 };
@@ -97,6 +109,7 @@ struct position_row {
   numeric realized{};
   std::int64_t updated_ms = 0;
   std::uint64_t seq = 0;
+  margin_figures margin{};
 };
 
 struct ticker_row {
@@ -113,9 +126,12 @@ struct ticker_row {
   book_level ask{};
   numeric funding_rate{};
   std::int64_t next_funding_ms = 0;
+  numeric open_interest{};
 };
 
 /// A `retCode` with its `retMsg`.
 using status = api_status;
+
+inline constexpr period_names intervals{"1", "3", "5", "15", "30", "60", "120", "240", "360", "720", "D"};
 
 } // namespace cafnode::sim::bybit

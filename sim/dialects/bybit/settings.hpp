@@ -18,6 +18,7 @@ struct settings final : host_settings {
   std::int64_t ban_ms = 600'000;
   std::int64_t private_sockets_max = 100;
   std::int64_t open_orders_max = 500;
+  std::int64_t stops_max = 10;
   std::int64_t market_lots_max = 0;
   std::int64_t idle_cut_ms = 600'000;
   std::int64_t idle_scan_ms = 30'000;
@@ -50,6 +51,7 @@ struct settings final : host_settings {
   std::int64_t dcp_change_ms = 10'000;
   std::int64_t dcp_cancel_every_ms = 0;
   bool dcp_needs_pings = true;
+  bool dcp_takes_stops = true;
 };
 
 } // namespace cafnode::sim::bybit

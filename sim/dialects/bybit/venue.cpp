@@ -3,6 +3,7 @@
 #include "sim/dialects/bybit/private_streams.hpp"
 #include "sim/dialects/bybit/rest_api.hpp"
 #include "sim/dialects/bybit/socket_api.hpp"
+#include "sim/engine/funding_clock.hpp"
 
 namespace cafnode::sim::bybit {
 

@@ -17,9 +17,20 @@ std::vector<coin_row> balances_of(engine& core, const std::string& account) {
       if (each->what.base == coin)
         usd_price = each->index;
     coins.push_back({coin, held.balance, money.unrealized(*owner, coin, marks), held.held,
-                     money.positions_margin(*owner, coin, marks), usd_price});
+                     money.positions_margin(*owner, coin, marks), usd_price, money.maintenance_margin(*owner, coin)});
   }
   return coins;
+}
+
+margin_figures margin_of(engine& core, const std::string& account, std::size_t on, numeric size, numeric entry) {
+  const auto* owner = core.accounts().of(account);
+  const position held{size, cost_of(core.instruments().at(on).what, absolute(size), entry), {}};
+  return owner == nullptr ? margin_figures{} : core.accounts().figures_of(*owner, on, held);
+}
+
+bool change_leverage(engine& core, const std::string& account, std::size_t on, numeric leverage) {
+  auto* owner = core.accounts().of(account);
+  return owner != nullptr && core.accounts().set_leverage(*owner, on, leverage);
 }
 
 numeric apply_fill(numeric& size, numeric& entry, numeric change, numeric price, const instrument& on) {

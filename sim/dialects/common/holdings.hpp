@@ -1,9 +1,9 @@
 #pragma once
 
 #include "sim/engine/instrument.hpp"
+#include "sim/engine/market_control.hpp"
 
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace cafnode::sim {
@@ -17,25 +17,20 @@ struct coin_row {
   numeric order_margin{};
   numeric position_margin{};
   numeric usd_price{};
+  numeric maintenance_margin{};
 };
 
 /// An account's money, by coin.
 [[nodiscard]] std::vector<coin_row> balances_of(engine& core, const std::string& account);
 
+/// The margin of a position as a dialect keeps it.
+[[nodiscard]] margin_figures margin_of(engine& core, const std::string& account, std::size_t on, numeric size,
+                                       numeric entry);
+
+/// False: the account lacks the margin for it.
+[[nodiscard]] bool change_leverage(engine& core, const std::string& account, std::size_t on, numeric leverage);
+
 /// Applies a fill of `change` (below zero: sold) to a position's signed size and entry price. Gives how much it closed.
 numeric apply_fill(numeric& size, numeric& entry, numeric change, numeric price, const instrument& on);
-
-/// Tells when a multiple of a period has passed on the calendar.
-class funding_clock {
-public:
-  /// False at the first call, and for a period of 0.
-  [[nodiscard]] bool is_due(std::int64_t now_ms, std::int64_t every_ms) {
-    const std::int64_t before = std::exchange(watched_ms_, now_ms);
-    return every_ms > 0 && before != 0 && now_ms / every_ms > before / every_ms;
-  }
-
-private:
-  std::int64_t watched_ms_ = 0;
-};
 
 } // namespace cafnode::sim

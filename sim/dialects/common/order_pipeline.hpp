@@ -3,6 +3,7 @@
 #include "sim/dialects/common/requests.hpp"
 
 #include <memory>
+#include <optional>
 
 namespace cafnode::sim {
 
@@ -105,5 +106,29 @@ private:
   std::function<void()> publish_;
   std::map<std::string, account_queue> queues_;
 };
+
+/// For an answer that tells what the engine did. Sets `steps.answer_taken`, and gives the sink for the engine's
+/// outcome. The answer is sent when the engine has acted and the host lets it go, in whichever order these come.
+template<class Reply>
+[[nodiscard]] std::function<void(const Reply&)> answer_after_engine(order_steps& steps,
+                                                                    const std::function<void(const Reply&)>& send) {
+  struct pending_answer {
+    std::optional<Reply> outcome{};
+    bool is_due = false;
+  };
+
+  const auto pending = std::make_shared<pending_answer>();
+  steps.answer_taken = [pending, send] {
+    pending->is_due = true;
+    if (pending->outcome)
+      send(*pending->outcome);
+  };
+  return [pending, send](const Reply& reply) {
+    if (pending->is_due)
+      send(reply);
+    else
+      pending->outcome = reply;
+  };
+}
 
 } // namespace cafnode::sim

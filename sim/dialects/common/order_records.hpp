@@ -66,6 +66,14 @@ public:
     return found == by_id_.end() ? nullptr : &orders_.at(found->second);
   }
 
+  /// For ids that no two instruments share.
+  [[nodiscard]] const order_record* with_id_among(const auto& instruments, std::string_view id) const {
+    for (const auto& on : instruments)
+      if (const order_record* found = with_id(on, id))
+        return found;
+    return nullptr;
+  }
+
   /// The latest order under a label.
   [[nodiscard]] const order_record* with_label(std::string_view label) const {
     const auto found = by_label_.find(label);

@@ -40,7 +40,7 @@ public:
                                                      const std::string& currency);
 
 private:
-  void add_option_fields(boost::json::object& ticker, const listing& at);
+  void add_option_fields(boost::json::object& ticker, const listing& at, std::int64_t now_ms);
   void add_stats(boost::json::object& ticker, const listing& at, std::int64_t now_ms);
 
   listings& floor_;

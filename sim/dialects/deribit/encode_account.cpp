@@ -31,7 +31,7 @@ json::object encoder::order_object(const order& of, std::int64_t user_id) {
                     {"is_liquidation", of.is_liquidation},
                     {"risk_reducing", false}};
   const bool market_trigger = of.type == order_type::stop_market || of.type == order_type::take_market;
-  made["price"] = market_trigger && !of.triggered ? json::value("market_price") : number(of.price);
+  made["price"] = market_trigger ? json::value("market_price") : number(of.price);
   if (of.post_only)
     made["reject_post_only"] = of.reject_post_only;
   if (!of.original_type.empty())
@@ -39,9 +39,19 @@ json::object encoder::order_object(const order& of, std::int64_t user_id) {
   if (!reason_text(of).empty())
     made["cancel_reason"] = reason_text(of);
   if (is_trigger(of.type)) {
+    made.erase("filled_amount");
+    made.erase("average_price");
+  }
+  if (of.failure)
+    made["order_state"] =
+        "rejected:" + std::string{of.failure->kind == refusal_kind::nothing_to_reduce ? "reduce_direction"
+                                                                                      : name_of(of.failure->kind)};
+  if (!of.stop_id.empty())
+    made["trigger_order_id"] = of.stop_id;
+  if (is_trigger(of.type) || !of.stop_id.empty()) {
     made["trigger"] = name_of(of.trigger);
     made["trigger_price"] = number(of.trigger_price);
-    made["triggered"] = of.triggered;
+    made["triggered"] = of.state == order_state::triggered || !of.stop_id.empty();
   }
   return made;
 }
@@ -83,7 +93,7 @@ json::object encoder::position_object(const ledger& money, const account& who, s
   const auto found = who.positions.find(on);
   const position held = found == who.positions.end() ? position{} : found->second;
   const auto floating = money.profit_of(on, held, at.mark);
-  const auto margin = money.margin_of(on, held, at.mark);
+  const auto margin = money.figures_of(who, on, held);
   // The size of a future is in its quote currency, also where its orders count coins.
   const bool is_linear_future = at.what.kind == instrument_kind::future && at.what.style == pay_style::linear;
   json::object made{{"instrument_name", at.what.name},
@@ -97,17 +107,18 @@ json::object encoder::position_object(const ledger& money, const account& who, s
                     {"floating_profit_loss", number(floating)},
                     {"realized_profit_loss", number(held.realized)},
                     {"total_profit_loss", number(floating + held.realized)},
-                    {"initial_margin", number(margin)},
-                    {"maintenance_margin", number(scale(margin, 1, 2))},
+                    {"initial_margin", number(margin.initial)},
+                    {"maintenance_margin", number(margin.maintenance)},
                     {"open_orders_margin", number({})}};
   const auto coins = at.what.style == pay_style::inverse ? divide(held.size, at.mark) : held.size;
   made["delta"] = number(coins);
   if (at.what.kind == instrument_kind::future) {
     made["size_currency"] = number(coins);
     made["leverage"] = at.what.leverage;
-    made["estimated_liquidation_price"] = nullptr;
+    made["estimated_liquidation_price"] =
+        margin.liquidation_price.is_zero() ? json::value(nullptr) : number(margin.liquidation_price);
     if (at.what.period == "perpetual") {
-      made["realized_funding"] = number({});
+      made["realized_funding"] = number(held.funding);
       made["interest_value"] = number({});
     }
   }
@@ -122,6 +133,7 @@ json::object encoder::portfolio_object(const ledger& money, const account& who, 
   const auto positions = money.positions_margin(who, currency, marks);
   const auto available = std::max(numeric{}, money.available(who, currency, marks));
   const auto initial = positions + mine.held;
+  const auto maintenance = money.maintenance_margin(who, currency);
   json::object made{{"currency", currency},
                     {"balance", number(mine.balance)},
                     {"equity", number(equity)},
@@ -130,8 +142,8 @@ json::object encoder::portfolio_object(const ledger& money, const account& who, 
                     {"available_withdrawal_funds", number(available)},
                     {"initial_margin", number(initial)},
                     {"projected_initial_margin", number(initial)},
-                    {"maintenance_margin", number(scale(positions, 1, 2))},
-                    {"projected_maintenance_margin", number(scale(positions, 1, 2))},
+                    {"maintenance_margin", number(maintenance)},
+                    {"projected_maintenance_margin", number(maintenance)},
                     {"session_upl", number(floating)},
                     {"futures_session_upl", number(floating)},
                     {"futures_pl", number(floating)},

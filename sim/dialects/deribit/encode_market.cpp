@@ -1,4 +1,5 @@
 #include "sim/dialects/deribit/encode.hpp"
+#include "sim/dialects/deribit/option_model.hpp"
 #include "sim/host/exact_json.hpp"
 
 #include <algorithm>
@@ -136,12 +137,12 @@ json::object encoder::ticker_object(const listing& at, std::int64_t now_ms) {
   made["last_price"] = at.last.is_zero() ? json::value(nullptr) : number(at.last);
   add_stats(made, at, now_ms);
   if (at.what.period == "perpetual") {
-    made["current_funding"] = number({});
-    made["funding_8h"] = number({});
+    made["current_funding"] = number(at.funding_rate);
+    made["funding_8h"] = number(at.funding_rate);
     made["interest_value"] = number({});
   }
   if (at.what.kind == instrument_kind::option)
-    add_option_fields(made, at);
+    add_option_fields(made, at, now_ms);
   return made;
 }
 
@@ -160,20 +161,19 @@ void encoder::add_stats(json::object& ticker, const listing& at, std::int64_t no
   ticker["stats"] = std::move(stats);
 }
 
-void encoder::add_option_fields(json::object& ticker, const listing& at) {
-  const auto hundredths = [this](std::int64_t value) { return number(numeric::scaled(value, 2)); };
-  const bool inside = at.what.call == (at.index > at.what.strike);
-  ticker["bid_iv"] = hundredths(4'850);
-  ticker["ask_iv"] = hundredths(5'150);
-  ticker["mark_iv"] = hundredths(5'000);
+void encoder::add_option_fields(json::object& ticker, const listing& at, std::int64_t now_ms) {
+  const auto marked = implied_by(at, at.mark, now_ms);
+  ticker["bid_iv"] = number(implied_by(at, at.book.best_price(side::buy), now_ms).volatility);
+  ticker["ask_iv"] = number(implied_by(at, at.book.best_price(side::sell), now_ms).volatility);
+  ticker["mark_iv"] = number(marked.volatility);
   ticker["interest_rate"] = number({});
   ticker["underlying_price"] = number(at.index);
   ticker["underlying_index"] = at.what.name.substr(0, at.what.name.find('-', 4));
-  ticker["greeks"] = json::object{{"delta", hundredths((inside ? 65 : 35) * (at.what.call ? 1 : -1))},
-                                  {"gamma", number(numeric::scaled(2, 5))},
-                                  {"vega", hundredths(1'800)},
-                                  {"theta", hundredths(-5'000)},
-                                  {"rho", hundredths(at.what.call ? 130 : -130)}};
+  ticker["greeks"] = json::object{{"delta", number(marked.delta)},
+                                  {"gamma", number(marked.gamma)},
+                                  {"vega", number(marked.vega)},
+                                  {"theta", number(marked.theta)},
+                                  {"rho", number(marked.rho)}};
 }
 
 json::object encoder::book_object(const listing& at, std::int64_t now_ms, std::size_t depth) {
@@ -219,7 +219,7 @@ json::object encoder::summary_object(const listing& at, std::int64_t now_ms) {
     made["underlying_price"] = number(at.index);
     made["underlying_index"] = at.what.name.substr(0, at.what.name.find('-', 4));
     made["interest_rate"] = number({});
-    made["mark_iv"] = number(whole(50));
+    made["mark_iv"] = number(implied_by(at, at.mark, now_ms).volatility);
   }
   return made;
 }

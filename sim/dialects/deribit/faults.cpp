@@ -27,6 +27,15 @@ rpc_error error_of(const refusal& why) {
     return fault(10018, "non_pme_max_future_position_size " + why.limit.to_string());
   case refusal_kind::post_only_not_allowed:
     return fault(11055, "post_only_not_allowed");
+  case refusal_kind::trigger_off_tick:
+    return fault(10044, "trigger_price_wrong_tick");
+  case refusal_kind::trigger_too_high:
+    return fault(10034, "trigger_price_too_high");
+  case refusal_kind::trigger_too_low:
+    return fault(10035, "trigger_price_too_low");
+  case refusal_kind::too_many_stops:
+    return fault(11035, "no_more_triggers " + why.limit.to_string());
+  case refusal_kind::stop_has_fired:
   case refusal_kind::invalid_trigger_price:
     return fault(11036, "invalid_trigger_price");
   case refusal_kind::price_not_positive:

@@ -30,6 +30,9 @@ public:
   /// Closes every position of an account, or of all accounts if it is empty.
   virtual void liquidate(std::string_view account, base::moment now) = 0;
 
+  /// Settles the funding of their perpetuals.
+  virtual void pay_funding(std::string_view account, base::moment now) = 0;
+
   /// Calls of `method` are executed this much later and never answered (`answer_withheld`); zero ends it.
   virtual void execute_late(const std::string& method, std::chrono::milliseconds by) = 0;
 };

@@ -161,6 +161,7 @@ std::vector<instrument> default_instruments(base::moment start, numeric btc_pric
   std::int64_t id = 124'972;
   for (auto& each : all) {
     each.id = id++;
+    each.maintenance_rate = number("0.01");
     each.created_ms = base::to_unix_ms(start.wall) - 86'400'000;
   }
   return all;
@@ -174,7 +175,7 @@ venue_rules deribit_rules(base::moment start, numeric btc_price) {
   };
   // As `ETH-SLIS-12`: what kind of waiting order it is can be read from its id.
   const auto trigger_id = [](const instrument& on, const order& waiting, std::uint64_t count) {
-    const bool stop = waiting.type == order_type::stop_limit || waiting.type == order_type::stop_market;
+    const bool stop = is_stop_loss(waiting.type);
     const char watched = waiting.trigger == trigger_source::index_price  ? 'I'
                          : waiting.trigger == trigger_source::mark_price ? 'M'
                                                                          : 'T';

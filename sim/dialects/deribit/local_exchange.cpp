@@ -31,8 +31,8 @@ local_exchange::local_exchange(exchange_options options, audit_sink& audit, base
       rooms_{engine_.options(), engine_.instruments(), engine_.orders(), engine_.accounts(),
              engine_.matcher(), engine_.entry(),       writer_},
       now_{start} {
-  for (const auto& group :
-       {instrument_methods(), trade_methods(), order_methods(), cancel_methods(), query_methods(), account_methods()})
+  for (const auto& group : {instrument_methods(), trade_methods(), order_methods(), cancel_methods(), query_methods(),
+                            account_methods(), history_methods()})
     for (const auto& each : group)
       methods_.emplace(std::string{each.name}, &each);
   step(start);
@@ -176,6 +176,25 @@ bool local_exchange::cancel_order(const std::string& order_id, std::string_view 
     return false;
   user_feeds_.end_step(out_);
   return true;
+}
+
+bool local_exchange::move_price(const price_move& move, base::moment now) {
+  now_ = now;
+  const bool is_known = engine_.move_price(move, now);
+  user_feeds_.end_step(out_);
+  return is_known;
+}
+
+void local_exchange::pay_funding(std::string_view account, base::moment now) {
+  ledger& money = engine_.accounts();
+  for (const auto& [name, owner] : money.all())
+    for (const auto& [on, held] : owner.positions) {
+      const listing& at = engine_.instruments().at(on);
+      if (held.size.is_zero() || at.what.period != "perpetual" || (!account.empty() && account != name))
+        continue;
+      const auto paid = money.pay_funding(*money.of(name), on, held.size, at.mark, now);
+      audit_.on_funding(name, held.size, paid.amount, at.what);
+    }
 }
 
 void local_exchange::set_maintenance(bool on, base::moment now) {

@@ -36,6 +36,15 @@ public:
   [[nodiscard]] std::map<std::uint64_t, std::size_t> open_orders_by_connection() override;
   bool fill_order(const std::string& order_id, numeric amount, base::moment now) override;
   bool cancel_order(const std::string& order_id, std::string_view reason, base::moment now) override;
+  bool move_price(const price_move& move, base::moment now) override;
+
+  bool set_balance(const std::string& account, const std::string& currency, numeric amount) override {
+    return engine_.set_balance(account, currency, amount);
+  }
+
+  [[nodiscard]] std::vector<position_report> positions() override { return engine_.positions(); }
+
+  void pay_funding(std::string_view account, base::moment now) override;
 
   void set_settlement(bool running) override { settling_ = running; }
 

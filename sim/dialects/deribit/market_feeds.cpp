@@ -269,18 +269,7 @@ json::value market_feeds::chart_bar(feed& each, const listing& at) {
     return nullptr;
   const auto span = each.what.minutes * 60'000;
   const auto start = at.candles.back().start_ms - at.candles.back().start_ms % span;
-  candle bar;
-  for (const auto& minute : at.candles) {
-    if (minute.start_ms < start)
-      continue;
-    if (bar.open.is_zero())
-      bar = {start, minute.open, minute.high, minute.low, {}, {}, {}};
-    bar.high = std::max(bar.high, minute.high);
-    bar.low = std::min(bar.low, minute.low);
-    bar.close = minute.close;
-    bar.volume += minute.volume;
-    bar.cost += minute.cost;
-  }
+  const candle bar = at.candles_of(span, start, start).back();
   json::object made{{"tick", start},
                     {"open", writer_.number(bar.open)},
                     {"high", writer_.number(bar.high)},

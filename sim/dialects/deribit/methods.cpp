@@ -33,7 +33,7 @@ bool is_of_type(const order& asked, std::string_view wanted) {
     return true;
   if (wanted == "limit")
     return !is_trigger(asked.type);
-  const bool stop = asked.type == order_type::stop_limit || asked.type == order_type::stop_market;
+  const bool stop = is_stop_loss(asked.type);
   if (wanted == "trigger_all")
     return is_trigger(asked.type);
   if (wanted == "stop" || wanted == "stop_all")

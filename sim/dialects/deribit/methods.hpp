@@ -43,6 +43,7 @@ struct method_entry {
 [[nodiscard]] std::span<const method_entry> cancel_methods();
 [[nodiscard]] std::span<const method_entry> query_methods();
 [[nodiscard]] std::span<const method_entry> account_methods();
+[[nodiscard]] std::span<const method_entry> history_methods();
 
 [[nodiscard]] inline rpc_answer answered(boost::json::value result) {
   return {std::move(result), {}};

@@ -26,8 +26,12 @@ rpc_answer cancel(trading_rooms& rooms, request& asked) {
   rooms.engine.cancel(*found, cancel_reason::requested, asked.now);
   const auto* closed = rooms.orders.find(id);
   const auto user_id = rooms.money.of(asked.who.account)->user_id;
-  return closed == nullptr ? failed(fault(10004, "order_not_found"))
-                           : answered(rooms.writer.order_object(*closed, user_id));
+  if (closed == nullptr)
+    return failed(fault(10004, "order_not_found"));
+  auto shown = rooms.writer.order_object(*closed, user_id);
+  if (is_trigger(closed->type)) // as seen on the testnet: only the stream says cancelled
+    shown["order_state"] = name_of(order_state::untriggered);
+  return answered(std::move(shown));
 }
 
 /// Cancels what is wanted; the count, or with `detailed` a report for each instrument.

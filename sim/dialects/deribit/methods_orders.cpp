@@ -118,6 +118,10 @@ rpc_answer change(trading_rooms& rooms, request& asked, order& changing) {
   edit_request wish;
   wish.amount = amount_of(asked.in, rooms.floor.at(changing.on).what);
   wish.price = asked.in.maybe_number("price");
+  if (is_trigger(changing.type))
+    wish.trigger_price = asked.in.maybe_number("trigger_price");
+  if (!has_limit(changing.type))
+    wish.price.reset();
   wish.post_only = asked.in.maybe_flag("post_only");
   wish.reject_post_only = asked.in.maybe_flag("reject_post_only");
   wish.reduce_only = asked.in.maybe_flag("reduce_only");

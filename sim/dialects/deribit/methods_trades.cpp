@@ -164,27 +164,6 @@ std::int64_t minutes_of(const std::string& resolution) {
   return 0;
 }
 
-std::vector<candle> bars_of(const listing& at, std::int64_t span_ms, std::int64_t from, std::int64_t to) {
-  std::vector<candle> bars;
-  for (const auto& minute : at.candles) {
-    const auto start = minute.start_ms - minute.start_ms % span_ms;
-    if (start < from - span_ms || start > to)
-      continue;
-    if (bars.empty() || bars.back().start_ms != start) {
-      bars.push_back(minute);
-      bars.back().start_ms = start;
-      continue;
-    }
-    auto& bar = bars.back();
-    bar.high = std::max(bar.high, minute.high);
-    bar.low = std::min(bar.low, minute.low);
-    bar.close = minute.close;
-    bar.volume += minute.volume;
-    bar.cost += minute.cost;
-  }
-  return bars;
-}
-
 rpc_answer chart(trading_rooms& rooms, request& asked) {
   const auto* at = instrument_of(rooms, asked.in);
   const auto from = asked.in.maybe_whole("start_timestamp").value_or(0);
@@ -195,7 +174,7 @@ rpc_answer chart(trading_rooms& rooms, request& asked) {
   if (asked.in.failed())
     return failed(asked.in.why());
   json::array ticks, open, high, low, close, volume, cost;
-  for (const auto& bar : bars_of(*at, minutes * 60'000, std::max<std::int64_t>(from, 0), to)) {
+  for (const auto& bar : at->candles_of(minutes * 60'000, std::max<std::int64_t>(from, 0) - minutes * 60'000, to)) {
     ticks.push_back(bar.start_ms);
     open.push_back(rooms.writer.number(bar.open));
     high.push_back(rooms.writer.number(bar.high));

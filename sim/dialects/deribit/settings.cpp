@@ -45,6 +45,8 @@ std::vector<setting> settings::rows() {
       {"shuffle_ms", &shuffle_ms, "answers come up to this much later, out of order", 0, 60'000},
       {"events_before_reply_percent", &events_before_reply_percent, "how often an order's events overtake the reply", 0,
        100},
+      {"stops_max", &stops_max, "waiting stops of an account; beyond: 11035; read at the start"},
+      {"funding_every_ms", &funding_every_ms, "perpetuals settle funding at multiples of this; 0: never"},
       {"testnet", &testnet, "the testnet flag of every answer"},
       {"version", &version, "version in the answers of public/test and public/hello"},
       {"step_ms", &step_ms, "how often the market moves", 1, 1000},

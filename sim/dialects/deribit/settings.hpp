@@ -56,6 +56,8 @@ struct settings : host_settings {
   std::int64_t matching_queue_max = 8;
 
   // The rest.
+  std::int64_t stops_max = 100;
+  std::int64_t funding_every_ms = 28'800'000;
   bool testnet = true;
   std::string version = "1.2.26";
 };

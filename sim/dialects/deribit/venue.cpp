@@ -2,6 +2,7 @@
 
 #include "sim/dialects/deribit/make_exchange.hpp"
 #include "sim/dialects/deribit/request_handler.hpp"
+#include "sim/engine/funding_clock.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -26,7 +27,12 @@ public:
 
   void on_oversized(client& from) override { requests_.on_oversized(from); }
 
-  void watch_sessions() override { sessions_.tick(); }
+  void watch_sessions() override {
+    sessions_.tick();
+    if (core_.inside != nullptr &&
+        funding_.is_due(base::to_unix_ms(host_.clock.now().wall), core_.options.funding_every_ms))
+      core_.inside->pay_funding("", host_.now());
+  }
 
   [[nodiscard]] market_control* market() override { return core_.inside; }
 
@@ -70,8 +76,8 @@ public:
   void on_fault(const fault_spec& fault, bool begins) override {
     if (fault.type == fault_type::expire_tokens && fault.target.connection == 0)
       core_.accounts.expire_account(fault.target.account, host_.now().steady);
-    if (fault.type == fault_type::liquidate && begins)
-      liquidate(fault.target);
+    if ((fault.type == fault_type::liquidate || fault.type == fault_type::funding) && begins)
+      settle(fault);
     if (fault.type == fault_type::maintenance) {
       feeds_.publish({"platform_state", "", json_text(boost::json::object{{"maintenance", begins}})});
       feeds_.pump();
@@ -94,12 +100,15 @@ public:
   }
 
 private:
-  void liquidate(const fault_target& target) {
-    const client* one = host_.find(target.connection);
-    const std::string account{one != nullptr ? one->account() : std::string_view{target.account}};
-    if (core_.inside == nullptr || (target.connection != 0 && account.empty()))
+  void settle(const fault_spec& fault) {
+    const client* one = host_.find(fault.target.connection);
+    const std::string account{one != nullptr ? one->account() : std::string_view{fault.target.account}};
+    if (core_.inside == nullptr || (fault.target.connection != 0 && account.empty()))
       return;
-    core_.inside->liquidate(account, host_.now());
+    if (fault.type == fault_type::funding)
+      core_.inside->pay_funding(account, host_.now());
+    else
+      core_.inside->liquidate(account, host_.now());
     feeds_.pump();
   }
 
@@ -125,10 +134,12 @@ private:
   feed_publisher feeds_;
   session_handler sessions_;
   request_handler requests_;
+  funding_clock funding_;
 };
 
-std::unique_ptr<dialect> make_deribit(host_services& host, const exchange_options& options) {
-  auto owned = make_exchange(options, host.audit, host.clock.now());
+std::unique_ptr<dialect> make_deribit(host_services& host, exchange_options options) {
+  options.stops_max = static_cast<std::size_t>(dynamic_cast<const settings&>(host.options).stops_max);
+  auto owned = make_exchange(std::move(options), host.audit, host.clock.now());
   exchange& market = *owned;
   return std::make_unique<deribit_dialect>(host, market, std::move(owned));
 }
@@ -173,6 +184,7 @@ const venue& describe_deribit() {
                                         execute_late,
                                         stop_heartbeats,
                                         clock_offset,
+                                        funding,
                                         liquidate},
                              .make_settings = [] { return std::make_unique<settings>(); },
                              .make_dialect = make_deribit,

@@ -23,6 +23,15 @@ int sub_type_of(const order_row& row) {
   return row.position_idx + (row.is_buy == (row.position_idx == 1) ? 2 : 4);
 }
 
+void note_settled(host_services& host, std::string_view kind, const std::string& account, const position_row& held,
+                  const fill_part& how) {
+  host.audit.record(kind, {{"account", account},
+                           {"instrument", held.on->id},
+                           {"trade_id", how.trade_id},
+                           {"position", held.size.to_string()},
+                           {"fee", (-how.fee).to_string()}});
+}
+
 } // namespace
 
 backend::backend(host_services& host, const exchange_options& market)
@@ -66,8 +75,10 @@ std::vector<position_row> backend::positions_of(const std::string& account, base
   const account_records& records = state_of(account).records;
   for (const instrument_row& on : instruments_)
     for (int idx = 0; idx <= 2; ++idx)
-      if (position_row held = records.position(on, idx, then); held.created_ms != 0)
+      if (position_row held = records.position(on, idx, then); held.created_ms != 0) {
+        held.margin = margin_of(engine_, account, on.number, held.size, held.entry);
         all.push_back(std::move(held));
+      }
   return all;
 }
 
@@ -78,11 +89,6 @@ std::vector<std::pair<std::string, position_row>> backend::open_positions(std::s
       if (!held.size.is_zero() && (account.empty() || account == each.first))
         all.emplace_back(each.first, held);
   return all;
-}
-
-order* backend::open_order(const order_row& row) {
-  order* found = engine_.orders().find(row.id, row.on->number);
-  return found != nullptr && found->is_live() ? found : nullptr;
 }
 
 void backend::place(const order_request& asked, const order_row& row) {
@@ -98,15 +104,22 @@ void backend::place(const order_request& asked, const order_row& row) {
   keep(asked.account, std::move(ended));
 }
 
+order_result backend::place(const order_request& asked, const algo_row& row) {
+  placing_algo_ = &row;
+  order_result outcome = engine_.place(asked, host_.now());
+  placing_algo_ = nullptr;
+  return outcome;
+}
+
 void backend::pay_funding(std::string_view account) {
   for (auto& [name, held] : open_positions(account)) {
     if (held.on->type != "SWAP")
       continue;
-    const numeric fee = -multiply(held.on->settled_value(held.size, listing_of(*held.on).mark), funding_rate);
-    numeric& balance = engine_.accounts().of(name)->wallets[held.on->settle()].balance;
-    balance += fee;
+    ledger& money = engine_.accounts();
+    const numeric fee =
+        money.pay_funding(*money.of(name), held.on->number, held.size, listing_of(*held.on).mark, host_.now()).amount;
     held.funding += fee;
-    note_settled("funding_paid", name, held, {.trade_id = std::to_string(++bills_), .fee = fee});
+    note_settled(host_, "funding_paid", name, held, {.trade_id = std::to_string(++bills_), .fee = fee});
     keep_position(name, held);
   }
 }
@@ -145,20 +158,11 @@ void backend::close_position(const std::string& account, const position_row& hel
               at.index,
               false,
               row.updated_ms};
-  note_settled("liquidated", account, held, row.last);
+  note_settled(host_, "liquidated", account, held, row.last);
   const int sub_type = (how == "adl" ? 125 : how == "settlement" ? 112 : 104) + (row.is_buy ? 1 : 0);
   keep_fill(account, std::move(row), sub_type);
   if (!options_.liquidation_is_pushed)
     updates_of(account).pop_back();
-}
-
-void backend::note_settled(std::string_view kind, const std::string& account, const position_row& held,
-                           const fill_part& how) {
-  host_.audit.record(kind, {{"account", account},
-                            {"instrument", held.on->id},
-                            {"trade_id", how.trade_id},
-                            {"position", held.size.to_string()},
-                            {"fee", (-how.fee).to_string()}});
 }
 
 void backend::forget_closed(std::string_view account) {
@@ -167,11 +171,39 @@ void backend::forget_closed(std::string_view account) {
       state.records.forget_recent();
 }
 
+void backend::on_stop(const order& changed) {
+  const auto* known = find_algo(*this, changed.account, changed.id);
+  CAFNODE_INVARIANT(known != nullptr || placing_algo_ != nullptr, "the engine has a stop that the gateway never took");
+  algo_row row = known != nullptr ? known->row.latest() : *placing_algo_;
+  update_row(row, changed);
+  row.order.leverage = margin_of(engine_, changed.account, changed.on, {}, {}).leverage;
+  state_of(changed.account).algos.put(row, host_.now().steady);
+  if (changed.state != order_state::triggered) // else its order follows, and tells the size
+    algo_updates_of(changed.account).push_back(std::move(row));
+}
+
+order_row backend::first_row_of(const order& fresh) {
+  if (fresh.stop_id.empty()) {
+    CAFNODE_INVARIANT(placing_ != nullptr, "the engine has an order that the gateway never took");
+    return *placing_;
+  }
+  algo_row stop = find_algo(*this, fresh.account, fresh.stop_id)->row.latest();
+  stop.placed_size = fresh.amount;
+  state_of(fresh.account).algos.put(stop, host_.now().steady);
+  algo_updates_of(fresh.account).push_back(stop);
+  order_row row = stop.order;
+  row.algo_id = stop.id;
+  row.algo_label = stop.label;
+  row.source = stop.leg.empty() ? "6" : "7";
+  return row;
+}
+
 void backend::on_order(const order& changed) {
+  if (is_trigger(changed.type))
+    return on_stop(changed);
   const instrument_row& on = instruments_[changed.on];
   const order_record* known = state_of(changed.account).records.with_id(on, changed.id);
-  CAFNODE_INVARIANT(known != nullptr || placing_ != nullptr, "the engine has an order that the gateway never took");
-  order_row row = known != nullptr ? known->row.latest() : *placing_;
+  order_row row = known != nullptr ? known->row.latest() : first_row_of(changed);
   if (row.filled != changed.filled) // its trade follows
     return;
   if (changed.cancelled_for == cancel_reason::post_only && !options_.crossing_post_only_goes_live)
@@ -194,6 +226,7 @@ void backend::on_user_trade(const user_trade& made) {
 }
 
 void backend::keep(const std::string& account, order_update update) {
+  update.order.leverage = margin_of(engine_, account, update.order.on->number, {}, {}).leverage;
   state_of(account).records.put(update.order, host_.now().steady);
   updates_of(account).push_back(std::move(update));
 }
@@ -221,12 +254,24 @@ void backend::keep_position(const std::string& account, position_row held) {
   held.updated_ms = now_ms(host_);
   if (held.created_ms == 0)
     held.created_ms = held.updated_ms;
+  held.margin = margin_of(engine_, account, held.on->number, held.size, held.entry);
   state_of(account).records.put(held, host_.now().steady);
   auto& queued = events_[account].positions;
   std::erase_if(queued, [&held](const position_row& each) {
     return each.on == held.on && each.position_idx == held.position_idx;
   });
   queued.push_back(std::move(held));
+}
+
+order* open_order(backend& exchange, const order_row& row) {
+  order* found = exchange.core().orders().find(row.id, row.on->number);
+  return found != nullptr && found->is_live() ? found : nullptr;
+}
+
+const algo_records::order_record* find_algo(backend& exchange, const std::string& account, std::string_view id,
+                                            std::string_view label) {
+  const algo_records& algos = exchange.state_of(account).algos;
+  return id.empty() ? algos.with_label(label) : algos.with_id_among(exchange.instruments(), id);
 }
 
 } // namespace cafnode::sim::okx

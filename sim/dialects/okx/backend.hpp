@@ -11,15 +11,18 @@ namespace cafnode::sim::okx {
 
 using account_records = order_records<order_row, fill_row, position_row>;
 using order_record = account_records::order_record;
+using algo_records = order_records<algo_row, fill_row, position_row>;
 
 /// What has happened to one account and is not on its channels yet.
 struct account_events {
   std::vector<order_update> orders;
   std::vector<position_row> positions;
+  std::vector<algo_row> algos;
 };
 
 struct account_state {
   account_records records;
+  algo_records algos;
   std::optional<bool> is_hedged; // once the account has set its position mode
 };
 
@@ -49,11 +52,14 @@ public:
   /// The positions of an account at a moment, also flat ones that it has traded.
   [[nodiscard]] std::vector<position_row> positions_of(const std::string& account, base::time_point then);
 
-  /// Null unless the engine has the order open.
-  [[nodiscard]] order* open_order(const order_row& row);
-
   /// Gives the engine an order that the gateway took. One that it refuses now ends as cancelled by the system.
   void place(const order_request& asked, const order_row& row);
+
+  /// The same for an algo order, which leaves no trace if it is refused.
+  [[nodiscard]] order_result place(const order_request& asked, const algo_row& row);
+
+  /// The news that waits for the orders-algo channel.
+  [[nodiscard]] std::vector<algo_row>& algo_updates_of(const std::string& account) { return events_[account].algos; }
 
   /// The updates that wait for the orders channel.
   [[nodiscard]] std::vector<order_update>& updates_of(const std::string& account) { return events_[account].orders; }
@@ -78,11 +84,12 @@ private:
   void on_trade(const trade& made) override { trades_.push_back(made); }
 
   void on_user_trade(const user_trade& made) override;
+  void on_stop(const order& changed);
+  [[nodiscard]] order_row first_row_of(const order& fresh);
   void keep(const std::string& account, order_update update);
   void keep_fill(const std::string& account, order_row row, int sub_type);
   void keep_position(const std::string& account, position_row held);
   void close_position(const std::string& account, const position_row& held, std::string_view how);
-  void note_settled(std::string_view kind, const std::string& account, const position_row& held, const fill_part& how);
   [[nodiscard]] std::vector<std::pair<std::string, position_row>> open_positions(std::string_view account);
 
   host_services& host_;
@@ -95,7 +102,15 @@ private:
   std::vector<trade> trades_;
   std::vector<std::uint64_t> book_changes_;
   const order_row* placing_ = nullptr;
+  const algo_row* placing_algo_ = nullptr;
   std::uint64_t bills_ = 680'800'019'754'098'688;
 };
+
+/// Null unless the engine has the order open.
+[[nodiscard]] order* open_order(backend& exchange, const order_row& row);
+
+/// By its id, or the latest with the label if that is empty. Null when there is none.
+[[nodiscard]] const algo_records::order_record* find_algo(backend& exchange, const std::string& account,
+                                                          std::string_view id, std::string_view label = {});
 
 } // namespace cafnode::sim::okx

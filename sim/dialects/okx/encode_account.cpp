@@ -51,7 +51,10 @@ std::string order_members(const order_row& row, const fill_part& fill) {
                      {"rebate", "0"},
                      {"rebateCcy", on.settle()},
                      {"pnl", row.profit},
-                     {"lever", on.is_spot() ? 0 : leverage},
+                     {"lever", row.leverage},
+                     {"algoId", row.algo_id},
+                     {"algoClOrdId", row.algo_label},
+                     {"source", row.source},
                      {"category", row.category},
                      {"cancelSource", row.cancel_source},
                      {"reduceOnly", row.reduce_only ? "true" : "false"},
@@ -61,8 +64,8 @@ std::string order_members(const order_row& row, const fill_part& fill) {
                      {"isTpLimit", "false"},
                      {"cTime", row.created_ms},
                      {"uTime", row.updated_ms}},
-                    "algoClOrdId algoId attachAlgoClOrdId ccy pxType pxUsd pxVol quickMgnType slOrdPx slTriggerPx "
-                    "slTriggerPxType source stpId tpOrdPx tpTriggerPx tpTriggerPxType") +
+                    "attachAlgoClOrdId ccy pxType pxUsd pxVol quickMgnType slOrdPx slTriggerPx "
+                    "slTriggerPxType stpId tpOrdPx tpTriggerPx tpTriggerPxType") +
          R"(,"attachAlgoOrds":[],"linkedAlgoOrd":{"algoId":""})";
 }
 
@@ -78,10 +81,12 @@ std::string encode_coin(const coin_row& row, std::int64_t at_ms) {
                     {"frozenBal", frozen},
                     {"ordFrozen", row.order_margin},
                     {"imr", row.position_margin},
+                    {"mmr", row.maintenance_margin},
+                    {"mgnRatio", blank_if_zero(divide(equity, row.maintenance_margin))},
                     {"upl", row.unrealized},
                     {"eqUsd", multiply(equity, row.usd_price)},
                     {"uTime", at_ms}},
-                   "interest liab mgnRatio mmr");
+                   "interest liab");
 }
 
 } // namespace
@@ -146,7 +151,7 @@ std::string encode_position(const position_row& row, const listing& at, std::int
   const numeric value = on.settled_value(row.size, at.mark);
   const numeric gain = value - on.settled_value(row.size, row.entry);
   const numeric unrealized = on.is_inverse() ? -gain : gain;
-  const numeric margin = scale(absolute(value), 1, leverage);
+  const numeric margin = row.margin.initial;
   return object_of(
       {{"instType", on.type},
        {"instId", on.id},
@@ -161,10 +166,11 @@ std::string encode_position(const position_row& row, const listing& at, std::int
        {"last", at.last},
        {"upl", unrealized},
        {"uplRatio", divide(unrealized, margin)},
-       {"lever", leverage},
+       {"lever", row.margin.leverage},
+       {"liqPx", blank_if_zero(row.margin.liquidation_price)},
        {"imr", margin},
        {"margin", margin},
-       {"mmr", scale(absolute(value), 4, 1'000)},
+       {"mmr", row.margin.maintenance},
        {"notionalUsd", on.notional(absolute(row.size), at.mark)},
        {"realizedPnl", row.profit + row.fee + row.funding},
        {"pnl", row.profit},
@@ -177,21 +183,96 @@ std::string encode_position(const position_row& row, const listing& at, std::int
        {"uTime", row.updated_ms},
        {"pTime", at_ms}},
       "availPos baseBorrowed baseInterest bizRefId bizRefType clSpotInUseAmt deltaBS deltaPA gammaBS gammaPA "
-      "hedgedPos interest liab liabCcy liqPx maxSpotInUseAmt mgnRatio nonSettleAvgPx optVal "
+      "hedgedPos interest liab liabCcy maxSpotInUseAmt mgnRatio nonSettleAvgPx optVal "
       "pendingCloseOrdLiabVal posCcy quoteBorrowed quoteInterest settledPnl spotInUseAmt spotInUseCcy thetaBS "
       "thetaPA uplLastPx uplRatioLastPx vegaBS vegaPA",
       R"("closeOrderAlgo":[])");
 }
 
-std::string encode_balance(std::span<const coin_row> coins, std::int64_t at_ms) {
+std::string encode_balance(std::span<const coin_row> coins, std::int64_t at_ms, std::int64_t account_level) {
   numeric total;
+  numeric initial;
+  numeric maintenance;
   std::string details;
   for (const coin_row& each : coins) {
     total += multiply(each.balance + each.unrealized, each.usd_price);
+    initial += multiply(each.order_margin + each.position_margin, each.usd_price);
+    maintenance += multiply(each.maintenance_margin, each.usd_price);
     add_row(details, encode_coin(each, at_ms));
   }
-  return object_of({{"totalEq", total}, {"isoEq", "0"}, {"uTime", at_ms}},
-                   "adjEq imr mgnRatio mmr notionalUsd ordFroz upl", R"("details":[)" + details + "]");
+  // Coins are margined together from level 3 on.
+  const auto joint = [account_level](numeric value) { return account_level >= 3 ? value.to_string() : ""; };
+  return object_of({{"totalEq", total},
+                    {"isoEq", "0"},
+                    {"uTime", at_ms},
+                    {"adjEq", joint(total)},
+                    {"imr", joint(initial)},
+                    {"mmr", joint(maintenance)}},
+                   "mgnRatio notionalUsd ordFroz upl", R"("details":[)" + details + "]");
+}
+
+std::string encode_algo(const algo_row& row) {
+  const order_row& of = row.order;
+  const std::string trigger = row.trigger_price.to_string();
+  const std::string price = of.has_price() ? of.price.to_string() : "-1";
+  const std::string_view source = price_type_of(row.trigger_by);
+  const auto if_leg = [&row](std::string_view leg, std::string_view text) { return row.leg == leg ? text : ""; };
+  const bool has_fired = row.state == "effective" || row.state == "order_failed";
+  return object_of({{"instType", row.on->type},
+                    {"instId", row.on->id},
+                    {"algoId", row.id},
+                    {"algoClOrdId", row.label},
+                    {"ordId", of.id},
+                    {"tag", of.tag},
+                    {"ordType", row.type()},
+                    {"side", side_of(of)},
+                    {"posSide", position_side(of.position_idx)},
+                    {"tdMode", of.mode},
+                    {"sz", of.size},
+                    {"lever", of.leverage},
+                    {"state", row.state},
+                    {"reduceOnly", of.reduce_only ? "true" : "false"},
+                    {"slTriggerPx", if_leg("sl", trigger)},
+                    {"slTriggerPxType", if_leg("sl", source)},
+                    {"slOrdPx", if_leg("sl", price)},
+                    {"tpTriggerPx", if_leg("tp", trigger)},
+                    {"tpTriggerPxType", if_leg("tp", source)},
+                    {"tpOrdPx", if_leg("tp", price)},
+                    {"triggerPx", if_leg("", trigger)},
+                    {"triggerPxType", if_leg("", source)},
+                    {"ordPx", if_leg("", price)},
+                    {"actualSide", has_fired ? row.leg : ""},
+                    {"actualSz", row.placed_size},
+                    {"triggerTime", has_fired ? std::to_string(of.updated_ms) : ""},
+                    {"failCode", blank_if_zero(row.fail_code)},
+                    {"reqId", row.request_id},
+                    {"amendResult", row.amend_result},
+                    {"amendPxOnTriggerType", "0"},
+                    {"cTime", of.created_ms},
+                    {"uTime", of.updated_ms}},
+                   "activePx actualPx callbackRatio callbackSpread ccy clOrdId closeFraction last tgtCcy",
+                   R"("attachAlgoOrds":[],"linkedOrd":{"ordId":""},"ordIdList":[)" +
+                       (of.id.empty() ? "" : quote(of.id)) + "]");
+}
+
+std::string encode_bill(const instrument_row& on, const funding_payment& paid) {
+  return object_of({{"billId", paid.id},
+                    {"instType", on.type},
+                    {"instId", on.id},
+                    {"type", "8"},
+                    {"subType", paid.amount < numeric{} ? "173" : "174"},
+                    {"ccy", on.settle()},
+                    {"bal", paid.balance},
+                    {"balChg", paid.amount},
+                    {"pnl", paid.amount},
+                    {"posBal", "0"},
+                    {"posBalChg", "0"},
+                    {"fee", "0"},
+                    {"mgnMode", "cross"},
+                    {"sz", absolute(paid.size)},
+                    {"px", paid.mark},
+                    {"ts", paid.at_ms()}},
+                   "clOrdId execType from notes ordId tag to tradeId");
 }
 
 } // namespace cafnode::sim::okx

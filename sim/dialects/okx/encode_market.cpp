@@ -107,4 +107,34 @@ std::string encode_book(const book_view& levels, const listing& at, std::int64_t
                      encode_levels(levels.bids, at.book.bids()), at_ms, more.empty() ? "" : ",", more);
 }
 
+std::string encode_funding_rate(const instrument_row& on, const listing& at, std::int64_t at_ms,
+                                std::int64_t every_ms) {
+  const std::int64_t every = std::max<std::int64_t>(every_ms, 1);
+  return object_of({{"instType", on.type},
+                    {"instId", on.id},
+                    {"method", "current_period"},
+                    {"fundingRate", at.funding_rate},
+                    {"fundingTime", (at_ms / every + 1) * every},
+                    {"nextFundingTime", (at_ms / every + 2) * every},
+                    {"ts", at_ms}},
+                   "nextFundingRate");
+}
+
+std::string encode_open_interest(const instrument_row& on, const listing& at, std::int64_t at_ms) {
+  const numeric value = on.notional(at.open_interest, at.mark);
+  return object_of({{"instType", on.type},
+                    {"instId", on.id},
+                    {"oi", at.open_interest},
+                    {"oiCcy", divide(value, at.mark)},
+                    {"oiUsd", value},
+                    {"ts", at_ms}});
+}
+
+std::string encode_candle(const instrument_row& on, const candle& bar, bool is_final) {
+  return fmt::format(R"(["{}","{}","{}","{}","{}","{}","{}","{}","{}"])", bar.start_ms, bar.open.to_string(),
+                     bar.high.to_string(), bar.low.to_string(), bar.close.to_string(),
+                     divide(on.is_inverse() ? bar.cost : bar.volume, on.contract_value).to_string(),
+                     (on.is_spot() ? bar.cost : bar.volume).to_string(), bar.cost.to_string(), is_final ? 1 : 0);
+}
+
 } // namespace cafnode::sim::okx

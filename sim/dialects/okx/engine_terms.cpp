@@ -2,6 +2,9 @@
 
 #include "sim/dialects/common/request_params.hpp"
 
+#include <fmt/format.h>
+
+#include <array>
 #include <memory>
 
 namespace cafnode::sim::okx {
@@ -30,7 +33,7 @@ instrument instrument_of(const instrument_row& row) {
   made.maker_fee = figure(row.is_spot() ? "0.0008" : "0.0002");
   made.taker_fee = figure(row.is_spot() ? "0.001" : "0.0005");
   made.buyer_pays_in_base = row.buyer_pays_in_base;
-  made.leverage = row.is_spot() ? 1 : leverage;
+  made.leverage = row.is_spot() ? 1 : 10;
   return made;
 }
 
@@ -43,6 +46,7 @@ std::string cancel_source_of(const order& from) {
                                       {cancel_reason::disconnect, "20"},
                                       {cancel_reason::post_only, "31"},
                                       {cancel_reason::edit_post_only, "31"},
+                                      {cancel_reason::reduce_only, "22"},
                                       {cancel_reason::self_trade, "32"}})
     if (from.cancelled_for == known || note == name_of(known))
       return source;
@@ -105,6 +109,8 @@ api_status status_of(const refusal& why) {
     return {51006, "Order price is not within the price limit (max buy price: " + why.limit.to_string() + ")"};
   case refusal_kind::price_too_low:
     return {51006, "Order price is not within the price limit (min sell price: " + why.limit.to_string() + ")"};
+  case refusal_kind::too_many_stops:
+    return {51261, "Each user can hold up to " + why.limit.to_string() + " pending stop orders at the same time."};
   case refusal_kind::too_many_orders:
     return {51025, "Order count exceeds the limit."};
   case refusal_kind::nothing_to_reduce:
@@ -118,6 +124,29 @@ api_status status_of(const refusal& why) {
   default:
     return {51000, "Parameter error: " + std::string{name_of(why.kind)}};
   }
+}
+
+api_status status_of(const refusal& why, order_type stop, trigger_source source) {
+  const bool is_high = why.kind == refusal_kind::trigger_too_high;
+  if (!is_high && why.kind != refusal_kind::trigger_too_low)
+    return status_of(why);
+  // By index, mark and last price: a take-profit too low and too high, then a stop-loss.
+  constexpr std::array<std::array<int, 4>, 3> codes{
+      {{51307, 51305, 51306, 51308}, {51303, 51300, 51302, 51304}, {51279, 51277, 51278, 51280}}};
+  return {codes.at(static_cast<std::size_t>(source)).at((is_stop_loss(stop) ? 2U : 0U) + (is_high ? 1U : 0U)),
+          fmt::format("{} trigger price cannot be {} than the {} price", is_stop_loss(stop) ? "SL" : "TP",
+                      is_high ? "higher" : "lower", price_type_of(source))};
+}
+
+api_status check_mode(const order_row& row, const settings& options, bool is_hedged) {
+  if (!row.on->is_spot() && options.account_level == 1)
+    return {51010, "Request unsupported under current account mode"};
+  const std::string_view spot_mode = options.account_level <= 2 ? "cash" : "cross";
+  if (row.on->is_spot() ? row.mode != spot_mode : row.mode == "cash")
+    return {51000, "Parameter tdMode error"};
+  if (!row.on->is_spot() && is_hedged != (row.position_idx != 0))
+    return {51000, "Parameter posSide error"};
+  return {};
 }
 
 order_request request_of(const order_row& row, listing& at) {
@@ -148,6 +177,24 @@ void update_row(order_row& row, const order& from, const instrument& on) {
     return;
   row.state = "canceled";
   row.cancel_source = cancel_source_of(from);
+}
+
+void update_row(algo_row& row, const order& from) {
+  row.id = from.id;
+  row.trigger_price = from.trigger_price;
+  row.trigger_by = from.trigger;
+  row.order.id = from.fired_id;
+  row.order.type = has_limit(from.type) ? "limit" : "market";
+  row.order.price = from.price;
+  row.order.size = from.amount;
+  row.order.created_ms = from.created_ms;
+  row.order.updated_ms = from.updated_ms;
+  if (from.failure) {
+    row.state = "order_failed";
+    row.fail_code = status_of(*from.failure).code;
+  } else if (!from.is_live()) {
+    row.state = from.state == order_state::triggered ? "effective" : "canceled";
+  }
 }
 
 } // namespace cafnode::sim::okx

@@ -27,6 +27,12 @@ std::function<void()> joined(std::vector<std::function<void()>> steps) {
 
 } // namespace
 
+void order_answer::count_refusals(std::size_t refused, std::size_t orders) {
+  if (refused > 0)
+    outcome = refused == orders ? api_status{1, "All operations failed"}
+                                : api_status{2, "Bulk operation partially succeeded."};
+}
+
 std::string order_answer::members(const host_services& host) const {
   return fmt::format(R"({},"data":[{}],"inTime":"{}","outTime":"{}")",
                      members_of({{"code", outcome.code}, {"msg", outcome.failed() ? outcome.message : ""}}), rows,
@@ -110,9 +116,7 @@ order_answer order_gateway::answer_of(const order_call& call, const std::vector<
                                    "", more));
     refused += outcome.failed() ? 1U : 0U;
   }
-  if (refused > 0)
-    answer.outcome = refused == decided.size() ? api_status{1, "All operations failed"}
-                                               : api_status{2, "Bulk operation partially succeeded."};
+  answer.count_refusals(refused, decided.size());
   return answer;
 }
 
@@ -164,7 +168,7 @@ order_gateway::decision order_gateway::place(const order_call& call, params& giv
   order_request asked = request_of(row, at);
   asked.account = call.tag.account;
   asked.connection = socket_of(call.tag);
-  if (api_status wrong = check_mode(asked.account, row); wrong.failed()) {
+  if (api_status wrong = check_mode(row, options_, exchange_.is_hedged(asked.account)); wrong.failed()) {
     note_rejected(host_, asked, wrong);
     return {std::move(wrong)};
   }
@@ -178,18 +182,6 @@ order_gateway::decision order_gateway::place(const order_call& call, params& giv
   return {{}, row.id, row.label, pipeline_.enter(asked.account, row, [this, asked](const order_row& taken) {
             exchange_.place(asked, taken);
           })};
-}
-
-/// There is no margin trading on spot.
-api_status order_gateway::check_mode(const std::string& account, const order_row& row) {
-  if (!row.on->is_spot() && options_.account_level == 1)
-    return {51010, "Request unsupported under current account mode"};
-  const std::string_view spot_mode = options_.account_level <= 2 ? "cash" : "cross";
-  if (row.on->is_spot() ? row.mode != spot_mode : row.mode == "cash")
-    return {51000, "Parameter tdMode error"};
-  if (!row.on->is_spot() && exchange_.is_hedged(account) != (row.position_idx != 0))
-    return {51000, "Parameter posSide error"};
-  return {};
 }
 
 /// A label is taken only while its order is open or under way.
@@ -250,7 +242,7 @@ order_gateway::decision order_gateway::amend(const order_call& call, params& giv
     given.refuse(51513, "Too many modification requests are in progress for this order.");
   if (given.mistake().failed())
     return {given.mistake()};
-  if (const order* open = exchange_.open_order(named.row))
+  if (const order* open = open_order(exchange_, named.row))
     if (const auto why = exchange_.core().check_edit(*open, wanted.asked, host_.now());
         why && why->kind != refusal_kind::already_filled) {
       if (wanted.cancels_on_failure)
@@ -271,13 +263,13 @@ order_gateway::decision order_gateway::amend(const order_call& call, params& giv
 }
 
 void order_gateway::cancel_now(const request_tag& by, const order_row& row) {
-  if (order* open = exchange_.open_order(row))
+  if (order* open = open_order(exchange_, row))
     exchange_.core().cancel(*open, socket_of(by), host_.now());
 }
 
 /// A new size at or below what is filled ends the order as filled.
 void order_gateway::amend_now(const amendment& taken) {
-  order* open = exchange_.open_order(taken.row);
+  order* open = open_order(exchange_, taken.row);
   if (open == nullptr)
     return fail_amend(taken, status_of({refusal_kind::order_closed}));
   const order_book& book = exchange_.listing_of(*taken.row.on).book;

@@ -12,6 +12,9 @@ struct order_answer {
   std::int64_t in_us = 0;
   int cause = 0; // the code that the HTTP status follows
 
+  /// Sets `outcome`.
+  void count_refusals(std::size_t refused, std::size_t orders);
+
   /// The members `code`, `msg`, `data`, `inTime` and `outTime`.
   [[nodiscard]] std::string members(const host_services& host) const;
 };
@@ -67,7 +70,6 @@ private:
   [[nodiscard]] decision decide(const order_call& call, params& given);
   [[nodiscard]] decision place(const order_call& call, params& given, const instrument_row& on);
   [[nodiscard]] decision amend(const order_call& call, params& given, const target& named);
-  [[nodiscard]] api_status check_mode(const std::string& account, const order_row& row);
   [[nodiscard]] check_result check_new(const order_request& asked, const order_row& row);
   [[nodiscard]] std::optional<target> find_target(const order_call& call, params& given, const instrument_row& on);
   [[nodiscard]] std::int64_t amends_under_way(const order_row& row);

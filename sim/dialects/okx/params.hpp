@@ -36,6 +36,16 @@ public:
 
   /// The order that `order` asks for, without its id.
   [[nodiscard]] order_row new_order(const instrument_row& on, numeric mark);
+
+  /// The same for `order-algo`.
+  [[nodiscard]] algo_row new_algo(const instrument_row& on);
+
+  /// What `amend-algos` asks of a stop of this type.
+  [[nodiscard]] edit_request algo_change(const algo_row& row, order_type type);
+
+private:
+  [[nodiscard]] order_row order_terms(const instrument_row& on);
+  [[nodiscard]] trigger_source price_type(const std::string& name);
 };
 
 } // namespace cafnode::sim::okx

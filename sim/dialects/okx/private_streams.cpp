@@ -33,7 +33,7 @@ struct listener {
   }
 
   [[nodiscard]] std::string balance() const {
-    return encode_balance(balances_of(exchange.core(), to.ws->account), now_ms(host));
+    return encode_balance(balances_of(exchange.core(), to.ws->account), now_ms(host), settings_of(host).account_level);
   }
 
   void push_orders(const std::vector<order_update>& updates) const {
@@ -42,7 +42,15 @@ struct listener {
         push("", encode_update(each, exchange.listing_of(*each.order.on)));
   }
 
+  void push_algos(const std::vector<algo_row>& rows) const {
+    for (const algo_row& each : rows)
+      if (wanted.filter.takes(*each.on))
+        push("", encode_algo(each));
+  }
+
   void push_all(const account_events& events) const {
+    if (wanted.channel == "orders-algo")
+      return push_algos(events.algos);
     if (wanted.channel == "orders")
       return push_orders(events.orders);
     if (const std::string rows = wanted.channel == "account" ? balance() : rows_of(events.positions); !rows.empty())
@@ -65,7 +73,7 @@ void add_repeats(host_services& host, std::vector<order_update>& updates) {
 } // namespace
 
 void send_snapshot(host_services& host, backend& exchange, client& to, const subscription& wanted) {
-  if (wanted.channel == "orders")
+  if (wanted.channel.starts_with("orders"))
     return;
   const listener one{host, exchange, to, wanted};
   auto positions = exchange.positions_of(to.ws->account, base::time_point::max());
@@ -80,11 +88,11 @@ void publish_private(host_services& host, backend& exchange) {
     add_repeats(host, events.orders);
     const bool orders_first = host.chance.chance(1, 2); // OKX promises no order between channels
     for (auto& [id, each] : host.clients) {
-      if (each.account() != account || !session_of(each).is_private())
+      if (each.account() != account)
         continue;
       for (const bool is_orders : {orders_first, !orders_first})
         for (const auto& [name, wanted] : session_of(each).subscriptions)
-          if ((wanted.channel == "orders") == is_orders)
+          if (is_private_channel(wanted.channel) && (wanted.channel == "orders") == is_orders)
             listener{host, exchange, each, wanted}.push_all(events);
     }
   }

@@ -4,9 +4,9 @@
 
 namespace cafnode::sim::okx {
 
-/// Whether /ws/v5/private has such a channel.
+/// Whether a channel needs a login.
 [[nodiscard]] inline bool is_private_channel(std::string_view name) {
-  return name == "orders" || name == "positions" || name == "account";
+  return name == "orders" || name == "orders-algo" || name == "positions" || name == "account";
 }
 
 /// What follows a subscription to positions or account. Orders have no snapshot.

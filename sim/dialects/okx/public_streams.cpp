@@ -14,11 +14,19 @@ std::size_t depth_of(std::string_view channel) {
 }
 
 std::chrono::milliseconds pace_of(std::string_view channel) {
+  if (channel == "open-interest")
+    return std::chrono::seconds{3};
   return std::chrono::milliseconds{channel == "bbo-tbt" ? 10 : channel == "funding-rate" ? 30'000 : 100};
 }
 
 frame_text market_frame(const subscription& wanted, std::string_view row, std::string_view more = {}) {
   return make_frame(fmt::format(R"({{"arg":{{{}}},{}"data":[{}]}})", wanted.members(), more, row));
+}
+
+/// 0 unless it is a channel of candles.
+std::int64_t candle_span_of(std::string_view channel) {
+  constexpr std::string_view head = "candle";
+  return channel.starts_with(head) ? period_named(channel.substr(head.size()), bar_names) : 0;
 }
 
 } // namespace
@@ -30,6 +38,8 @@ const instrument_row* public_streams::source_of(const subscription& wanted) cons
   const instrument_row* on = exchange_.find(wanted.filter.ids);
   if (on != nullptr && name == "funding-rate")
     return on->type == "SWAP" ? on : nullptr;
+  if (candle_span_of(name) != 0 || (on != nullptr && !on->is_spot() && name == "open-interest"))
+    return on;
   return depth_of(name) > 0 || name == "trades" || name == "tickers" || name == "mark-price" ? on : nullptr;
 }
 
@@ -43,7 +53,7 @@ void public_streams::subscribe(client& to, const subscription& wanted) {
     of.sent = host_.now().steady;
   }
   of.subscribers.add(host_, to, wanted.channel);
-  if (wanted.channel != "trades")
+  if (wanted.channel != "trades" && candle_span_of(wanted.channel) == 0)
     deliver_market_data(host_, to, wanted.channel, snapshot_of(of));
 }
 
@@ -59,7 +69,7 @@ void public_streams::publish() {
     if (each.wanted.channel == "trades")
       publish_trades(each, trades);
     else if (each.due <= host_.clock.now().steady)
-      publish_changes(each);
+      candle_span_of(each.wanted.channel) != 0 ? publish_candles(each) : publish_changes(each);
   }
 }
 
@@ -94,15 +104,9 @@ std::string public_streams::price_row(const stream& of) {
   if (of.wanted.channel == "index-tickers")
     return object_of({{"instId", on.family()}, {"idxPx", at.index}, {"ts", now}},
                      "high24h low24h open24h sodUtc0 sodUtc8");
-  const std::int64_t every = std::max<std::int64_t>(settings_of(host_).funding_every_ms, 1);
-  return object_of({{"instType", on.type},
-                    {"instId", on.id},
-                    {"method", "current_period"},
-                    {"fundingRate", funding_rate},
-                    {"fundingTime", (now / every + 1) * every},
-                    {"nextFundingTime", (now / every + 2) * every},
-                    {"ts", now}},
-                   "nextFundingRate");
+  if (of.wanted.channel == "open-interest")
+    return encode_open_interest(on, at, now);
+  return encode_funding_rate(on, at, now, settings_of(host_).funding_every_ms);
 }
 
 void public_streams::publish_changes(stream& of) {
@@ -141,6 +145,14 @@ void public_streams::publish_trades(const stream& of, const std::vector<trade>& 
   for (const trade& each : trades)
     if (each.on == of.on->number)
       of.subscribers.send(host_, market_frame(of.wanted, encode_trade(*of.on, each)));
+}
+
+void public_streams::publish_candles(stream& of) {
+  const std::int64_t now = now_ms(host_);
+  const std::int64_t span_ms = candle_span_of(of.wanted.channel);
+  of.due = host_.clock.now().steady + std::chrono::seconds{1};
+  for (const candle& bar : of.candles.advance(exchange_.listing_of(*of.on), span_ms, now))
+    of.subscribers.send(host_, market_frame(of.wanted, encode_candle(*of.on, bar, bar.start_ms + span_ms <= now)));
 }
 
 } // namespace cafnode::sim::okx

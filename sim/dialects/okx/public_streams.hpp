@@ -6,8 +6,8 @@
 
 namespace cafnode::sim::okx {
 
-/// books, books5, bbo-tbt, trades, tickers, mark-price, index-tickers and funding-rate. A channel that nobody hears
-/// costs nothing.
+/// books, books5, bbo-tbt, trades, tickers, mark-price, index-tickers, funding-rate, open-interest and candles. A
+/// channel that nobody hears costs nothing.
 class public_streams {
 public:
   public_streams(host_services& host, backend& exchange) : host_{host}, exchange_{exchange} {}
@@ -32,6 +32,7 @@ private:
     book_view book{};          // as the subscribers have it
     std::uint64_t changes = 0; // of the source, at the last look
     std::int64_t sequence = 0;
+    candle_cursor candles{};
   };
 
   [[nodiscard]] const instrument_row* source_of(const subscription& wanted) const;
@@ -40,6 +41,7 @@ private:
   [[nodiscard]] frame_text book_frame(const stream& of, const book_view& levels, std::int64_t previous);
   [[nodiscard]] std::string price_row(const stream& of);
   void publish_changes(stream& of);
+  void publish_candles(stream& of);
   void send_update(stream& of, const book_view& levels, std::int64_t steps);
   void publish_trades(const stream& of, const std::vector<trade>& trades);
 

@@ -36,7 +36,7 @@ public:
       rows_.emplace_back(id, &row);
   }
 
-  [[nodiscard]] std::string finish(std::string (*encode)(const Row&)) {
+  [[nodiscard]] std::string finish(const auto& encode) {
     std::sort(rows_.begin(), rows_.end(), [](const auto& left, const auto& right) { return left.first > right.first; });
     const std::size_t count = repeats_ && !rows_.empty() ? room_ : std::min(room_, rows_.size());
     std::string text;
@@ -201,7 +201,7 @@ std::string read_balance(query& asked) {
   std::vector<coin_row> coins = balances_of(asked.exchange.core(), asked.tag.account);
   std::erase_if(coins,
                 [wanted = asked.given.text("ccy")](const coin_row& each) { return !is_among(wanted, each.coin); });
-  return encode_balance(coins, now_ms(asked.host));
+  return encode_balance(coins, now_ms(asked.host), settings_of(asked.host).account_level);
 }
 
 /// `feeType` 1: fees on spot are taken in the quote currency. 0: in the currency that is received.
@@ -262,6 +262,126 @@ std::string cancel_all_after(query& asked) {
   asked.timers.set(asked.tag.account, tag, std::chrono::seconds{seconds}, asked.tag.connection);
   const std::int64_t now_s = now_ms(asked.host) / 1'000;
   return object_of({{"triggerTime", seconds == 0 ? 0 : now_s + seconds}, {"tag", tag}, {"ts", now_s}});
+}
+
+std::string read_algo(query& asked) {
+  if (asked.given.text("algoClOrdId").empty())
+    asked.given.require("algoId");
+  const auto* known =
+      find_algo(asked.exchange, asked.tag.account, asked.given.text("algoId"), asked.given.text("algoClOrdId"));
+  const base::time_point then = seen_at(asked.host, asked.lag, settings_of(asked.host).query_lag_ms);
+  if (const algo_row* seen = known == nullptr ? nullptr : known->row.at(then))
+    return encode_algo(*seen);
+  asked.given.refuse(51603, "Order does not exist");
+  return {};
+}
+
+/// One `ordType` at a time; only conditional and oco go together.
+std::string list_algos(query& asked) {
+  const bool is_pending = asked.tag.method.ends_with("-pending");
+  const instrument_filter filter = asked.given.filter();
+  const std::string_view id = asked.given.text("algoId");
+  const std::string_view state = asked.given.text("state");
+  const std::string_view types =
+      asked.given.word("ordType",
+                       {"conditional", "oco", "conditional,oco", "oco,conditional", "trigger", "chase",
+                        "move_order_stop", "iceberg", "smart_iceberg", "twap"},
+                       true);
+  if (!is_pending && id.empty() && state.empty())
+    asked.given.refuse(50015, "Either parameter state or algoId is required");
+  const settings& options = settings_of(asked.host);
+  const base::time_point then =
+      seen_at(asked.host, asked.lag, is_pending ? options.query_lag_ms : options.history_lag_ms);
+  page<algo_row> rows{asked};
+  for (const auto& [key, record] : asked.exchange.state_of(asked.tag.account).algos.orders())
+    if (const algo_row* seen = record.row.at(then); seen != nullptr && seen->is_open() == is_pending &&
+                                                    filter.takes(*seen->on) && is_among(types, seen->type()) &&
+                                                    is_among(state, seen->state) && is_among(id, seen->id))
+      rows.offer(std::stoull(seen->id), seen->order.created_ms, *seen);
+  return rows.finish(encode_algo);
+}
+
+std::string list_candles(query& asked) {
+  const instrument_row* on = asked.given.instrument_in(asked.exchange);
+  const std::string_view name = asked.given.text("bar");
+  const std::int64_t now = now_ms(asked.host);
+  const candle_range range{period_named(name.empty() ? "1m" : name, bar_names),
+                           asked.given.integer("before").value_or(0) + 1,
+                           asked.given.integer("after").value_or(now + 1) - 1,
+                           std::clamp<std::int64_t>(asked.given.integer("limit").value_or(100), 1, 300)};
+  if (range.span_ms == 0)
+    asked.given.refuse_param("bar");
+  if (on == nullptr)
+    return {};
+  const auto bars = candles_in(asked.exchange.listing_of(*on), range);
+  std::string rows;
+  for (auto each = bars.rbegin(); each != bars.rend(); ++each)
+    add_row(rows, encode_candle(*on, *each, each->start_ms + range.span_ms <= now));
+  return rows;
+}
+
+std::string read_funding_rate(query& asked) {
+  const instrument_row* on = asked.given.instrument_in(asked.exchange);
+  if (on != nullptr && on->type == "SWAP")
+    return encode_funding_rate(*on, asked.exchange.listing_of(*on), now_ms(asked.host),
+                               settings_of(asked.host).funding_every_ms);
+  asked.given.refuse_param("instId");
+  return {};
+}
+
+std::string list_open_interest(query& asked) {
+  const instrument_filter filter = asked.given.filter();
+  if (filter.ids.empty())
+    asked.given.require("instType");
+  std::string rows;
+  for (const instrument_row& each : asked.exchange.instruments())
+    if (!each.is_spot() && filter.takes(each))
+      add_row(rows, encode_open_interest(each, asked.exchange.listing_of(each), now_ms(asked.host)));
+  if (rows.empty() && !filter.ids.empty())
+    asked.given.refuse(51001, "Instrument ID, Instrument ID code or Spread ID doesn't exist.");
+  return rows;
+}
+
+/// Both margin modes share one leverage.
+std::string read_leverage(query& asked) {
+  const instrument_row* on = asked.given.instrument_in(asked.exchange);
+  const std::string_view mode = asked.given.word("mgnMode", {"cross", "isolated"}, true);
+  if (on == nullptr)
+    return {};
+  return object_of({{"instId", on->id},
+                    {"mgnMode", mode},
+                    {"posSide", "net"},
+                    {"lever", margin_of(asked.exchange.core(), asked.tag.account, on->number, {}, {}).leverage}});
+}
+
+std::string set_leverage(query& asked) {
+  const instrument_row* on = asked.given.instrument_in(asked.exchange);
+  const auto* lever = asked.given.find("lever"); // ccxt sends a JSON number
+  const numeric wanted = lever != nullptr && lever->is_int64() ? whole(lever->get_int64())
+                                                               : asked.given.number("lever").value_or(numeric{});
+  std::ignore = asked.given.word("mgnMode", {"cross", "isolated"}, true);
+  if (wanted <= numeric{} || !wanted.ends_within(2))
+    asked.given.refuse_param("lever");
+  if (wanted > whole(100))
+    asked.given.refuse(59102, "Leverage exceeds the maximum limit. Please lower the leverage.");
+  if (on != nullptr && on->is_spot())
+    asked.given.refuse_param("instId");
+  if (!asked.given.mistake().failed() && !change_leverage(asked.exchange.core(), asked.tag.account, on->number, wanted))
+    asked.given.refuse(59108, "Your account leverage is too low and has insufficient margins.");
+  return read_leverage(asked);
+}
+
+std::string list_bills(query& asked) {
+  const instrument_filter filter = asked.given.filter();
+  const auto& listed = asked.exchange.instruments();
+  const base::time_point then = seen_at(asked.host, asked.lag, settings_of(asked.host).history_lag_ms);
+  const std::int64_t from_ms = now_ms(asked.host) - (is_archive(asked) ? 90 : 7) * day_ms;
+  page<funding_payment> rows{asked};
+  for (const funding_payment& each : asked.exchange.core().accounts().funding_of(asked.tag.account))
+    if (each.at.steady <= then && each.at_ms() > from_ms && filter.takes(listed[each.on]) &&
+        is_among(asked.given.text("type"), "8") && is_among(asked.given.text("ccy"), listed[each.on].settle()))
+      rows.offer(each.id, each.at_ms(), each);
+  return rows.finish([&listed](const funding_payment& paid) { return encode_bill(listed[paid.on], paid); });
 }
 
 } // namespace cafnode::sim::okx

@@ -32,5 +32,13 @@ struct query {
 [[nodiscard]] std::string list_currencies(query& asked);
 [[nodiscard]] std::string set_position_mode(query& asked);
 [[nodiscard]] std::string cancel_all_after(query& asked);
+[[nodiscard]] std::string read_algo(query& asked);
+[[nodiscard]] std::string list_algos(query& asked);
+[[nodiscard]] std::string list_candles(query& asked);
+[[nodiscard]] std::string read_funding_rate(query& asked);
+[[nodiscard]] std::string list_open_interest(query& asked);
+[[nodiscard]] std::string read_leverage(query& asked);
+[[nodiscard]] std::string set_leverage(query& asked);
+[[nodiscard]] std::string list_bills(query& asked); // only funding
 
 } // namespace cafnode::sim::okx

@@ -19,12 +19,20 @@ namespace {
 
 constexpr std::string_view api_root = "/api/v5/";
 
-constexpr std::array<rest_api::endpoint, 24> endpoints{{
+constexpr std::array<rest_api::endpoint, 38> endpoints{{
     {"GET", "public/time", server_time, 10},
     {"GET", "public/instruments", list_instruments, 20},
     {"GET", "market/ticker", read_ticker, 20},
     {"GET", "market/tickers", list_tickers, 20},
     {"GET", "market/books", read_book, 40},
+    {"GET", "market/candles", list_candles, 40},
+    {"GET", "market/history-candles", list_candles, 20},
+    {"GET", "public/funding-rate", read_funding_rate, 10},
+    {"GET", "public/open-interest", list_open_interest, 20},
+    {"GET", "account/bills", list_bills, 10},
+    {"GET", "account/bills-archive", list_bills, 5},
+    {"GET", "account/leverage-info", read_leverage, 20},
+    {"POST", "account/set-leverage", set_leverage, 20},
     {"GET", "account/instruments", list_instruments, 20},
     {"GET", "account/config", read_config, 5},
     {"GET", "account/balance", read_balance, 10},
@@ -38,6 +46,12 @@ constexpr std::array<rest_api::endpoint, 24> endpoints{{
     {"GET", "trade/fills", list_fills, 60},
     {"GET", "trade/fills-history", list_fills, 10},
     {"POST", "trade/cancel-all-after", cancel_all_after},
+    {"GET", "trade/order-algo", read_algo, 20},
+    {"GET", "trade/orders-algo-pending", list_algos, 20},
+    {"GET", "trade/orders-algo-history", list_algos, 20},
+    {"POST", "trade/order-algo", nullptr, 0, "order-algo"},
+    {"POST", "trade/amend-algos", nullptr, 0, "amend-algos"},
+    {"POST", "trade/cancel-algos", nullptr, 0, "cancel-algos"},
     {"POST", "trade/order", nullptr, 0, "order"},
     {"POST", "trade/batch-orders", nullptr, 0, "order"},
     {"POST", "trade/amend-order", nullptr, 0, "amend-order"},
@@ -62,10 +76,12 @@ void respond(client& to, const api_status& outcome, std::string_view rows = {}) 
                                quote(outcome.failed() ? outcome.message : ""), outcome.failed() ? "" : rows));
 }
 
-/// Whom the limit of a query counts for: an account or an address, and for two endpoints what is asked about.
+/// Whom the limit of a query counts for: an account or an address, and for some endpoints what is asked about.
 std::string scope_of(const rest_api::endpoint& route, std::string who, const params& given) {
-  if (route.read == read_order || route.read == list_instruments)
-    who.append(" ").append(given.logged(route.read == read_order ? "instId" : "instType"));
+  if (route.read == read_order || route.read == read_funding_rate || route.read == list_open_interest)
+    who.append(" ").append(given.logged("instId"));
+  if (route.read == list_instruments)
+    who.append(" ").append(given.logged("instType"));
   return who;
 }
 
@@ -94,23 +110,30 @@ void rest_api::on_call(client& from, const http_call& call) {
 }
 
 void rest_api::serve_orders(client& from, const http_call& call, const endpoint& route, const std::string& account) {
-  const bool is_batch = route.path.ends_with("batch-orders");
+  const bool is_batch = route.path.ends_with("batch-orders") || route.order_method == "cancel-algos";
+  const bool is_algo = route.path.find("-algo") != std::string_view::npos;
+  const std::size_t most = is_algo ? algo_gateway::cancels_max : order_call::batch_max;
   boost::json::error_code failed;
   const boost::json::value body = boost::json::parse(call.body, failed);
-  std::vector<params> orders = read_objects(is_batch ? &body : nullptr, order_call::batch_max);
+  std::vector<params> orders = read_objects(is_batch ? &body : nullptr, most);
   if (!is_batch && body.is_object())
     orders.emplace_back(body.get_object());
   if (orders.empty())
-    return respond(from, {50002, is_batch ? "JSON syntax error: 1 to 20 orders are expected" : "JSON syntax error"});
+    return respond(from, {50002, is_batch ? fmt::format("JSON syntax error: 1 to {} orders are expected", most)
+                                          : "JSON syntax error"});
   const std::string_view deadline = call.header("exptime");
   if (!deadline.empty() && !read_integer(deadline))
     return respond(from, {51000, "Parameter expTime error"});
-  orders_.serve({{from.line->id(), account, std::string{route.order_method}, true, true},
-                 std::move(orders),
-                 read_integer(deadline),
-                 [this](client& to, const order_answer& answer) {
-                   to.line->respond(http_status_of(answer.cause), "{" + answer.members(host_) + "}");
-                 }});
+  order_call asked{{from.line->id(), account, std::string{route.order_method}, true, true},
+                   std::move(orders),
+                   read_integer(deadline),
+                   [this](client& to, const order_answer& answer) {
+                     to.line->respond(http_status_of(answer.cause), "{" + answer.members(host_) + "}");
+                   }};
+  if (is_algo)
+    algos_.serve(asked);
+  else
+    orders_.serve(std::move(asked));
 }
 
 /// An answer has no time in it, and may be sent long after its rows were read.

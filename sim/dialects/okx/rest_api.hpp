@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sim/dialects/common/cancel_timers.hpp"
+#include "sim/dialects/okx/algo_gateway.hpp"
 #include "sim/dialects/okx/order_gateway.hpp"
 
 namespace cafnode::sim::okx {
@@ -24,6 +25,7 @@ private:
   access_control& access_;
   order_gateway& orders_;
   cancel_timers& timers_;
+  algo_gateway algos_{host_, exchange_, access_};
 };
 
 } // namespace cafnode::sim::okx

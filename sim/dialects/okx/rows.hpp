@@ -1,6 +1,8 @@
 #pragma once
 
 #include "sim/dialects/common/api_status.hpp"
+#include "sim/dialects/common/candles.hpp"
+#include "sim/engine/market_control.hpp"
 #include "sim/engine/number.hpp"
 #include "sim/engine/order.hpp"
 
@@ -84,10 +86,38 @@ struct order_row {
   fill_part last{};
   std::int64_t created_ms = 0;
   std::int64_t updated_ms = 0;
+  numeric leverage{};
+  std::string algo_id{}; // these three of an order that an algo order made
+  std::string algo_label{};
+  std::string_view source{};
 
   [[nodiscard]] bool is_open() const { return state == "live" || state == "partially_filled"; }
 
   [[nodiscard]] bool has_price() const { return type != "market" && type != "optimal_limit_ioc"; }
+};
+
+[[nodiscard]] constexpr std::string_view price_type_of(trigger_source source) {
+  return source == trigger_source::last_price ? "last" : source == trigger_source::mark_price ? "mark" : "index";
+}
+
+/// A stop, which OKX calls an algo order.
+struct algo_row {
+  const instrument_row* on = nullptr;
+  std::string id{};
+  std::string label{};
+  order_row order{};      // what it will place; with an id once it has
+  std::string_view leg{}; // sl or tp of a conditional order; empty for a trigger order
+  std::string_view state = "live";
+  numeric trigger_price{};
+  trigger_source trigger_by = trigger_source::last_price;
+  numeric placed_size{};
+  int fail_code = 0;
+  std::string request_id{}; // these two only in the news of an amend
+  std::string_view amend_result{};
+
+  [[nodiscard]] bool is_open() const { return state == "live"; }
+
+  [[nodiscard]] std::string_view type() const { return leg.empty() ? "trigger" : "conditional"; }
 };
 
 /// One message of the orders channel.
@@ -118,9 +148,10 @@ struct position_row {
   std::string trade_id{};
   std::int64_t created_ms = 0;
   std::int64_t updated_ms = 0;
+  margin_figures margin{};
 };
 
-inline constexpr numeric funding_rate = numeric::scaled(1, 4); // 0.01 %
-inline constexpr int leverage = 10;
+/// The long ones without `utc` open by Hong Kong time, and are not simulated.
+inline constexpr period_names bar_names{"1m", "3m", "5m", "15m", "30m", "1H", "2H", "4H", "6Hutc", "12Hutc", "1Dutc"};
 
 } // namespace cafnode::sim::okx

@@ -27,6 +27,8 @@ struct session final : socket_session {
 
   [[nodiscard]] bool is_public() const { return client_name == "/ws/v5/public"; }
 
+  [[nodiscard]] bool is_business() const { return client_name == "/ws/v5/business"; }
+
   std::string id; // connId
   base::time_point last_sent{};
   bool is_ending = false;                            // it has had notice 64008

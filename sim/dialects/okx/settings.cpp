@@ -15,6 +15,7 @@ std::vector<setting> settings::rows() {
        "logins and changes of subscriptions of a socket in an hour, then 60014"},
       {"channel_connections_max", &channel_connections_max, "sockets of an account on one private channel"},
       {"open_orders_max", &open_orders_max, "of an account in one instrument"},
+      {"stops_max", &stops_max, "waiting algo orders of an account in one instrument, then 51261"},
       {"market_lots_max", &market_lots_max,
        "of a market order in a contract; 0: as of a limit order; read at the start", 0, 1'000'000},
       {"account_orders_max", &account_orders_max, "open orders of an account"},
@@ -51,6 +52,7 @@ std::vector<setting> settings::rows() {
       {"timer_tags_max", &timer_tags_max, "running timers with a tag, per account, then 51071"},
       {"timer_delay_ms", &timer_delay_ms, "from the end of a timer to its first cancel"},
       {"timer_cancel_every_ms", &timer_cancel_every_ms, "pause between the cancels of a timer"},
+      {"timer_takes_stops", &timer_takes_stops, "cancel-all-after cancels waiting algo orders, too"},
       {"book_idle_ms", &book_idle_ms, "a book that has not changed for this long is sent an empty update", 1},
       {"funding_every_ms", &funding_every_ms, "swaps pay funding at multiples of this; 0: never"},
   };

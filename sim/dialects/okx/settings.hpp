@@ -22,6 +22,7 @@ struct settings final : host_settings {
   std::int64_t socket_requests_max = 480;
   std::int64_t channel_connections_max = 30;
   std::int64_t open_orders_max = 500;
+  std::int64_t stops_max = 100;
   std::int64_t market_lots_max = 0;
   std::int64_t account_orders_max = 4'000;
   std::int64_t idle_cut_ms = 30'000;
@@ -51,6 +52,7 @@ struct settings final : host_settings {
   std::int64_t timer_tags_max = 20;
   std::int64_t timer_delay_ms = 0;
   std::int64_t timer_cancel_every_ms = 0;
+  bool timer_takes_stops = false;
   std::int64_t book_idle_ms = 60'000;
   std::int64_t funding_every_ms = 28'800'000;
 };

@@ -34,7 +34,7 @@ subscription read_subscription(params& given) {
 std::unique_ptr<socket_session> socket_api::open(client& from, const http_call& call) {
   auto made = std::make_unique<session>();
   made->client_name = call.path;
-  if (!made->is_private() && !made->is_public() && call.path != "/ws/v5/business") {
+  if (!made->is_private() && !made->is_public() && !made->is_business()) {
     from.line->refuse(404);
     return nullptr;
   }
@@ -129,7 +129,8 @@ api_status socket_api::check(const session& state, const subscription& wanted) c
   if (!is_known || (wanted.channel == "positions" && wanted.filter.type == "SPOT"))
     return {60018,
             fmt::format("Wrong URL or channel:{},instId:{:.64} doesn't exist.", wanted.channel, wanted.filter.ids)};
-  if (is_private ? !state.is_private() : !state.is_public())
+  const bool is_business = wanted.channel == "orders-algo" || wanted.channel.starts_with("candle");
+  if (is_business ? !state.is_business() : is_private ? !state.is_private() : !state.is_public())
     return {60008,
             fmt::format("The current WebSocket endpoint does not support subscribing to {} channels.", wanted.channel)};
   return is_private && state.account.empty() ? api_status{60011, "Please log in"} : api_status{};
@@ -162,7 +163,7 @@ void socket_api::change_subscriptions(client& from, const request_head& head, co
 /// One socket too many is told so after the acknowledgement, and hears nothing.
 void socket_api::subscribe(client& from, const subscription& wanted) {
   session& state = session_of(from);
-  if (!state.is_private()) {
+  if (!is_private_channel(wanted.channel)) {
     state.subscriptions.emplace(wanted.name(), wanted);
     return market_.subscribe(from, wanted);
   }

@@ -5,7 +5,7 @@
 
 namespace cafnode::sim::okx {
 
-/// The requests of /ws/v5/private and /ws/v5/public. /ws/v5/business opens, too, but has no channels.
+/// The requests of /ws/v5/private, /ws/v5/public and /ws/v5/business, which has orders-algo and the candles.
 class socket_api {
 public:
   socket_api(host_services& host, backend& exchange, access_control& access, order_gateway& orders,

@@ -4,6 +4,7 @@
 #include "sim/dialects/okx/private_streams.hpp"
 #include "sim/dialects/okx/rest_api.hpp"
 #include "sim/dialects/okx/socket_api.hpp"
+#include "sim/engine/funding_clock.hpp"
 
 namespace cafnode::sim::okx {
 
@@ -117,6 +118,9 @@ private:
   /// A timer without a tag cancels every order of its account.
   [[nodiscard]] cancel_timers::rules timer_rules() {
     const auto covers = [this](const order& open, const std::string& tag) {
+      if (is_trigger(open.type))
+        return options_.timer_takes_stops &&
+               (tag.empty() || find_algo(exchange_, open.account, open.id)->row.latest().order.tag == tag);
       const account_records& records = exchange_.state_of(open.account).records;
       return tag.empty() || records.with_id(exchange_.instruments()[open.on], open.id)->row.latest().tag == tag;
     };

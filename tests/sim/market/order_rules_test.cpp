@@ -177,7 +177,7 @@ SCENARIO("a stop order waits for its price, then works; a day order ends at 08:0
   world.order("sell", "60000", "10", "", "carol");
   world.pass(100ms);
   const auto seen = [&] {
-    return world.good("private/get_order_state_by_label", R"({"currency":"BTC","label":"stop"})").as_array().at(0);
+    return world.good("private/get_order_state_by_label", R"({"currency":"BTC","label":"stop"})").as_array().back();
   };
   CHECK(text_at(seen(), "order_state") == "untriggered");
   world.order("buy", "60100", "10", "", "carol");
