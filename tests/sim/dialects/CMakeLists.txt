@@ -14,4 +14,5 @@ endfunction()
 
 add_subdirectory(binance)
 add_subdirectory(bybit)
+add_subdirectory(deribit)
 add_subdirectory(okx)

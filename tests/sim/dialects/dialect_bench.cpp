@@ -5,6 +5,7 @@
 
 #include <cstdlib>
 #include <fstream>
+#include <sstream>
 
 namespace cafnode::sim::dialect_test {
 
@@ -142,13 +143,17 @@ void dialect_bench::fill(const std::string& id, std::string_view amount) {
   exchange.pass(pause);
 }
 
-void dialect_bench::control(const std::string& path, const object& body) {
+control_answer dialect_bench::try_control(const std::string& target, const object& body) {
   http_call made;
-  made.method = "POST";
-  made.aim_at(path);
+  made.method = body.empty() ? "GET" : "POST";
+  made.aim_at(target);
   made.headers = {{"host", "localhost"}};
   made.body = boost::json::serialize(body);
-  const control_answer answer = exchange.control(made);
+  return exchange.control(made);
+}
+
+void dialect_bench::control(const std::string& path, const object& body) {
+  const control_answer answer = try_control(path, body);
   REQUIRE_MESSAGE(answer.status < 300, boost::json::serialize(answer.body));
 }
 
@@ -165,6 +170,28 @@ std::size_t dialect_bench::audited(std::string_view kind) const {
   for (auto at = exchange.audit().find(wanted); at != std::string::npos; at = exchange.audit().find(wanted, at + 1))
     ++count;
   return count;
+}
+
+texts dialect_bench::audited(std::string_view kind, const std::string& name) const {
+  texts all;
+  std::istringstream log{exchange.audit()};
+  for (std::string line; std::getline(log, line);)
+    if (const json read = boost::json::parse(line); text_at(read, "/kind") == kind)
+      all.push_back(text_at(read, "/" + name));
+  return all;
+}
+
+void dialect_bench::move_price(std::string_view instrument, std::string_view price) {
+  control("/market", {{"action", "price"}, {"instrument", instrument}, {"price", price}, {"liquidity", 10'000}});
+  exchange.pass(pause);
+}
+
+void dialect_bench::set_balance(std::string_view currency, std::string_view amount) {
+  control("/market", {{"action", "balance"}, {"account", "sim-key"}, {"currency", currency}, {"amount", amount}});
+}
+
+std::string dialect_bench::booked(const std::string& instrument, const std::string& name) {
+  return text_at(try_control("/books?account=sim-key&instrument=" + instrument).body, "/0/" + name);
 }
 
 } // namespace cafnode::sim::dialect_test

@@ -87,6 +87,19 @@ public:
 
   void fill(const std::string& id, std::string_view amount = "0");
   void control(const std::string& path, const object& body);
+
+  /// A GET if the body is empty.
+  control_answer try_control(const std::string& target, const object& body = {});
+
+  /// Of mark, index and last, with 10,000 to trade one tick away on each side.
+  void move_price(std::string_view instrument, std::string_view price);
+  void set_balance(std::string_view currency, std::string_view amount);
+
+  /// A member of sim-key's row in GET /books.
+  [[nodiscard]] std::string booked(const std::string& instrument, const std::string& name);
+
+  /// A member of each audit line of a kind.
+  [[nodiscard]] texts audited(std::string_view kind, const std::string& name) const;
   void fault(std::string_view type, object params = {}, std::int64_t count = 0);
   [[nodiscard]] std::size_t audited(std::string_view kind) const;
 

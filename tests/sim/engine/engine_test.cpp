@@ -209,4 +209,75 @@ TEST_CASE("a post-only order that would trade is taken and then cancelled, where
   CHECK(rig.trades == 0);
 }
 
+TEST_CASE("one inverse fill has its own price as the average") {
+  instrument on = linear("A");
+  on.style = pay_style::inverse;
+  for (const std::int64_t price : {49'000, 149'000, 987'653})
+    for (const std::int64_t amount : {1, 10, 30})
+      CHECK(average_of(on, whole(amount), cost_of(on, whole(amount), whole(price))) == whole(price));
+}
+
+TEST_CASE("a stop fires once, when its own price reaches the trigger from its own side") {
+  using enum trigger_source;
+  for (const auto source : {mark_price, last_price, index_price})
+    for (const auto& [type, direction, trigger] : {std::tuple{order_type::stop_limit, side::buy, 60'001},
+                                                   {order_type::stop_limit, side::sell, 59'999},
+                                                   {order_type::take_limit, side::buy, 59'999},
+                                                   {order_type::take_limit, side::sell, 60'001}}) {
+      engine_rig rig{{}};
+      auto asked = rig.bid("s");
+      asked.type = type;
+      asked.direction = direction;
+      asked.trigger = source;
+      asked.trigger_price = whole(60'000);
+      CHECK(rig.refuses(asked, trigger > 60'000 ? refusal_kind::trigger_too_low : refusal_kind::trigger_too_high));
+      asked.trigger_price = whole(trigger);
+      const order& stop = rig.rest(asked);
+      const auto move = [&](trigger_source which) {
+        price_move to{"A"};
+        (which == mark_price ? to.mark : which == last_price ? to.last : to.index) = asked.trigger_price;
+        REQUIRE(rig.market.move_price(to, rig.now));
+      };
+      for (const auto other : {mark_price, last_price, index_price})
+        if (other != source)
+          move(other);
+      CHECK(stop.is_live());
+      move(source);
+      move(source);
+      CHECK(rig.events == std::vector{order_event::placed, order_event::triggered, order_event::placed});
+      CHECK(rig.market.open_orders().at(0).stop_id == stop.id);
+      CHECK(rig.market.labels_used_twice().empty());
+    }
+}
+
+TEST_CASE("a stop needs its margin only when it fires") {
+  engine_rig rig{{}};
+  REQUIRE(rig.market.set_balance("alice", "USDT", whole(1)));
+  auto asked = rig.bid();
+  asked.type = order_type::stop_market;
+  asked.trigger_price = whole(61'000);
+  const order& stop = rig.rest(asked);
+  rig.market.move_price({.instrument = "A", .last = whole(61'000)}, rig.now);
+  REQUIRE(stop.failure);
+  CHECK(stop.failure->kind == refusal_kind::not_enough_funds);
+  CHECK(rig.market.open_orders().empty());
+}
+
+TEST_CASE("the other exit cannot reverse a position that a stop has closed") {
+  engine_rig rig{{}};
+  rig.market.fill_order(rig.rest(rig.bid()).id, {}, rig.now);
+  auto asked = rig.bid();
+  asked.direction = side::sell;
+  asked.reduce_only = true;
+  asked.price = whole(61'000);
+  const order& target = rig.rest(asked);
+  asked.type = order_type::stop_market;
+  asked.trigger_price = whole(59'000);
+  rig.rest(asked);
+  for (const auto price : {whole(59'000), whole(62'000)})
+    rig.market.move_price({.instrument = "A", .mark = price, .last = price, .liquidity = whole(9)}, rig.now);
+  CHECK(target.cancelled_for == cancel_reason::reduce_only);
+  CHECK(rig.market.positions().at(0).size.is_zero());
+}
+
 } // namespace cafnode::sim

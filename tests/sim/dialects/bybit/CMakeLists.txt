@@ -1,1 +1,2 @@
-cafnode_dialect_test(bybit bybit_bench.cpp frames_test.cpp orders_test.cpp rest_test.cpp sockets_test.cpp)
+cafnode_dialect_test(bybit
+  account_test.cpp bybit_bench.cpp frames_test.cpp orders_test.cpp rest_test.cpp sockets_test.cpp stops_test.cpp)

@@ -1,0 +1,1 @@
+cafnode_test(sim_deribit_position_tests SOURCES position_test.cpp DEPS sim_dialect_bench LABELS unit)
