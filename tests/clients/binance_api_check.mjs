@@ -1,6 +1,6 @@
 // Trades on exchange-sim with the package `binance` as it comes, only the addresses changed.
 import assert from 'node:assert/strict';
-import { addEd25519Key, btc, chainedDiffs, far, market, subscribed, update } from './binance_steps.mjs';
+import { addEd25519Key, btc, chainedDiffs, far, market, stop, subscribed, update } from './binance_steps.mjs';
 import { http, key, load, secret, step, until, ws } from './steps.mjs';
 
 const { USDMClient, WebsocketAPIClient, WebsocketClient } = await load('binance/lib/index.js');
@@ -52,6 +52,13 @@ for (const [kind, [api_key, api_secret]] of [
     const session = await socket.getWSClient().sendWSAPIRequest('usdmWSAPI', 'session.status');
     assert.equal(session.result.apiKey, kind === 'HMAC' ? null : api_key);
   });
+
+await step('a stop is placed and cancelled', async () => {
+  const { algoId } = await rest.submitNewAlgoOrder(stop);
+  assert.equal((await rest.getOpenAlgoOrders(btc))[0].algoId, algoId);
+  await rest.cancelAlgoOrder({ algoId });
+  await until('ALGO_UPDATE', () => events.some((it) => it.o?.aid === algoId && it.o.X === 'CANCELED'));
+});
 
 await step('the countdown cancels', async () => {
   const { orderId } = await rest.submitNewOrder(far);

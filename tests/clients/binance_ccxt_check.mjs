@@ -1,6 +1,7 @@
 // Trades on exchange-sim with ccxt's binanceusdm as it comes, only the addresses changed.
 import assert from 'node:assert/strict';
 import { subscribed } from './binance_steps.mjs';
+import { protectPosition } from './ccxt_position_steps.mjs';
 import { collect, key, load, pointed, secret, step, until } from './steps.mjs';
 
 const ccxt = await load('ccxt/js/ccxt.js');
@@ -58,5 +59,7 @@ await step('errors have their types', async () => {
   await assert.rejects(binance.createOrder(symbol, 'limit', 'buy', 0.001, 1_000), /-4164/);
   await assert.rejects(binance.createOrder(symbol, 'limit', 'buy', 0.001, 60_500, { postOnly: true }), /-5022/);
 });
+
+await protectPosition(binance, 0.002);
 
 process.exit(0);

@@ -1,7 +1,7 @@
 // Trades on exchange-sim with Binance's own connector as it comes, only the addresses changed.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { addEd25519Key, btc, chainedDiffs, far, market, subscribed, tell, update } from './binance_steps.mjs';
+import { addEd25519Key, btc, chainedDiffs, far, market, stop, subscribed, tell, update } from './binance_steps.mjs';
 import { control, http, key, load, secret, step, until, ws } from './steps.mjs';
 
 const connector = await load('@binance/derivatives-trading-usds-futures/dist/index.js');
@@ -54,6 +54,13 @@ for (const [kind, { restAPI, websocketAPI }] of [
     await assert.rejects(socket.cancelOrder({ ...btc, orderId }), { code: -2011 });
   });
 }
+
+await step('a stop is placed and cancelled on the socket', async () => {
+  const socket = await hmac.websocketAPI.connect();
+  const { algoId } = (await socket.newAlgoOrder(stop)).data;
+  await socket.cancelAlgoOrder({ algoId });
+  assert.equal((await data(hmac.restAPI.queryAlgoOrder({ algoId }))).algoStatus, 'CANCELED');
+});
 
 await step('book, best prices and trades', async () => {
   collect(streams.diffBookDepthStreams({ symbol: 'btcusdt', updateSpeed: '100ms' }));

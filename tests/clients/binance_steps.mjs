@@ -6,6 +6,7 @@ import { control, key, until } from './steps.mjs';
 export const btc = { symbol: 'BTCUSDT', recvWindow: 20_000 };
 export const far = { ...btc, side: 'BUY', type: 'LIMIT', timeInForce: 'GTC', quantity: 0.01, price: 50_000 };
 export const market = { ...btc, side: 'SELL', type: 'MARKET', quantity: 0.002, newOrderRespType: 'RESULT' };
+export const stop = { ...far, algoType: 'CONDITIONAL', type: 'STOP', triggerPrice: 65_000, price: 65_100 };
 
 export async function tell(path, body) {
   const answer = await fetch(control + path, { method: 'POST', body: JSON.stringify(body) });

@@ -97,4 +97,13 @@ await step('REST: place, read in pages, cancel all', async () => {
   await until('history', async () => (await result(rest.getHistoricOrders({ ...btc, orderLinkId: 'api-4' }))).list[0]);
 });
 
+await step('a stop is placed, moved and cancelled', async () => {
+  const stop = { ...far, side: 'Sell', triggerPrice: '55000', triggerDirection: 2, triggerBy: 'MarkPrice' };
+  const { orderId } = await result(send('order.create', stop));
+  await result(rest.amendOrder({ ...btc, orderId, triggerPrice: '54000' }));
+  await row('order', { orderId, orderStatus: 'Untriggered', triggerPrice: '54000.0' });
+  await result(rest.cancelOrder({ ...btc, orderId }));
+  await row('order', { orderId, orderStatus: 'Deactivated' });
+});
+
 process.exit(0);

@@ -1,5 +1,6 @@
 // Trades on exchange-sim with ccxt's Bybit client as it comes, only the addresses changed.
 import assert from 'node:assert/strict';
+import { protectPosition } from './ccxt_position_steps.mjs';
 import { collect, key, load, pointed, secret, step, until } from './steps.mjs';
 
 const ccxt = await load('ccxt/js/ccxt.js');
@@ -69,5 +70,7 @@ await step('errors have their types', async () => {
   await assert.rejects(bybit.cancelOrder('unknown', 'BTC/USDT:USDT'), ccxt.OrderNotFound);
   await assert.rejects(bybit.createOrder('BTC/USDT:USDT', 'limit', 'buy', 0.001, 100), /110094/);
 });
+
+await protectPosition(bybit, 0.002);
 
 process.exit(0);

@@ -98,6 +98,18 @@ async function checkRest() {
     const [position] = await rest.fetchPositions([symbol]);
     expect(position.side === 'long', 'a long position');
   });
+  await step('place and cancel stops', async () => {
+    for (const [type, price, params] of [
+      ['market', undefined, { stopLossPrice: 55_000 }],
+      ['limit', 65_000, { takeProfitPrice: 65_000 }],
+    ]) {
+      const { id, info } = await rest.createOrder(symbol, type, 'sell', 10, price, { ...params, reduceOnly: true });
+      expect(info.order_state === 'untriggered', 'a waiting stop');
+      expect((await rest.fetchOpenOrders(symbol)).some((order) => order.id === id), 'it among the open orders');
+      await rest.cancelOrder(id, symbol);
+      expect((await rest.fetchOrder(id)).status === 'canceled', 'a cancelled stop');
+    }
+  });
   await step('refuse what is wrong', async () => {
     let refused;
     try {

@@ -88,4 +88,15 @@ await step('REST: place, read in pages, cancel by the timer', async () => {
   assert.equal((await rest.getOrderDetails({ instId, clOrdId: 'api4' }))[0].state, 'canceled');
 });
 
+await step('a stop is placed, moved and cancelled', async () => {
+  socket('/ws/v5/business', [account]).subscribe({ channel: 'orders-algo', instType: 'ANY' });
+  await until('subscription', () => responses.some((it) => it.arg?.channel === 'orders-algo'));
+  const stop = { instId, tdMode: 'cross', side: 'sell', ordType: 'trigger', sz: '0.2' };
+  const [{ algoId }] = await rest.placeAlgoOrder({ ...stop, triggerPx: '55000', orderPx: '-1' });
+  await rest.amendAlgoOrder({ instId, algoId, newTriggerPx: '54000', newOrdPx: '53900' });
+  await row('orders-algo', { algoId, triggerPx: '54000', ordPx: '53900', amendResult: '0' });
+  await rest.cancelAlgoOrder([{ instId, algoId }]);
+  await row('orders-algo', { algoId, state: 'canceled' });
+});
+
 process.exit(0);

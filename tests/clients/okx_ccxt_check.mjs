@@ -1,5 +1,6 @@
 // Trades on exchange-sim with ccxt's OKX client as it comes, only the addresses changed.
 import assert from 'node:assert/strict';
+import { protectPosition } from './ccxt_position_steps.mjs';
 import { collect, key, load, pointed, secret, step, until } from './steps.mjs';
 
 const ccxt = await load('ccxt/js/ccxt.js');
@@ -72,5 +73,7 @@ await step('errors have their types', async () => {
   await assert.rejects(okx.fetchOrder('1', 'BTC/USDT:USDT'), ccxt.OrderNotFound);
   await assert.rejects(okx.createOrder('BTC/USDT:USDT', 'limit', 'buy', 900_000, 50_000), ccxt.InsufficientFunds);
 });
+
+await protectPosition(okx, 0.2, { trigger: true, ordType: 'conditional' });
 
 process.exit(0);

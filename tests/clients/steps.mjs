@@ -47,3 +47,10 @@ export function collect(watch) {
   })();
   return seen;
 }
+
+/** Sets an instrument's prices, which fires the stops that they reach. */
+export async function movePrice(instrument, price) {
+  const body = JSON.stringify({ action: 'price', instrument, price, liquidity: 100 });
+  const answer = await fetch(`${control}/market`, { method: 'POST', body });
+  if (!answer.ok) throw new Error(await answer.text());
+}
