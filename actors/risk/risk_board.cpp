@@ -1,12 +1,14 @@
 #include "actors/risk/risk_board.hpp"
 
 #include "actors/orders/early_stream.hpp"
+#include "actors/risk/account_board.hpp"
 
 #include <algorithm>
 
 namespace cafnode::risk {
 
-risk_board::risk_board() : early_{std::make_shared<orders::early_stream>()} {}
+risk_board::risk_board()
+    : early_{std::make_shared<orders::early_stream>()}, accounts_{std::make_shared<account_board>()} {}
 
 std::shared_ptr<const rule_book> risk_board::rules() const {
   const std::lock_guard guard{mutex_};

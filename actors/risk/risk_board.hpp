@@ -17,6 +17,8 @@ class order_stream;
 
 namespace cafnode::risk {
 
+class account_board;
+
 /// What one node knows of strategies and risk. The rules come from the cluster's log, or from the node's own journal;
 /// gates, the gateway and the control API read them here. Any thread.
 class risk_board {
@@ -64,6 +66,8 @@ public:
 
   [[nodiscard]] mark_board& marks() noexcept { return marks_; }
 
+  [[nodiscard]] account_board& accounts() const noexcept { return *accounts_; }
+
   [[nodiscard]] lease_timers& leases() noexcept { return leases_; }
 
 private:
@@ -76,6 +80,7 @@ private:
   mark_board marks_;
   lease_timers leases_;
   std::shared_ptr<orders::early_stream> early_;
+  std::shared_ptr<account_board> accounts_;
 
   mutable std::mutex mutex_;
   std::shared_ptr<const rule_book> published_ = std::make_shared<const rule_book>();

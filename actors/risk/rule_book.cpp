@@ -39,6 +39,9 @@ std::string change_text(const command::set_limits& what) {
       text += fmt::format(", {} {}", name, limit->is_zero() ? "off" : limit->to_string());
   if (what.rate)
     text += ", rate " + (*what.rate == 0 ? "off" : std::to_string(*what.rate));
+  if (what.loss)
+    text += ", daily loss " +
+            (what.loss->amount.is_zero() ? "off" : what.loss->amount.to_string() + " " + what.loss->currency);
   return text;
 }
 
@@ -54,7 +57,22 @@ scope_limits changed_by(scope_limits limits, const command::set_limits& what) {
   if (has_none(row))
     limits.instruments.erase(what.instrument);
   limits.rate = what.rate.value_or(limits.rate);
+  if (what.loss) {
+    limits.loss = what.loss->amount.is_zero() ? std::nullopt : what.loss;
+    limits.is_loss_reached = false;
+  }
   return limits;
+}
+
+bool allows_more_loss(const std::optional<loss_limit>& next, const loss_limit& before) {
+  return !next || next->currency != before.currency || next->amount > before.amount ||
+         (before.flatten_slippage && !next->flatten_slippage);
+}
+
+std::string left_text(const std::vector<position_left>& left) {
+  const auto& first = left.front();
+  return fmt::format("{} of {} is left: {}{}", first.size.to_string(), position_name(first.instrument, first.pool),
+                     first.why, left.size() > 1 ? fmt::format("; and {} more", left.size() - 1) : "");
 }
 
 bool allows_more(const scope_limits& next, const scope_limits& before) {
@@ -65,6 +83,7 @@ bool allows_more(const scope_limits& next, const scope_limits& before) {
                                [&](auto field) { return was.*field && (!(is.*field) || is.*field > was.*field); });
   };
   return (before.rate != 0 && (next.rate == 0 || next.rate > before.rate)) ||
+         (before.loss && allows_more_loss(next.loss, *before.loss)) ||
          std::ranges::any_of(before.instruments, is_raised) || std::ranges::any_of(next.instruments, is_raised);
 }
 
@@ -132,6 +151,35 @@ instrument_limits scope_limits::of(std::string_view instrument) const {
   return found;
 }
 
+/// Carries out the commands of one node.
+class rule_book::editor {
+public:
+  editor(rule_book& book, std::string sender) : book_{book}, sender_{std::move(sender)} {}
+
+  rule_result take(const command::set_limits& what);
+  rule_result take(const command::create_key& what);
+  rule_result take(const command::revoke_key& what);
+  rule_result take(const command::halt& what);
+  rule_result take(const command::resume& what);
+  rule_result take(const command::hold_lease& what);
+  rule_result take(const command::release_lease& what);
+  rule_result take(const command::position_moved& what);
+  rule_result take(const command::set_position& what);
+  rule_result take(const command::flatten& what);
+  rule_result take(const command::flatten_progress& what);
+  rule_result take(const command::loss_reached& what);
+  rule_result take(const command::book_profit& what);
+  /// If the key has asked for that, and has no lease left.
+  void flatten_deserted(const std::string& key, rule_result& result);
+  [[nodiscard]] std::string why_unknown(const std::string& scope) const;
+  [[nodiscard]] bool make_room_for_key();
+  rule_news end_lease(std::uint64_t number, const std::string& why);
+
+private:
+  rule_book& book_;
+  std::string sender_;
+};
+
 rule_result rule_book::apply(const command::any& what, const std::string& sender, bool has_conditions) {
   const auto scope = has_conditions ? scope_of(what) : std::string{};
   const auto read = has_conditions && !CAFNODE_MUTANT(old_change_applies) ? read_version_of(what) : std::nullopt;
@@ -142,8 +190,9 @@ rule_result rule_book::apply(const command::any& what, const std::string& sender
   if (would_undo && halt == nullptr)
     return {crossed_text(scope)};
   // A halt is never refused for being late: what is stricter of the two stays.
-  auto result = would_undo ? take(command::halt{scope, stricter_of(halts_.at(scope), halt->rule)}, sender)
-                           : std::visit([&](const auto& one) { return take(one, sender); }, what);
+  editor edit{*this, sender};
+  auto result = would_undo ? edit.take(command::halt{scope, stricter_of(halts_.at(scope), halt->rule)})
+                           : std::visit([&](const auto& one) { return edit.take(one); }, what);
   if (!result.refusal.empty())
     return result;
   ++version_;
@@ -188,54 +237,55 @@ rule_book rule_book::with_local(const by_name<halt_rule>& halts) const {
   return made;
 }
 
-std::string rule_book::why_unknown(const std::string& scope) const {
+std::string rule_book::editor::why_unknown(const std::string& scope) const {
   const bool is_unknown =
-      scope.starts_with(key_prefix) && !keys_.contains(std::string_view{scope}.substr(key_prefix.size()));
+      scope.starts_with(key_prefix) && !book_.keys_.contains(std::string_view{scope}.substr(key_prefix.size()));
   return is_unknown ? "no key has the name " + scope.substr(key_prefix.size()) : std::string{};
 }
 
-rule_result rule_book::take(const command::set_limits& what, const std::string& /*sender*/) {
+rule_result rule_book::editor::take(const command::set_limits& what) {
   if (auto why = why_unknown(what.scope); !why.empty())
     return {std::move(why)};
-  const auto known = limits_.find(what.scope);
-  auto next = changed_by(known == limits_.end() ? scope_limits{} : known->second, what);
+  const auto known = book_.limits_.find(what.scope);
+  auto next = changed_by(known == book_.limits_.end() ? scope_limits{} : known->second, what);
   auto rows = next.instruments.size();
-  for (const auto& [scope, each] : limits_)
+  for (const auto& [scope, each] : book_.limits_)
     rows += scope == what.scope ? 0 : each.instruments.size();
-  if (next.instruments.empty() && next.rate == 0)
-    limits_.erase(what.scope);
-  else if (rows > limit_rows_max || (known == limits_.end() && limits_.size() >= scopes_max))
+  if (next.instruments.empty() && next.rate == 0 && !next.loss)
+    book_.limits_.erase(what.scope);
+  else if (rows > limit_rows_max || (known == book_.limits_.end() && book_.limits_.size() >= scopes_max))
     return {"there are as many limits as there may be: clear some first"};
   else
-    limits_[what.scope] = std::move(next);
+    book_.limits_[what.scope] = std::move(next);
   return {{}, {{happened::limits_changed, what.scope, change_text(what)}}};
 }
 
 /// Forgets the oldest revoked key if it has to.
-bool rule_book::make_room_for_key() {
-  if (keys_.size() < keys_max)
+bool rule_book::editor::make_room_for_key() {
+  if (book_.keys_.size() < keys_max)
     return true;
-  const auto oldest = std::ranges::min_element(keys_, {}, [](const auto& each) {
+  const auto oldest = std::ranges::min_element(book_.keys_, {}, [](const auto& each) {
     return std::pair{!each.second.is_revoked, each.second.created_ms};
   });
   if (!oldest->second.is_revoked)
     return false;
-  limits_.erase(key_scope(oldest->first));
-  halts_.erase(key_scope(oldest->first));
-  keys_.erase(oldest);
+  book_.limits_.erase(key_scope(oldest->first));
+  book_.halts_.erase(key_scope(oldest->first));
+  book_.flattens_.erase(key_scope(oldest->first));
+  book_.keys_.erase(oldest);
   return true;
 }
 
-rule_result rule_book::take(const command::create_key& what, const std::string& sender) {
+rule_result rule_book::editor::take(const command::create_key& what) {
   const auto& name = what.key.name;
-  if (find_key(name) != nullptr)
+  if (book_.find_key(name) != nullptr)
     return {fmt::format("there is a key {} already: revoke it first to get a new secret", name)};
-  if (!keys_.contains(name) && !make_room_for_key())
+  if (!book_.keys_.contains(name) && !make_room_for_key())
     return {fmt::format("there are {} keys already: revoke one first", keys_max)};
-  auto& key = keys_[name] = what.key;
+  auto& key = book_.keys_[name] = what.key;
   auto limits = what.limits;
   limits.scope = key_scope(name);
-  auto limited = take(limits, sender);
+  auto limited = take(limits);
   key.is_revoked = !limited.refusal.empty(); // never a key without the limits that were asked for
   return key.is_revoked
              ? limited
@@ -243,76 +293,88 @@ rule_result rule_book::take(const command::create_key& what, const std::string& 
                    {}, {{happened::key_created, limits.scope, key.may_trade ? "it may trade" : "it may only look"}}};
 }
 
-rule_result rule_book::take(const command::revoke_key& what, const std::string& /*sender*/) {
-  const auto key = keys_.find(what.name);
-  if (key == keys_.end())
+rule_result rule_book::editor::take(const command::revoke_key& what) {
+  const auto key = book_.keys_.find(what.name);
+  if (key == book_.keys_.end())
     return {why_unknown(key_scope(what.name))};
   if (std::exchange(key->second.is_revoked, true))
     return {};
   key->second.secret = {};
-  std::erase_if(leases_, [&what](const auto& each) { return each.second.key == what.name; });
-  return {{}, {{happened::key_revoked, key_scope(what.name), "its orders are cancelled"}}};
+  const auto ended = std::erase_if(book_.leases_, [&what](const auto& each) { return each.second.key == what.name; });
+  rule_result result{{}, {{happened::key_revoked, key_scope(what.name), "its orders are cancelled"}}};
+  if (ended != 0)
+    flatten_deserted(what.name, result);
+  return result;
 }
 
-rule_result rule_book::take(const command::halt& what, const std::string& /*sender*/) {
+rule_result rule_book::editor::take(const command::halt& what) {
   if (auto why = why_unknown(what.scope); !why.empty())
     return {std::move(why)};
-  if (halts_.size() >= scopes_max && !halts_.contains(what.scope) && what.scope != all_scope)
+  if (book_.halts_.size() >= scopes_max && !book_.halts_.contains(what.scope) && what.scope != all_scope)
     return {"there are as many halts as there may be: halt all instead"};
-  halts_[what.scope] = what.rule;
-  return {
-      {},
-      {{happened::halted, what.scope,
-        fmt::format("{}{}{}", what.rule.mode == halt_mode::halted ? "no order passes" : "only reduce-only orders pass",
-                    what.rule.reason.empty() ? "" : ": ", what.rule.reason)}}};
+  const auto flatten = book_.flattens_.find(what.scope);
+  const bool is_closing = flatten != book_.flattens_.end() && !flatten->second.is_over;
+  if (is_closing)
+    flatten->second.lifts_halt = false;
+  const auto& rule = book_.halts_[what.scope] = is_closing ? stricter_of({}, what.rule) : what.rule;
+  return {{},
+          {{happened::halted, what.scope,
+            fmt::format("{}{}{}", rule.mode == halt_mode::halted ? "no order passes" : "only reduce-only orders pass",
+                        what.rule.reason.empty() ? "" : ": ", what.rule.reason)}}};
 }
 
-rule_result rule_book::take(const command::resume& what, const std::string& /*sender*/) {
-  if (halts_.erase(what.scope) == 0)
+rule_result rule_book::editor::take(const command::resume& what) {
+  if (book_.halts_.erase(what.scope) == 0)
     return {why_unknown(what.scope)};
+  book_.flattens_.erase(what.scope);
+  if (const auto limits = book_.limits_.find(what.scope); limits != book_.limits_.end())
+    limits->second.is_loss_reached = false;
   return {{}, {{happened::resumed, what.scope, "its halt is lifted"}}};
 }
 
-rule_result rule_book::take(const command::hold_lease& what, const std::string& sender) {
-  if (find_key(what.key) == nullptr)
+rule_result rule_book::editor::take(const command::hold_lease& what) {
+  if (book_.find_key(what.key) == nullptr)
     return {fmt::format("the key {} is revoked", what.key)};
-  const auto* known = find_lease(what.key, what.session);
+  const auto* known = book_.find_lease(what.key, what.session);
   if (known == nullptr && !what.may_create)
     return {"the lease has ended"};
   const auto is_of_key = [&what](const auto& each) { return each.second.key == what.key; };
-  if (known == nullptr && static_cast<std::size_t>(std::ranges::count_if(leases_, is_of_key)) >= leases_max)
+  if (known == nullptr && static_cast<std::size_t>(std::ranges::count_if(book_.leases_, is_of_key)) >= leases_max)
     return {fmt::format("the key {} has {} sessions already", what.key, leases_max)};
-  const auto number = known != nullptr ? known->number : ++last_lease_;
-  auto& lease = leases_.try_emplace(number, strategy_lease{number, what.key, what.session, 0, {}}).first->second;
+  const auto number = known != nullptr ? known->number : ++book_.last_lease_;
+  auto& lease = book_.leases_.try_emplace(number, strategy_lease{number, what.key, what.session, 0, {}}).first->second;
   lease.timeout_ms = what.timeout_ms;
   if (std::exchange(lease.is_orphan, false))
     lease.holders.clear();
-  if (std::ranges::count(lease.holders, sender) == 0)
-    lease.holders.push_back(sender);
+  if (std::ranges::count(lease.holders, sender_) == 0)
+    lease.holders.push_back(sender_);
   return {};
 }
 
-rule_result rule_book::take(const command::release_lease& what, const std::string& sender) {
-  const auto lease = leases_.find(what.number);
-  if (lease == leases_.end() || std::erase(lease->second.holders, sender) == 0 || !lease->second.holders.empty())
+rule_result rule_book::editor::take(const command::release_lease& what) {
+  const auto lease = book_.leases_.find(what.number);
+  if (lease == book_.leases_.end() || std::erase(lease->second.holders, sender_) == 0 || !lease->second.holders.empty())
     return {};
-  return {{},
-          {end_lease(what.number, lease->second.is_orphan ? "its node was lost, and it has not come back"
-                                                          : "it has left, or has not renewed in time")}};
+  const auto key = lease->second.key;
+  rule_result result{{},
+                     {end_lease(what.number, lease->second.is_orphan ? "its node was lost, and it has not come back"
+                                                                     : "it has left, or has not renewed in time")}};
+  flatten_deserted(key, result);
+  return result;
 }
 
-rule_result rule_book::take(const command::position_moved& what, const std::string& /*sender*/) {
+rule_result rule_book::editor::take(const command::position_moved& what) {
   rule_result result;
-  if (!positions_.remember(what))
+  if (!book_.positions_.remember(what))
     return result;
   for (const auto& each : what.holders) {
-    const bool is_limited = has_position_limit(*this, each.scope, what.instrument);
+    const bool is_limited = has_position_limit(book_, each.scope, what.instrument);
     const auto text =
         fmt::format("{}: a {} has changed the account's position by {}", position_name(what.instrument, each.pool),
                     to_string(what.cause), what.change.to_string());
-    if (!positions_.mark(each, what)) { // without a row, a halt has to keep the limit
+    if (!book_.positions_.mark(each, what)) { // without a row, a halt has to keep the limit
       if (is_limited &&
-          halts_.try_emplace(each.scope, halt_rule{halt_mode::reduce_only, false, text, what.at_ms}).second)
+          book_.halts_.try_emplace(each.scope, halt_rule{halt_mode::reduce_only, false, text, what.at_ms}).second)
         result.news.push_back({happened::halted, each.scope, "only reduce-only orders pass: " + text});
     } else if (what.cause != position_cause::expiry) {
       result.news.push_back({happened::position_uncertain, each.scope,
@@ -320,16 +382,16 @@ rule_result rule_book::take(const command::position_moved& what, const std::stri
                                                 : "; `cafctl position set` corrects it here")});
     }
     // A position that was set without knowing of this must not make it certain again.
-    note_change(each.scope, version_ + 1);
+    book_.note_change(each.scope, book_.version_ + 1);
   }
   return result;
 }
 
-rule_result rule_book::take(const command::set_position& what, const std::string& /*sender*/) {
+rule_result rule_book::editor::take(const command::set_position& what) {
   if (auto why = why_unknown(what.scope); !why.empty())
     return {std::move(why)};
   const auto name = position_name(what.instrument, what.pool);
-  const auto counted = what.filled + positions_.correction(what.scope, what.pool, what.instrument);
+  const auto counted = what.filled + book_.positions_.correction(what.scope, what.pool, what.instrument);
   if (what.has_orders && !CAFNODE_MUTANT(position_set_during_fill))
     return {
         fmt::format("orders of {} are open, and a fill may be on its way: nothing was changed; cancel them or halt, "
@@ -338,7 +400,7 @@ rule_result rule_book::take(const command::set_position& what, const std::string
   if (counted != what.was)
     return {fmt::format("the position of {} is {} by now, not {}: nothing was changed; look at it again", name,
                         counted.to_string(), what.was.to_string())};
-  if (!positions_.correct(what, what.size - counted))
+  if (!book_.positions_.correct(what, what.size - counted))
     return {
         fmt::format("{} positions are corrected or uncertain, and there is no room for more", position_book::rows_max)};
   return {{},
@@ -347,13 +409,97 @@ rule_result rule_book::take(const command::set_position& what, const std::string
                         what.reason)}}};
 }
 
-rule_news rule_book::end_lease(std::uint64_t number, const std::string& why) {
-  const auto lease = std::move(leases_.extract(number).mapped());
+rule_result rule_book::editor::take(const command::flatten& what) {
+  const auto known = book_.halts_.find(what.scope);
+  auto result = known != book_.halts_.end() && covers(known->second, {})
+                    ? rule_result{}
+                    : take(command::halt{what.scope, {halt_mode::halted, false, what.reason, what.at_ms}});
+  if (!result.refusal.empty())
+    return result;
+  book_.flattens_[what.scope] = {++book_.last_flatten_, what.slippage, sender_, true};
+  result.news.push_back({happened::flatten_started, what.scope,
+                         fmt::format("its positions are closed within {} % of the mark price: {}",
+                                     what.slippage.to_string(), what.reason)});
+  return result;
+}
+
+rule_result rule_book::editor::take(const command::flatten_progress& what) {
+  const auto found =
+      std::ranges::find(book_.flattens_, what.number, [](const auto& each) { return each.second.number; });
+  if (found == book_.flattens_.end() || found->second.is_over)
+    return {"that flatten has ended"};
+  const auto scope = found->first;
+  auto& rule = found->second;
+  if (auto& halt = book_.halts_[scope]; halt.at_ms == 0) // the end of a lease has no time
+    halt.at_ms = what.at_ms;
+  if (std::exchange(rule.node, sender_) != sender_)
+    rule.is_attended = false;
+  if (!what.is_over)
+    return {};
+  rule.is_over = true;
+  rule.left = what.left;
+  if (!what.left.empty())
+    return {{}, {{happened::flatten_failed, scope, left_text(what.left)}}};
+  auto result = rule.lifts_halt ? take(command::resume{scope}) : rule_result{};
+  result.news.insert(result.news.begin(), {happened::flatten_done, scope, "no position is left"});
+  return result;
+}
+
+rule_result rule_book::editor::take(const command::loss_reached& what) {
+  const auto found = book_.limits_.find(what.scope);
+  const auto limit = found != book_.limits_.end() && !found->second.is_loss_reached ? found->second.loss : std::nullopt;
+  if (!limit || limit->amount != what.limit.amount || limit->currency != what.limit.currency)
+    return {"that loss limit has changed, or was reached before"};
+  const auto text = fmt::format("it has lost {} {} today, and its limit is {}", what.loss.to_string(), limit->currency,
+                                limit->amount.to_string());
+  halt_rule halt{halt_mode::reduce_only, false, text, what.at_ms};
+  if (const auto known = book_.halts_.find(what.scope); known != book_.halts_.end())
+    halt = stricter_of(known->second, halt);
+  auto result = limit->flatten_slippage ? take(command::flatten{what.scope, *limit->flatten_slippage, text, what.at_ms})
+                                        : take(command::halt{what.scope, halt});
+  if (!result.refusal.empty())
+    return result;
+  if (limit->flatten_slippage)
+    book_.flattens_.at(what.scope).is_attended = false;
+  found->second.is_loss_reached = true;
+  result.news.insert(result.news.begin(), {happened::loss_limit_reached, what.scope, text});
+  return result;
+}
+
+rule_result rule_book::editor::take(const command::book_profit& /*what*/) {
+  return {"prices and funding are no part of the rules"};
+}
+
+void rule_book::editor::flatten_deserted(const std::string& key, rule_result& result) {
+  const auto known = book_.keys_.find(key);
+  const auto slippage = known != book_.keys_.end() ? known->second.flatten_slippage : std::nullopt;
+  if (!slippage || std::ranges::any_of(book_.leases_, [&key](const auto& each) { return each.second.key == key; }))
+    return;
+  const auto scope = key_scope(key);
+  if (const auto running = book_.flattens_.find(scope); running != book_.flattens_.end() && !running->second.is_over)
+    return;
+  const bool was_halted = book_.halts_.contains(scope);
+  const auto begun = take(command::flatten{scope, *slippage, "its lease has ended"});
+  if (!begun.refusal.empty())
+    return result.news.push_back({happened::flatten_failed, scope, begun.refusal});
+  book_.flattens_.at(scope).is_attended = false;
+  book_.flattens_.at(scope).lifts_halt = !was_halted;
+  result.news.push_back(begun.news.back());
+}
+
+rule_news rule_book::editor::end_lease(std::uint64_t number, const std::string& why) {
+  const auto lease = std::move(book_.leases_.extract(number).mapped());
   return {happened::lease_ended, key_scope(lease.key), fmt::format("session {}: {}", lease.session, why), number};
 }
 
 rule_result rule_book::lose_node(const std::string& node, const std::string& successor) {
   rule_result result;
+  for (auto& [scope, flatten] : flattens_)
+    if (flatten.node == node && !flatten.is_over) {
+      flatten.node = successor;
+      flatten.is_attended = false;
+      ++version_;
+    }
   for (auto next = leases_.begin(); next != leases_.end();) {
     auto& lease = (next++)->second;
     if (std::erase(lease.holders, node) == 0)
@@ -362,7 +508,10 @@ rule_result rule_book::lose_node(const std::string& node, const std::string& suc
     if (!lease.holders.empty())
       continue;
     if (lease.is_orphan || (node != successor && lease.timeout_ms <= node_loss_grace.count())) {
-      result.news.push_back(end_lease(lease.number, fmt::format("{} was lost, and it has not come back", node)));
+      const auto key = lease.key;
+      editor edit{*this, successor};
+      result.news.push_back(edit.end_lease(lease.number, fmt::format("{} was lost, and it has not come back", node)));
+      edit.flatten_deserted(key, result);
       continue;
     }
     lease.is_orphan = true;
@@ -373,7 +522,11 @@ rule_result rule_book::lose_node(const std::string& node, const std::string& suc
 
 void rule_book::restart() {
   constexpr std::uint64_t leases_of_one_run = std::uint64_t{1} << 32U;
-  leases_.clear();
+  rule_result unheard;
+  for (const auto& [number, lease] : std::exchange(leases_, {}))
+    editor{*this, {}}.flatten_deserted(lease.key, unheard);
+  for (auto& [scope, flatten] : flattens_)
+    flatten.is_attended = false;
   last_lease_ = (last_lease_ / leases_of_one_run + 1) * leases_of_one_run;
 }
 

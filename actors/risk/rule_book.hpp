@@ -26,14 +26,22 @@ inline constexpr std::string_view resumed = "resumed";
 inline constexpr std::string_view lease_ended = "lease_ended";
 inline constexpr std::string_view position_uncertain = "position_uncertain";
 inline constexpr std::string_view position_set = "position_set";
-inline constexpr std::array kinds{key_created, key_revoked, limits_changed,     halted,
-                                  resumed,     lease_ended, position_uncertain, position_set};
+inline constexpr std::string_view loss_limit_reached = "loss_limit_reached";
+inline constexpr std::string_view loss_unknown = "loss_unknown";
+inline constexpr std::string_view flatten_started = "flatten_started";
+inline constexpr std::string_view flatten_done = "flatten_done";
+inline constexpr std::string_view flatten_failed = "flatten_failed";
+inline constexpr std::array kinds{
+    key_created,  key_revoked,        limits_changed, halted,          resumed,      lease_ended,   position_uncertain,
+    position_set, loss_limit_reached, loss_unknown,   flatten_started, flatten_done, flatten_failed};
 } // namespace happened
 
 struct scope_limits {
   std::map<std::string, instrument_limits, std::less<>> instruments; // the empty name: any
   std::uint32_t rate = 0;
   base::unknown_fields unknown{};
+  std::optional<loss_limit> loss{};
+  bool is_loss_reached = false; // until the scope is resumed, or gets another loss limit
 
   /// Those that hold for one instrument; none is zero.
   [[nodiscard]] instrument_limits of(std::string_view instrument) const;
@@ -47,6 +55,18 @@ struct strategy_lease {
   std::int64_t timeout_ms = 0;
   std::vector<std::string> holders; // nodes; never empty
   bool is_orphan = false;           // its holder took it over from a lost node, and has not heard from the strategy
+  base::unknown_fields unknown{};
+};
+
+/// The latest flatten of a scope. A resume drops it.
+struct flatten_rule {
+  std::uint64_t number = 0; // rises, over all scopes
+  base::numeric slippage{}; // percent from the mark price
+  std::string node{};       // that carries it out
+  bool is_attended = false; // a person waits for it at that node, so it gives up soon
+  bool lifts_halt = false;  // once all is closed: nothing but the end of a lease has halted the scope
+  bool is_over = false;
+  std::vector<position_left> left{};
   base::unknown_fields unknown{};
 };
 
@@ -124,6 +144,8 @@ public:
 
   [[nodiscard]] const position_book& positions() const noexcept { return positions_; }
 
+  [[nodiscard]] const by_name<flatten_rule>& flattens() const noexcept { return flattens_; }
+
   /// Null: there is none, or it is revoked.
   [[nodiscard]] const strategy_key* find_key(std::string_view name) const;
   /// Null: there is none.
@@ -138,19 +160,9 @@ public:
   friend void old_fields(Archive& all, rule_book& of);
 
 private:
-  rule_result take(const command::set_limits& what, const std::string& sender);
-  rule_result take(const command::create_key& what, const std::string& sender);
-  rule_result take(const command::revoke_key& what, const std::string& sender);
-  rule_result take(const command::halt& what, const std::string& sender);
-  rule_result take(const command::resume& what, const std::string& sender);
-  rule_result take(const command::hold_lease& what, const std::string& sender);
-  rule_result take(const command::release_lease& what, const std::string& sender);
-  rule_result take(const command::position_moved& what, const std::string& sender);
-  rule_result take(const command::set_position& what, const std::string& sender);
-  [[nodiscard]] std::string why_unknown(const std::string& scope) const;
-  [[nodiscard]] bool make_room_for_key();
+  class editor;
+
   void note_change(const std::string& scope, std::uint64_t version);
-  rule_news end_lease(std::uint64_t number, const std::string& why);
 
   std::uint64_t version_ = 0;
   by_name<strategy_key> keys_;
@@ -161,6 +173,8 @@ private:
   by_name<std::uint64_t> changed_;   // by scope: the version that its latest change made
   std::uint64_t others_changed_ = 0; // the latest version that was dropped from there
   position_book positions_;
+  by_name<flatten_rule> flattens_; // by scope; each has a halt
+  std::uint64_t last_flatten_ = 0;
   base::unknown_fields unknown_;
 };
 

@@ -15,7 +15,7 @@ namespace command {
 
 template<class Archive>
 void fields(Archive& all, set_limits& of) {
-  all(of.scope, of.instrument, of.limits, of.rate, of.clears, of.read);
+  all(of.scope, of.instrument, of.limits, of.rate, of.clears, of.read, of.loss);
 }
 
 template<class Archive>
@@ -58,9 +58,36 @@ void fields(Archive& all, set_position& of) {
   all(of.scope, of.pool, of.instrument, of.size, of.was, of.by, of.reason, of.at_ms, of.read);
 }
 
+template<class Archive>
+void fields(Archive& all, flatten& of) {
+  all(of.scope, of.slippage, of.reason, of.at_ms);
+}
+
+template<class Archive>
+void fields(Archive& all, flatten_progress& of) {
+  all(of.number, of.at_ms, of.is_over, of.left);
+}
+
+template<class Archive>
+void fields(Archive& all, loss_reached& of) {
+  all(of.scope, of.limit, of.loss, of.at_ms);
+}
+
+template<class Archive>
+void fields(Archive& all, book_profit& of) {
+  all(of.pool, of.instrument, of.at_ms, of.mark, of.funding, of.currency);
+}
+
 } // namespace command
 
 namespace {
+
+bool needs_profits(const command::any& what) {
+  if (const auto* created = std::get_if<command::create_key>(&what))
+    return created->key.may_set_leverage || created->key.flatten_slippage || created->limits.loss;
+  const auto* limits = std::get_if<command::set_limits>(&what);
+  return limits != nullptr && limits->loss;
+}
 
 template<class Value>
 std::optional<Value> read_any_format(std::string_view bytes) {
@@ -80,7 +107,13 @@ std::optional<orders::feature> missing_feature(const command::any& what, std::ui
                                                                 {3, "hold_lease"},
                                                                 {3, "release_lease"},
                                                                 {8, "position_moved"},
-                                                                {8, "set_position"}});
+                                                                {8, "set_position"},
+                                                                {8, "flatten"},
+                                                                {8, "flatten_progress"},
+                                                                {8, "loss_reached"},
+                                                                {8, "book_profit"}});
+  if (level < orders::features::profits.level && needs_profits(what))
+    return orders::features::profits;
   return orders::missing_feature_of(what, level, kinds);
 }
 

@@ -60,6 +60,9 @@ struct strategy_key {
   std::int64_t created_ms = 0;
   bool is_revoked = false;
   base::unknown_fields unknown{};
+  // These need features::profits.
+  bool may_set_leverage = false;
+  std::optional<base::numeric> flatten_slippage{}; // percent; with it, the key is flattened when its last lease ends
 };
 
 /// None: not set. An instrument's own limits override those for any instrument, field by field, and zero is no limit.
@@ -68,6 +71,23 @@ struct instrument_limits {
   std::optional<base::numeric> value{};    // of one order, in the quote currency
   std::optional<base::numeric> collar{};   // percent from the mark price
   std::optional<base::numeric> position{}; // long or short, if all open orders of one side trade
+  base::unknown_fields unknown{};
+};
+
+/// The most that a key or a pool may lose in a day of UTC. Beyond it the scope is reduce-only until it is resumed.
+struct loss_limit {
+  base::numeric amount{};
+  std::string currency{};
+  std::optional<base::numeric> flatten_slippage{}; // percent; with it, the scope is flattened instead
+  base::unknown_fields unknown{};
+};
+
+/// What a flatten has not closed.
+struct position_left {
+  std::string pool{};
+  std::string instrument{};
+  base::numeric size{};
+  std::string why{};
   base::unknown_fields unknown{};
 };
 
@@ -97,6 +117,7 @@ struct set_limits {
   std::optional<std::uint32_t> rate{}; // orders and edits per second, over all instruments; 0: no limit
   bool clears = false;                 // first drops the instrument's limits; without an instrument, all of the scope
   read_version read{};
+  std::optional<loss_limit> loss{}; // an amount of zero lifts it; needs features::profits
 };
 
 /// A revoked key's name can be used again. Its limits, halt and positions stay.
@@ -162,8 +183,43 @@ struct set_position {
   bool has_orders = false; // likewise
 };
 
+/// Halts the scope, and has the sending node close its positions. It replaces a flatten of that scope which runs.
+struct flatten {
+  std::string scope;
+  base::numeric slippage{}; // percent from the mark price
+  std::string reason{};
+  std::int64_t at_ms = 0;
+};
+
+/// The sending node carries this flatten out from now on, or has ended it.
+struct flatten_progress {
+  std::uint64_t number = 0;
+  std::int64_t at_ms = 0;
+  bool is_over = false;
+  std::vector<position_left> left{};
+};
+
+/// Refused if that is known already, or if the scope has another limit by now.
+struct loss_reached {
+  std::string scope;
+  loss_limit limit{};
+  base::numeric loss{};
+  std::int64_t at_ms = 0;
+};
+
+/// For a pool's profit_book; the rules do not change. It gives a price to what was held at midnight or came without a
+/// fill, or it books a funding payment.
+struct book_profit {
+  std::string pool;
+  std::string instrument{};
+  std::int64_t at_ms = 0;
+  std::optional<base::numeric> mark{}; // none, and no funding: the instrument has ended, and its last price counts
+  std::vector<std::pair<std::string, base::numeric>> funding{}; // received, by key; no key: by the whole pool
+  std::string currency{};                                       // of that
+};
+
 using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,
-                         set_position>;
+                         set_position, flatten, flatten_progress, loss_reached, book_profit>;
 
 } // namespace command
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/risk/profit_book.hpp"
 #include "actors/risk/rate_meters.hpp"
 #include "actors/risk/reserve.hpp"
 #include "actors/risk/rule_book.hpp"
@@ -11,7 +12,7 @@ template<class Archive>
 void fields(Archive& all, strategy_key& of) {
   std::string secret{of.secret.reveal()};
   all(of.unknown, of.name, secret, of.pools, of.may_trade, of.lease_ms, of.restore_within_ms, of.label_is_id,
-      of.created_ms, of.is_revoked);
+      of.created_ms, of.is_revoked, of.may_set_leverage, of.flatten_slippage);
   if constexpr (Archive::is_reading)
     of.secret = base::secret{std::move(secret)};
 }
@@ -23,7 +24,7 @@ void fields(Archive& all, instrument_limits& of) {
 
 template<class Archive>
 void fields(Archive& all, scope_limits& of) {
-  all(of.unknown, of.instruments, of.rate);
+  all(of.unknown, of.instruments, of.rate, of.loss, of.is_loss_reached);
 }
 
 template<class Archive>
@@ -55,7 +56,7 @@ void fields(Archive& all, position_book& of) {
 template<class Archive>
 void fields(Archive& all, rule_book& of) {
   all(of.unknown_, of.version_, of.last_lease_, of.keys_, of.limits_, of.halts_, of.leases_, of.changed_,
-      of.others_changed_, of.positions_);
+      of.others_changed_, of.positions_, of.flattens_, of.last_flatten_);
 }
 
 template<class Archive>
@@ -71,6 +72,41 @@ void fields(Archive& all, rate_meters& of) {
 template<class Archive>
 void fields(Archive& all, reserve& of) {
   all(of.unknown, of.scope, of.instrument, of.kind, of.amount);
+}
+
+template<class Archive>
+void fields(Archive& all, loss_limit& of) {
+  all(of.unknown, of.amount, of.currency, of.flatten_slippage);
+}
+
+template<class Archive>
+void fields(Archive& all, position_left& of) {
+  all(of.unknown, of.pool, of.instrument, of.size, of.why);
+}
+
+template<class Archive>
+void fields(Archive& all, flatten_rule& of) {
+  all(of.unknown, of.number, of.slippage, of.node, of.is_attended, of.lifts_halt, of.is_over, of.left);
+}
+
+template<class Archive>
+void fields(Archive& all, worth& of) {
+  all(of.unknown, of.linear, of.inverse);
+}
+
+template<class Archive>
+void fields(Archive& all, profit_tally& of) {
+  all(of.unknown, of.size, of.cost, of.realised, of.fees, of.funding);
+}
+
+template<class Archive>
+void fields(Archive& all, profit_row& of) {
+  all(of.unknown, of.total, of.today, of.day, of.last_price, of.is_cost_known, of.is_exact);
+}
+
+template<class Archive>
+void fields(Archive& all, profit_book& of) {
+  all(of.unknown, of.rows, of.funded_ms, of.last_fill);
 }
 
 } // namespace cafnode::risk

@@ -107,7 +107,7 @@ void fields(Archive& all, connection_report& of) {
 
 template<class Archive>
 void fields(Archive& all, pool_row& of) {
-  all(of.unknown, of.spec, of.grade, of.last_prices, of.cover_remainders);
+  all(of.unknown, of.spec, of.grade, of.last_prices, of.cover_remainders, of.profits);
 }
 
 template<class Archive>

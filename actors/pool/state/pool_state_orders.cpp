@@ -6,6 +6,7 @@
 #include "actors/pool/state/pool_state.hpp"
 #include "actors/pool/state/reserve_book.hpp"
 #include "actors/risk/cancel_counts.hpp"
+#include "actors/risk/flatten_run.hpp"
 #include "actors/risk/position_rules.hpp"
 #include "actors/risk/reserve_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
@@ -105,6 +106,59 @@ bool is_halted_stray(const connection_row& row, const orders::intent* one) {
          row.halted_until_ms != 0 && row.unswept.from_ms <= row.halted_until_ms;
 }
 
+std::vector<const orders::ledger*> ledgers_of_pool(const pool_state& state, const std::string& pool) {
+  std::vector<const orders::ledger*> all;
+  for (const auto& [name, row] : state.tables().connections_like(pool))
+    if (row.pool == pool)
+      all.push_back(&state.ledger(name)->book());
+  return all;
+}
+
+void book_pool_fill(const pool_state& state, pool_row& pool, const std::string& key, const orders::told_fill& fill) {
+  const auto& name = pool.spec.name;
+  const auto size = state.exposure_of(name, key, fill.instrument).position +
+                    state.tables().rules.positions().correction(
+                        key.empty() ? risk::pool_scope(name) : risk::key_scope(key), name, fill.instrument);
+  risk::book_fill(pool.profits, {fill.instrument, key}, size, fill.side, fill.what);
+}
+
+void book_for_pool(const pool_state& state, pool_row& pool, const risk::command::book_profit& what) {
+  risk::holder_sizes sizes;
+  risk::add_sizes(sizes, state.tables().rules, what.pool);
+  for (const auto* each : ledgers_of_pool(state, what.pool))
+    risk::add_sizes(sizes, *each);
+  risk::book_command(pool.profits, sizes, what);
+}
+
+/// Whether this fill closes a position whose hedge is flattened too. A hedge order for it would open a new position.
+bool is_hedge_flattened(const pool_tables& tables, const std::string& pool, const orders::told_fill& fill) {
+  if (fill.purpose != orders::purpose::flatten)
+    return false;
+  auto target = pool;
+  for (const auto& each : hedge_rules_of(tables.hedges, pool))
+    target = each.instrument == fill.instrument ? each.to_pool : target;
+  return tables.rules.flattens().contains(risk::all_scope) ||
+         tables.rules.flattens().contains(risk::pool_scope(target));
+}
+
+/// A flatten also closes what still waited for its hedge order, so the resume must not place that order.
+void drop_owed_hedges(pool_tables& tables) {
+  const auto is_flat = [&tables](const std::string& pool) {
+    return std::ranges::any_of(tables.rules.flattens(), [&pool](const auto& each) {
+      return risk::key_in(each.first).empty() && risk::reaches(each.first, pool) && each.second.is_over &&
+             std::ranges::count(each.second.left, pool, &risk::position_left::pool) == 0;
+    });
+  };
+  for (auto& [number, cover] : tables.covers)
+    cover.is_wanted = cover.is_wanted && !is_flat(cover.pool);
+  for (auto& row : tables.hedges.rows)
+    if (is_flat(row.pool) && is_flat(row.rule.to_pool)) {
+      row.owed = {};
+      for (const auto& each : row.open) // it comes back unfilled, or is undone
+        row.owed += -each.amount;
+    }
+}
+
 /// A log that has lost entries counts only the orders from before, so a count of 0 must not read as "nothing is lost".
 std::string with_unknown_orders(const std::string& cause, std::size_t known) {
   return known != 0 ? cause : cause + ". It has no live order of this pool, but lacks any that was placed later";
@@ -125,6 +179,11 @@ orders::applied pool_state::change(const std::string& connection, const orders::
   auto done = kept.apply(what);
   shelf_->live_orders.at(row.pool) += kept.book().live().size() - live_before;
   stream()->use_version({});
+  if (done.fill && is_.agreed_level >= orders::features::profits.level) {
+    book_pool_fill(*this, is_.pools.at(row.pool), {}, *done.fill);
+    if (const auto one = kept.book().peek(done.intent); one && !one->origin.key.empty())
+      book_pool_fill(*this, is_.pools.at(row.pool), one->origin.key, *done.fill);
+  }
   static_cast<void>(kept.take_touched());
   return done;
 }
@@ -238,6 +297,11 @@ risk::verdict pool_state::check_risk(connection_row& row, std::optional<risk::ch
                                      const orders::command::block_use* block) {
   if (!request)
     return std::nullopt;
+  if (request->terms.purpose == orders::purpose::flatten && request->kind == risk::request_kind::place)
+    if (auto why = risk::why_not_closing(is_.rules, row.pool, request->origin.key, request->terms,
+                                         ledgers_of_pool(*this, row.pool));
+        !why.empty())
+      return risk::risk_refusal{venues::refusal_reason::not_reducing, std::move(why)};
   request->has_older_readers = !has_complete_checks(is_);
   if (block != nullptr)
     reserve_book{*this, row}.draw(risk::draws_of(*request, block->growth));
@@ -287,6 +351,12 @@ void pool_state::take(const command::rule& what) {
     news_.ruled.emplace_back(what.ticket, "the log has set this change aside");
     return;
   }
+  if (const auto* booked = std::get_if<risk::command::book_profit>(&*wanted)) {
+    if (auto* pool = row_of(is_.pools, booked->pool))
+      book_for_pool(*this, *pool, *booked);
+    news_.ruled.emplace_back(what.ticket, "");
+    return;
+  }
   if (is_.rules.version() == 0)
     stream()->use_id(is_.revision + 1);
   if (const auto* set = std::get_if<risk::command::set_position>(&*wanted);
@@ -308,6 +378,10 @@ void pool_state::take(const command::rule& what) {
   if (const auto* halt = std::get_if<risk::command::halt>(&*wanted);
       halt != nullptr && result.refusal.empty() && has_conditional_rules(is_))
     halt_blocks(is_, halt->scope);
+  if (const auto* lost = std::get_if<risk::command::loss_reached>(&*wanted); lost != nullptr && result.refusal.empty())
+    halt_blocks(is_, lost->scope);
+  if (std::holds_alternative<risk::command::flatten_progress>(*wanted))
+    drop_owed_hedges(is_);
   news_.ruled.emplace_back(what.ticket, result.refusal);
   if (std::holds_alternative<risk::command::create_key>(*wanted))
     stream()->keep_keys([this](const std::string& key) { return is_.rules.keys().contains(key); });
@@ -489,7 +563,7 @@ void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
   if (auto* part =
           fill.id.find(own_id_sign) != std::string::npos ? row_of(is_.claims, row.pool + "/" + fill.id) : nullptr)
     part->filled = part->filled + fill.what.amount;
-  const bool is_due = fill.intent > row.given_up &&
+  const bool is_due = fill.intent > row.given_up && !is_hedge_flattened(is_, row.pool, fill) &&
                       (fill.purpose != orders::purpose::hedge || CAFNODE_MUTANT(hedge_hedged_again)) &&
                       !CAFNODE_MUTANT(fill_uncovered);
   if (fill.purpose == orders::purpose::hedge)

@@ -4,6 +4,7 @@
 #include "actors/pool/state/claim_ages.hpp"
 #include "actors/pool/state/pool_command.hpp"
 #include "actors/pool/state/takeover_edits.hpp"
+#include "actors/risk/profit_book.hpp"
 #include "actors/risk/rate_meters.hpp"
 #include "actors/risk/rule_book.hpp"
 #include "runtime/base/unknown_fields.hpp"
@@ -29,6 +30,7 @@ struct pool_row {
   by_name<base::numeric> last_prices;        // of fills, by instrument
   by_name<base::numeric> cover_remainders{}; // too little for an order, as by "sell ETHUSDT"
   base::unknown_fields unknown{};
+  risk::profit_book profits{}; // needs features::profits
 };
 
 /// Thousandths of an account's limits. Of all nodes together no more than 1000 are held.

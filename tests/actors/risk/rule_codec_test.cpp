@@ -16,7 +16,11 @@ std::vector<command::any> every_command() {
       command::release_lease{8},
       command::revoke_key{"other"},
       command::position_moved{"a", "BTC", position_cause::deleveraging, "t", dec("-1"), 1, 2, {"q"}, {{"pool:q", "q"}}},
-      command::set_position{"key:maker", "q", "BTC", dec("9"), {}, "ann", "why", 3}};
+      command::set_position{"key:maker", "q", "BTC", dec("9"), {}, "ann", "why", 3},
+      command::flatten{"pool:r", dec("1"), "why", 4},
+      command::flatten_progress{1, 5, true, {{"r", "BTC", dec("2"), "why"}}},
+      command::loss_reached{"pool:r", {dec("3"), "USD", dec("1")}, dec("4"), 6},
+      command::book_profit{"r", "BTC", 7, dec("5"), {{"maker", dec("6")}}, "USD"}};
 }
 
 template<class Read>
@@ -53,6 +57,7 @@ TEST_CASE("a rule book is read as it was written, whole or not at all") {
   CHECK((read.leases().at(1).is_orphan && read.leases().at(1).timeout_ms == 7'000));
   CHECK(read.positions().correction("key:maker", "q", "BTC") == dec("9"));
   CHECK_FALSE(read.positions().find("pool:q", "q", "BTC")->is_certain);
+  CHECK(read.flattens().at("pool:r").left.at(0).size == dec("2"));
   CHECK((read.version() == rules.version() && read.last_lease() == 1));
 }
 

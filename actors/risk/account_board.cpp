@@ -1,0 +1,87 @@
+#include "actors/risk/account_board.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::risk {
+
+account_view account_board::view(const account_query& query) const {
+  std::unique_lock guard{mutex_};
+  const auto source = source_;
+  guard.unlock();
+  return source ? source(query) : account_view{};
+}
+
+void account_board::show(viewer source) {
+  const std::lock_guard guard{mutex_};
+  source_ = std::move(source);
+}
+
+std::optional<account_report> account_board::report_of(const std::string& account, base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  auto& known = rows_[account];
+  if (std::exchange(known.wanted_until, now + wanted_for) <= now) {
+    known.wanted_from = now;
+    known.report = {};
+    known.funding_asked = now - wanted_for;
+  }
+  if (known.report.at_ms == 0 && known.report.trouble.empty() && now - known.wanted_from < first_within)
+    return std::nullopt;
+  return known.report;
+}
+
+bool account_board::is_watched(const std::string& account, base::time_point now) const {
+  const std::lock_guard guard{mutex_};
+  const auto known = rows_.find(account);
+  return known != rows_.end() && now < known->second.wanted_until;
+}
+
+void account_board::want_funding(const std::string& account, std::int64_t since_ms, base::duration every,
+                                 base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  auto& known = rows_[account];
+  known.funding_asked = known.funding_asked.value_or(now);
+  if (now - *known.funding_asked < every)
+    return;
+  known.funding_asked = now;
+  known.funding_due_ms = std::max(since_ms, known.funding_read_ms);
+}
+
+std::vector<venues::funding_payment> account_board::take_funding(const std::string& account) {
+  const std::lock_guard guard{mutex_};
+  return std::exchange(rows_[account].payments, {});
+}
+
+std::vector<account_board::due_read> account_board::take_due(base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  std::vector<due_read> due;
+  for (auto& [account, known] : rows_) {
+    if (now < known.wanted_until && now >= known.report_due) {
+      known.report_due = now + report_every;
+      due.push_back({account});
+    }
+    if (known.funding_due_ms)
+      due.push_back({account, std::exchange(known.funding_due_ms, std::nullopt)});
+  }
+  return due;
+}
+
+void account_board::set_report(const std::string& account, account_report report) {
+  const std::lock_guard guard{mutex_};
+  if (report.trouble.empty())
+    rows_[account].report = std::move(report);
+  else
+    rows_[account].report.trouble = std::move(report.trouble);
+}
+
+void account_board::add_funding(const std::string& account, const venues::funding_page& page) {
+  constexpr std::int64_t overlap_ms = 3'600'000; // a payment is listed late, or the log does not take it at once
+  const std::lock_guard guard{mutex_};
+  auto& known = rows_[account];
+  if (known.payments.size() >= payments_max)
+    return;
+  known.payments.insert(known.payments.end(), page.payments.begin(), page.payments.end());
+  known.funding_read_ms = std::max(known.funding_read_ms, page.until_ms - (page.has_more ? 0 : overlap_ms));
+}
+
+} // namespace cafnode::risk

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "actors/risk/account_view.hpp"
+#include "actors/venues/market_data.hpp"
+#include "runtime/base/time.hpp"
+
+#include <functional>
+#include <map>
+#include <mutex>
+
+namespace cafnode::risk {
+
+/// Where a node's view of its accounts is asked for, and where the gateway leaves what exchanges say of them. An
+/// exchange is asked only while somebody needs the answer. Any thread.
+class account_board {
+public:
+  static constexpr std::chrono::seconds report_every{5};
+  static constexpr std::chrono::seconds wanted_for{90};
+  static constexpr std::chrono::seconds first_within{3};
+  static constexpr std::size_t payments_max = 1'024; // of an account, that wait; the others are read again
+
+  using viewer = std::function<account_view(const account_query&)>;
+
+  /// What the gateway has to ask an exchange.
+  struct due_read {
+    std::string account;
+    std::optional<std::int64_t> funding_since_ms{}; // none: positions and balances
+  };
+
+  /// From memory. It reads all open orders, so call it a few times a second at most, and under no lock of a ledger or
+  /// of the pools.
+  [[nodiscard]] account_view view(const account_query& query = {}) const;
+  void show(viewer source);
+
+  /// Also keeps it wanted. None: it was first asked for a moment ago.
+  [[nodiscard]] std::optional<account_report> report_of(const std::string& account, base::time_point now);
+  [[nodiscard]] bool is_watched(const std::string& account, base::time_point now) const;
+  /// The payments since then are to be read, unless they were within `every`.
+  void want_funding(const std::string& account, std::int64_t since_ms, base::duration every, base::time_point now);
+  [[nodiscard]] std::vector<venues::funding_payment> take_funding(const std::string& account);
+
+  // For the gateway.
+  [[nodiscard]] std::vector<due_read> take_due(base::time_point now);
+  /// A report with `trouble` leaves the figures of the report before.
+  void set_report(const std::string& account, account_report report);
+  void add_funding(const std::string& account, const venues::funding_page& page);
+
+private:
+  struct row {
+    account_report report{};
+    base::time_point wanted_from{};
+    base::time_point wanted_until{};
+    base::time_point report_due{};
+    std::optional<base::time_point> funding_asked{};
+    std::optional<std::int64_t> funding_due_ms{};
+    std::int64_t funding_read_ms = 0; // all payments before it were read
+    std::vector<venues::funding_payment> payments{};
+  };
+
+  mutable std::mutex mutex_;
+  viewer source_;
+  std::map<std::string, row> rows_; // by account; bounded by the configuration
+};
+
+} // namespace cafnode::risk

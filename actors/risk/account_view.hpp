@@ -1,0 +1,98 @@
+#pragma once
+
+#include "actors/risk/rule_command.hpp"
+#include "actors/venues/order.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+// The accounts as a desk sees them.
+namespace cafnode::risk {
+
+/// None: a mark price, a rate, the contract or the cost is not known.
+using figure = std::optional<base::numeric>;
+
+/// In one currency.
+struct profit_figures {
+  figure realised = base::numeric{};
+  figure open = base::numeric{};
+  figure fees = base::numeric{};    // paid
+  figure funding = base::numeric{}; // received
+  figure net = base::numeric{};     // realised + open - fees + funding
+  figure day = base::numeric{};     // what `net` has gained since 00:00 UTC
+};
+
+struct position_view {
+  std::string key{}; // empty: the whole pool
+  std::string pool{};
+  std::string exchange{};
+  std::string account{}; // "deribit/main"
+  std::string instrument{};
+  base::numeric size{};   // short is negative
+  std::string unit{};     // of `size`: a coin, or "contracts"; empty: the instrument list is not read
+  std::string coin{};     // the base coin
+  std::string currency{}; // of `profit`
+  figure coins{};         // `size` in the base coin; none for options and combinations
+  figure value{};         // of `coins`, in the view's currency
+  figure entry_price{};
+  figure mark_price{};
+  figure liquidation_price{};     // of the account's position
+  base::numeric protected_size{}; // under protective stop-losses that rest at the exchange; at most the position
+  bool is_certain = true;         // see position_entry
+  bool is_cost_known = true;      // see profit_row
+  bool is_exact = true;           // likewise
+  profit_figures profit{};
+};
+
+/// A key or a pool.
+struct scope_view {
+  std::string name{};
+  std::vector<position_view> positions{}; // also closed ones
+  profit_figures profit{};                // in the view's currency
+  std::optional<loss_limit> limit{};
+  figure loss{}; // of the day, in the limit's currency; a gain is negative
+  bool is_limit_reached = false;
+};
+
+/// What an exchange has said of an account.
+struct account_report {
+  std::vector<venues::position_report> positions{};
+  std::vector<venues::balance_report> balances{};
+  std::optional<venues::balance_report> total{}; // see venues::balances_listed
+  std::int64_t at_ms = 0;                        // 0: it was not read yet
+  std::string trouble{};                         // why the latest reading has failed
+};
+
+struct exchange_account {
+  std::string name{}; // "deribit/main"
+  std::vector<std::string> pools{};
+  profit_figures profit{}; // of those pools, or of the key that was asked for, in the view's currency
+  account_report report{};
+};
+
+struct coin_exposure {
+  std::string coin{};
+  figure size = base::numeric{};  // net, over all exchanges
+  figure value = base::numeric{}; // in the view's currency
+};
+
+struct account_query {
+  std::string key{};                // only this key: `pools` of the view is empty, and all sums are the key's
+  std::vector<std::string> pools{}; // empty: all
+  std::string currency{};           // empty: the positions' quote currency; of several, the first of USD, USDT and USDC
+};
+
+struct account_view {
+  std::string currency{};
+  std::int64_t day_start_ms = 0;
+  profit_figures profit{};
+  std::vector<scope_view> keys{};
+  std::vector<scope_view> pools{};
+  std::vector<exchange_account> accounts{};
+  std::vector<coin_exposure> exposure{};
+  std::vector<std::string> missing{}; // why figures are none: "a mark price of BTCUSDT at bybit"
+  bool is_loading = false;            // something was first asked for a moment ago: look again soon
+};
+
+} // namespace cafnode::risk

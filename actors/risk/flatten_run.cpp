@@ -1,0 +1,253 @@
+#include "actors/risk/flatten_run.hpp"
+
+#include "actors/orders/ledger.hpp"
+#include "actors/orders/number_rules.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::risk {
+
+namespace {
+
+using base::numeric;
+
+/// How much of a position an order of this side can close; negative if it would add to it.
+numeric closable(numeric size, venues::side side) noexcept {
+  return side == venues::side::sell ? size : -size;
+}
+
+bool is_of_holder(const held_order& order, const std::string& instrument, std::string_view key) {
+  return order.instrument == instrument && (key.empty() || order.key == key);
+}
+
+/// What is left to close if all orders of that side still trade.
+numeric room_of(const pool_holdings& pool, const std::string& instrument, std::string_view key, venues::side side) {
+  auto room = closable(pool.size_of(instrument, key), side);
+  for (const auto& each : pool.orders)
+    if (is_of_holder(each, instrument, key) && each.side == side && !each.is_stop)
+      room = room - each.amount;
+  return room;
+}
+
+numeric account_size(const holdings& held, const std::string& account, const std::string& instrument) {
+  numeric sum;
+  for (const auto& each : held.pools)
+    sum += each.account == account ? each.size_of(instrument) : numeric{};
+  return sum;
+}
+
+/// On the tick that is next within the slippage.
+numeric worst_price(const venues::instrument_rules& listed, numeric mark, numeric percent, venues::side side) {
+  const auto price =
+      mark - closable(multiply_divide(mark, percent, numeric::whole(100), base::rounding::toward_zero), side);
+  return price.rounded_to(orders::tick_at(listed, price),
+                          side == venues::side::sell ? base::rounding::away_from_zero : base::rounding::toward_zero);
+}
+
+/// A pool's position is closed key by key, so that each key is flat too.
+void give_to_key(closing_order& order, const pool_holdings& pool, const venues::instrument_rules& listed) {
+  for (const auto& [holder, size] : pool.sizes)
+    if (holder.first == listed.name && !holder.second.empty() && !size.is_zero() &&
+        closable(size, order.side) >= std::max(listed.amount_min, listed.amount_step)) {
+      order.key = holder.second;
+      if (const auto room = room_of(pool, listed.name, order.key, order.side); room > numeric{}) {
+        order.amount = std::min(order.amount, room);
+        return;
+      }
+    }
+  if (!order.key.empty())
+    order.amount = {};
+}
+
+} // namespace
+
+struct flatten_run::turn {
+  const flatten_rule& rule;
+  const holdings& held;
+  const mark_source& marks;
+  const std::set<position_place>& busy;
+  base::time_point at;
+  flatten_step step{};
+  obstacle slowest = obstacle::lasting;
+  bool is_busy = false;
+
+  void leave(position_left what, obstacle why) {
+    slowest = std::max(slowest, why);
+    if (step.left.size() < left_max)
+      step.left.push_back(std::move(what));
+  }
+};
+
+flatten_step flatten_run::next(const flatten_rule& rule, const holdings& held, const mark_source& marks,
+                               const std::set<position_place>& busy, base::time_point now) {
+  turn made{rule, held, marks, busy, now};
+  halt_entry_ = std::min(halt_entry_, held.entry);
+  const auto key = key_in(scope_);
+  const auto* rights = held.rules->find_key(key);
+  for (const auto& pool : held.pools) {
+    if (!reaches(scope_, pool.name))
+      continue;
+    std::set<std::string> instruments;
+    for (const auto& [holder, size] : pool.sizes)
+      if (holder.second == key)
+        instruments.insert(holder.first);
+    for (const auto& each : pool.orders)
+      if (key.empty() || each.key == key)
+        instruments.insert(each.instrument);
+    for (const auto& each : instruments)
+      look_at(made, pool, each);
+    if (!knows_all_of(pool) &&
+        (rights == nullptr || rights->pools.empty() || std::ranges::count(rights->pools, pool.name) != 0))
+      made.leave({pool.name, "any instrument", {}, "not all of its orders and fills are known yet"},
+                 obstacle::own_orders);
+  }
+  if (!held.is_current) {
+    progressed_ = now;
+    for (auto& each : made.step.left)
+      each.why = "this node does not reach a master";
+    return {.left = std::move(made.step.left)};
+  }
+  const auto limit = rule.is_attended && made.slowest == obstacle::market ? attended_patience : patience;
+  if (made.slowest == obstacle::lasting || now - progressed_ >= limit) {
+    made.step.orders.clear();
+    made.step.is_over = !made.is_busy;
+  }
+  return std::move(made.step);
+}
+
+void flatten_run::look_at(turn& now, const pool_holdings& pool, const std::string& instrument) {
+  const auto key = key_in(scope_);
+  const auto size = pool.size_of(instrument, key);
+  auto& known = positions_[{pool.name, instrument}];
+  now.is_busy = now.is_busy || now.busy.contains({pool.name, instrument});
+  if (known.size != size) {
+    known = {size, known.mark};
+    progressed_ = now.at;
+  }
+  if (!size.is_zero()) {
+    auto [why, text] = close(now, pool, instrument, known);
+    return now.leave({pool.name, instrument, size, std::move(text)}, why);
+  }
+  std::vector<const held_order*> orders;
+  for (const auto& each : pool.orders)
+    if (is_of_holder(each, instrument, key))
+      orders.push_back(&each);
+  if (orders.empty())
+    return;
+  // Any other order could still open a position that needs its stop.
+  const auto other = std::ranges::find(orders, false, &held_order::is_stop);
+  if (other == orders.end() && knows_all_of(pool) && now.at >= known.due) {
+    known.due = now.at + pause_max;
+    for (const auto* each : orders)
+      now.step.cancels.emplace_back(pool.name, each->name);
+  }
+  const auto& name = (other == orders.end() ? orders.front() : *other)->name;
+  now.leave({pool.name, instrument, {}, fmt::format("the order {} may still be open", name)}, obstacle::own_orders);
+}
+
+std::pair<flatten_run::obstacle, std::string> flatten_run::close(turn& now, const pool_holdings& pool,
+                                                                 const std::string& instrument, position& known) const {
+  const auto* listed = pool.rules_of(instrument);
+  if (listed == nullptr)
+    return {obstacle::market, "the node has not read it in the exchange's instrument list, so nothing was sent"};
+  if (!listed->enforces_reduce_only())
+    return {obstacle::lasting,
+            "spot pairs and combinations have no reduce-only orders: resume, and close it with an order"};
+  const auto least = std::max({listed->amount_min, listed->amount_step, numeric::from_units(1)});
+  if (known.size.magnitude() < least)
+    return {obstacle::lasting, "it is less than the smallest order"};
+  if (known.mark <= numeric{})
+    known.mark = now.marks(pool.exchange, instrument);
+  const auto mark = known.mark.value_or(numeric{});
+  if (mark <= numeric{})
+    return {obstacle::market, "there is no fresh mark price to measure the slippage from, so nothing was sent"};
+  const auto side = known.size > numeric{} ? venues::side::sell : venues::side::buy;
+  closing_order order{{pool.name, instrument},
+                      std::string{key_in(scope_)},
+                      side,
+                      room_of(pool, instrument, key_in(scope_), side),
+                      worst_price(*listed, mark, now.rule.slippage, side)};
+  if (order.key.empty())
+    give_to_key(order, pool, *listed);
+  if (order.amount < least || !knows_all_of(pool))
+    return {obstacle::own_orders, "an order that could close it may still be open"};
+  // Some exchanges refuse all of an order that is larger than the account's position.
+  const auto of_account = closable(account_size(now.held, pool.account, instrument), side);
+  for (const auto most : {of_account, listed->amount_max})
+    order.amount = most >= least ? std::min(order.amount, most) : order.amount;
+  order.amount = order.amount.rounded_to(listed->amount_step, base::rounding::toward_zero);
+  auto why = !known.failure.empty()
+                 ? known.failure
+                 : fmt::format("it has not traded at {} or better, {} % from the mark price {}",
+                               order.price.to_string(), now.rule.slippage.to_string(), mark.to_string());
+  if (of_account < least)
+    why = "others on its account hold the opposite, so no reduce-only order can close it";
+  if (now.at >= known.due && !now.busy.contains(order.place)) {
+    known.due = now.at + known.pause;
+    now.step.orders.push_back(std::move(order));
+  }
+  return {known.is_outage ? obstacle::own_orders : obstacle::market, std::move(why)};
+}
+
+void flatten_run::answered(const position_place& place, std::string failure, bool is_outage, base::time_point now) {
+  constexpr std::size_t failure_bytes_max = 300;
+  auto& known = positions_[place];
+  if (known.size.is_zero() || known.due == base::time_point{}) // its fill came first
+    return;
+  known.failure = std::move(failure.erase(std::min(failure.size(), failure_bytes_max)));
+  known.is_outage = is_outage;
+  known.due = now + known.pause;
+  known.pause = std::min<base::duration>(2 * known.pause, pause_max);
+}
+
+bool reaches(const std::string& scope, std::string_view pool) {
+  return !scope.starts_with(pool_prefix) || scope == pool_scope(pool);
+}
+
+std::vector<std::string> flatten_warnings(const std::string& scope, const holdings& held) {
+  std::set<std::string> all;
+  for (const auto& pool : held.pools) {
+    if (!key_in(scope).empty() || !reaches(scope, pool.name))
+      continue;
+    for (const auto& [holder, size] : pool.sizes)
+      if (!size.is_zero() && pool.size_of(holder.first).is_zero())
+        all.insert(fmt::format("the key {} still counts {} of {}, which others in that pool offset", holder.second,
+                               size.to_string(), position_name(holder.first, pool.name)));
+    for (const auto& [instrument, size] : pool.beside)
+      if (const auto rest = size - held.rules->positions().correction(pool_scope(pool.name), pool.name, instrument);
+          !rest.is_zero())
+        all.insert(
+            fmt::format("{} also holds {} {} from before these nodes or from others, which a flatten leaves alone",
+                        pool.account, rest.to_string(), instrument));
+  }
+  return {all.begin(), all.end()};
+}
+
+bool is_being_flattened(const rule_book& rules, std::string_view scope) {
+  const auto found = rules.flattens().find(scope);
+  return found != rules.flattens().end() && !found->second.is_over;
+}
+
+std::string why_not_closing(const rule_book& rules, const std::string& pool, const std::string& key,
+                            const orders::order_terms& terms, const std::vector<const orders::ledger*>& ledgers) {
+  const auto fits = [&](const std::string& holder) {
+    const auto scope = holder.empty() ? pool_scope(pool) : key_scope(holder);
+    auto room = closable(rules.positions().correction(scope, pool, terms.instrument), terms.side);
+    for (const auto* book : ledgers) {
+      room += closable(book->exposure_of(holder, terms.instrument).position, terms.side);
+      for (const auto& [number, one] : book->live())
+        if (one.asked.purpose == orders::purpose::flatten && one.asked.instrument == terms.instrument &&
+            one.asked.side == terms.side && (holder.empty() || one.origin.key == holder))
+          room = room - orders::open_amount(one);
+    }
+    return terms.amount <= room;
+  };
+  const bool is_for_key = is_being_flattened(rules, key_scope(key));
+  if (!is_for_key && !is_being_flattened(rules, pool_scope(pool)) && !is_being_flattened(rules, all_scope))
+    return "its flatten has ended";
+  return fits(key) && (is_for_key || fits({})) ? "" : "another order has closed that position, or is closing it";
+}
+
+} // namespace cafnode::risk

@@ -1,0 +1,72 @@
+#pragma once
+
+#include "actors/risk/profit_rules.hpp"
+#include "actors/risk/rule_book.hpp"
+#include "actors/venues/instrument.hpp"
+
+#include <functional>
+#include <memory>
+#include <set>
+
+namespace cafnode::orders {
+class instrument_table;
+class ledger;
+} // namespace cafnode::orders
+
+namespace cafnode::risk {
+
+/// An order that is not settled.
+struct held_order {
+  std::string key;
+  std::string instrument;
+  venues::side side = venues::side::buy;
+  base::numeric amount{};  // that can still trade
+  std::string name{};      // its ID, or its label
+  bool is_stop = false;    // protective and wanted, and no market order yet
+  bool stops_loss = false; // also a stop-loss, which waits at the exchange for its trigger
+};
+
+/// What one pool has at one moment. A single node's connection counts as a pool.
+struct pool_holdings {
+  std::string name;
+  std::string exchange{};
+  std::string account{};
+  holder_sizes sizes{}; // with corrections; it has each row of `profits`
+  profit_book profits{};
+  std::vector<held_order> orders{};
+  rule_book::by_name<venues::instrument_rules> listed{}; // of those instruments, as far as they are known
+  std::set<std::string> ended{};                         // that the exchange lists no more
+  rule_book::by_name<base::numeric> beside{};            // what the account holds besides our fills, if this node knows
+  bool is_complete = true;                               // false: it may have orders and fills that are not here
+  bool is_here = true;                                   // this node has its first connection
+  /// The log has all orders that were sent ahead of it by nodes which had not read this entry.
+  std::uint64_t entry_read = UINT64_MAX;
+
+  [[nodiscard]] base::numeric size_of(const std::string& instrument, std::string_view key = {}) const;
+  /// Null: it is not known.
+  [[nodiscard]] const venues::instrument_rules* rules_of(std::string_view instrument) const;
+};
+
+using instrument_tables = rule_book::by_name<std::shared_ptr<const orders::instrument_table>>; // by exchange
+
+struct holdings {
+  std::shared_ptr<const rule_book> rules; // never null
+  std::vector<pool_holdings> pools{};
+  instrument_tables tables{};
+  bool is_current = true;  // false: the node is out of touch with the cluster's log
+  bool is_counted = true;  // false: not every node knows features::profits
+  std::uint64_t entry = 0; // the latest of the pools' log
+};
+
+/// The fresh mark price of an instrument at an exchange.
+using mark_source =
+    std::function<std::optional<base::numeric>(const std::string& exchange, const std::string& instrument)>;
+
+enum class which_orders : std::uint8_t { none, stops, all };
+
+void add_sizes(holder_sizes& to, const orders::ledger& book);
+/// The corrections in that pool.
+void add_sizes(holder_sizes& to, const rule_book& rules, std::string_view pool);
+void add_orders(std::vector<held_order>& to, const orders::ledger& book, which_orders which);
+
+} // namespace cafnode::risk

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "runtime/base/numeric.hpp"
+#include "runtime/base/unknown_fields.hpp"
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+// What is stored of profit and loss. profit_rules.hpp changes it.
+namespace cafnode::risk {
+
+/// What amounts are worth at their prices. The log does not know an instrument's contract, so it keeps both sums.
+struct worth {
+  base::numeric linear{};  // of amount * price
+  base::numeric inverse{}; // of -amount / price
+  base::unknown_fields unknown{};
+};
+
+/// By currency. The empty name is the currency in which the instrument settles.
+using money = std::map<std::string, base::numeric, std::less<>>;
+
+/// The trades of one position over some time, by average cost.
+struct profit_tally {
+  base::numeric size{}; // what has a price; the position differs while a change without a fill waits for one
+  worth cost{};         // of `size`
+  worth realised{};
+  money fees{};    // paid
+  money funding{}; // received
+  base::unknown_fields unknown{};
+};
+
+struct profit_row {
+  profit_tally total{};
+  profit_tally today{}; // what was held at midnight enters at the day's first price
+  std::int64_t day = 0; // of `today`, in days of UTC since 1970
+  base::numeric last_price{};
+  bool is_cost_known = true; // false until it is flat: a part of the position came without a fill
+  bool is_exact = true;      // false for good: `total` has a change that was valued without its own price
+  base::unknown_fields unknown{};
+};
+
+/// Of one pool.
+struct profit_book {
+  std::map<std::pair<std::string, std::string>, profit_row> rows{}; // by instrument and key; no key: the whole pool
+  std::map<std::string, std::int64_t, std::less<>> funded_ms{};     // by instrument: its latest payment, or first price
+  std::uint64_t last_fill = 0;                                      // without a cluster: the latest that it has
+  base::unknown_fields unknown{};
+};
+
+} // namespace cafnode::risk

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "actors/orders/intent.hpp"
+#include "actors/risk/profit_book.hpp"
+#include "actors/risk/rule_command.hpp"
+
+// How fills, prices and funding change a profit_book. Sizes come from the ledgers and their corrections: whatever a
+// row lacks of its position came without a fill, and enters at the next price. Pure.
+namespace cafnode::risk {
+
+inline constexpr std::int64_t day_ms = 86'400'000;
+/// Of a pool. Beyond it, the closed position that has rested longest is forgotten.
+inline constexpr std::size_t profit_rows_max = 2'000;
+
+using holder_name = std::pair<std::string, std::string>; // instrument and key; no key: the whole pool
+using holder_sizes = std::map<holder_name, base::numeric>;
+
+[[nodiscard]] worth worth_at(base::numeric size, base::numeric price) noexcept;
+
+/// `size_after` is the holder's position with this fill.
+void book_fill(profit_book& book, const holder_name& holder, base::numeric size_after, venues::side side,
+               const orders::fill& fill);
+
+/// The same command again changes nothing.
+void book_command(profit_book& book, const holder_sizes& sizes, const command::book_profit& what);
+
+/// Whether a position of this size waits for a price on that day.
+[[nodiscard]] bool needs_price(const profit_row& row, base::numeric size, std::int64_t day) noexcept;
+void give_price(profit_row& row, base::numeric size, base::numeric price, std::int64_t day);
+
+} // namespace cafnode::risk

@@ -1,0 +1,83 @@
+// Profit and flatten in the log.
+#include "tests/actors/pool/hedge_rig.hpp"
+#include "tests/actors/pool/strategy_rig.hpp"
+
+#include <doctest/doctest.h>
+
+namespace cafnode::pool {
+
+namespace {
+
+void agree_on_newest_level(pool_rig& rig) {
+  for (auto& [node, report] : rig.up)
+    report.level = orders::newest_level;
+  rig.pass(3s);
+  rig.apply({.node = "master", .run = 1, .level = orders::newest_level});
+}
+
+orders::command::place as_closing(orders::command::place made, std::int64_t amount) {
+  made.terms.amount = whole(amount);
+  made.terms.side = venues::side::sell;
+  made.terms.reduce_only = true;
+  made.terms.purpose = orders::purpose::flatten;
+  return made;
+}
+
+} // namespace
+
+TEST_CASE_FIXTURE(strategy_rig, "profit is counted over a pool's connections and checkpoints, once all nodes can") {
+  const auto rows = [this] { return state.tables().pools.at("q").profits.rows; };
+  rest("q-1", "x");
+  rest("q-2", "y");
+  bool is_older = false;
+  SUBCASE("a new position") {}
+  SUBCASE("a position from before") {
+    is_older = true;
+    fill("q-1", "x@maker", 5);
+    CHECK(rows().empty());
+  }
+  agree_on_newest_level(*this);
+  fill("q-1", "x@maker", 10);
+  restart_from_checkpoint();
+  fill("q-2", "y@maker", 20);
+  for (const auto* key : {"", "maker"}) {
+    CHECK(rows().at({"BTC", key}).total.cost.linear == whole(is_older ? 3'465 : 2'970));
+    CHECK(rows().at({"BTC", key}).is_cost_known == !is_older);
+  }
+}
+
+TEST_CASE_FIXTURE(strategy_rig, "the log takes closing orders only during a flatten, and up to the key's position") {
+  agree_on_newest_level(*this);
+  rest("q-1", "x");
+  fill("q-1", "x@maker", 30);
+  write("q-1", order("of another"));
+  fill("q-1", "of another", 100);
+  const auto passes = [this](const std::string& connection, std::string_view id, std::int64_t amount) {
+    return !write(connection, as_closing(keyed(id), amount)).kept.at(0).over_limit;
+  };
+  CHECK(!passes("q-1", "early", 30));
+  rule(risk::command::flatten{"key:maker", whole(1)});
+  CHECK(passes("q-1", "first", 20));
+  CHECK(!passes("q-2", "second", 20));
+  CHECK(passes("q-2", "rest", 10));
+}
+
+TEST_CASE_FIXTURE(hedge_rig, "a flatten unwinds the hedge, unless the hedge is flattened too") {
+  agree_on_newest_level(*this);
+  use({rule_of("amount")});
+  fill("q-1", "x", 30);
+  end(sell(20), 20);
+  std::string scope = "all";
+  SUBCASE("both pools") {}
+  SUBCASE("one pool") {
+    scope = "pool:q";
+  }
+  say("a1", command::rule{1, risk::written(risk::command::flatten{scope, whole(1)})});
+  write("q-1", as_closing(order("close"), 30));
+  fill("q-1", "close", 30);
+  CHECK(balance().owed == whole(scope == "all" ? -10 : 20));
+  say("a1", command::rule{2, risk::written(risk::command::flatten_progress{1, 1, true})});
+  CHECK(balance().owed == whole(scope == "all" ? 0 : 20));
+}
+
+} // namespace cafnode::pool

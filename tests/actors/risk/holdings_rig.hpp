@@ -1,0 +1,59 @@
+#pragma once
+
+#include "actors/orders/instrument_table.hpp"
+#include "actors/risk/valuation.hpp"
+#include "tests/actors/risk/risk_samples.hpp"
+
+namespace cafnode::risk {
+
+/// The pool "p" at an exchange that lists bitcoin in four ways. Its time is noon.
+struct holdings_rig {
+  holdings_rig() {
+    std::vector<venues::instrument_rules> all;
+    for (const std::string name : {"LINEAR", "INVERSE", "SWAP", "SPOT"}) {
+      auto& one = all.emplace_back();
+      one.name = name;
+      one.kind = name == "SPOT" ? "spot" : "future";
+      one.tick = dec("0.5");
+      one.amount_min = one.amount_step = dec("1");
+      one.is_inverse = name == "INVERSE";
+      one.unit_size = dec(name == "SWAP" ? "0.01" : "0");
+      one.base_currency = "BTC";
+      one.quote_currency = one.is_inverse ? "USD" : "USDT";
+      one.settlement_currency = one.is_inverse ? "BTC" : "";
+      pool().listed[name] = one;
+    }
+    held.tables["x"] = std::make_shared<orders::instrument_table>(all, true, base::time_point{});
+  }
+
+  pool_holdings& pool() { return held.pools.front(); }
+
+  /// A negative amount sells.
+  void trade(const std::string& instrument, std::string_view amount, std::string_view price,
+             const std::string& key = "a", std::string_view fee = "0", const std::string& currency = "USDT") {
+    const auto side = dec(amount) > base::numeric{} ? venues::side::buy : venues::side::sell;
+    const orders::fill fill{{},       {},       1,      dec(price), dec(amount).magnitude(),
+                            dec(fee), currency, now_ms, false,      instrument == "SPOT" && currency == "BTC"};
+    for (const auto& each : std::set<std::string>{"", key})
+      book_fill(pool().profits, {instrument, each}, pool().sizes[{instrument, each}] += fill.position_change(side),
+                side, fill);
+  }
+
+  [[nodiscard]] mark_source marks() const {
+    return [this](const std::string&, const std::string& instrument) {
+      return prices.contains(instrument) ? figure{dec(prices.at(instrument))} : std::nullopt;
+    };
+  }
+
+  [[nodiscard]] account_view view(const account_query& query = {}) const {
+    return value_holdings(held, query, rate_table{held.tables}, marks(), now_ms);
+  }
+
+  [[nodiscard]] position_view position() const { return view().pools.at(0).positions.at(0); }
+
+  holdings held{std::make_shared<rule_book>(), {{"p", "x", "x/main"}}};
+  std::map<std::string, std::string> prices;
+  std::int64_t now_ms = 20'000 * day_ms + day_ms / 2;
+};
+
+} // namespace cafnode::risk

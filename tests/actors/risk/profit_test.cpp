@@ -1,0 +1,133 @@
+#include "actors/risk/funding_shares.hpp"
+#include "tests/actors/risk/holdings_rig.hpp"
+
+namespace cafnode::risk {
+
+TEST_CASE_FIXTURE(holdings_rig, "linear profit is realised at the average cost, and a turn begins at its own price") {
+  prices["LINEAR"] = "130";
+  trade("LINEAR", "1", "100", "a", "2");
+  trade("LINEAR", "3", "120");
+  trade("LINEAR", "-2", "125", "a", "-0.5");
+  CHECK(position().entry_price == dec("115"));
+  CHECK(position().profit.realised == dec("20"));
+  CHECK(position().profit.open == dec("30"));
+  CHECK(view().profit.day == dec("48.5"));
+  trade("LINEAR", "-5", "110");
+  CHECK(position().entry_price == dec("110"));
+  CHECK(position().profit.realised == dec("10"));
+  CHECK(position().profit.open == dec("-60"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "inverse profit is in the coin, and its entry price is the harmonic mean") {
+  prices["INVERSE"] = "50000";
+  trade("INVERSE", "1200", "40000");
+  trade("INVERSE", "1200", "60000");
+  CHECK(position().entry_price == dec("48000"));
+  CHECK(position().currency == "BTC");
+  CHECK(position().profit.open == dec("0.002"));
+  CHECK(view().currency == "USD");
+  CHECK(view().profit.open == dec("100"));
+  CHECK(view().exposure.at(0).size == dec("0.048"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "contracts count with their size") {
+  prices["SWAP"] = "90";
+  trade("SWAP", "-300", "100");
+  CHECK(position().unit == "contracts");
+  CHECK(position().profit.open == dec("30"));
+  CHECK(position().value == dec("-270"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a spot fee in the base coin costs once") {
+  prices["SPOT"] = "200";
+  trade("SPOT", "10", "100", "a", "1", "BTC");
+  CHECK(position().profit.fees == dec("100"));
+  CHECK(position().profit.net == dec("800")); // nine coins for 1,000
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a sum without one of its prices or rates is unknown, and says what it lacks") {
+  trade("LINEAR", "1", "100");
+  CHECK(!view().profit.day);
+  CHECK(view().missing.at(0) == "a mark price of LINEAR at x");
+  prices["LINEAR"] = "110";
+  const auto loss = [this] { return loss_of(held, "key:a", "USD", rate_table{held.tables}, marks(), now_ms); };
+  CHECK(!loss().loss);
+  CHECK(loss().missing == "a rate from USDT to USD");
+  prices["INVERSE"] = "99";
+  CHECK(loss().loss == dec("-9"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a day begins at its first price, and a second price changes nothing") {
+  trade("LINEAR", "2", "100", "a", "5");
+  now_ms += day_ms;
+  for (const auto* mark : {"150", "170"})
+    book_command(pool().profits, pool().sizes, {"p", "LINEAR", now_ms, dec(mark)});
+  prices["LINEAR"] = "140";
+  CHECK(view().keys.at(0).profit.day == dec("-20"));
+  CHECK(view().profit.net == dec("75"));
+  trade("LINEAR", "-2", "130");
+  prices.clear();
+  CHECK(view().profit.day == dec("-40"));
+  now_ms += day_ms;
+  CHECK(view().profit.day == dec("0"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig,
+                  "a position that came without a fill has no cost until it is closed, but it has a day") {
+  pool().sizes[{"LINEAR", ""}] = dec("5");
+  prices["LINEAR"] = "90";
+  trade("LINEAR", "-1", "100", "");
+  CHECK(!position().entry_price);
+  CHECK(!view().profit.open);
+  CHECK(view().profit.day == dec("-40"));
+  trade("LINEAR", "-5", "80", "");
+  CHECK(position().entry_price == dec("80"));
+  CHECK(!position().is_exact);
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "the loss of a liquidated position stays when it is set to zero") {
+  trade("LINEAR", "2", "100", "");
+  pool().sizes[{"LINEAR", ""}] = {};
+  CHECK(!view().profit.net);
+  book_command(pool().profits, pool().sizes, {"p", "LINEAR", now_ms, dec("60")});
+  CHECK(view().profit.day == dec("-80"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "only its own stop-losses of the closing side protect a key's position") {
+  trade("LINEAR", "5", "100");
+  pool().orders = {{"a", "LINEAR", venues::side::sell, dec("2"), "stop", true, true},
+                   {"a", "LINEAR", venues::side::sell, dec("5"), "take", true, false},
+                   {"a", "LINEAR", venues::side::buy, dec("5"), "wrong", true, true},
+                   {"b", "LINEAR", venues::side::sell, dec("9"), "other", true, true}};
+  CHECK(view().keys.at(0).positions.at(0).protected_size == dec("2"));
+  CHECK(position().protected_size == dec("5"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "funding goes once to those who held the position when it was paid") {
+  trade("LINEAR", "1", "100", "a");
+  trade("LINEAR", "9", "100", "b");
+  pool().beside["LINEAR"] = dec("4");
+  orders::told_fill later;
+  later.id = "late@b";
+  later.instrument = "LINEAR";
+  later.what.amount = dec("6");
+  later.what.at_ms = now_ms + 2;
+  const auto shares = funding_shares(held, "x/main", {"1", "LINEAR", "USDT", dec("-16"), now_ms + 1}, {{"p", later}});
+  book_command(pool().profits, pool().sizes, shares.at(0));
+  book_command(pool().profits, pool().sizes, shares.at(0));
+  CHECK(view().profit.funding == dec("-8"));
+  CHECK(view({"a"}).profit.funding == dec("-2"));
+  CHECK(view({"b"}).profit.funding == dec("-6"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a full profit book forgets closed positions only") {
+  trade("0", "1", "100", "");
+  for (std::size_t each = 1; each < profit_rows_max + 10; ++each)
+    for (const auto* amount : {"1", "-1"})
+      trade(std::to_string(each), amount, "100", "");
+  CHECK(pool().profits.rows.size() == profit_rows_max);
+  CHECK(pool().profits.funded_ms.size() == profit_rows_max);
+  CHECK(pool().profits.rows.contains({"0", ""}));
+}
+
+} // namespace cafnode::risk
