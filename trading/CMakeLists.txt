@@ -1,10 +1,11 @@
 add_subdirectory(pools)
 
-# What the gateway and the control API call: the order service, cancel-all, and the strategies' rules.
+# What the gateway and the control API call: the order service, cancel-all, the strategies' rules, profit and flatten.
 cafnode_module(trading PRECOMPILED caf
   HEADERS answer_once.hpp cancel_all.hpp cancel_all_job.hpp cancel_all_tally.hpp held_orders.hpp order_dispatcher.hpp
     order_service.hpp own_rules.hpp request_counts.hpp strategy_service.hpp
+    account_service.hpp own_profits.hpp position_guard.hpp
   SOURCES cancel_all_job.cpp cancel_all_tally.cpp held_orders.cpp order_dispatcher.cpp order_service.cpp own_rules.cpp
-    request_counts.cpp strategy_service.cpp
+    request_counts.cpp strategy_service.cpp account_service.cpp own_profits.cpp position_guard.cpp
   DEPS cafnode::agent cafnode::observe cafnode::pool cafnode::session
   PRIVATE_DEPS fmt::fmt)

@@ -31,6 +31,7 @@ struct cancel_all_report {
   std::vector<order_left> named{};     // some of those
   bool is_durable = true;              // false: a crash or a takeover may undo it for some orders; ask again
   std::vector<std::string> warnings{}; // sentences: what could not be reached
+  std::size_t protective = 0;          // protective stops that stay, and would have matched
 
   [[nodiscard]] bool is_complete() const noexcept { return left == 0 && is_durable && warnings.empty(); }
 };

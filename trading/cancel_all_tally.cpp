@@ -42,6 +42,7 @@ void cancel_all_tally::read_log(const pool::pool_picture& picture, base::time_po
     const bool was_swept = row.is_swept;
     row.pool = connection.pool;
     row.owner = connection.node;
+    row.protective = count_protective(book, wanted_.filter);
     row.is_swept = connection.unswept.instruments.empty();
     row.has_wanted = std::ranges::any_of(
         book.live(), [this](const auto& each) { return each.second.is_wanted && wanted_.filter.matches(each.second); });
@@ -128,10 +129,12 @@ cancel_all_report cancel_all_tally::report() const {
   for (const auto& [name, row] : pooled_) {
     const auto whole = merged(name, row);
     made.matched += whole.matched;
+    made.protective += row.protective;
     made.is_durable = made.is_durable && row.is_covered;
     add(whole);
   }
   for (const auto& [node, row] : nodes_) {
+    made.protective += row.held.protective;
     for (const auto& [name, matched] : row.matched)
       made.matched += pooled_.contains(name) ? 0 : matched;
     for (const auto& each : row.held.connections)

@@ -53,6 +53,7 @@ private:
     bool is_covered = false;
     bool is_swept = true;
     bool has_wanted = false;
+    std::size_t protective = 0;
   };
 
   [[nodiscard]] bool needs_other_nodes() const;

@@ -33,6 +33,8 @@ namespace {
 
 constexpr std::uint16_t cancel_request_kind = 1;
 constexpr std::uint16_t held_orders_kind = 2;
+/// A cancel request that includes protective stops. A node that knows no stops refuses it.
+constexpr std::uint16_t protective_request_kind = 3;
 /// A gate that is stuck, or whose disk is, must not hold up the answer for the others.
 constexpr std::chrono::seconds gate_patience{2};
 constexpr std::chrono::milliseconds disk_patience{500};
@@ -57,7 +59,10 @@ public:
     // Without a gate the ledger does not show the cancels that were written for it.
     const bool also_wanted = !marked.is_durable || !connection.gate();
     if (const auto ledger = connection.orders())
-      ledger->read([&](const orders::ledger& book) { count_left(row, book, wanted_.filter, also_wanted); });
+      ledger->read([&](const orders::ledger& book) {
+        count_left(row, book, wanted_.filter, also_wanted);
+        held_.protective += row.is_pooled ? 0 : count_protective(book, wanted_.filter);
+      });
     if (row.left == 0 && connection.is_waiting(session::mass_cancel_name)) { // it would hit orders that are placed now
       row.left = 1;
       row.named.emplace_back(session::mass_cancel_name);
@@ -143,6 +148,14 @@ void count_left(held_connection& row, const orders::ledger& book, const orders::
   }
 }
 
+std::size_t count_protective(const orders::ledger& book, orders::order_filter filter) {
+  if (std::exchange(filter.with_protective, true))
+    return 0;
+  return static_cast<std::size_t>(std::ranges::count_if(book.live(), [&filter](const auto& each) {
+    return each.second.asked.is_protective && each.second.is_wanted && filter.matches(each.second);
+  }));
+}
+
 void cancel_held_orders(process::process_base& self, const session::board& board, const cancel_all_request& wanted,
                         std::function<void(const held_orders&)> done) {
   const auto round = std::make_shared<gate_round>(wanted, std::move(done));
@@ -169,7 +182,8 @@ void cancel_held_orders(process::process_base& self, const session::board& board
 }
 
 cluster::parcel parcel_of(const cancel_all_request& what) {
-  return {cluster::parcel_schema::orders, cancel_request_kind, 1, consensus::bytes_of(what)};
+  return {cluster::parcel_schema::orders, what.filter.with_protective ? protective_request_kind : cancel_request_kind,
+          1, consensus::bytes_of(what)};
 }
 
 cluster::parcel parcel_of(const held_orders& what) {
@@ -177,9 +191,12 @@ cluster::parcel parcel_of(const held_orders& what) {
 }
 
 std::optional<cancel_all_request> cancel_request_in(const cluster::parcel& what) {
-  const bool is_one =
-      what.schema == cluster::parcel_schema::orders && what.kind == cancel_request_kind && what.version == 1;
-  return is_one ? consensus::read_as<cancel_all_request>(what.bytes) : std::nullopt;
+  const bool is_one = what.schema == cluster::parcel_schema::orders &&
+                      (what.kind == cancel_request_kind || what.kind == protective_request_kind) && what.version == 1;
+  auto wanted = is_one ? consensus::read_as<cancel_all_request>(what.bytes) : std::nullopt;
+  if (wanted)
+    wanted->filter.with_protective = what.kind == protective_request_kind;
+  return wanted;
 }
 
 std::optional<held_orders> held_orders_in(const cluster::parcel& what) {

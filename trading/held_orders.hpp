@@ -25,6 +25,7 @@ struct held_orders {
 
   std::vector<held_connection> connections; // that the request means; of the node's own, only those with orders
   bool has_named_connection = false;
+  std::uint64_t protective = 0; // stops of its own connections that stay; not sent to other nodes
 };
 
 /// Whether this is the session of a pool's connection.
@@ -32,6 +33,9 @@ struct held_orders {
 
 /// Counts the matching orders of a ledger that may live and are being cancelled; `also_wanted`: or are not yet.
 void count_left(held_connection& row, const orders::ledger& book, const orders::order_filter& filter, bool also_wanted);
+
+/// The wanted protective stops that the filter leaves out only for being protective.
+[[nodiscard]] std::size_t count_protective(const orders::ledger& book, orders::order_filter filter);
 
 /// Cancels what this node holds, unless the request only waits, and calls `done` once, perhaps at once. It needs no
 /// master.

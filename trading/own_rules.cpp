@@ -10,6 +10,7 @@
 #include "runtime/observe/log.hpp"
 #include "runtime/process/tell.hpp"
 #include "trading/held_orders.hpp"
+#include "trading/own_profits.hpp"
 
 #include <stdexcept>
 
@@ -28,6 +29,13 @@ constexpr auto sweep_every = 1s;  // for connections that were added with old or
 bool is_about_leases(const risk::command::any& what) {
   return std::holds_alternative<risk::command::hold_lease>(what) ||
          std::holds_alternative<risk::command::release_lease>(what);
+}
+
+/// No lease outlives the process, but the next process has to know whom to flatten.
+bool needs_storing(const risk::command::any& what, const risk::rule_book& rules) {
+  return !is_about_leases(what) || std::ranges::any_of(rules.keys(), [](const auto& each) {
+    return each.second.flatten_slippage && !each.second.is_revoked;
+  });
 }
 
 /// For rules that cannot be read. No order may pass limits that nobody knows, but the node has to run for its cancels.
@@ -124,13 +132,15 @@ risk::rule_result own_rules::apply(risk::command::any what) {
   auto admitting = risk::needs_holdings(what) ? inputs_.risk->admit() : std::unique_lock<std::mutex>{};
   if (admitting.owns_lock())
     add_holdings(what);
+  if (admitting.owns_lock() && inputs_.profits)
+    inputs_.profits->store_all(rules_);
   auto result = rules_.apply(what, inputs_.node);
   if (!result.refusal.empty())
     return result;
   if (const auto stream = inputs_.risk->stream())
     risk::follow_position(*stream, rules_, what);
   admitting = {};
-  if (!is_about_leases(what)) // none outlives the process
+  if (needs_storing(what, rules_))
     store(risk::written(rules_));
   if (const auto stream = inputs_.risk->stream(); stream && std::holds_alternative<risk::command::create_key>(what)) {
     stream->keep_keys([this](const std::string& key) { return rules_.keys().contains(key); });

@@ -15,6 +15,8 @@ class order_records;
 
 namespace cafnode::trading {
 
+class own_profits;
+
 struct own_rules_inputs {
   std::string node;
   const base::clock_source* clock = nullptr;
@@ -23,6 +25,7 @@ struct own_rules_inputs {
   std::shared_ptr<orders::order_records> records; // null: nothing outlives the process
   bool is_clustered = false;
   std::function<void(observe::event)> tell{}; // may be empty
+  std::shared_ptr<own_profits> profits{};     // null: the node keeps none of its own
 };
 
 /// The risk rules of a node's own connections. Without a cluster the rules live here, and in the node's journal. In a

@@ -25,6 +25,10 @@ session::on_outcome counted(observe::registry& to, const session::board& board, 
     base::deferred_work::defer([&to, kind, exchange, outcome = counted_as(said)] {
       to.counter_of(observe::metric::order_requests, {exchange, std::string{kind}, outcome}).increment();
     });
+    if (said.outcome == session::outcome::refused)
+      base::deferred_work::defer([&to, reason = said.reason] {
+        to.counter_of(observe::metric::order_refusals, {std::string{to_string(reason)}}).increment();
+      });
     finish(said);
   };
 }

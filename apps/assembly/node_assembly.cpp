@@ -12,6 +12,7 @@
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
 #include "supervisors/supervisor.hpp"
+#include "trading/account_service.hpp"
 #include "trading/pools/pool_tree.hpp"
 
 namespace cafnode::node {
@@ -126,8 +127,10 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
       metrics_{parts.metrics},
       boards_{std::move(parts.boards)} {
   const auto& name = first_config_.name;
+  const auto profits =
+      depot_.records && !boards_.pools ? std::make_shared<trading::own_profits>(depot_.records) : nullptr;
   const auto own = std::make_shared<trading::own_rules>(trading::own_rules_inputs{
-      name, depot_.clock, depot_.board, depot_.risk, depot_.records, boards_.pools != nullptr, std::move(parts.tell)});
+      name, depot_.clock, depot_.board, depot_.risk, depot_.records, boards_.pools != nullptr, parts.tell, profits});
   if (boards_.pools)
     depot_.risk->on_change("own connections", [known = std::weak_ptr{own}] {
       if (const auto rules = known.lock())
@@ -141,6 +144,19 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
   orders_ = std::make_shared<trading::order_service>(
       system, trading::service_inputs{name, depot_.board, boards_.pools, boards_.nodes, nullptr, metrics_});
   strategies_ = std::make_shared<trading::strategy_service>(own, orders_, depot_.risk, boards_.pools, *depot_.clock);
+  const auto accounts = std::make_shared<trading::account_service>(trading::account_inputs{
+      name, depot_.clock, depot_.risk, depot_.board, sessions_, orders_, boards_.pools, depot_.records, profits});
+  guard_ = std::make_shared<trading::position_guard>(
+      system,
+      trading::guard_inputs{name, boards_.pools != nullptr, accounts, orders_, strategies_, std::move(parts.tell)});
+  depot_.risk->accounts().show([known = std::weak_ptr{accounts}](const risk::account_query& query) {
+    const auto service = known.lock();
+    return service ? service->view(query) : risk::account_view{};
+  });
+  depot_.risk->on_change("position guard", [known = std::weak_ptr{guard_}] {
+    if (const auto guard = known.lock())
+      guard->follow();
+  });
   parts.config.want_egress = std::bind_front(&egress_part::want, egress_);
   parts.config.egress_trouble = std::bind_front(&egress_part::why_unwell, egress_);
   parts.config.pools = boards_.pools;
@@ -214,6 +230,7 @@ void assembled_node::leave() {
 
 caf::actor assembled_node::start() {
   egress_->start();
+  guard_->follow();
   const auto outcome = supervision::start_supervisor(system_, nullptr, sessions_->root_plan());
   const auto* started = std::get_if<supervision::started>(&outcome);
   return started != nullptr ? started->child : caf::actor{};
@@ -224,6 +241,7 @@ void assembled_node::stop() {
     run_on_gateway_([this] { gateway_->drain(); }); // so that no request comes after the service has closed
     gateway_orders_->close();
   }
+  guard_->close(); // a flatten goes on at another node, or after the restart
   strategies_->end_own_leases();
   // Pools still meet bans and refusals while they hand over, and their next owners learn those through the log.
   if (cluster_root_)

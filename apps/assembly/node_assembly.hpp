@@ -4,6 +4,7 @@
 #include "apps/assembly/egress_part.hpp"
 #include "control/push/config_keeper.hpp"
 #include "trading/order_service.hpp"
+#include "trading/position_guard.hpp"
 #include "trading/strategy_service.hpp"
 
 namespace cafnode::cluster {
@@ -76,6 +77,8 @@ public:
 
   [[nodiscard]] const std::shared_ptr<trading::strategy_service>& strategies() const noexcept { return strategies_; }
 
+  [[nodiscard]] const std::shared_ptr<trading::position_guard>& guard() const noexcept { return guard_; }
+
 private:
   caf::actor_system& system_;
   conf::node_config first_config_; // that it began with
@@ -88,6 +91,7 @@ private:
   caf::actor config_;
   std::shared_ptr<trading::order_service> orders_;
   std::shared_ptr<trading::strategy_service> strategies_;
+  std::shared_ptr<trading::position_guard> guard_;
   caf::actor cluster_root_;
   std::shared_ptr<trading::order_service> gateway_orders_;
   std::function<void(std::function<void()>)> run_on_gateway_;

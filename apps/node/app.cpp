@@ -13,7 +13,7 @@
 #include "apps/node/own_machine.hpp"
 #include "apps/node/service_loop.hpp"
 #include "conf/proxy_variables.hpp"
-#include "runtime/host/actor_host.hpp"
+#include "control/telemetry/trading_metrics.hpp"
 #include "runtime/host/signals.hpp"
 #include "runtime/observe/log.hpp"
 
@@ -33,7 +33,9 @@ constexpr std::chrono::milliseconds end_grace{1900};
 void tell_rule_news(control::telemetry& told, observe::event happened) {
   log.info(happened.kind, {observe::kv("subject", happened.subject), observe::kv("cause", happened.cause)});
   told.publish_beside_log(happened);
-  if (happened.kind == risk::happened::position_uncertain)
+  namespace kinds = risk::happened;
+  if (happened.kind == kinds::position_uncertain || happened.kind == kinds::loss_limit_reached ||
+      happened.kind == kinds::loss_unknown || happened.kind == kinds::flatten_failed)
     told.alert(std::move(happened));
 }
 
@@ -207,6 +209,7 @@ std::optional<exit_code> running_node::join() {
 
 std::optional<exit_code> running_node::listen_for_strategies(control::control_actions& actions) {
   actions.strategies = core_->strategies();
+  actions.guard = core_->guard();
   if (!config_.gateway.enabled)
     return std::nullopt;
   auto opened = open_gateway({host_.get(), &config_, sight_.get(), &*core_, actions.ask_node});
@@ -238,13 +241,16 @@ std::optional<exit_code> running_node::listen_for_control() {
   auto views = sight_->views;
   views.records = records_;
   views.instruments = instruments_of(core_->sessions(), sight_->pools);
+  control::add_trading_metrics(sight_->metrics, views);
   auto control = open_control(config_, control_connections_, std::move(views), std::move(actions));
   if (!control) {
     std::fprintf(stderr, "caf-node: %s\n", control.fault().text.c_str());
     return control.fault().code;
   }
   control_ = std::move(control).value();
-  control_->repeat([strategies = core_->strategies()] { return strategies->tick(); });
+  control_->repeat([strategies = core_->strategies(), guard = core_->guard()] {
+    return std::min(strategies->tick(), guard->tick());
+  });
   return std::nullopt;
 }
 

@@ -33,6 +33,12 @@ bool is_always_safe(const risk::command::any& what) {
                          : risk::scope_of(what).empty() || std::holds_alternative<risk::command::revoke_key>(what);
 }
 
+/// That must not happen long after it was asked for.
+bool may_close_positions(const risk::command::any& what) {
+  return std::holds_alternative<risk::command::flatten>(what) ||
+         std::holds_alternative<risk::command::loss_reached>(what);
+}
+
 bool only_widens(const risk::command::any& what) {
   return std::holds_alternative<risk::command::resume>(what) || std::holds_alternative<risk::command::create_key>(what);
 }
@@ -162,7 +168,7 @@ std::optional<order_outcome> rule_writer::confirm(const job& one) const {
 }
 
 order_outcome rule_writer::give_up(const job& one) {
-  if (is_unguarded(one.wanted.what))
+  if (is_unguarded(one.wanted.what) || may_close_positions(one.wanted.what))
     at_.out.withdraw(one.sent_at);
   const auto hindered = one.sent_at != 0 ? "" : hindrance(one.wanted.what);
   const auto why = hindered.empty() ? lacks_master : hindered;
@@ -214,6 +220,8 @@ void rule_writer::on_change(const batch& entry, const risk::command::any& what, 
     if (!is_own) // its writer waits to hear that this node has read it
       at_.out.push(command::sign{});
   }
+  if (scope.empty() && std::holds_alternative<risk::command::flatten_progress>(what))
+    at_.out.push(command::sign{}); // a flatten waits to hear that homes have read its halt
   if (!is_own)
     return;
   if (const auto& board = at_.inputs.depot.risk; board && is_halt(what)) {
@@ -316,7 +324,7 @@ void rule_writer::cancel_unwritten(bool has_halts) {
     return;
   const auto rules = at_.tables().rules.with_local(board.local_halts());
   relay_.withdraw_where([&](const std::string& pool, const orders::intent& one) -> std::optional<std::string> {
-    if (leases.contains(one.origin.lease))
+    if (leases.contains(one.origin.lease) && !one.asked.is_protective)
       return risk::risk_refusal{refusal_reason::not_master,
                                 "its lease ran out at " + at_.inputs.node + ", which reached no master"}
           .note();

@@ -1,0 +1,290 @@
+#include "trading/account_service.hpp"
+
+#include "actors/orders/account_positions.hpp"
+#include "actors/orders/instrument_book.hpp"
+#include "actors/orders/order_stream.hpp"
+#include "actors/pool/pool_board.hpp"
+#include "actors/risk/flatten_run.hpp"
+#include "actors/session/depot.hpp"
+#include "trading/held_orders.hpp"
+
+namespace cafnode::trading {
+
+namespace {
+
+constexpr std::chrono::seconds books_every{1};
+constexpr std::int64_t funding_days_max = 6; // exchanges list a week at once
+
+template<class Books>
+void add_tables(risk::instrument_tables& to, const Books& books) {
+  for (const auto& [exchange, book] : books)
+    if (auto table = book->table())
+      to.emplace(exchange, std::move(table));
+}
+
+void add_beside(risk::holdings& to, const orders::order_records& records) {
+  for (const auto* account : records.accounts())
+    for (const auto& row : account->rows())
+      for (auto& pool : to.pools)
+        if (!row.beside.is_zero() && pool.account == account->name())
+          pool.beside[row.instrument] = row.beside;
+}
+
+void add_liquidation_prices(std::vector<risk::scope_view>& scopes, const risk::exchange_account& account) {
+  for (auto& scope : scopes)
+    for (auto& row : scope.positions)
+      for (const auto& each : account.report.positions)
+        if (row.account == account.name && row.instrument == each.instrument && !row.size.is_zero() &&
+            !each.liquidation_price.is_zero())
+          row.liquidation_price = each.liquidation_price;
+}
+
+/// From when on the pool may lack payments; none: it has held no future lately.
+std::optional<std::int64_t> unfunded_since(const risk::pool_holdings& pool, std::int64_t now_ms) {
+  std::optional<std::int64_t> since;
+  for (const auto& [holder, row] : pool.profits.rows) {
+    const auto* listed = pool.rules_of(holder.first);
+    const auto* funded_ms = pool::row_of(pool.profits.funded_ms, holder.first);
+    if (listed != nullptr && listed->kind == "future" && funded_ms != nullptr &&
+        (!row.total.size.is_zero() || row.day >= now_ms / risk::day_ms - 1))
+      since = std::max(std::min(since.value_or(now_ms), *funded_ms), now_ms - funding_days_max * risk::day_ms);
+  }
+  return since;
+}
+
+/// Oldest first. A book knows a payment by its instrument and time, so those of one moment become one.
+std::vector<venues::funding_payment> merged_payments(const std::vector<venues::funding_payment>& read) {
+  std::set<std::string> ids;
+  std::map<std::pair<std::int64_t, std::string>, venues::funding_payment> sums;
+  for (const auto& each : read)
+    if (ids.insert(each.id).second)
+      if (const auto [at, is_new] = sums.try_emplace({each.at_ms, each.instrument}, each); !is_new)
+        at->second.amount += each.amount;
+  std::vector<venues::funding_payment> all;
+  all.reserve(sums.size());
+  for (auto& [when, each] : sums)
+    all.push_back(std::move(each));
+  return all;
+}
+
+} // namespace
+
+risk::holdings account_service::read(risk::which_orders which) {
+  risk::holdings held{inputs_.risk->rules()};
+  if (inputs_.pools)
+    read_pools(held, which);
+  else
+    read_own(held, which);
+  if (const auto all = records())
+    add_beside(held, *all);
+  add_contracts(held);
+  return held;
+}
+
+std::shared_ptr<const orders::order_records> account_service::records() const {
+  return inputs_.pools ? inputs_.pools->read([](const pool::pool_picture& picture) { return picture.state.records(); })
+                       : inputs_.records;
+}
+
+void account_service::read_pools(risk::holdings& to, risk::which_orders which) const {
+  inputs_.pools->read([&](const pool::pool_picture& picture) {
+    const auto& tables = picture.tables();
+    to.is_current = picture.has_caught_up && inputs_.clock->now().steady < picture.lease_until;
+    to.is_counted = tables.pools.empty() || tables.agreed_level >= orders::features::profits.level;
+    to.entry = tables.applied;
+    add_tables(to.tables, picture.instruments);
+    for (const auto& [name, row] : tables.pools) {
+      risk::pool_holdings made{name, row.spec.exchange, row.spec.account, {}, row.profits};
+      const auto* first = tables.home_of(name);
+      made.is_here = first != nullptr && first->node == inputs_.node;
+      risk::add_sizes(made.sizes, tables.rules, name);
+      for (const auto& [connection, each] : tables.connections_like(name))
+        if (each.pool == name) {
+          const auto ledger = picture.state.ledger(connection);
+          risk::add_sizes(made.sizes, ledger->book());
+          risk::add_orders(made.orders, ledger->book(), which);
+          if (const auto* owner = pool::row_of(tables.nodes, each.node);
+              owner != nullptr && !each.said.block.instruments.empty())
+            made.entry_read = std::min(made.entry_read, owner->seen);
+          made.is_complete = made.is_complete && (each.unswept.instruments.empty() || row.spec.count == 0);
+        }
+      if (row.spec.count != 0 ||
+          std::ranges::any_of(made.sizes, [](const auto& each) { return !each.second.is_zero(); }))
+        to.pools.push_back(std::move(made));
+    }
+  });
+}
+
+void account_service::read_own(risk::holdings& to, risk::which_orders which) const {
+  const auto sessions = inputs_.sessions.lock();
+  to.is_current = sessions && inputs_.profits;
+  if (!to.is_current)
+    return;
+  add_tables(to.tables, sessions->instruments());
+  for (const auto& each : inputs_.board->all()) {
+    const auto wanted = sessions->find(each->name());
+    if (!wanted || wanted->entry->auth.method == conf::auth_method::none)
+      continue;
+    auto& made = to.pools.emplace_back(
+        risk::pool_holdings{each->name(), each->exchange(), each->exchange() + "/" + wanted->entry->account});
+    const auto ledger = each->orders();
+    made.is_complete = ledger != nullptr;
+    if (ledger)
+      inputs_.profits->read(*ledger, *to.rules, which, made);
+  }
+}
+
+void account_service::add_contracts(risk::holdings& to) {
+  const std::lock_guard guard{mutex_};
+  auto before = std::exchange(contracts_, {});
+  for (auto& pool : to.pools) {
+    std::erase_if(pool.sizes, [](const auto& each) { return each.second.is_zero(); });
+    for (const auto& [holder, row] : pool.profits.rows)
+      pool.sizes.try_emplace(holder);
+    const auto* table = pool::row_of(to.tables, pool.exchange);
+    for (const auto& [holder, size] : pool.sizes) {
+      const auto* listed = table != nullptr ? (*table)->find(holder.first) : nullptr;
+      if (listed != nullptr ? listed->state == venues::instrument_state::over
+                            : table != nullptr && (*table)->complete())
+        pool.ended.insert(holder.first);
+      listed = listed != nullptr ? listed : pool::row_of(before[pool.name], holder.first);
+      if (listed != nullptr && listed->unusable.empty())
+        pool.listed.try_emplace(holder.first, *listed);
+    }
+    if (!pool.listed.empty())
+      contracts_[pool.name] = pool.listed;
+  }
+}
+
+std::shared_ptr<const risk::rate_table> account_service::rates_of(const risk::holdings& held) {
+  const std::lock_guard guard{mutex_};
+  if (!rates_ || rated_ != held.tables) {
+    rated_ = held.tables;
+    rates_ = std::make_shared<const risk::rate_table>(rated_);
+  }
+  return rates_;
+}
+
+risk::mark_source account_service::marks(bool* is_loading) const {
+  return [board = inputs_.risk, now = inputs_.clock->now().steady, is_loading](const std::string& exchange,
+                                                                               const std::string& instrument) {
+    const auto read = board->marks().ask({exchange, instrument}, now);
+    if (read.is_coming && is_loading != nullptr)
+      *is_loading = true;
+    return read.mark;
+  };
+}
+
+risk::account_view account_service::view(const risk::account_query& query) {
+  const auto now = inputs_.clock->now();
+  const auto held = read(risk::which_orders::stops);
+  bool is_loading = false;
+  auto made = risk::value_holdings(held, query, *rates_of(held), marks(&is_loading), base::to_unix_ms(now.wall));
+  for (auto& each : made.accounts) {
+    const auto report = inputs_.risk->accounts().report_of(each.name, now.steady);
+    is_loading = is_loading || !report;
+    each.report = report.value_or(risk::account_report{});
+    add_liquidation_prices(made.keys, each);
+    add_liquidation_prices(made.pools, each);
+  }
+  made.is_loading = is_loading;
+  return made;
+}
+
+risk::day_loss account_service::loss_of(const risk::holdings& held, const std::string& scope,
+                                        const std::string& currency) {
+  return risk::loss_of(held, scope, currency, *rates_of(held), marks(), base::to_unix_ms(inputs_.clock->now().wall));
+}
+
+std::vector<risk::position_left> account_service::outside_pools(const std::string& scope) const {
+  std::vector<risk::position_left> left;
+  if (!inputs_.pools || !risk::key_in(scope).empty())
+    return left;
+  for (const auto& each : inputs_.board->all())
+    if (const auto ledger = each->orders(); ledger && !is_of_pool(*each) && risk::reaches(scope, each->name()))
+      for (const auto& [instrument, size] : ledger->read([](const orders::ledger& book) { return book.positions(); }))
+        if (!size.is_zero())
+          left.push_back(
+              {each->name(), instrument, size, "a cluster flattens only pools, and this is a node's own connection"});
+  return left;
+}
+
+void account_service::keep_books() {
+  const auto now = inputs_.clock->now();
+  {
+    const std::lock_guard guard{mutex_};
+    if (now.steady < books_due_)
+      return;
+    books_due_ = now.steady + books_every;
+  }
+  if (const auto all = records();
+      !all || (all->latest_fills(1).empty() && inputs_.risk->rules()->positions().rows().empty()))
+    return;
+  if (const auto held = read(risk::which_orders::none); held.is_current && held.is_counted) {
+    book_prices(held, now);
+    book_funding(held, now);
+  }
+}
+
+void account_service::book_prices(const risk::holdings& held, base::moment now) const {
+  const auto now_ms = base::to_unix_ms(now.wall);
+  for (const auto& pool : held.pools) {
+    std::map<std::string, bool> waiting; // whether all of it is closed
+    for (const auto& [holder, size] : pool.sizes)
+      if (const auto* row = pool::row_of(pool.profits.rows, holder);
+          row == nullptr || risk::needs_price(*row, size, now_ms / risk::day_ms))
+        waiting.try_emplace(holder.first, true).first->second &= size.is_zero();
+    for (const auto& [instrument, is_closed] : waiting) {
+      const auto* listed = pool.rules_of(instrument);
+      const bool has_ended = pool.ended.contains(instrument) ||
+                             (listed != nullptr && listed->expires_ms != 0 && listed->expires_ms <= now_ms);
+      const auto mark = has_ended ? std::nullopt : marks()(pool.exchange, instrument);
+      if (mark || (has_ended && is_closed))
+        book({pool.name, instrument, now_ms, mark});
+    }
+  }
+}
+
+void account_service::book_funding(const risk::holdings& held, base::moment now) const {
+  auto& board = inputs_.risk->accounts();
+  const bool has_limit =
+      std::ranges::any_of(held.rules->limits(), [](const auto& each) { return each.second.loss.has_value(); });
+  std::map<std::string, std::int64_t> accounts;
+  for (const auto& pool : held.pools)
+    if (const auto since = unfunded_since(pool, base::to_unix_ms(now.wall));
+        since && (pool.is_here || board.is_watched(pool.account, now.steady))) {
+      auto& earliest = accounts.try_emplace(pool.account, *since).first->second;
+      earliest = std::min(earliest, *since);
+    }
+  for (const auto& [account, since_ms] : accounts) {
+    board.want_funding(account, since_ms,
+                       has_limit || board.is_watched(account, now.steady) ? funding_every : idle_funding_every,
+                       now.steady);
+    auto payments = merged_payments(board.take_funding(account));
+    std::erase_if(payments, [known_ms = since_ms](const auto& each) { return each.at_ms <= known_ms; });
+    const auto fills = payments.empty() ? std::vector<risk::pool_fill>{} : latest_fills();
+    for (const auto& payment : payments)
+      for (const auto& each : risk::funding_shares(held, account, payment, fills))
+        book(each);
+  }
+}
+
+std::vector<risk::pool_fill> account_service::latest_fills() const {
+  std::vector<risk::pool_fill> fills;
+  for (auto& each : records()->latest_fills(pool::pool_state::fills_kept)) {
+    const auto path = each.ledger.substr(0, each.ledger.find('#'));
+    const auto connection = std::string_view{path}.substr(path.rfind('/') + 1);
+    fills.emplace_back(inputs_.pools ? orders::pool_of_connection(connection) : connection, std::move(each));
+  }
+  return fills;
+}
+
+void account_service::book(const risk::command::book_profit& what) const {
+  if (inputs_.pools) // what the log does not take is found waiting again
+    return inputs_.orders->change_rules(what, books_every, [](const session::order_outcome&) {});
+  const auto connection = inputs_.board->find(what.pool);
+  if (const auto ledger = connection ? connection->orders() : nullptr)
+    inputs_.profits->book(*ledger, *inputs_.risk->rules(), what);
+}
+
+} // namespace cafnode::trading

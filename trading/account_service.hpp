@@ -1,0 +1,71 @@
+#pragma once
+
+#include "actors/risk/account_board.hpp"
+#include "actors/risk/funding_shares.hpp"
+#include "actors/risk/risk_board.hpp"
+#include "actors/risk/valuation.hpp"
+#include "trading/order_service.hpp"
+#include "trading/own_profits.hpp"
+
+namespace cafnode::session {
+class depot;
+} // namespace cafnode::session
+
+namespace cafnode::trading {
+
+struct account_inputs {
+  std::string node;
+  const base::clock_source* clock = nullptr;
+  std::shared_ptr<risk::risk_board> risk;
+  std::shared_ptr<const session::board> board;
+  std::weak_ptr<const session::depot> sessions;
+  std::shared_ptr<order_service> orders;
+  std::shared_ptr<const pool::pool_board> pools;        // null: the node is in no cluster
+  std::shared_ptr<const orders::order_records> records; // of its own connections; may be null
+  std::shared_ptr<own_profits> profits;                 // null in a cluster, and without records
+};
+
+/// Reads what the pools hold, from the cluster's log or from a single node's ledgers, and values it. Any thread.
+class account_service {
+public:
+  /// Funding is read so often while somebody looks or there is a loss limit, and otherwise.
+  static constexpr std::chrono::minutes funding_every{1};
+  static constexpr std::chrono::minutes idle_funding_every{10};
+
+  explicit account_service(account_inputs inputs) : inputs_{std::move(inputs)} {}
+
+  [[nodiscard]] risk::holdings read(risk::which_orders which);
+  [[nodiscard]] risk::account_view view(const risk::account_query& query);
+  [[nodiscard]] risk::day_loss loss_of(const risk::holdings& held, const std::string& scope,
+                                       const std::string& currency);
+
+  /// It keeps wanted what it is asked for, and sets `is_loading`, which may be null, if a price is on its way.
+  [[nodiscard]] risk::mark_source marks(bool* is_loading = nullptr) const;
+
+  /// In a cluster: what this node's own connections hold of the scope. The log knows nothing of it.
+  [[nodiscard]] std::vector<risk::position_left> outside_pools(const std::string& scope) const;
+
+  /// Books the prices and the funding that positions wait for, once a second at most.
+  void keep_books();
+
+private:
+  void read_pools(risk::holdings& to, risk::which_orders which) const;
+  void read_own(risk::holdings& to, risk::which_orders which) const;
+  void add_contracts(risk::holdings& to);
+  [[nodiscard]] std::shared_ptr<const orders::order_records> records() const;
+  [[nodiscard]] std::shared_ptr<const risk::rate_table> rates_of(const risk::holdings& held);
+  [[nodiscard]] std::vector<risk::pool_fill> latest_fills() const;
+  void book_prices(const risk::holdings& held, base::moment now) const;
+  void book_funding(const risk::holdings& held, base::moment now) const;
+  void book(const risk::command::book_profit& what) const;
+
+  account_inputs inputs_;
+  std::mutex mutex_;
+  base::time_point books_due_{};
+  risk::instrument_tables rated_; // what `rates_` was made from
+  std::shared_ptr<const risk::rate_table> rates_;
+  /// By pool, of its positions. An exchange stops listing an instrument on the day on which it expires.
+  std::map<std::string, risk::rule_book::by_name<venues::instrument_rules>> contracts_;
+};
+
+} // namespace cafnode::trading

@@ -1,0 +1,350 @@
+#include "trading/position_guard.hpp"
+
+#include "actors/risk/flatten_run.hpp"
+#include "runtime/process/spawn.hpp"
+#include "runtime/process/tell.hpp"
+#include "trading/account_service.hpp"
+#include "trading/answer_once.hpp"
+#include "trading/strategy_service.hpp"
+
+#include <fmt/format.h>
+
+#include <list>
+
+namespace cafnode::trading {
+
+class guard_process;
+
+/// To be done on the guard's thread. It may be empty: the guard looks at everything after each message.
+struct guard_work {
+  std::function<void(guard_process&)> run;
+};
+
+} // namespace cafnode::trading
+
+CAFNODE_LOCAL_MESSAGE(cafnode::trading::guard_work)
+
+namespace cafnode::trading {
+
+namespace {
+
+using flatten_answer = std::shared_ptr<answer_once<flatten_result>>;
+
+constexpr std::chrono::milliseconds flatten_look_every{10};
+constexpr std::chrono::milliseconds loss_check_every{250};
+constexpr std::chrono::seconds loss_unknown_after{15};
+constexpr std::chrono::milliseconds guard_request_max{4'000};
+constexpr std::size_t flatten_waiters_max = 64;
+constexpr std::size_t closing_orders_max = 64; // without an answer
+
+bool has_loss_limit(const risk::rule_book& rules) {
+  return std::ranges::any_of(rules.limits(),
+                             [](const auto& each) { return each.second.loss && !each.second.is_loss_reached; });
+}
+
+bool has_guard_work(const risk::rule_book& rules) {
+  return has_loss_limit(rules) ||
+         std::ranges::any_of(rules.flattens(), [](const auto& each) { return !each.second.is_over; });
+}
+
+session::place_order request_for(const risk::closing_order& wanted, const std::string& id) {
+  session::place_order order;
+  order.id = wanted.key.empty() ? id : orders::keyed_id(id, wanted.key);
+  order.instrument = wanted.place.second;
+  order.side = wanted.side;
+  order.amount = wanted.amount;
+  order.price = wanted.price;
+  order.tif = venues::time_in_force::immediate_or_cancel;
+  order.reduce_only = true;
+  order.origin.key = wanted.key;
+  order.purpose = orders::purpose::flatten;
+  order.id_use = session::id_use::first;
+  return order;
+}
+
+session::order_outcome as_not_begun(session::order_outcome said) {
+  if (said.is_answered())
+    return said;
+  const bool may_begin = said.end == session::request_end::unknown;
+  said.text = fmt::format("this node has halted and cancels what it can reach, but {}: {}",
+                          may_begin ? "has closed no position yet" : "closes no position",
+                          said.text.substr(0, said.text.find("; nothing was changed")));
+  said.hint = "protective stops stay; ask a node that has a master, or close the positions at the exchange";
+  return said;
+}
+
+} // namespace
+
+/// Accepts: guard_work. Sends: requests to the order service and changes of the rules. Stops: when it is asked to.
+class guard_process final : public process::process_base {
+public:
+  guard_process(caf::actor_config& config, guard_inputs inputs, std::shared_ptr<std::atomic<bool>> has_ended)
+      : process_base{config, "position_guard"}, inputs_{std::move(inputs)}, has_ended_{std::move(has_ended)} {}
+
+  void begin(const risk::command::flatten& wanted, std::chrono::milliseconds deadline, const flatten_answer& answer) {
+    if (waiters_.size() >= flatten_waiters_max)
+      return answer->fail(session::request_end::busy, session::refusal_reason::too_many_requests,
+                          "too many requests to flatten wait at this node");
+    answer->begin();
+    // The flatten halts too, but only through the log.
+    if (inputs_.is_clustered)
+      inputs_.strategies->change(risk::command::halt{wanted.scope, {.reason = wanted.reason, .at_ms = wanted.at_ms}},
+                                 guard_request_max, [](const session::order_outcome&) {});
+    const auto known = rules();
+    const auto before = known->flattens().find(wanted.scope);
+    const auto one = std::make_shared<waiter>(waiter{
+        wanted.scope, before == known->flattens().end() ? 0 : before->second.number, now().steady + deadline, answer});
+    waiters_.push_back(one);
+    inputs_.strategies->change(wanted, std::min(guard_request_max, deadline * 9 / 10),
+                               here([one](const session::order_outcome& said) { one->written = said; }));
+  }
+
+private:
+  struct waiter {
+    std::string scope;
+    std::uint64_t after = 0; // the number of the scope's flatten before this one
+    base::time_point until{};
+    flatten_answer answer{};
+    std::optional<session::order_outcome> written{};
+  };
+
+  struct run {
+    risk::flatten_run decisions;
+    std::vector<risk::position_left> left{};
+    bool is_announced = false;
+    base::time_point rests_until{}; // its end is on the way to the rules
+  };
+
+  struct watched_limit {
+    base::time_point known_at{};
+    base::time_point rests_until{}; // that it is reached is on the way to the rules
+    bool is_told = false;           // that its loss is unknown
+  };
+
+  caf::behavior behave() override {
+    return {[this](const guard_work& work) {
+      if (work.run)
+        work.run(*this);
+      look();
+    }};
+  }
+
+  void on_end(const caf::error& /*reason*/) override {
+    *has_ended_ = true;
+    waiters_.clear();
+    inputs_ = {};
+  }
+
+  /// A completion for any thread, which runs on this process.
+  session::on_outcome here(session::on_outcome then) {
+    return [self = caf::actor{this}, then = std::move(then)](const session::order_outcome& said) {
+      process::tell_anonymous(self, guard_work{[then, said](guard_process&) { then(said); }});
+    };
+  }
+
+  [[nodiscard]] std::shared_ptr<const risk::rule_book> rules() const { return inputs_.strategies->board()->rules(); }
+
+  void write(risk::command::any what) const {
+    inputs_.strategies->change(std::move(what), guard_request_max, [](const session::order_outcome&) {});
+  }
+
+  void look() {
+    if (now().steady >= limits_due_) {
+      limits_due_ = now().steady + loss_check_every;
+      check_limits();
+    }
+    advance_runs();
+    waiters_.remove_if([this](const auto& each) { return answer(*each); });
+    if (!runs_.empty() || !waiters_.empty())
+      timer_ = after(flatten_look_every, [this] { look(); });
+    else if (has_loss_limit(*rules()))
+      timer_ = after(limits_due_ - now().steady, [this] { look(); });
+    else
+      limits_.clear();
+  }
+
+  void check_limits() {
+    auto before = std::exchange(limits_, {});
+    if (!has_loss_limit(*rules()))
+      return;
+    inputs_.accounts->keep_books();
+    const auto held = inputs_.accounts->read(risk::which_orders::none);
+    // A ledger that is not read yet may have the other leg of a trade.
+    if (!held.is_current ||
+        (!inputs_.is_clustered && !std::ranges::all_of(held.pools, &risk::pool_holdings::is_complete)))
+      return;
+    for (const auto& [scope, limits] : held.rules->limits())
+      if (limits.loss && !limits.is_loss_reached)
+        check_limit(held, scope, *limits.loss,
+                    limits_[scope] = before.try_emplace(scope, watched_limit{now().steady}).first->second);
+  }
+
+  void check_limit(const risk::holdings& held, const std::string& scope, const risk::loss_limit& limit,
+                   watched_limit& watched) {
+    const auto at = now();
+    const auto lost = inputs_.accounts->loss_of(held, scope, limit.currency);
+    if (!lost.loss) {
+      if (at.steady - watched.known_at >= loss_unknown_after && !std::exchange(watched.is_told, true) && inputs_.tell)
+        inputs_.tell({0,
+                      at,
+                      std::string{risk::happened::loss_unknown},
+                      scope,
+                      fmt::format("{} cannot check its loss limit without {}", inputs_.node, lost.missing),
+                      {},
+                      {}});
+      return;
+    }
+    watched = {at.steady, watched.rests_until};
+    if (*lost.loss <= limit.amount || at.steady < watched.rests_until)
+      return;
+    watched.rests_until = at.steady + 2 * loss_check_every;
+    write(risk::command::loss_reached{scope, limit, *lost.loss, base::to_unix_ms(at.wall)});
+  }
+
+  [[nodiscard]] bool is_mine(const risk::flatten_rule& rule) const {
+    return !rule.is_over && (!inputs_.is_clustered || rule.node == inputs_.node);
+  }
+
+  void advance_runs() {
+    auto before = std::exchange(runs_, {});
+    if (const auto known = rules();
+        std::ranges::none_of(known->flattens(), [this](const auto& each) { return is_mine(each.second); }))
+      return;
+    const auto held = inputs_.accounts->read(risk::which_orders::all);
+    for (const auto& [scope, rule] : held.rules->flattens())
+      if (is_mine(rule)) {
+        runs_.insert(before.extract(rule.number));
+        advance(runs_.try_emplace(rule.number, run{{scope, now().steady}}).first->second, rule, held);
+      }
+  }
+
+  void advance(run& one, const risk::flatten_rule& rule, const risk::holdings& held) {
+    const auto at = now();
+    const auto now_ms = base::to_unix_ms(at.wall);
+    if (at.steady < one.rests_until)
+      return;
+    // This dates the halt of a lease's end, and has every node say how far it has read.
+    if (!std::exchange(one.is_announced, true))
+      write(risk::command::flatten_progress{rule.number, now_ms});
+    auto step = one.decisions.next(rule, held, inputs_.accounts->marks(), busy_, at.steady);
+    one.left = std::move(step.left);
+    for (const auto& each : step.orders)
+      if (busy_.size() < closing_orders_max)
+        send_order(each, rule.number, fmt::format("flatten-{}-{:x}-{}", rule.number, now_ms, ++orders_sent_));
+    for (const auto& [pool, name] : step.cancels)
+      inputs_.orders->cancel(pool, {name}, guard_request_max, [](const session::order_outcome&) {});
+    if (step.is_over) {
+      one.rests_until = at.steady + guard_request_max;
+      write(risk::command::flatten_progress{rule.number, now_ms, true, one.left});
+    }
+  }
+
+  void send_order(const risk::closing_order& wanted, std::uint64_t number, const std::string& id) {
+    using reason = session::refusal_reason;
+    busy_.insert(wanted.place);
+    inputs_.orders->place(wanted.place.first, request_for(wanted, id), guard_request_max,
+                          here([this, number, place = wanted.place](const session::order_outcome& said) {
+                            busy_.erase(place);
+                            const bool is_outage = !said.is_answered() || said.outcome == session::outcome::in_doubt ||
+                                                   said.reason == reason::not_live ||
+                                                   said.reason == reason::over_budget;
+                            if (const auto one = runs_.find(number); one != runs_.end())
+                              one->second.decisions.answered(place,
+                                                             said.is_done() ? "" : "its order has failed: " + said.text,
+                                                             is_outage, now().steady);
+                          }));
+  }
+
+  /// False: it waits on.
+  bool answer(const waiter& one) {
+    const auto known = rules();
+    const auto found = known->flattens().find(one.scope);
+    const bool is_late = now().steady + flatten_look_every >= one.until;
+    if (found != known->flattens().end() && found->second.number > one.after) {
+      if (!found->second.is_over && !is_late)
+        return false;
+      one.answer->give(report_of(one.scope, found->second));
+    } else if (one.written) {
+      one.answer->give(base::failure{
+          one.written->is_done() ? session::refusal_of({}, "a resume has ended the flatten: look at the positions")
+                                 : as_not_begun(*one.written)});
+    } else if (is_late) {
+      one.answer->give(base::failure{
+          as_not_begun(session::failure_of(session::request_end::unknown, {}, "the log has not answered in time"))});
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  [[nodiscard]] flatten_report report_of(const std::string& scope, const risk::flatten_rule& rule) const {
+    const auto held = inputs_.accounts->read(risk::which_orders::all);
+    flatten_report made{!rule.is_over, rule.left, risk::flatten_warnings(scope, held)};
+    if (const auto own = runs_.find(rule.number); made.is_running && own != runs_.end()) {
+      made.left = own->second.left;
+    } else if (made.is_running) {
+      made.left =
+          risk::flatten_run{scope, now().steady}.next(rule, held, inputs_.accounts->marks(), {}, now().steady).left;
+      for (auto& each : made.left)
+        each.why = rule.node + " is closing it";
+    }
+    for (auto& each : inputs_.accounts->outside_pools(scope))
+      made.left.push_back(std::move(each));
+    return made;
+  }
+
+  guard_inputs inputs_;
+  std::shared_ptr<std::atomic<bool>> has_ended_;
+  std::list<std::shared_ptr<waiter>> waiters_;
+  std::map<std::uint64_t, run> runs_; // by number
+  std::set<risk::position_place> busy_;
+  std::map<std::string, watched_limit> limits_; // by scope
+  base::time_point limits_due_{};
+  std::uint64_t orders_sent_ = 0;
+  process::timer timer_;
+};
+
+position_guard::position_guard(caf::actor_system& system, guard_inputs inputs)
+    : system_{system}, inputs_{std::move(inputs)} {}
+
+position_guard::~position_guard() {
+  close();
+}
+
+caf::actor position_guard::running() {
+  const std::lock_guard guard{mutex_};
+  if (!is_closed_ && (!process_ || *has_ended_)) {
+    has_ended_ = std::make_shared<std::atomic<bool>>(false);
+    auto made = process::try_spawn_process<guard_process>(system_, nullptr, inputs_, has_ended_);
+    process_ = made ? std::move(made).value() : caf::actor{};
+  }
+  return process_;
+}
+
+void position_guard::flatten(risk::command::flatten wanted, std::chrono::milliseconds deadline, on_flattened finish) {
+  const auto answer = std::make_shared<answer_once<flatten_result>>(std::move(finish));
+  if (const auto to = running())
+    process::tell_anonymous(to, guard_work{[wanted = std::move(wanted), deadline, answer](guard_process& self) {
+                              self.begin(wanted, deadline, answer);
+                            }});
+}
+
+void position_guard::follow() {
+  if (const auto to = has_guard_work(*inputs_.strategies->board()->rules()) ? running() : caf::actor{})
+    process::tell_anonymous(to, guard_work{});
+}
+
+base::duration position_guard::tick() {
+  follow();
+  inputs_.accounts->keep_books();
+  return std::chrono::seconds{1};
+}
+
+void position_guard::close() {
+  const std::lock_guard guard{mutex_};
+  is_closed_ = true;
+  if (const auto last = std::exchange(process_, nullptr))
+    process::ask_to_stop(last);
+}
+
+} // namespace cafnode::trading

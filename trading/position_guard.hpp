@@ -1,0 +1,70 @@
+#pragma once
+
+#include "actors/risk/rule_command.hpp"
+#include "actors/session/order_messages.hpp"
+#include "runtime/base/result.hpp"
+#include "runtime/observe/event.hpp"
+
+#include <caf/actor.hpp>
+
+#include <memory>
+#include <mutex>
+
+namespace cafnode::trading {
+
+class account_service;
+class order_service;
+class strategy_service;
+
+struct flatten_report {
+  bool is_running = false; // the request's time is up, and the flatten goes on
+  std::vector<risk::position_left> left{};
+  std::vector<std::string> warnings{};
+
+  [[nodiscard]] bool is_flat() const noexcept { return !is_running && left.empty(); }
+};
+
+using flatten_result = base::result<flatten_report, session::order_outcome>;
+using on_flattened = std::function<void(const flatten_result&)>;
+
+struct guard_inputs {
+  std::string node;
+  bool is_clustered = false;
+  std::shared_ptr<account_service> accounts;
+  std::shared_ptr<order_service> orders;
+  std::shared_ptr<strategy_service> strategies;
+  std::function<void(observe::event)> tell{}; // may be empty
+};
+
+/// Watches the loss limits, and carries out the flattens that the rules give to this node. Its process starts when
+/// there first is such work, and again if it has ended. Any thread; no call blocks.
+class position_guard {
+public:
+  /// `system` outlives it.
+  position_guard(caf::actor_system& system, guard_inputs inputs);
+  position_guard(const position_guard&) = delete;
+  position_guard& operator=(const position_guard&) = delete;
+  ~position_guard();
+
+  /// Halts at once, also without a master. `finish` is called once, within the deadline.
+  void flatten(risk::command::flatten wanted, std::chrono::milliseconds deadline, on_flattened finish);
+
+  /// The rules have changed.
+  void follow();
+  /// Also books the day's first prices and funding. Has to be called again after the time that it gives.
+  base::duration tick();
+  void close();
+
+private:
+  /// Null: the node ends.
+  [[nodiscard]] caf::actor running();
+
+  caf::actor_system& system_;
+  guard_inputs inputs_;
+  std::mutex mutex_;
+  caf::actor process_;
+  std::shared_ptr<std::atomic<bool>> has_ended_; // of that process
+  bool is_closed_ = false;
+};
+
+} // namespace cafnode::trading
