@@ -1,4 +1,4 @@
-foreach(part IN ITEMS backup pools chaos egress)
+foreach(part IN ITEMS backup pools chaos egress telemetry)
   include(${part}.cmake OPTIONAL)
 endforeach()
 
@@ -22,7 +22,7 @@ cafnode_module(control PRECOMPILED caf
           dashboard/dashboard_source.hpp dashboard/node_meter.hpp dashboard/page_logins.hpp dashboard/route_reader.hpp
           dashboard/stream_client.hpp dashboard/view_poller.hpp dashboard/watched_view.hpp stream/state_table.hpp
           stream/subscription_hub.hpp dashboard/dashboard_inputs.hpp dashboard/json_access.hpp
-          strategies/rule_requests.hpp strategies/strategy_json.hpp ${control_headers}
+          strategies/rule_requests.hpp strategies/strategy_json.hpp accounts/account_json.hpp ${control_headers}
   SOURCES access.cpp api_fault.cpp body_fields.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
           cluster/cluster_metrics.cpp cluster/member_event.cpp cluster/relay.cpp connection_routes.cpp
           cluster/config_routes.cpp
@@ -48,6 +48,7 @@ cafnode_module(control PRECOMPILED caf
           dashboard/dashboard_source.cpp dashboard/node_meter.cpp dashboard/page_logins.cpp dashboard/route_reader.cpp
           dashboard/stream_client.cpp dashboard/view_poller.cpp dashboard/watched_view.cpp stream/state_table.cpp
           stream/subscription_hub.cpp dashboard/page_routes.cpp
+          accounts/account_json.cpp
           strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp ${control_sources}
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process

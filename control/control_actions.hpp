@@ -18,6 +18,7 @@
 
 namespace cafnode::trading {
 class order_service;
+class position_guard;
 class strategy_service;
 } // namespace cafnode::trading
 
@@ -119,6 +120,8 @@ struct control_actions {
 
   /// Answers the requests for a backup; empty: the node makes none.
   net::http_handler backup;
+
+  std::shared_ptr<trading::position_guard> guard; // null: the node cannot flatten
 };
 
 } // namespace cafnode::control

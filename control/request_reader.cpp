@@ -32,6 +32,30 @@ std::string_view why_no_id(std::string_view id) noexcept {
   return !id.empty() && id.find_first_not_of("._-:") == std::string_view::npos ? "needs a letter or a digit" : "";
 }
 
+void read_conditions(body_fields& fields, session::place_order& order) {
+  using venues::price_source;
+  using venues::stop_kind;
+  if (fields.may_have("pair_with"))
+    order.partner = fields.text("pair_with", text_kind::order_id);
+  order.is_protective = fields.flag("protective");
+  if (fields.may_have("trigger_price")) {
+    order.trigger = {
+        fields.amount("trigger_price"),
+        fields.word<stop_kind>("trigger",
+                               {{"stop_loss", stop_kind::stop_loss}, {"take_profit", stop_kind::take_profit}},
+                               stop_kind::stop_loss),
+        fields.word<price_source>("trigger_by", {{"mark", price_source::mark}, {"last", price_source::last}},
+                                  price_source::mark)};
+    return;
+  }
+  constexpr std::string_view needs_trigger = "is for a stop: give trigger_price too";
+  for (const auto* name : {"trigger", "trigger_by"})
+    if (fields.may_have(name))
+      fields.forbid(name, needs_trigger);
+  if (order.is_protective)
+    fields.forbid("protective", needs_trigger);
+}
+
 /// The order parts that `place` has beyond its numbers.
 void read_manner(body_fields& fields, session::place_order& order) {
   using venues::order_kind;
@@ -39,7 +63,7 @@ void read_manner(body_fields& fields, session::place_order& order) {
   using venues::time_in_force;
   order.side = fields.word<side>("side", {{"buy", side::buy}, {"sell", side::sell}});
   order.kind = fields.word<order_kind>("type", {{"limit", order_kind::limit}, {"market", order_kind::market}},
-                                       order_kind::limit);
+                                       order.trigger && !fields.has("price") ? order_kind::market : order_kind::limit);
   order.tif = fields.word<time_in_force>("tif",
                                          {{"good_til_cancelled", time_in_force::good_til_cancelled},
                                           {"good_til_day", time_in_force::good_til_day},
@@ -51,7 +75,7 @@ void read_manner(body_fields& fields, session::place_order& order) {
   order.post_only = fields.flag("post_only");
   if (order.kind == order_kind::market && order.post_only)
     fields.forbid("post_only", "cannot be on a market order, which trades at once: leave it out");
-  order.reduce_only = fields.flag("reduce_only");
+  order.reduce_only = fields.flag("reduce_only") || order.is_protective || !order.partner.empty();
   using after_loss = std::optional<orders::after_loss>;
   order.after_loss = fields.word<after_loss>("after_loss",
                                              {{"restore", orders::after_loss::restore},
@@ -131,6 +155,7 @@ reading<addressed<session::place_order>> read_place(std::string_view body) {
   if (const auto wrong = why_no_id(asked.order.id); !wrong.empty())
     fields.forbid("id", wrong);
   asked.order.instrument = fields.text("instrument", text_kind::instrument);
+  read_conditions(fields, asked.order);
   read_manner(fields, asked.order);
   asked.order.amount = fields.amount("amount");
   if (asked.order.kind == venues::order_kind::limit)
@@ -150,9 +175,12 @@ reading<edit_wish> read_edit(std::string_view body) {
     asked.amount = fields.amount("amount");
   if (fields.may_have("price"))
     asked.price = fields.price("price");
+  if (fields.may_have("trigger_price"))
+    asked.trigger_price = fields.amount("trigger_price");
   auto read = finished(fields, std::move(asked));
-  if (read && !read.value().amount && !read.value().price)
-    return failure{bad_request("nothing of the order would change", "give a new amount, a new price, or both")};
+  if (read && !read.value().amount && !read.value().price && !read.value().trigger_price)
+    return failure{
+        bad_request("nothing of the order would change", "give a new amount, a new price, or a new trigger_price")};
   return read;
 }
 

@@ -65,6 +65,7 @@ struct edit_wish {
   std::string name;       // the user's id, a label, or the exchange's id
   std::optional<base::numeric> amount;
   std::optional<base::numeric> price;
+  std::optional<base::numeric> trigger_price{};
 };
 
 [[nodiscard]] reading<edit_wish> read_edit(std::string_view body);

@@ -25,7 +25,7 @@ std::string cancel_query(const cancel_filter& filter) {
         std::pair{"instrument", &filter.instrument}, std::pair{"side", &filter.side}, std::pair{"key", &filter.key}})
     if (!word->empty())
       query += fmt::format("&{}={}", name, percent_encoded(*word));
-  return query;
+  return filter.with_protective ? query + "&protective=true" : query;
 }
 
 std::string counted_orders(std::int64_t count) {
@@ -35,6 +35,8 @@ std::string counted_orders(std::int64_t count) {
 std::string cancel_summary(const value& report, const cancel_filter& filter) {
   const auto matched = count_at(report, "/matched");
   const auto left = count_at(report, "/left");
+  if (matched == 0 && count_at(report, "/protective_left") > 0)
+    return "nothing was cancelled\n";
   if (matched == 0)
     return fmt::format("no live order {}: nothing was cancelled\n",
                        cancel_query(filter).empty() || !is_so(report, "/complete") ? "was found" : "matches");
@@ -52,6 +54,9 @@ std::string cancel_summary(const value& report, const cancel_filter& filter) {
 
 exit_code tell_cancelled(const options& chosen, const value& report, const cancel_filter& filter) {
   put(chosen.as_json ? json_line(report) : cancel_summary(report, filter));
+  if (const auto stops = count_at(report, "/protective_left"); stops > 0 && !chosen.as_json)
+    put(fmt::format("{} protective {}; --protective cancels such stops too\n", stops,
+                    stops == 1 ? "stop stays" : "stops stay"));
   if (is_so(report, "/complete"))
     return exit_code::ok;
   if (chosen.as_json)

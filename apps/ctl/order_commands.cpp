@@ -39,10 +39,15 @@ std::string order_body(const new_order& order) {
                                  member("amount", order.amount), member("instrument", order.instrument));
   body += "," + member("type", order.price.empty() ? "market" : "limit");
   const std::string tif = order.price.empty() ? "" : order.tif; // a market order has none
-  for (const auto& [name, text] : {std::pair{"price", &order.price}, std::pair{"tif", &tif}, std::pair{"id", &order.id},
-                                   std::pair{"after_loss", &order.after_loss}})
+  for (const auto& [name, text] :
+       {std::pair{"price", &order.price}, std::pair{"tif", &tif}, std::pair{"id", &order.id},
+        std::pair{"after_loss", &order.after_loss}, std::pair{"trigger_price", &order.trigger_price},
+        std::pair{"trigger", &order.trigger}, std::pair{"trigger_by", &order.trigger_by},
+        std::pair{"pair_with", &order.pair_with}})
     if (!text->empty())
       body += "," + member(name, *text);
+  if (order.is_protective)
+    body += R"(,"protective":true)";
   return body + fmt::format(R"(,"post_only":{},"reduce_only":{}}})", order.post_only, order.reduce_only);
 }
 
@@ -106,10 +111,10 @@ exit_code place_order(const options& chosen, const new_order& order) {
 }
 
 exit_code edit_order(const options& chosen, const order_name& which, const std::string& amount,
-                     const std::string& price) {
+                     const std::string& price, const std::string& trigger_price) {
   std::string body = "{" + member("id", which.name);
-  for (const auto& [name, text] :
-       {std::pair{"connection", &which.connection}, std::pair{"amount", &amount}, std::pair{"price", &price}})
+  for (const auto& [name, text] : {std::pair{"connection", &which.connection}, std::pair{"amount", &amount},
+                                   std::pair{"price", &price}, std::pair{"trigger_price", &trigger_price}})
     if (!text->empty())
       body += "," + member(name, *text);
   return change_order(chosen, "PATCH", std::string{orders_path}, body + "}");

@@ -11,7 +11,9 @@ struct new_order {
   std::string connection, side, amount, instrument, price, tif;
   bool post_only = false;
   bool reduce_only = false;
-  std::string id, after_loss; // may be empty
+  std::string id, after_loss;                                        // may be empty
+  std::string trigger_price{}, trigger{}, trigger_by{}, pair_with{}; // likewise
+  bool is_protective = false;
 };
 
 /// An order by its user's id, a label, or the exchange's id.
@@ -30,6 +32,7 @@ struct order_filter {
 struct cancel_filter {
   std::string pool, connection, instrument, side;
   std::string key{};
+  bool with_protective = false;
 };
 
 struct fill_filter {
@@ -43,9 +46,9 @@ struct fill_filter {
 [[nodiscard]] exit_code list_orders(const options& chosen, const order_filter& filter);
 [[nodiscard]] exit_code show_order(const options& chosen, const order_name& which);
 [[nodiscard]] exit_code place_order(const options& chosen, const new_order& order);
-/// What is empty of `amount` and `price` stays as it is.
+/// What is empty of the terms stays as it is.
 [[nodiscard]] exit_code edit_order(const options& chosen, const order_name& which, const std::string& amount,
-                                   const std::string& price);
+                                   const std::string& price, const std::string& trigger_price);
 [[nodiscard]] exit_code cancel_order(const options& chosen, const order_name& which);
 /// Waits for as long as fewer orders are left within the timeout.
 [[nodiscard]] exit_code cancel_all_orders(const options& chosen, const cancel_filter& filter);

@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include <algorithm>
 #include <utility>
 
 namespace cafnode::ctl {
@@ -17,6 +18,34 @@ std::string time_in_force_of(const std::string& typed) {
     if (CLI::ignore_case(typed) == abbreviation)
       return name;
   return typed;
+}
+
+void add_stop_options(CLI::App& place, CLI::Option_group& kind, new_order& order) {
+  // Without a price, a stop is a market stop.
+  const auto take = [&order, &kind](const std::string& price) {
+    order.trigger_price = price;
+    kind.require_option(0, 1);
+  };
+  CLI::Option* stop =
+      place
+          .add_option_function<std::string>("--trigger-price", take,
+                                            "A stop that fires at this price; a market stop unless it has --price")
+          ->check(check_text);
+  place.add_option("--trigger", order.trigger, "Which kind of stop: stop_loss unless given")
+      ->check(CLI::IsMember({"stop_loss", "take_profit"}))
+      ->transform([](std::string typed) {
+        std::ranges::replace(typed, '-', '_');
+        return typed;
+      })
+      ->needs(stop);
+  place.add_option("--trigger-by", order.trigger_by, "The price that it watches: mark unless given")
+      ->check(CLI::IsMember({"mark", "last"}))
+      ->needs(stop);
+  place.add_flag("--protective", order.is_protective, "A reduce-only stop that outlives halts and `cancel --all`")
+      ->needs(stop);
+  place
+      .add_option("--pair-with", order.pair_with, "The id of another exit: when one is filled, the other is cancelled")
+      ->check(check_text);
 }
 
 void add_place(CLI::App& orders, line& said) {
@@ -44,6 +73,7 @@ void add_place(CLI::App& orders, line& said) {
                    "When the exchange cancels it with its connection: place the rest again (restore, what a resting "
                    "order does by itself), leave it, or cancel what is left of it, too")
       ->check(CLI::IsMember({"restore", "leave", "cancel"}));
+  add_stop_options(*place, *kind, said.order);
 }
 
 /// Which order a command is about.
@@ -71,8 +101,8 @@ void add_label(CLI::App& command, line& said) {
 void add_cancel(CLI::App& orders, line& said) {
   const auto run = [](const line& with) {
     const auto& which = with.orders;
-    return which.all ? cancel_all_orders(with.chosen,
-                                         {with.name, with.which.connection, which.instrument, which.side, with.key})
+    return which.all ? cancel_all_orders(with.chosen, {with.name, with.which.connection, which.instrument, which.side,
+                                                       with.key, with.order.is_protective})
                      : cancel_order(with.chosen, with.which);
   };
   CLI::App* cancel =
@@ -94,6 +124,7 @@ void add_cancel(CLI::App& orders, line& said) {
       ->check(CLI::IsMember({"buy", "sell"}))
       ->needs(all);
   cancel->add_option("--key", said.key, "With --all: of the strategy with this key")->check(check_text)->needs(all);
+  cancel->add_flag("--protective", said.order.is_protective, "With --all: protective stops too")->needs(all);
   cancel->parse_complete_callback([name, all] {
     if (name->count() == 0 && all->count() == 0)
       throw CLI::RequiredError{"ORDER or --all"};
@@ -103,13 +134,17 @@ void add_cancel(CLI::App& orders, line& said) {
 void add_changes(CLI::App& orders, line& said) {
   CLI::App* edit = add(
       orders, "edit", "Change an open order",
-      [](const line& with) { return edit_order(with.chosen, with.which, with.amount, with.price); }, said);
+      [](const line& with) {
+        return edit_order(with.chosen, with.which, with.amount, with.price, with.order.trigger_price);
+      },
+      said);
   add_name(*edit, said);
   add_label(*edit, said);
-  CLI::Option_group* terms = edit->add_option_group("terms", "One or both of");
+  CLI::Option_group* terms = edit->add_option_group("terms", "One or more of");
   terms->add_option("--amount", said.amount, "The new total, fills included")->check(check_text);
   terms->add_option("--price", said.price, "The new price")->check(check_text);
-  terms->require_option(1, 2);
+  terms->add_option("--trigger-price", said.order.trigger_price, "The new trigger of a stop")->check(check_text);
+  terms->require_option(1, 3);
   add_cancel(orders, said);
   CLI::App* reconcile = add(
       orders, "reconcile", "Ask the exchange about all open orders of a connection, at once",

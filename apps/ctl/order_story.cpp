@@ -119,9 +119,10 @@ void tell_wish(const value& order, story& all) {
           : count_at(attempts.back(), "/planned_ms") - 1;
   for (const value& each : edits) {
     const auto at_ms = count_at(each, "/at_ms");
-    all.push_back({std::max(placed, at_ms > 0 ? at_ms : lost_ms), act::changed, at_ms > 0,
-                   fmt::format("edited to {} at {}{}", text_at(each, "/amount"), text_at(each, "/price"),
-                               at_ms > 0 ? "" : " while it was lost")});
+    all.push_back(
+        {std::max(placed, at_ms > 0 ? at_ms : lost_ms), act::changed, at_ms > 0,
+         fmt::format("edited to {} at {}{}", text_at(each, "/amount"),
+                     is_limit ? text_at(each, "/price") : "the market", at_ms > 0 ? "" : " while it was lost")});
   }
   // The amount of a split order is that of the parts that were placed.
   if (edits.empty() && is_limit &&
@@ -212,6 +213,12 @@ std::string order_text(const value& order, const look& how) {
                              text_at(order, "/remainder")));
   if (text_at(order, "/filled") != "0" && text_at(order, "/average_price") != "-")
     line("average price", text_at(order, "/average_price"));
+  if (const auto trigger = text_at(order, "/trigger_price"); trigger != "-")
+    line(text_at(order, "/trigger") == "take_profit" ? "take-profit" : "stop-loss",
+         fmt::format("at a {} price of {}; it has {}fired{}", text_at(order, "/trigger_by"), trigger,
+                     is_so(order, "/fired") ? "" : "not ", is_so(order, "/protective") ? "; protective" : ""));
+  if (const auto partner = text_at(order, "/pair_with"); partner != "-")
+    line("paired with", partner);
   line("connection", text_at(order, "/connection"));
   if (is_so(order, "/wanted"))
     line("after a loss", loss_text(order));

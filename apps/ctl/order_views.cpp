@@ -29,11 +29,27 @@ tint tint_of(const std::string& state) {
   return state == "cancelled" ? tint::dim : state_tint(state);
 }
 
+std::string price_text(const value& order) {
+  const auto price = text_at(order, "/price");
+  const auto trigger = text_at(order, "/trigger_price");
+  if (trigger == "-")
+    return text_at(order, "/price");
+  return fmt::format("{} {}{}", text_at(order, "/trigger") == "take_profit" ? "take" : "stop", trigger,
+                     text_at(order, "/type") == "market" ? "" : ", limit " + price);
+}
+
 std::vector<cell> order_cells(const value& order, const std::string& state) {
-  return {{name_of(order), tint::bold},    {text_at(order, "/label")},      {text_at(order, "/order_id")},
-          {text_at(order, "/connection")}, {text_at(order, "/instrument")}, {text_at(order, "/side")},
-          {text_at(order, "/type")},       {text_at(order, "/amount")},     {text_at(order, "/price")},
-          {text_at(order, "/filled")},     {state, tint_of(state)}};
+  return {{name_of(order), tint::bold},
+          {text_at(order, "/label")},
+          {text_at(order, "/order_id")},
+          {text_at(order, "/connection")},
+          {text_at(order, "/instrument")},
+          {text_at(order, "/side")},
+          {text_at(order, "/type")},
+          {text_at(order, "/amount")},
+          {price_text(order)},
+          {text_at(order, "/filled")},
+          {state + (is_so(order, "/protective") ? ", protective" : ""), tint_of(state)}};
 }
 
 table order_table() {
@@ -113,6 +129,12 @@ constexpr std::array csv_columns{
     csv_column{"cancel_reason", "/cancel_reason"},
     csv_column{"note", "/note"},
     csv_column{"average_price", "/average_price"},
+    csv_column{"trigger_price", "/trigger_price"},
+    csv_column{"trigger", "/trigger"},
+    csv_column{"trigger_by", "/trigger_by"},
+    csv_column{"protective", "/protective"},
+    csv_column{"fired", "/fired"},
+    csv_column{"pair_with", "/pair_with"},
 };
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "apps/ctl/strategy_commands.hpp"
 
+#include "apps/ctl/account_views.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
 #include "apps/ctl/strategy_views.hpp"
@@ -12,6 +13,7 @@
 #include <cerrno>
 #include <cstring>
 #include <fcntl.h>
+#include <thread>
 #include <unistd.h>
 
 namespace cafnode::ctl {
@@ -39,11 +41,18 @@ std::string scope_name(const rule_scope& scope) {
                              : "key " + base::to_lower(scope.key);
 }
 
+/// "2" of "2 %".
+std::string without_sign(std::string_view number, char sign) {
+  number.remove_suffix(number.size() > 1 && number.ends_with(sign) ? 1 : 0);
+  return std::string{base::trim_blanks(number)};
+}
+
 void add_limit_fields(object& body, const limit_options& limits) {
-  const auto collar = std::string{
-      base::trim_blanks(limits.collar.substr(0, limits.collar.size() - (limits.collar.ends_with('%') ? 1 : 0)))};
+  const auto collar = without_sign(limits.collar, '%');
   for (const auto& [name, text] : {std::pair{"max_amount", limits.amount}, std::pair{"max_value", limits.value},
-                                   std::pair{"collar_percent", collar}, std::pair{"max_position", limits.position}})
+                                   std::pair{"collar_percent", collar}, std::pair{"max_position", limits.position},
+                                   std::pair{"max_loss", limits.loss}, std::pair{"loss_currency", limits.loss_currency},
+                                   std::pair{"flatten_on_loss_percent", without_sign(limits.flatten_on_loss, '%')}})
     if (!text.empty())
       body[name] = text;
   if (!limits.instrument.empty())
@@ -78,6 +87,10 @@ object key_fields(const key_options& wanted) {
     body["lease_ms"] = lease->count();
   if (const auto within = parse_span_or_off(wanted.restore_within))
     body["restore_within_ms"] = within->count();
+  if (wanted.may_set_leverage)
+    body["may_set_leverage"] = true;
+  if (!wanted.flatten_on_lease_end.empty())
+    body["flatten_on_lease_end_percent"] = without_sign(wanted.flatten_on_lease_end, '%');
   add_limit_fields(body, wanted.limits);
   return body;
 }
@@ -200,6 +213,56 @@ exit_code set_position(const options& chosen, const position_options& wanted) {
                      fmt::format("{} has {} {} in {}, and had {}\n{}{}", scope_name({wanted.key, wanted.pool}),
                                  text_at(done, "/size"), text_at(done, "/instrument"), text_at(done, "/pool"),
                                  text_at(done, "/was"), others.empty() ? "" : "still in force:\n", others));
+}
+
+exit_code flatten_positions(const options& chosen, const flatten_options& wanted) {
+  constexpr std::chrono::seconds for_trading{10}; // more than the node tries in vain
+  auto body = scope_fields(wanted.scope);
+  body["slippage_percent"] = without_sign(wanted.slippage, '%');
+  if (!wanted.reason.empty())
+    body["reason"] = on_one_line(wanted.reason);
+  const auto said = client{chosen.where, chosen.timeout + for_trading}.change("POST", "/api/v1/flatten",
+                                                                              boost::json::serialize(body));
+  if (!said)
+    return fail(chosen, said.fault());
+  const auto& result = said.value();
+  put(chosen.as_json ? json_line(result) : flatten_text(result, scope_name(wanted.scope), chosen.how));
+  if (!chosen.as_json)
+    for (const auto& each : list_at(result, "/warnings"))
+      base::write_error(fmt::format("cafctl: warning: {}\n", text_at(each, "")));
+  return is_so(result, "/flat") ? exit_code::ok : is_so(result, "/running") ? exit_code::timed_out : exit_code::failed;
+}
+
+exit_code show_accounts(const options& chosen, const account_options& wanted) {
+  std::string query;
+  for (const auto& [name, text] :
+       {std::pair{"key", wanted.key}, std::pair{"pool", wanted.pool}, std::pair{"currency", wanted.currency}})
+    if (!text.empty())
+      query += fmt::format("{}{}={}", query.empty() ? '?' : '&', name, percent_encoded(text));
+  // The node asks the exchanges only once somebody looks.
+  const auto get_loaded = [&](const client& node) {
+    constexpr std::chrono::milliseconds pause{100};
+    for (auto left = chosen.timeout;; left -= pause) {
+      auto said = node.get("/api/v1/accounts" + query);
+      if (!said || !is_so(said.value(), "/loading") || left < pause)
+        return said;
+      std::this_thread::sleep_for(pause);
+    }
+  };
+  return show_document(chosen, get_loaded, accounts_text);
+}
+
+exit_code set_leverage(const options& chosen, const account_options& wanted) {
+  const auto said = post_rule(
+      chosen, "/api/v1/leverage",
+      {{"pool", wanted.pool}, {"instrument", wanted.instrument}, {"leverage", without_sign(wanted.leverage, 'x')}});
+  if (!said)
+    return fail(chosen, said.fault());
+  const auto& done = said.value();
+  put(chosen.as_json ? json_line(done)
+                     : fmt::format("the leverage of {} is {}, for the whole account of {}\n",
+                                   text_at(done, "/instrument"), text_at(done, "/leverage"), text_at(done, "/pool")));
+  return exit_code::ok;
 }
 
 exit_code show_ticker(const options& chosen, const market_options& wanted) {

@@ -22,6 +22,9 @@ struct limit_options {
   std::string collar;
   std::string position;
   std::string rate;
+  std::string loss{};
+  std::string loss_currency{};
+  std::string flatten_on_loss{};
 };
 
 struct key_options {
@@ -33,6 +36,8 @@ struct key_options {
   std::string restore_within;
   std::string secret_file;
   limit_options limits;
+  bool may_set_leverage = false;
+  std::string flatten_on_lease_end{};
 };
 
 struct halt_options {
@@ -53,6 +58,21 @@ struct position_options {
   std::string by;
 };
 
+struct flatten_options {
+  rule_scope scope;
+  std::string slippage = "1";
+  std::string reason;
+};
+
+/// As they were typed; empty: not given.
+struct account_options {
+  std::string key;
+  std::string pool;
+  std::string currency;
+  std::string instrument;
+  std::string leverage;
+};
+
 struct market_options {
   std::string instrument;
   std::string exchange;
@@ -71,6 +91,10 @@ struct market_options {
 [[nodiscard]] exit_code halt_trading(const options& chosen, const halt_options& wanted);
 [[nodiscard]] exit_code resume_trading(const options& chosen, const rule_scope& scope);
 [[nodiscard]] exit_code set_position(const options& chosen, const position_options& wanted);
+/// Fails unless all is closed.
+[[nodiscard]] exit_code flatten_positions(const options& chosen, const flatten_options& wanted);
+[[nodiscard]] exit_code show_accounts(const options& chosen, const account_options& wanted);
+[[nodiscard]] exit_code set_leverage(const options& chosen, const account_options& wanted);
 [[nodiscard]] exit_code show_ticker(const options& chosen, const market_options& wanted);
 [[nodiscard]] exit_code show_book(const options& chosen, const market_options& wanted);
 [[nodiscard]] exit_code show_gateway(const options& chosen);

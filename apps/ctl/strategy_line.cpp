@@ -40,6 +40,18 @@ void add_limit_options(CLI::App& command, limit_options& limits) {
   command.add_option("--max-position", limits.position, "Long or short, if all open orders of one side trade")
       ->check(check_text);
   command.add_option("--max-rate", limits.rate, "Orders and edits per second, over all instruments")->check(check_rate);
+  auto* loss = command
+                   .add_option("--max-loss", limits.loss,
+                               "Of a day in UTC, over all instruments; beyond it only reduce-only orders pass")
+                   ->check(check_text);
+  command.add_option("--loss-currency", limits.loss_currency, "The currency of --max-loss, such as USDT")
+      ->check(check_text)
+      ->needs(loss);
+  command
+      .add_option("--flatten-on-loss", limits.flatten_on_loss,
+                  "Beyond --max-loss, flatten within so many percent of the mark price")
+      ->check(check_text)
+      ->needs(loss);
 }
 
 void add_scope_options(CLI::App& command, rule_scope& scope, bool allows_all) {
@@ -77,6 +89,11 @@ void add_keys(CLI::App& app, line& said) {
   create
       ->add_option("--secret-file", wanted->secret_file,
                    "Write the secret to this new private file, and do not show it")
+      ->check(check_text);
+  create->add_flag("--may-set-leverage", wanted->may_set_leverage, "It may set the leverage of its pools' accounts");
+  create
+      ->add_option("--flatten-on-lease-end", wanted->flatten_on_lease_end,
+                   "When its last lease ends, flatten within so many percent of the mark price")
       ->check(check_text);
   add_limit_options(*create, wanted->limits);
 
@@ -124,6 +141,39 @@ void add_halts(CLI::App& app, line& said) {
   add_scope_options(*resume, wanted->scope, true);
 }
 
+void add_flatten(CLI::App& app, line& said) {
+  const auto wanted = std::make_shared<flatten_options>();
+  auto* flatten = add(
+      app, "flatten", "Halt, cancel, close the positions, and say what is left",
+      [wanted](const line& with) { return flatten_positions(with.chosen, *wanted); }, said);
+  add_scope_options(*flatten, wanted->scope, true);
+  flatten->add_option("--slippage", wanted->slippage, "How many percent from the mark price it may trade")
+      ->check(check_text)
+      ->capture_default_str();
+  flatten->add_option("--reason", wanted->reason, "Shown in each refusal")->check(check_text);
+}
+
+void add_accounts(CLI::App& app, line& said) {
+  const auto wanted = std::make_shared<account_options>();
+  auto* accounts = add_group(app, "account", "Profit and loss, margin and leverage");
+  auto* show = add(
+      *accounts, "show", "Positions, their stops, profit and margin, by key, pool and account",
+      [wanted](const line& with) { return show_accounts(with.chosen, *wanted); }, said);
+  show->add_option("--key", wanted->key, "Only this strategy")->check(check_text);
+  show->add_option("--pool", wanted->pool, "Only this pool")->check(check_text);
+  show->add_option("--currency", wanted->currency, "Of the sums: the positions' quote currency unless given")
+      ->check(check_text);
+  add_watch(*show, said);
+  auto* leverage = add(
+      *accounts, "leverage", "Set the leverage of an instrument",
+      [wanted](const line& with) { return set_leverage(with.chosen, *wanted); }, said);
+  leverage->add_option("INSTRUMENT", wanted->instrument, "For example BTCUSDT")->required()->check(check_text);
+  leverage->add_option("LEVERAGE", wanted->leverage, "For example 5")->required()->check(check_text);
+  leverage->add_option("--pool", wanted->pool, "A pool of the account, or a single node's connection")
+      ->required()
+      ->check(check_text);
+}
+
 void add_market(CLI::App& app, line& said) {
   const auto wanted = std::make_shared<market_options>();
   auto* market = add_group(app, "market", "Market data, as strategies get it from this node");
@@ -151,6 +201,8 @@ void add_strategies(CLI::App& app, line& said) {
   add_keys(app, said);
   add_limits(app, said);
   add_halts(app, said);
+  add_flatten(app, said);
+  add_accounts(app, said);
   add_market(app, said);
 }
 

@@ -1,5 +1,6 @@
 #include "apps/ctl/strategy_views.hpp"
 
+#include "apps/ctl/account_views.hpp"
 #include "runtime/terminal/table.hpp"
 
 #include <fmt/format.h>
@@ -113,7 +114,8 @@ std::string keys_text(const value& strategies, const look& how) {
               {"LIMITS", align::left, 40}}};
   for (const auto& key : list_at(strategies, "/keys")) {
     const bool trades = is_so(key, "/may_trade");
-    const bool has_limits = !list_at(key, "/limits").empty() || count_at(key, "/max_rate") != 0;
+    const bool has_limits =
+        !list_at(key, "/limits").empty() || count_at(key, "/max_rate") != 0 || !loss_limit_text(key).empty();
     rows.add({{text_at(key, "/name"), tint::bold},
               key_state(key, strategies),
               {list_at(key, "/pools").empty() ? "all" : joined_at(key, "/pools")},
@@ -141,16 +143,19 @@ std::string limits_text(const value& strategies, const look& how) {
                right("SELLING"),
                right("AT WORST"),
                right("USED")}};
+  std::string losses;
   bool has_rows = false;
   bool has_usage = false;
   for (const auto& [list, word] : {std::pair{"/keys", "key "}, std::pair{"/pools", "pool "}})
     for (const auto& each : list_at(strategies, list))
       if (text_at(each, "/may_trade") != "no" && !is_so(each, "/revoked")) {
         add_scope_rows(limits, usage, word + text_at(each, "/name"), each);
+        if (const auto limit = loss_limit_text(each); !limit.empty())
+          losses += fmt::format("daily loss of {}{}: {}\n", word, text_at(each, "/name"), limit);
         has_rows = true;
         has_usage = has_usage || !list_at(each, "/usage").empty();
       }
-  return (has_rows ? limits.text(how) : "no limits; `cafctl limit set` sets them\n") +
+  return (has_rows ? limits.text(how) : "no limits; `cafctl limit set` sets them\n") + losses +
          (has_usage ? "\n" + usage.text(how) : "") + halt_lines(strategies, how);
 }
 

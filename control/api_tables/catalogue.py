@@ -1,15 +1,15 @@
 """All tables, and the objects that they use."""
 from typing import Iterable, Iterator
 
-from .areas import (backup, chaos, cluster, config, connections, dashboard, egress, events, instruments, node, orders,
-                    pools, strategies, tree)
+from .areas import (accounts, backup, chaos, cluster, config, connections, dashboard, egress, events, instruments,
+                    node, orders, pools, strategies, tree)
 from .common import ERROR
 from .event_kinds import EVENT_GROUPS
 from .model import Area, Body, Either, Field, ListOf, MapOf, Object, OrNull
 
 AREAS: tuple[Area, ...] = tuple(each.AREA for each in (
-    node, connections, tree, orders, instruments, strategies, pools, cluster, config, egress, events, backup, chaos,
-    dashboard))
+    node, connections, tree, orders, instruments, strategies, accounts, pools, cluster, config, egress, events, backup,
+    chaos, dashboard))
 ROUTES = tuple(route for area in AREAS for route in area.routes)
 EVENTS = tuple(event for group in EVENT_GROUPS.values() for event in group)
 

@@ -80,6 +80,10 @@ ORDERS = (
           Field("before", TEXT, "the lost attempt's label"),
           Field("attempt", INTEGER, "the new attempt's number"),
           Field("amount", DECIMAL, "the remainder")),
+    Event({"order_restored": "The exchange has confirmed the order of an `order_again`. If that answer is lost, only "
+                             "`order_changed` follows."},
+          LABEL,
+          Field("order_id", TEXT, "the exchange's ID of the new order")),
     Event({"reconciled": "A connection has compared its orders with the exchange. The fields count orders."},
           Field("adopted", INTEGER, "found open"),
           Field("ended", INTEGER, "found filled or cancelled"),
@@ -116,10 +120,16 @@ STRATEGIES = (
                           "the session.",
            "position_uncertain": "A [liquidation or a difference](../guides/risk.md#after-a-liquidation) has changed "
                                  "what a key or a pool holds. `subject` is `key:NAME` or `pool:NAME`.",
+           "loss_limit_reached": "A key or pool has passed its [loss limit](../guides/losses.md#a-loss-limit). "
+                                 "`subject` is `key:NAME` or `pool:NAME`.",
+           "flatten_started": "A [flatten](../guides/losses.md#flatten) has begun. `subject` is its scope.",
+           "flatten_done": "A flatten has closed all positions of its `subject`.",
+           "flatten_failed": "A flatten has ended, and `cause` says what is left of its `subject`.",
            "position_set": "A person has set a position. `subject` is `key:NAME` or `pool:NAME`, and `cause` has the "
                            "old and the new size."},
           Field("orders_cancelled", INTEGER, "the orders whose cancels begin because of it"),
           REPLAYED),
+    Event({"loss_unknown": "This node cannot check the loss limit of the `subject`, and `cause` says what it lacks."}),
     Event({"login_refused": "The gateway has refused a login. A key has "
                             "[one such event a minute at most](limits.md#the-gateway). `subject` is `key:NAME`, or "
                             "`gateway` for all unknown keys."},

@@ -28,7 +28,8 @@ reading<cancel_all_request> read_cancel_all(const api_call& call) {
   for (const auto* each : {&pool, &connection, &instrument, &key})
     if (!*each)
       return base::failure{each->fault()};
-  cancel_all_request wanted{pool.value(), connection.value(), {instrument.value(), {}, key.value()}};
+  cancel_all_request wanted{
+      pool.value(), connection.value(), {instrument.value(), {}, key.value(), has_flag(call.request, "protective")}};
   if (!key.value().empty() && !(call.views.risk && call.views.risk->rules()->keys().contains(key.value())))
     return base::failure{api_fault{404, "not_found", "no key has the name " + key.value(),
                                    "nothing was cancelled; cafctl key ls shows the names"}};
@@ -105,6 +106,7 @@ std::string typo_warning(const node_views& views, const std::string& instrument)
 std::string report_json(const cancel_all_report& report) {
   json_writer out;
   out.open_object().field("complete", report.is_complete()).field("matched", report.matched);
+  out.field("protective_left", report.protective);
   out.field("left", report.left).field("durable", report.is_durable).key("left_orders").open_array();
   for (const auto& each : report.named)
     out.open_object().field("connection", each.connection).field("id", each.name).close_object();

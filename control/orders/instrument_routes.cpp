@@ -62,6 +62,8 @@ std::string_view word_of(venues::instrument_state state) noexcept {
 void write_instrument(json_writer& out, std::string_view exchange, const venues::instrument_rules& each) {
   out.open_object().field("exchange", exchange).field("name", each.name).field("kind", each.kind);
   out.field("state", word_of(each.state)).field("currency", each.currency).field("tick", each.tick.to_string());
+  out.field("base_currency", each.base_currency).field("quote_currency", each.quote_currency);
+  out.field("settlement_currency", each.settlement_currency);
   out.key("tick_steps").open_array();
   for (const auto& step : each.steps)
     out.open_object().field("above", step.above.to_string()).field("tick", step.tick.to_string()).close_object();

@@ -57,6 +57,11 @@ void write_order(json_writer& out, const venues::order_report& order) {
   out.field("amount", order.amount.to_string()).field("filled", order.filled.to_string());
   out.field("average_price", order.average_price.to_string()).field("cancel_reason", order.cancel_reason);
   out.field("created_ms", order.created_ms).field("updated_ms", order.updated_ms);
+  if (const auto& trigger = order.trigger) {
+    out.field("trigger_price", trigger->price.to_string());
+    out.field("trigger", trigger->kind == venues::stop_kind::stop_loss ? "stop_loss" : "take_profit");
+    out.field("trigger_by", trigger->by == venues::price_source::mark ? "mark" : "last");
+  }
 }
 
 void write_attempt(json_writer& out, const attempt& one) {
@@ -163,7 +168,14 @@ void write_intent(json_writer& out, std::string_view connection, const intent& o
   else if (seen.average_price.is_zero())
     seen.average_price = orders::average_price_of(one).value_or(seen.average_price);
   out.field("connection", connection).field("id", one.id).field("number", one.number);
+  seen.trigger = one.asked.trigger; // also once it has fired
+  if (seen.trigger)
+    seen.trigger->price = one.trigger_price;
   write_order(out, seen);
+  if (seen.trigger)
+    out.field("protective", one.asked.is_protective).field("fired", one.has_fired);
+  if (!one.partner.empty())
+    out.field("pair_with", one.partner);
   out.field("remainder", (seen.amount - seen.filled).to_string()).field("tif", word_in(times_in_force, one.asked.tif));
   out.field("post_only", one.asked.post_only).field("reduce_only", one.asked.reduce_only);
   out.field("after_loss", word_in(losses, one.asked.after_loss)).field("wanted", one.is_wanted);

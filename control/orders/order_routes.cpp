@@ -99,7 +99,11 @@ void patch_orders(api_call& call) {
     asked.connection = found.value();
   }
   forward(call, &trading::order_service::edit, asked.connection,
-          session::edit_order{asked.name, asked.amount, asked.price, session::order_wait_max});
+          session::edit_order{.name = asked.name,
+                              .amount = asked.amount,
+                              .price = asked.price,
+                              .waits_at_most = session::order_wait_max,
+                              .trigger_price = asked.trigger_price});
 }
 
 void delete_orders(api_call& call) {

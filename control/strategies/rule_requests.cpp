@@ -53,6 +53,30 @@ std::optional<base::numeric> read_limit(body_fields& fields, std::string_view na
   return limit;
 }
 
+std::optional<base::numeric> read_slippage(body_fields& fields, std::string_view name) {
+  constexpr std::int64_t percent_max = 50;
+  if (!fields.may_have(name))
+    return std::nullopt;
+  const auto percent = fields.amount(name);
+  if (percent > base::numeric::whole(percent_max))
+    fields.forbid(name, fmt::format("is more than {} percent", percent_max));
+  return percent;
+}
+
+std::optional<risk::loss_limit> read_loss_limit(body_fields& fields) {
+  const auto amount = read_limit(fields, "max_loss");
+  if (amount && !amount->is_zero()) {
+    if (!fields.has("loss_currency"))
+      fields.forbid("max_loss", "needs loss_currency, such as USDT or BTC");
+    return risk::loss_limit{*amount, fields.text("loss_currency", text_kind::instrument),
+                            read_slippage(fields, "flatten_on_loss_percent")};
+  }
+  for (const auto* name : {"loss_currency", "flatten_on_loss_percent"})
+    if (fields.may_have(name))
+      fields.forbid(name, "needs an amount in max_loss");
+  return amount ? std::optional{risk::loss_limit{}} : std::nullopt;
+}
+
 /// Gives whether any limit is there.
 bool read_limit_fields(body_fields& fields, risk::command::set_limits& to) {
   if (fields.may_have("instrument"))
@@ -66,7 +90,8 @@ bool read_limit_fields(body_fields& fields, risk::command::set_limits& to) {
     if (to.rate == 0U)
       fields.forbid("max_rate", zero_limit);
   }
-  return to.limits.amount || to.limits.value || to.limits.collar || to.limits.position || to.rate;
+  to.loss = read_loss_limit(fields);
+  return to.loss || to.limits.amount || to.limits.value || to.limits.collar || to.limits.position || to.rate;
 }
 
 template<class Command>
@@ -95,6 +120,12 @@ reading<risk::command::create_key> read_new_key(std::string_view body) {
     fields.forbid("lease_ms", fmt::format("is less than {}; 0 turns the lease off", lease_min_ms));
   key.restore_within_ms = static_cast<std::int64_t>(
       fields.count("restore_within_ms", static_cast<std::uint64_t>(key.restore_within_ms), lease_max_ms));
+  key.may_set_leverage = fields.flag("may_set_leverage");
+  if (key.may_set_leverage && !key.may_trade)
+    fields.forbid("may_set_leverage", "is not for a read-only key");
+  key.flatten_slippage = read_slippage(fields, "flatten_on_lease_end_percent");
+  if (key.flatten_slippage && (key.lease_ms == 0 || !key.may_trade))
+    fields.forbid("flatten_on_lease_end_percent", "needs a key that trades with a lease");
   read_limit_fields(fields, wanted.limits);
   return checked_value(fields, std::move(wanted));
 }
@@ -106,8 +137,8 @@ reading<risk::command::set_limits> read_limits(std::string_view body) {
   const bool changes = read_limit_fields(fields, wanted) || wanted.clears;
   auto read = with_scope(fields, std::move(wanted), "key and pool");
   if (read && !changes)
-    return base::failure{
-        bad_request("no limit is given", "there are max_amount, max_value, collar_percent, max_position and max_rate")};
+    return base::failure{bad_request(
+        "no limit is given", "there are max_amount, max_value, collar_percent, max_position, max_rate and max_loss")};
   return read;
 }
 
@@ -119,6 +150,15 @@ reading<risk::command::halt> read_halt(std::string_view body) {
   if (fields.may_have("reason"))
     wanted.rule.reason = fields.text("reason", text_kind::path);
   wanted.rule.reason = shortened(wanted.rule.reason); // a long reason must not stand in the way of a halt
+  return with_scope(fields, std::move(wanted), "key, pool and all");
+}
+
+reading<risk::command::flatten> read_flatten(std::string_view body) {
+  body_fields fields{body};
+  risk::command::flatten wanted{read_scope(fields, true)};
+  wanted.slippage = read_slippage(fields, "slippage_percent").value_or(base::numeric::whole(1));
+  wanted.reason =
+      fields.may_have("reason") ? shortened(fields.text("reason", text_kind::path)) : "flattened by an operator";
   return with_scope(fields, std::move(wanted), "key, pool and all");
 }
 

@@ -17,6 +17,7 @@ inline constexpr std::int64_t lease_max_ms = 86'400'000;
 [[nodiscard]] reading<risk::command::set_limits> read_limits(std::string_view body);
 /// Without its time.
 [[nodiscard]] reading<risk::command::halt> read_halt(std::string_view body);
+[[nodiscard]] reading<risk::command::flatten> read_flatten(std::string_view body);
 [[nodiscard]] reading<risk::command::resume> read_resume(std::string_view body);
 
 struct position_request {

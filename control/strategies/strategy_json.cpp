@@ -4,6 +4,7 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/risk/risk_board.hpp"
+#include "control/accounts/account_json.hpp"
 #include "control/orders/order_holders.hpp"
 
 #include <map>
@@ -60,6 +61,7 @@ void write_halt(json_writer& out, const std::string& scope, const risk::halt_rul
 void write_scope(json_writer& out, const std::string& scope, const risk::rule_book& rules, const pool_usage& usage) {
   const auto found = rules.limits().find(scope);
   const auto limits = found == rules.limits().end() ? risk::scope_limits{} : found->second;
+  write_loss_limit(out, limits.loss, limits.is_loss_reached);
   out.field("max_rate", limits.rate == 0 ? std::nullopt : std::optional{limits.rate}).key("limits").open_array();
   for (const auto& [instrument, row] : limits.instruments) {
     out.open_object().field("instrument", instrument.empty() ? std::nullopt : std::optional{instrument});
@@ -102,6 +104,8 @@ void write_key(json_writer& out, const risk::strategy_key& key, const risk::rule
   out.field("name", key.name).field("may_trade", key.may_trade).field("revoked", key.is_revoked);
   write_names(out, "pools", key.pools);
   out.field("lease_ms", key.lease_ms).field("restore_within_ms", key.restore_within_ms);
+  out.field("may_set_leverage", key.may_set_leverage);
+  out.field("flatten_on_lease_end_percent", limit_text(key.flatten_slippage));
   out.field("label_is_id", key.label_is_id).field("created_ms", key.created_ms).key("sessions").open_array();
   for (const auto& [number, lease] : rules.leases())
     if (lease.key == key.name) {

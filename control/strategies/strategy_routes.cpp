@@ -1,6 +1,8 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/order_records.hpp"
+#include "actors/risk/account_board.hpp"
 #include "actors/risk/risk_board.hpp"
+#include "control/accounts/account_json.hpp"
 #include "control/api_call.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
 #include "control/orders/order_holders.hpp"
@@ -8,6 +10,7 @@
 #include "control/strategies/rule_requests.hpp"
 #include "control/strategies/strategy_json.hpp"
 #include "runtime/net/signing.hpp"
+#include "trading/position_guard.hpp"
 #include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
@@ -73,9 +76,30 @@ bool trades_at(const node_views& views, const std::vector<std::string>& pools, c
          });
 }
 
+/// No rate could lead to a currency that none of these exchanges has.
+std::optional<api_fault> why_no_currency(const node_views& views, const std::string& currency,
+                                         const std::vector<std::string>& pools) {
+  if (currency.empty() || !views.instruments)
+    return std::nullopt;
+  const auto has_it = [&currency](const venues::instrument_rules& each) {
+    return each.base_currency == currency || each.quote_currency == currency || each.settlement_currency == currency;
+  };
+  std::optional<api_fault> fault;
+  for (const auto& [exchange, book] : views.instruments()) {
+    const auto table = book->table();
+    if (table ? !table->complete() || std::ranges::any_of(table->all(), has_it) : trades_at(views, pools, exchange))
+      return std::nullopt;
+    fault = {404, "not_found", "no exchange of this node lists an instrument in " + currency + ", so it has no rate",
+             "name the currency in which your instruments settle; USD, USDT and USDC are three currencies"};
+  }
+  return fault;
+}
+
 /// A limit on a mistyped instrument, or on another exchange's name for it, would protect nothing.
 std::optional<api_fault> why_not_listed(const node_views& views, const risk::command::set_limits& limits,
                                         const std::vector<std::string>& pools) {
+  if (auto fault = limits.loss ? why_no_currency(views, limits.loss->currency, pools) : std::nullopt)
+    return fault;
   if (limits.instrument.empty() || limits.clears || !views.instruments)
     return std::nullopt;
   std::optional<api_fault> fault;
@@ -222,6 +246,8 @@ std::vector<std::string> limit_warnings(const risk::command::set_limits& wanted,
   if (wanted.rate && !wanted.instrument.empty())
     all.push_back(fmt::format("the rate limit is {} for all instruments together, not only for {}",
                               wanted.rate == 0U ? "lifted" : "set", wanted.instrument));
+  if (wanted.loss && !wanted.instrument.empty())
+    all.push_back("the loss limit is for all instruments together, not only for " + wanted.instrument);
   if (!why_idle_key.empty() && !wanted.clears)
     all.push_back(why_idle_key + ": it places no order that a limit could refuse");
   return all;
@@ -232,6 +258,18 @@ void write_warnings(json_writer& out, const std::vector<std::string>& warnings) 
   for (const auto& each : warnings)
     out.value(each);
   out.close_array();
+}
+
+std::string flatten_json(const risk::command::flatten& wanted, const trading::flatten_report& report) {
+  json_writer out;
+  out.open_object().field("scope", wanted.scope).field("flat", report.is_flat()).field("running", report.is_running);
+  out.field("slippage_percent", wanted.slippage.to_string()).key("left").open_array();
+  for (const auto& each : report.left) {
+    out.open_object().field("pool", each.pool).field("instrument", each.instrument);
+    out.field("size", each.size.to_string()).field("why", each.why).close_object();
+  }
+  write_warnings(out.close_array(), report.warnings);
+  return std::move(out.close_object()).take();
 }
 
 } // namespace
@@ -278,6 +316,9 @@ void post_limits(api_call& call) {
     return call.fail(*fault);
   if (!wanted)
     return;
+  if (wanted->loss && wanted->scope.starts_with(risk::pool_prefix)) // a cluster counts profit only in pools
+    if (const auto fault = why_no_pool(call.views, wanted->scope.substr(risk::pool_prefix.size()), true))
+      return call.fail(*fault);
   json_writer fields;
   write_warnings(fields.open_object(), limit_warnings(*wanted, why_idle(call.views, wanted->scope)));
   change_rules(call, std::move(*wanted), std::move(fields));
@@ -318,6 +359,44 @@ void post_position(api_call& call) {
   fields.field("was", what.was.to_string()).field("size", what.size.to_string());
   write_warnings(fields, position_warnings(call.views, what));
   change_rules(call, std::move(what), std::move(fields));
+}
+
+void get_accounts(api_call& call) {
+  const auto key = read_text(call.request, "key", text_kind::connection);
+  const auto pool = read_text(call.request, "pool", text_kind::connection);
+  const auto currency = read_text(call.request, "currency", text_kind::instrument);
+  for (const auto* each : {&key, &pool, &currency})
+    if (!*each)
+      return call.fail(each->fault());
+  risk::account_query query{key.value(), {}, currency.value()};
+  auto fault = call.views.risk ? not_read_yet(call.views, {}) : no_rules_here();
+  if (!fault && !query.key.empty())
+    fault = why_no_scope(call.views, risk::key_scope(query.key));
+  if (!fault && !pool.value().empty())
+    fault = why_no_pool(call.views, query.pools.emplace_back(pool.value()), true);
+  if (fault)
+    return call.fail(*fault);
+  json_writer out;
+  write_accounts(out.open_object(), call.views.risk->accounts().view(query));
+  call.answer(std::move(out.close_object()).take());
+}
+
+void post_flatten(api_call& call) {
+  auto wanted = scoped(call, read_flatten(call.request.body));
+  if (!wanted)
+    return;
+  const auto deadline = read_deadline(call.request);
+  if (!deadline || !call.actions.guard)
+    return call.fail(deadline ? no_rules_here() : deadline.fault());
+  wanted->at_ms = base::to_unix_ms(call.views.clock->now().wall);
+  call.actions.guard->flatten(
+      *wanted, deadline.value(), [reply = call.reply, asked = *wanted](const trading::flatten_result& result) {
+        if (result)
+          return reply->send({200, "application/json", flatten_json(asked, result.value())});
+        const auto& failed = result.fault();
+        reply->send(to_response(failed.is_answered() ? api_fault{409, "conflict", failed.text, {}}
+                                                     : to_fault(action_failure_of(failed))));
+      });
 }
 
 void get_from_gateway(api_call& call) {

@@ -28,6 +28,10 @@ def call_single(client, market):
         client.insist("GET", target)
     client.insist("POST", "positions", {"key": "maker", "instrument": "ETH-PERPETUAL", "size": "-3", "was": "0",
                                         "reason": "test", "by": "anna"})
+    client.change("POST", "limits", {"key": "maker", "max_loss": "1000", "loss_currency": "USD"})
+    wait_for("the account is read", lambda: client.change("GET", "accounts")["accounts"][0]["read_ms"])
+    client.change("POST", "flatten?timeout_ms=300", {"key": "maker"})
+    client.change("POST", "resume", {"key": "maker"})
     client.change("POST", "chaos/runs", RUN_REPORT)
     link = client.change("POST", "ui/links", {"read_only": True, "valid_ms": 600_000})
     client.change("POST", "ui/session", {"code": link["code"]})
@@ -41,6 +45,8 @@ def call_single(client, market):
 def call_proxied(client, bybit):
     """Only a ban of a whole address can be lifted, and Deribit has no such bans."""
     client.node.wait_until_live()
+    pool = client.node.get("connections")["connections"][0]["name"]
+    client.insist("POST", "leverage", {"pool": pool, "instrument": "BTCUSDT", "leverage": "3"})
     client.change("GET", "egress/{line-1}")
     client.change("POST", "egress/check", {"target": "line-1"})
     client.change("POST", "egress/rotate", {})

@@ -1,0 +1,4 @@
+cafnode_script_test(losses ${CAFNODE_CLIENT_PYTHON}
+  EXTENDED profit_agrees_on_the_other_markets a_flatten_says_what_is_left a_flatten_needs_market_data
+    a_restarted_node_flattens_a_key_that_had_a_lease a_cluster_flattens_once_and_needs_a_majority
+    a_flatten_outlives_its_node a_position_that_was_set_has_no_cost a_direct_pool_is_flattened_at_its_loss_limit)

@@ -14,12 +14,18 @@ REASON = Words(
     "no_answer", "off_tick", "bad_amount", "unknown_instrument", "instrument_closed", "would_cross",
     "price_out_of_range", "no_funds", "not_reducing", "not_permitted", "halted", "lease_ended", "stale_mark",
     "no_instrument_data", "limit_amount", "limit_value", "limit_collar", "limit_position", "limit_rate",
-    "exchange_refused", "other")
+    "trigger_passed", "fired", "exchange_refused", "other")
 
 USERS_ID = Field("id", TEXT, "the user's ID of the order, or `ID@KEY` for a strategy's order; empty if none was given")
 LABEL = Field("label", TEXT, "the node's name for the attempt at the exchange")
 ORDER_ID = Field("order_id", TEXT, "the exchange's ID of the attempt; empty until the exchange has named it")
-TERMS = (Field("instrument", TEXT), Field("side", SIDE), Field("type", ORDER_TYPE))
+TRIGGER = (
+    optional("trigger_price", DECIMAL, "the price at which a [stop](../guides/stops.md) fires; only stops have it"),
+    optional("trigger", Words("stop_loss", "take_profit"), "of a stop; `stop_loss` by default"),
+    optional("trigger_by", Words("mark", "last"), "the price that a stop watches; `mark` by default"))
+PROTECTIVE = optional("protective", BOOLEAN, "of a stop: it is reduce-only, and outlives leases, halts and cancel-all")
+PAIR_WITH = optional("pair_with", TEXT, "the ID of the other exit of a pair: if one is filled, the other is cancelled")
+TERMS = (Field("instrument", TEXT), Field("side", SIDE), Field("type", ORDER_TYPE), *TRIGGER)
 CANCEL_REASON = Field(
     "cancel_reason", TEXT,
     "why the attempt was cancelled, such as `user_request`, `cancel_on_disconnect` or a word of the exchange; "
@@ -92,6 +98,7 @@ ORDER = Object(
     Field("tif", TIME_IN_FORCE, "the time in force"),
     Field("post_only", BOOLEAN),
     Field("reduce_only", BOOLEAN),
+    PROTECTIVE, optional("fired", BOOLEAN, "of a stop: it has become an order"), PAIR_WITH,
     Field("after_loss", AFTER_LOSS, "what happens [after a loss](../concepts/orders.md#after-a-loss)"),
     Field("wanted", BOOLEAN, "false once the order is to be cancelled, even before the exchange has confirmed that"),
     Field("in_doubt", BOOLEAN, "the node is finding out what has become of the order"),
@@ -165,6 +172,8 @@ CANCEL_ALL_REPORT = Object(
     Field("complete", BOOLEAN, "nothing is left, all is durable, and there are no warnings"),
     Field("matched", INTEGER, "the orders that were open or due to be restored"),
     Field("left", INTEGER, "the orders that may still be open; their cancels stay in force"),
+    Field("protective_left", INTEGER,
+          "the matching protective stops that stay, in pools and on the connections of the node that was asked"),
     Field("durable", BOOLEAN, "every cancel is on disk or in the log. If false, repeat the request"),
     Field("left_orders", ListOf(Object(
         "order_left", "An order that may still be open.",
@@ -221,13 +230,14 @@ PLACE_REQUEST = Object(
              "label. It is unique across a node's own connections, or within a pool"),
     Field("instrument", TEXT),
     Field("side", SIDE),
-    optional("type", ORDER_TYPE, "`limit` by default"),
+    optional("type", ORDER_TYPE, "`limit` by default; `market` for a stop without a price"),
     Field("amount", DECIMAL, "above zero, in the instrument's unit"),
     optional("price", DECIMAL,
              "required for a limit order, and rejected for a market order; may be zero or negative for combos"),
     optional("tif", TIME_IN_FORCE, "the time in force, by default `good_til_cancelled`; a market order ignores it"),
     optional("post_only", BOOLEAN, "a market order rejects `true`"),
-    optional("reduce_only", BOOLEAN),
+    optional("reduce_only", BOOLEAN, "`protective` and `pair_with` imply it"),
+    *TRIGGER, PROTECTIVE, PAIR_WITH,
     optional("after_loss", AFTER_LOSS,
              "what happens [after a loss](../concepts/orders.md#after-a-loss); `restore` by default for resting "
              "orders"))
@@ -241,13 +251,15 @@ EDIT_REQUEST = Object(
     optional("label", Either(TEXT, INTEGER), "another name for the field `id`; do not give both"),
     WHICH_CONNECTION,
     optional("amount", DECIMAL, "the new total, including fills"),
-    optional("price", DECIMAL, "the new price"))
+    optional("price", DECIMAL, "the new price"),
+    optional("trigger_price", DECIMAL, "the new trigger of a stop that has not fired"))
 
 ONLY_POOL = optional("pool", TEXT, "only the orders of this pool")
 ONLY_CONNECTION = optional("connection", TEXT, "only the orders of this connection or pool")
 ONLY_INSTRUMENT = optional("instrument", TEXT, "only the orders in this instrument")
 ONLY_SIDE = optional("side", SIDE, "only the orders of this side")
 ONLY_KEY = optional("key", TEXT, "only the orders of this strategy key; 404 if there is no such key")
+WITH_PROTECTIVE = optional("protective", BOOLEAN, "protective stops too, which are otherwise left alone")
 
 OUTCOMES = {200: ORDER_OUTCOME, 202: ORDER_OUTCOME}
 AS_FOR_PLACING = "The statuses are those of [POST /orders](#post-orders)."
@@ -280,7 +292,8 @@ AREA = Area("Orders", (
                 "means that it was not, and [says why](control-api.md#why-a-request-was-refused). After 404, 409 or "
                 "503 nothing was sent. After 504 the outcome is unknown: repeat the request with the same `id`."),
     Route("PATCH /api/v1/orders", "trade", "patch_orders", "Edits an order.", OUTCOMES,
-          query=(TIMEOUT,), body=EDIT_REQUEST, notes=f"Give `price`, `amount` or both. {AS_FOR_PLACING}"),
+          query=(TIMEOUT,), body=EDIT_REQUEST,
+          notes=f"Give at least one of `price`, `amount` and `trigger_price`. {AS_FOR_PLACING}"),
     Route("DELETE /api/v1/orders", "stop", "delete_orders", "Cancels an order, or all orders that match.",
           {200: (ORDER_OUTCOME, CANCEL_ALL_REPORT), 202: (ORDER_OUTCOME, CANCEL_ALL_REPORT)},
           query=(optional("connection", TEXT,
@@ -288,7 +301,7 @@ AREA = Area("Orders", (
                           "only its orders are cancelled"),
                  optional("id", TEXT, ANY_NAME),
                  optional("all", BOOLEAN, "[cancels all](../concepts/orders.md#cancel-all) orders that match"),
-                 ONLY_POOL, ONLY_INSTRUMENT, ONLY_SIDE, ONLY_KEY, TIMEOUT),
+                 ONLY_POOL, ONLY_INSTRUMENT, ONLY_SIDE, ONLY_KEY, WITH_PROTECTIVE, TIMEOUT),
           notes="Give either `id` or `all`. `pool`, `instrument`, `side` and `key` are filters for `all`. An `id` that "
                 "names no order of the given `key` gets 400.\n\n"
                 f"With `id` the response is an `order_outcome`. {AS_FOR_PLACING} Cancelling a cancelled order also "
@@ -300,7 +313,7 @@ AREA = Area("Orders", (
     Route("GET /api/v1/cancels", "read", "get_cancels",
           "Waits for the matching orders that are being cancelled, without cancelling anything.",
           {200: CANCEL_ALL_REPORT, 202: CANCEL_ALL_REPORT},
-          query=(ONLY_POOL, ONLY_CONNECTION, ONLY_INSTRUMENT, ONLY_SIDE, ONLY_KEY, TIMEOUT),
+          query=(ONLY_POOL, ONLY_CONNECTION, ONLY_INSTRUMENT, ONLY_SIDE, ONLY_KEY, WITH_PROTECTIVE, TIMEOUT),
           notes="The request covers the whole cluster. The statuses are those of [DELETE /orders](#delete-orders) "
                 "with `all`."),
     Route("GET /api/v1/fills", "read", "get_fills", "Lists the fills.", {200: FILL_PAGE},

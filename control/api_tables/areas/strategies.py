@@ -57,11 +57,22 @@ USAGE = Object(
     Field("used_percent", OrNull(INTEGER), "`at_worst` as a share of `max_position`; null without a limit"),
     Field("certain", BOOLEAN, "false while the position is [uncertain](../guides/risk.md#after-a-liquidation)"))
 
+FLATTEN_ON_LOSS = "beyond the loss limit, positions are closed within so many percent of the mark price"
+FLATTEN_ON_LEASE_END = "when the key's last lease ends, positions are closed within so many percent of the mark price"
+
+LOSS_LIMIT = Object(
+    "loss_limit", "The [most that a key or pool may lose in a day](../guides/losses.md#a-loss-limit).",
+    Field("max_loss", DECIMAL),
+    Field("currency", TEXT),
+    Field("flatten_percent", OrNull(DECIMAL), f"{FLATTEN_ON_LOSS}; null if it only becomes reduce-only"),
+    Field("reached", BOOLEAN, "the limit has halted the key or pool"))
+
 LIMITED = Object(
     "limited", "A pool or a key, with its limits and their usage.",
     Field("name", TEXT),
     Field("max_rate", OrNull(INTEGER), "the most orders and edits per second; null if there is no limit"),
     Field("limits", ListOf(LIMITS)),
+    Field("loss_limit", OrNull(LOSS_LIMIT)),
     Field("usage", ListOf(USAGE)),
     Field("halt", OrNull(HALT), "the halt of exactly this key or pool; null if there is none"))
 
@@ -85,6 +96,8 @@ STRATEGY_KEY = Object(
     Field("lease_ms", INTEGER, f"{LEASE}; 0 if its orders need none"),
     Field("restore_within_ms", INTEGER, RESTORE_WITHIN),
     Field("label_is_id", BOOLEAN, LABEL_IS_ID),
+    Field("may_set_leverage", BOOLEAN),
+    Field("flatten_on_lease_end_percent", OrNull(DECIMAL), f"{FLATTEN_ON_LEASE_END}; null if they stay"),
     Field("created_ms", INTEGER, "Unix time of its creation"),
     Field("sessions", ListOf(STRATEGY_SESSION)),
     Field("open_orders", INTEGER, "the number of its open orders"),
@@ -166,7 +179,10 @@ NEW_LIMITS = (
     optional("instrument", TEXT, "the instrument that the limits are for; without it, they hold for each instrument"),
     *(optional(name, Either(DECIMAL, OFF), meaning) for name, meaning in LIMIT_MEANINGS.items()),
     optional("max_rate", Either(INTEGER, OFF),
-             "the most orders and edits per second, always over all instruments: 1 to 1,000,000"))
+             "the most orders and edits per second, always over all instruments: 1 to 1,000,000"),
+    optional("max_loss", Either(DECIMAL, OFF), "the largest loss of a day, always over all instruments"),
+    optional("loss_currency", TEXT, "the currency of `max_loss`, which needs it"),
+    optional("flatten_on_loss_percent", DECIMAL, f"{FLATTEN_ON_LOSS}; only with `max_loss`"))
 KEY_OR_POOL = (optional("key", TEXT, "the name of a key"),
                optional("pool", TEXT, "the name of a pool, or of a connection of the node's own"))
 HALT_SCOPE = (*KEY_OR_POOL, optional("all", BOOLEAN, "all trading"))
@@ -181,6 +197,8 @@ KEY_REQUEST = Object(
     optional("lease_ms", INTEGER, f"{LEASE}: 500 to 86,400,000, by default 30,000; with 0 its orders need none"),
     optional("restore_within_ms", INTEGER, f"{RESTORE_WITHIN}: at most 86,400,000, by default 30,000"),
     optional("label_is_id", BOOLEAN, LABEL_IS_ID),
+    optional("may_set_leverage", BOOLEAN, "the key may set the leverage of its pools' accounts"),
+    optional("flatten_on_lease_end_percent", DECIMAL, FLATTEN_ON_LEASE_END),
     *NEW_LIMITS)
 
 LIMITS_REQUEST = Object(

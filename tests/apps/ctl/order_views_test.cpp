@@ -127,7 +127,7 @@ SCENARIO("a value with a comma or a quote stands in quotes in a spreadsheet") {
   const auto line =
       order_csv_line(boost::json::parse(R"({"id":"a","note":"say \"no\", then go","average_price":"59999.4"})"));
   CHECK(line.starts_with("a,,"));
-  CHECK(line.ends_with(",\"say \"\"no\"\", then go\",59999.4\r\n"));
+  CHECK(line.ends_with(",\"say \"\"no\"\", then go\",59999.4,,,,,,\r\n"));
 }
 
 SCENARIO("no cell of the export is a formula, and a negative price stays a number") {
@@ -135,5 +135,5 @@ SCENARIO("no cell of the export is a formula, and a negative price stays a numbe
       R"({"id":"-A1","label":"@x","order_id":" +1","price":"-5.5","cancel_reason":"=1+1","note":"a;=1"})"));
   CHECK(line.starts_with("'-A1,'@x,' +1,"));
   CHECK(line.find(",-5.5,") != std::string::npos);
-  CHECK(line.ends_with(",'=1+1,\"a;=1\",\r\n"));
+  CHECK(line.ends_with(",'=1+1,\"a;=1\",,,,,,,\r\n"));
 }

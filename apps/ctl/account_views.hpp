@@ -1,0 +1,16 @@
+#pragma once
+
+#include "apps/ctl/views.hpp"
+
+namespace cafnode::ctl {
+
+/// Of `GET /accounts`.
+[[nodiscard]] std::string accounts_text(const value& accounts, const look& how);
+
+/// Of `POST /flatten`. `whose` is "key maker".
+[[nodiscard]] std::string flatten_text(const value& result, const std::string& whose, const look& how);
+
+/// "500 USDT, then flattened within 1%", of a key or pool that has a `loss_limit`; empty: it has none.
+[[nodiscard]] std::string loss_limit_text(const value& limited);
+
+} // namespace cafnode::ctl

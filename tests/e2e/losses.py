@@ -1,0 +1,281 @@
+#!/usr/bin/env python3
+"""Profit and loss against the simulator's own books, the loss limit, and flatten."""
+import asyncio
+import concurrent.futures
+import itertools
+import json
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+from conformance_rig import Rig, prepared, trading
+from conformance_venues import VENUES
+from gateway_rig import Socket
+from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
+from real_processes import check, expect, wait_for
+
+BYBIT = VENUES["bybit-linear"]
+INSIDE_SPREAD = "0.00001"  # a slippage within which nobody bids, until the market rises
+ROUNDING = Decimal("0.0000001")  # the simulator rounds each fill to eight places
+
+
+def move(rig: Rig, price: int) -> None:
+    prefix = "spot/" if rig.venue == VENUES["bybit-spot"] else ""
+    rig.market.tell("POST", "/market", action="price", instrument=prefix + rig.venue.instrument, price=str(price),
+                    liquidity=str(1000 * rig.venue.lot))
+
+
+def lots_held(rig: Rig) -> Decimal:
+    return Decimal(sum(Decimal(each["size"]) for each in rig.market.ask("/books")) / rig.venue.lot)
+
+
+def holding(rig: Rig, name: str = "orders", by: str = TOKYO) -> Any:
+    shown = json.loads(rig.call(by, "GET", "/api/v1/accounts")[1])
+    return next((row for each in shown.get("keys", []) + shown.get("pools", []) if each["name"] == name
+                 for row in each["positions"]), {})
+
+
+def buy_with_stop(rig: Rig, key: str, lots: int, flags: str = "--lease off") -> None:
+    """A strategy of that key buys, protects its position, leaves a bid, and goes silent."""
+    async def trade() -> None:
+        socket = await Socket.open(f"ws://127.0.0.1:{rig.gateways[rig.by]}/v1", key, rig.key(key, flags))
+        terms = {"instrument": rig.venue.instrument, "amount": str(lots * rig.venue.lot)}
+        await socket.call("order.place", id="entry", side="buy", price="60100", **terms)
+        await socket.call("order.place", id="stop", side="sell", trigger_price="40000", protective=True, **terms)
+        await socket.call("order.place", id="bid", side="buy", price="50000", **terms)
+        await socket.wire.close()
+    asyncio.run(trade())
+
+
+def stops_at(rig: Rig) -> int:
+    return sum("trigger_price" in each for each in rig.market.ask("/orders"))
+
+
+def expect_books_agree(rig: Rig, by: str = TOKYO) -> None:
+    def agrees() -> bool:
+        seen[:] = ours, theirs = holding(rig, by=by), rig.market.ask("/books")[0]
+        if not ours or ours["profit"]["net"] is None:
+            return False
+        names = ("size", "realized_profit", "open_profit", "fees", "base_fees", "funding", "mark_price")
+        size, realised, unrealised, fees, base_fees, funding, mark = (Decimal(theirs[each]) for each in names)
+        if not rig.venue.has_positions:  # a node values spot at the last trade, which is a few ticks away
+            apart = Decimal(ours["mark_price"]) - mark
+            expect(abs(apart) < 20, f"the last trade is {apart} from the mark price")
+            mark, unrealised = mark + apart, unrealised + apart * size
+        wanted = {"net": realised + unrealised - fees - base_fees * mark + funding, "funding": funding}
+        if not base_fees:  # which the simulator leaves in the position
+            wanted |= {"realised": realised, "open": unrealised, "fees": fees}
+        return (Decimal(ours["size"]) == size - base_fees and ours["currency"] == theirs["currency"]
+                and abs(Decimal(ours["entry_price"]) - Decimal(theirs["entry_price"])) < Decimal("0.01")
+                and all(abs(Decimal(ours["profit"][name]) - value) <= ROUNDING for name, value in wanted.items()))
+    seen: list[Any] = []
+    wait_for(("node and simulator agree", seen), agrees)
+
+
+def compare_profit(binaries: Path, row: str) -> None:
+    with trading(binaries, VENUES[row]) as (rig, market):
+        turn = [(59_300, -20)] if rig.venue.has_positions else []
+        for price, lots in [(60_000, 7), (61_700, 11), (62_100, -5), *turn]:
+            move(rig, price)
+            rig.place(f"at-{price}", price + (50 if lots > 0 else -50), abs(lots), side="buy" if lots > 0 else "sell")
+            rig.wait_for_order(f"at-{price}", "filled", abs(lots))
+        move(rig, 58_900)
+        if rig.venue.has_positions and row != "okx-futures":
+            market.fault("funding")
+            expect(Decimal(market.ask("/books")[0]["funding"]), "no funding was paid")
+        expect_books_agree(rig)
+        rig.kill()
+        rig.start_all()
+        expect_books_agree(rig)
+        said = rig.ctl("account show")
+        expect("?" not in said and "could not be read" not in said, f"{row}: {said}")
+        if rig.venue.has_positions:
+            rig.ctl("flatten --all")
+            expect(lots_held(rig) == 0, f"{row} is not flat")
+        else:
+            expect("no reduce-only orders" in rig.ctl("flatten --all", 1), "the spot position is not explained")
+            rig.expect_placed(3)
+
+
+def compare_profits(binaries: Path, *rows: str) -> None:
+    with concurrent.futures.ThreadPoolExecutor(3) as threads:
+        list(threads.map(lambda row: compare_profit(binaries, row), rows))
+
+
+def profit_agrees_for_linear_inverse_and_spot(binaries: Path, _: object) -> None:
+    compare_profits(binaries, "bybit-linear", "deribit", "bybit-spot")
+
+
+def profit_agrees_on_the_other_markets(binaries: Path, _: object) -> None:
+    compare_profits(binaries, "bybit-inverse", "okx-swap", "okx-futures", "okx-spot", "binance")
+
+
+def an_operator_has_stops_and_leverage(binaries: Path, _: object) -> None:
+    with trading(binaries, BYBIT) as (rig, market):
+        move(rig, 60_000)
+        market.tell("POST", "/market", action="balance", account="sim-key", currency="USDT", amount="200")
+        rig.place("entry", 60_100, 10)
+        rig.ctl("order place orders sell 0.004 BTCUSDT --protective --market", 2)
+        rig.ctl("order place orders sell 0.004 BTCUSDT --id sl --trigger-price 55000 --protective")
+        rig.ctl("order edit sl --trigger-price 56000")
+        wait_for("it is listed", lambda: "stop 56000" in rig.ctl("order ls"))
+        expect("has not fired; protective" in rig.ctl("order show sl"), "the stop is not shown")
+        expect(",56000,stop_loss,mark," in rig.ctl("order export --csv"), "the stop is not exported")
+        rig.ctl("account leverage BTCUSDT 7x --pool orders")
+        rig.ctl("account leverage BTCUSDT 7 --pool nowhere", 5)
+        book = market.ask("/books")[0]
+        shown = wait_for("the liquidation price", lambda: holding(rig)["liquidation_price"])
+        expect(Decimal(book["leverage"]) == 7 and abs(Decimal(shown) - Decimal(book["liquidation_price"])) < 1, book)
+        rig.ctl("halt --all")
+        expect("1 protective stop stays" in rig.ctl("order cancel --all"), "cancel-all does not tell of the stop")
+        expect(stops_at(rig) == 1 and holding(rig)["protected"] == "0.004", "the stop is gone")
+        rig.ctl("order cancel --all --protective")
+        expect(stops_at(rig) == 0 and holding(rig)["protected"] == "0", "the stop is left")
+
+
+def a_loss_limit_restricts_or_flattens(binaries: Path, _: object) -> None:
+    with trading(binaries, BYBIT) as (rig, market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "bold", 10, "--lease off --max-loss 15 --loss-currency usdt --flatten-on-loss 1")
+        buy_with_stop(rig, "other", 20)
+        expect("loss_currency" in rig.ask(TOKYO, *"limit set --pool orders --max-loss 70".split())[1], "no currency")
+        rig.ctl("limit set --pool orders --max-loss 70 --loss-currency USTD", 5)
+        rig.ctl("limit set --pool orders --max-loss 70 --loss-currency USDT")
+        move(rig, 58_000)
+        wait_for("the key is flat", lambda: rig.events("flatten_done"))
+        expect(lots_held(rig) == 20 and len(market.ask("/orders")) == 2, "not just the other key's are left")
+        move(rig, 57_000)
+        wait_for("the bid is cancelled", lambda: len(market.ask("/orders")) == 1)
+        reached = [each["subject"] for each in rig.events("loss_limit_reached")]
+        expect(reached == ["key:bold", "pool:orders"], f"these have reached their limits: {reached}")
+        rig.refused("halted", "more")
+        rig.place("less", 56_900, side="sell", reduce_only=True)
+        rig.ctl("resume --pool orders")
+        wait_for("the limit acts again", lambda: len(rig.events("loss_limit_reached")) == 3)
+
+
+def a_flatten_says_what_is_left(binaries: Path, _: object) -> None:
+    with trading(binaries, BYBIT) as (rig, market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10)
+        for slippage in ("0", "-1", "51", "much"):
+            expect(rig.request("POST", "/flatten", {"all": True, "slippage_percent": slippage})[0] == 400, slippage)
+        rig.ctl("flatten --key nobody", 5)
+        said = rig.ctl(f"flatten --key maker --slippage {INSIDE_SPREAD}%", 1)
+        expect("0.01 BTCUSDT in orders" in said and "60000 or better" in said, said)
+        expect(lots_held(rig) == 10 and stops_at(rig) == 1 and rig.events("flatten_failed"), "the rest has no stop")
+        rig.ctl("flatten --key maker")
+        expect(lots_held(rig) == 0 and not market.ask("/orders"), "something is left")
+
+
+def a_flatten_needs_market_data(binaries: Path, _: object) -> None:
+    with prepared(binaries, BYBIT) as (rig, _market):
+        rig.config["gateway"] = {"enabled": False}
+        super(Rig, rig).start()
+        rig.wait_until_ready()
+        rig.place("entry", None, 2)
+        rig.ctl("limit set --pool orders --max-loss 1000 --loss-currency USDT")
+        expect("no fresh mark price" in rig.ctl("flatten --all", 1), "the answer does not name the cause")
+        expect("not known: a mark price of BTCUSDT" in rig.ctl("account show"), "a profit was guessed")
+        wait_for("the blind limit is told", lambda: rig.events("loss_unknown"))
+        rig.expect_placed(1)
+
+
+def a_restarted_node_flattens_a_key_that_had_a_lease(binaries: Path, _: object) -> None:
+    with trading(binaries, BYBIT) as (rig, market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10, "--flatten-on-lease-end 1")
+        rig.kill()
+        expect(lots_held(rig) == 10, "it was flattened while it had its lease")
+        rig.start_all()
+        wait_for("it is flat, and may trade again", lambda: rig.events("resumed"))
+        expect(lots_held(rig) == 0 and not market.ask("/orders"), "something is left")
+
+
+def a_cluster_flattens_once_and_needs_a_majority(binaries: Path, _: object) -> None:
+    with trading(binaries, BYBIT, is_cluster=True) as (rig, market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10)
+        buy_with_stop(rig, "other", 50)
+        market.fault("funding")
+        move(rig, 59_000)
+        with concurrent.futures.ThreadPoolExecutor(6) as threads:
+            list(threads.map(lambda name: expect_books_agree(rig, name), ALL))
+            market.fault("delay", params={"ms": 100})
+            list(threads.map(lambda name: rig.ctl("flatten --key maker", by=name), ALL * 2))
+        market.heal()
+        expect(lots_held(rig) == 50 and stops_at(rig) == 1, f"the other key has {lots_held(rig)} lots")
+        for name in ALL:
+            expect_books_agree(rig, name)
+        rig.kill(SINGAPORE)
+        rig.kill(FRANKFURT)
+        wait_for("its lease is over", lambda: rig.request("GET", "/pools/orders")[1].get("state") != "healthy")
+        code, said = rig.ask(TOKYO, "flatten", "--all")
+        expect(code != 0 and "has halted" in said and "no position" in said, said)
+        expect(lots_held(rig) == 50 and stops_at(rig) == 1, "it has traded or cancelled the stop without a majority")
+        rig.start(SINGAPORE)
+        rig.start(FRANKFURT)
+        rig.wait_until_ready()
+        rig.ctl("flatten --all", by=FRANKFURT)
+        expect(lots_held(rig) == 0 and not market.ask("/orders"), "something is left")
+        expect(holding(rig, "maker", FRANKFURT) == holding(rig, "maker"), "a restart has changed the profit")
+
+
+def a_flatten_outlives_its_node(binaries: Path, _: object) -> None:
+    with trading(binaries, BYBIT, is_cluster=True) as (rig, market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "other", 50)
+        buy_with_stop(rig, "maker", 10, f"--lease 3s --flatten-on-lease-end {INSIDE_SPREAD}")
+        wait_for("it tries to close", lambda: any(each["side"] == "sell" for each in market.log("order_placed")))
+        rig.kill()
+        rig.by = SINGAPORE
+        expect(lots_held(rig) == 60, "it was closed before its node died")
+        prices = itertools.count(60_000)
+
+        def is_done_as_market_rises() -> bool:
+            move(rig, next(prices))
+            return bool(rig.events("flatten_done", rig.by))
+        wait_for("another node has closed it", is_done_as_market_rises)
+        expect(lots_held(rig) == 50 and len(market.ask("/orders")) == 2, "not just the other key's are left")
+        expect_books_agree(rig, FRANKFURT)
+
+
+def a_position_that_was_set_has_no_cost(binaries: Path, _: object) -> None:
+    with trading(binaries, BYBIT) as (rig, _market):
+        move(rig, 60_000)
+        rig.ctl("position set BTCUSDT 0.01 --pool orders --reason inherited")
+        expect("not known: the cost of BTCUSDT" in rig.ctl("account show"), "a cost was guessed")
+        rig.place("more", 60_100)
+        rig.wait_for_order("more", "filled", 1)
+        move(rig, 59_000)
+        wait_for("the day has the loss", lambda: Decimal(holding(rig)["profit"]["day"]) < -11)
+        before = holding(rig)
+        rig.kill()
+        rig.start_all()
+        wait_for("a restart keeps it", lambda: holding(rig)["profit"] == before["profit"])
+        said = rig.ctl("flatten --all", 1)
+        expect(lots_held(rig) == 0 and "0.01 BTCUSDT in orders" in said, f"more than the account held: {said}")
+
+
+def a_direct_pool_is_flattened_at_its_loss_limit(binaries: Path, _: object) -> None:
+    with prepared(binaries, VENUES["deribit"], is_cluster=True) as (rig, market):
+        rig.exchange["connections"][0]["pool"]["durability"] = "direct"
+        rig.start_all()
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 100)
+        buy_with_stop(rig, "other", 50)
+        rig.ctl("limit set --pool orders --max-loss 50 --loss-currency USD --flatten-on-loss 1")
+        move(rig, 57_000)
+        wait_for("the pool is flat", lambda: rig.events("flatten_done"))
+        expect(lots_held(rig) == 0 and not market.ask("/orders"), "something is left")
+        expect(holding(rig, "maker")["size"] == holding(rig, "other")["size"] == "0", "a key still counts a position")
+        expect(len(rig.events("loss_limit_reached")) == 1, "each node has acted by itself")
+
+
+if __name__ == "__main__":
+    check("losses", [profit_agrees_for_linear_inverse_and_spot, an_operator_has_stops_and_leverage,
+                     a_loss_limit_restricts_or_flattens, profit_agrees_on_the_other_markets,
+                     a_flatten_says_what_is_left, a_flatten_needs_market_data,
+                     a_restarted_node_flattens_a_key_that_had_a_lease, a_cluster_flattens_once_and_needs_a_majority,
+                     a_flatten_outlives_its_node, a_position_that_was_set_has_no_cost,
+                     a_direct_pool_is_flattened_at_its_loss_limit], at_once=2)
