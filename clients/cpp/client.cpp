@@ -96,16 +96,22 @@ task<outcome<order>> client::place(new_order wanted) {
   return keeping(parts_, parts_->orders.place(std::move(wanted)));
 }
 
-task<outcome<order>> client::edit(std::string id, std::optional<number> price, std::optional<number> amount) {
-  return keeping(parts_, parts_->orders.edit(std::move(id), price, amount));
+task<outcome<exit_pair>> client::place_exits(new_exits wanted) {
+  return keeping(parts_, parts_->orders.place_exits(std::move(wanted)));
+}
+
+task<outcome<order>> client::edit(std::string id, std::optional<number> price, std::optional<number> amount,
+                                  std::optional<number> trigger_price) {
+  return keeping(parts_, parts_->orders.edit(std::move(id), price, amount, trigger_price));
 }
 
 task<outcome<std::optional<order>>> client::cancel(std::string id) {
   return keeping(parts_, parts_->orders.cancel(std::move(id)));
 }
 
-task<outcome<std::uint64_t>> client::cancel_all(std::string instrument, std::optional<order_side> side) {
-  return keeping(parts_, parts_->orders.cancel_all(std::move(instrument), side));
+task<outcome<std::uint64_t>> client::cancel_all(std::string instrument, std::optional<order_side> side,
+                                                protective_stops stops) {
+  return keeping(parts_, parts_->orders.cancel_all(std::move(instrument), side, stops));
 }
 
 task<outcome<done>> client::subscribe(subscription wanted) {
@@ -114,7 +120,7 @@ task<outcome<done>> client::subscribe(subscription wanted) {
   const auto result = co_await call("market.subscribe", params);
   co_return read_result(result, [&](const json::value& said) {
     const topic which{wanted.channel, read_field<std::string>(said, "exchange"),
-                      read_field<std::string>(said, "instrument")};
+                      read_field<std::string>(said, "instrument"), read_field<std::string>(said, "period")};
     own->link->subscribed().markets[which] = params;
     return done{};
   });
@@ -126,12 +132,15 @@ task<outcome<done>> client::unsubscribe(subscription which) {
   std::vector<topic> topics;
   for (const auto& [each, params] : markets)
     if (each.channel == which.channel && (which.exchange.empty() || each.exchange == which.exchange) &&
-        base::equal_ignoring_case(each.instrument, which.instrument))
+        base::equal_ignoring_case(each.instrument, which.instrument) &&
+        (which.period.empty() || each.period == which.period))
       topics.push_back(each);
   for (const auto& each : topics) {
     markets.erase(each);
-    auto params =
-        params_of({{"channel", name_of(each.channel)}, {"exchange", each.exchange}, {"instrument", each.instrument}});
+    auto params = params_of({{"channel", name_of(each.channel)},
+                             {"exchange", each.exchange},
+                             {"instrument", each.instrument},
+                             {"period", each.period}});
     const auto result = co_await call("market.unsubscribe", std::move(params));
     if (!result || own->link->failure()) // the client may be gone
       co_return base::failure{result ? *own->link->failure() : result.fault()};
@@ -206,7 +215,10 @@ task<outcome<by_name<number>>> client::account_positions(std::string pool) {
 task<outcome<json::value>> client::call(std::string method, json::object params) {
   const auto own = parts_;
   repeated_call what{std::move(method), std::move(params), own->link->options().timeout};
-  co_return co_await own->link->call(what);
+  auto result = co_await own->link->call(what);
+  if (result && what.method == "account.subscribe")
+    own->link->subscribed().account = what.params;
+  co_return result;
 }
 
 const std::string& client::node() const noexcept {
@@ -248,6 +260,42 @@ const by_name<pool_state>& client::pool_states() const noexcept {
 
 const by_name<budget>& client::budgets() const noexcept {
   return parts_->state().budgets;
+}
+
+task<outcome<account_summary>> get_account(client& node, std::string currency) {
+  auto params = params_of({{"currency", currency}});
+  const auto result = co_await node.call("account.summary", std::move(params));
+  co_return read_result(result, read_as<account_summary>);
+}
+
+task<outcome<done>> subscribe_account(client& node, std::string currency) {
+  auto params = params_of({{"currency", currency}});
+  const auto result = co_await node.call("account.subscribe", std::move(params));
+  co_return read_result(result, [](const json::value&) { return done{}; });
+}
+
+task<outcome<done>> set_leverage(client& node, std::string instrument, number leverage, std::string pool) {
+  auto params = params_of({{"instrument", instrument}, {"pool", pool}});
+  add_param(params, "leverage", leverage);
+  const auto result = co_await node.call("account.set_leverage", std::move(params));
+  co_return read_result(result, [](const json::value&) { return done{}; });
+}
+
+task<outcome<market_stats>> get_stats(client& node, std::string instrument, std::string exchange) {
+  auto params = params_of({{"instrument", instrument}, {"exchange", exchange}});
+  const auto result = co_await node.call("market.stats", std::move(params));
+  co_return read_result(result, read_as<market_stats>);
+}
+
+task<outcome<std::vector<candle>>> get_candles(client& node, candle_request wanted) {
+  auto params =
+      params_of({{"instrument", wanted.instrument}, {"period", wanted.period}, {"exchange", wanted.exchange}});
+  if (wanted.count)
+    params["count"] = *wanted.count;
+  if (wanted.until_ms)
+    params["until_ms"] = *wanted.until_ms;
+  const auto result = co_await node.call("market.candles", std::move(params));
+  co_return read_result(result, field_reader<std::vector<candle>>("candles"));
 }
 
 } // namespace cafnode::strategy

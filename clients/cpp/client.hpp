@@ -24,7 +24,8 @@ public:
 
   /// Checks the options, and logs in at the first node that answers.
   [[nodiscard]] task<outcome<done>> connect();
-  /// Logs out, which cancels the strategy's orders. It does not wait until they are gone; `cancel_all` does.
+  /// Logs out, which cancels the strategy's orders but for protective stops. It does not wait until they are gone;
+  /// `cancel_all` does.
   [[nodiscard]] task<void> close();
 
   /// Own orders and fills, each once and in order, and the newest market data. An error is final.
@@ -38,15 +39,18 @@ public:
   [[nodiscard]] task<outcome<done>> renew();
 
   [[nodiscard]] task<outcome<order>> place(new_order wanted);
+  /// The stop-loss is placed first, and stays if the take-profit fails.
+  [[nodiscard]] task<outcome<exit_pair>> place_exits(new_exits wanted);
   /// `amount` includes what is filled.
   [[nodiscard]] task<outcome<order>> edit(std::string id, std::optional<number> price,
-                                          std::optional<number> amount = {});
+                                          std::optional<number> amount = {}, std::optional<number> trigger_price = {});
   /// For good. If the order says `cancelling`, the node keeps trying. None: it was taken back before it
   /// was recorded. An ID without an order is refused as `not_found`.
   [[nodiscard]] task<outcome<std::optional<order>>> cancel(std::string id);
   /// The key's orders, of all its sessions. Gives how many there were. The error is `unknown` if one may still live.
   [[nodiscard]] task<outcome<std::uint64_t>> cancel_all(std::string instrument = {},
-                                                        std::optional<order_side> side = {});
+                                                        std::optional<order_side> side = {},
+                                                        protective_stops stops = protective_stops::keep);
 
   [[nodiscard]] task<outcome<done>> subscribe(subscription wanted);
   [[nodiscard]] task<outcome<done>> unsubscribe(subscription which);
@@ -87,5 +91,20 @@ private:
 
   std::shared_ptr<parts> parts_; // shared with the calls that are open
 };
+
+// Typed forms of `client::call`.
+
+/// The key's positions with their profit, and the margin of its pools' accounts. Sums are in `currency`; empty: in the
+/// quote currency of the positions.
+[[nodiscard]] task<outcome<account_summary>> get_account(client& node, std::string currency = {});
+/// From now on the events have the newest `account_summary`.
+[[nodiscard]] task<outcome<done>> subscribe_account(client& node, std::string currency = {});
+/// For the pool's whole account. The key needs the right to it.
+[[nodiscard]] task<outcome<done>> set_leverage(client& node, std::string instrument, number leverage,
+                                               std::string pool = {});
+/// Funding and open interest; of an option, its volatility and greeks.
+[[nodiscard]] task<outcome<market_stats>> get_stats(client& node, std::string instrument, std::string exchange = {});
+/// The oldest first. The last may still change.
+[[nodiscard]] task<outcome<std::vector<candle>>> get_candles(client& node, candle_request wanted);
 
 } // namespace cafnode::strategy

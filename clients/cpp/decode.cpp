@@ -79,7 +79,7 @@ void read(const json::value& from, order_status& into) {
 }
 
 void read(const json::value& from, market_channel& into) {
-  into = word_in(from, market_channel::trades);
+  into = word_in(from, market_channel::candles);
 }
 
 } // namespace cafnode::strategy

@@ -57,6 +57,12 @@ void inbox::notify(std::string_view method, const json::value& params) {
   } else if (method == "budget") {
     const auto news = read_as<budget>(params);
     market_.put(state_.budgets[news.pool] = news);
+  } else if (method == "stats") {
+    market_.put(read_as<market_stats>(params));
+  } else if (method == "candles") {
+    market_.put(read_as<candle_list>(params));
+  } else if (method == "account") {
+    market_.put(read_as<account_summary>(params));
   }
   publish();
 }

@@ -1,5 +1,7 @@
 #include "clients/cpp/market_buffer.hpp"
 
+#include <algorithm>
+
 namespace cafnode::strategy {
 
 namespace {
@@ -48,7 +50,7 @@ void market_buffer::put(trade_list news) {
 }
 
 void market_buffer::put(stale news) {
-  const topic which{news.channel, news.exchange, news.instrument};
+  const topic which{news.channel, news.exchange, news.instrument, news.period};
   if (news.reason == "unknown_instrument")
     unknown_.insert(which);
   unread_[which] = std::move(news);
@@ -57,6 +59,28 @@ void market_buffer::put(stale news) {
 void market_buffer::put(budget news) {
   auto& slot = unread_[news.pool];
   slot = std::move(news);
+}
+
+void market_buffer::put(market_stats news) {
+  auto& slot = fresh_slot({market_channel::stats, news.exchange, news.instrument});
+  slot = std::move(news);
+}
+
+void market_buffer::put(candle_list news) {
+  auto& slot = fresh_slot({market_channel::candles, news.exchange, news.instrument, news.period});
+  auto& all = news.candles;
+  if (const auto* unread = std::get_if<candle_list>(&slot))
+    all.insert(all.end(), unread->candles.begin(), unread->candles.end());
+  std::ranges::stable_sort(all, {}, &candle::start_ms); // the newer state of a candle comes first, and stays
+  const auto is_same = [](const candle& one, const candle& other) { return one.start_ms == other.start_ms; };
+  all.erase(std::unique(all.begin(), all.end(), is_same), all.end());
+  if (all.size() > candles_max)
+    all.erase(all.begin(), all.end() - candles_max);
+  slot = std::move(news);
+}
+
+void market_buffer::put(account_summary news) {
+  unread_[std::monostate{}] = std::move(news);
 }
 
 void market_buffer::put(const book& change, bool is_snapshot) {

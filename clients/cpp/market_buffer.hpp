@@ -13,22 +13,27 @@ struct topic {
   market_channel channel = market_channel::ticker;
   std::string exchange;
   std::string instrument;
+  std::string period{}; // of candles
 
   friend bool operator<(const topic& one, const topic& other) noexcept {
-    return std::tie(one.channel, one.exchange, one.instrument) <
-           std::tie(other.channel, other.exchange, other.instrument);
+    return std::tie(one.channel, one.exchange, one.instrument, one.period) <
+           std::tie(other.channel, other.exchange, other.instrument, other.period);
   }
 };
 
-/// The newest unread state of each channel and each budget, so that nothing is acted on late. Pure.
+/// The newest unread state of each channel, each budget and the account, so that nothing is acted on late. Pure.
 class market_buffer {
 public:
   static constexpr std::size_t trades_max = 1'000; // unread, of one instrument
+  static constexpr std::size_t candles_max = 300;  // likewise
 
   void put(ticker news);
   void put(trade_list news);
   void put(stale news);
   void put(budget news);
+  void put(market_stats news);
+  void put(candle_list news);
+  void put(account_summary news);
   /// An amount of 0 removes a level.
   void put(const book& change, bool is_snapshot);
   void forget(const topic& which);
@@ -49,8 +54,9 @@ private:
 
   event& fresh_slot(topic which);
 
-  /// By topic, or by the pool of a budget: bounded by the subscriptions. A book gets its levels when it is taken.
-  recent_map<std::variant<topic, std::string>, event> unread_{std::numeric_limits<std::size_t>::max()};
+  /// By topic, by the pool of a budget, or the account: bounded by the subscriptions. A book gets its levels when it is
+  /// taken.
+  recent_map<std::variant<topic, std::string, std::monostate>, event> unread_{std::numeric_limits<std::size_t>::max()};
   std::map<topic, levels> books_;
   std::set<topic> unknown_;
 };

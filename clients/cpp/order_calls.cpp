@@ -25,9 +25,20 @@ json::object order_calls::params_about(const std::string& id) const {
   return params;
 }
 
-void order_calls::supersede(std::string_view method, const json::object& filter) {
+/// Also if it has no response yet.
+bool order_calls::is_protective(const json::value& id) const {
+  const auto& open = session_.events().state().orders.open();
+  if (const auto known = open.find(std::string_view{id.as_string()}); known != open.end())
+    return known->second.protective;
+  return std::ranges::any_of(changes_, [&id](const repeated_call* each) {
+    return each->params.contains("protective") && each->params.at("id") == id;
+  });
+}
+
+void order_calls::supersede(std::string_view method, const json::object& filter, protective_stops stops) {
   for (auto* each : changes_)
     each->is_superseded |= (method.empty() || each->method == method) &&
+                           (stops == protective_stops::cancel || !is_protective(each->params.at("id"))) &&
                            std::ranges::all_of(filter, [each](const json::key_value_pair& wanted) {
                              const auto* own = each->params.if_contains(wanted.key());
                              return own != nullptr && *own == wanted.value();
@@ -47,10 +58,38 @@ task<outcome<order>> order_calls::place(new_order wanted) {
   co_return co_await change(what, wanted.id, is_vouched && !is_repeated);
 }
 
-task<outcome<order>> order_calls::edit(std::string id, std::optional<number> price, std::optional<number> amount) {
+task<outcome<exit_pair>> order_calls::place_exits(new_exits wanted) {
+  if (wanted.side == order_side::sell ? wanted.stop_loss >= wanted.take_profit : wanted.stop_loss <= wanted.take_profit)
+    co_return base::failure{error{error_kind::refused, "bad_request",
+                                  "exits that sell have the stop-loss below the take-profit, and exits that buy have "
+                                  "it above: nothing was sent"}};
+  const auto name = wanted.id.empty() ? random_name(8) : wanted.id;
+  auto next = new_order::stop(wanted.instrument, wanted.side, wanted.amount, wanted.stop_loss);
+  next.id = name + "-sl";
+  next.is_new = wanted.id.empty();
+  next.protective = true;
+  next.trigger_by = wanted.trigger_by;
+  next.label = wanted.label;
+  next.pool = wanted.pool;
+  const auto stop = co_await place(next);
+  if (!stop)
+    co_return base::failure{stop.fault()};
+  next.pair_with = std::exchange(next.id, name + "-tp");
+  next.pool = stop.value().pool;
+  next.trigger = trigger_kind::take_profit;
+  next.trigger_price = wanted.take_profit;
+  const auto take = co_await place(next);
+  if (!take)
+    co_return base::failure{take.fault()};
+  co_return exit_pair{stop.value(), take.value()};
+}
+
+task<outcome<order>> order_calls::edit(std::string id, std::optional<number> price, std::optional<number> amount,
+                                       std::optional<number> trigger_price) {
   auto what = call_of("order.edit", params_about(id));
   add_param(what.params, "price", price);
   add_param(what.params, "amount", amount);
+  add_param(what.params, "trigger_price", trigger_price);
   for (const auto* each : changes_) // it is not repeated, so this one carries its change
     if (each->method == what.method && !each->is_superseded && each->params.at("id") == what.params.at("id"))
       for (const auto& param : each->params)
@@ -97,9 +136,12 @@ task<outcome<std::optional<order>>> order_calls::cancel(std::string id) {
   co_return response;
 }
 
-task<outcome<std::uint64_t>> order_calls::cancel_all(std::string instrument, std::optional<order_side> side) {
+task<outcome<std::uint64_t>> order_calls::cancel_all(std::string instrument, std::optional<order_side> side,
+                                                     protective_stops stops) {
   auto filter = params_of({{"instrument", instrument}, {"side", side ? name_of(*side) : ""}});
-  supersede("", filter);
+  supersede("", filter, stops);
+  if (stops == protective_stops::cancel)
+    filter["protective"] = true;
   auto what = call_of("order.cancel_all", std::move(filter));
   const auto result = co_await session_.call(what);
   const auto report = read_result(result, [](const json::value& said) {

@@ -13,9 +13,12 @@ public:
   order_calls(session& at, lease_renewer& renewer);
 
   [[nodiscard]] task<outcome<order>> place(new_order wanted);
-  [[nodiscard]] task<outcome<order>> edit(std::string id, std::optional<number> price, std::optional<number> amount);
+  [[nodiscard]] task<outcome<exit_pair>> place_exits(new_exits wanted);
+  [[nodiscard]] task<outcome<order>> edit(std::string id, std::optional<number> price, std::optional<number> amount,
+                                          std::optional<number> trigger_price);
   [[nodiscard]] task<outcome<std::optional<order>>> cancel(std::string id);
-  [[nodiscard]] task<outcome<std::uint64_t>> cancel_all(std::string instrument, std::optional<order_side> side);
+  [[nodiscard]] task<outcome<std::uint64_t>> cancel_all(std::string instrument, std::optional<order_side> side,
+                                                        protective_stops stops);
 
 private:
   [[nodiscard]] repeated_call call_of(std::string method, json::object params) const;
@@ -24,7 +27,9 @@ private:
   [[nodiscard]] task<void> show(const json::value& result, const order& response, const std::string& id);
   [[nodiscard]] json::object params_about(const std::string& id) const;
   /// `method` is empty for any.
-  void supersede(std::string_view method, const json::object& filter);
+  void supersede(std::string_view method, const json::object& filter,
+                 protective_stops stops = protective_stops::cancel);
+  [[nodiscard]] bool is_protective(const json::value& id) const;
 
   session& session_;
   lease_renewer& renewer_;

@@ -17,6 +17,7 @@ void complete(order& news, const order& old) {
     if (news.amount.is_zero()) // only its fills were found
       std::tie(news.amount, news.price) = std::tie(old.amount, old.price);
   }
+  news.fired |= old.fired;
   if (news.label.empty())
     news.label = old.label;
   if (news.filled < old.filled)
@@ -27,7 +28,8 @@ void complete(order& news, const order& old) {
 
 bool differs(const order& one, const order& other) noexcept {
   const auto substance = [](const order& of) {
-    return std::tie(of.id, of.status, of.amount, of.price, of.filled, of.in_doubt, of.cancelling);
+    return std::tie(of.id, of.status, of.amount, of.price, of.filled, of.in_doubt, of.cancelling, of.trigger_price,
+                    of.fired);
   };
   return substance(one) != substance(other);
 }
@@ -49,6 +51,7 @@ order_merger::known_order order_merger::merged(const known_order& before, known_
   if (!old.is_open()) {
     known_order ended{old};
     ended.state.filled = state.filled;
+    ended.state.fired = state.fired;
     if (!state.average_price.value_or(number{}).is_zero())
       ended.state.average_price = state.average_price;
     return ended;
@@ -67,6 +70,7 @@ order_merger::known_order order_merger::merged(const known_order& before, known_
   // A new owner shows what the log has until it has asked the exchange, and does not ask before it cancels.
   if (before.is_ahead && (state.in_doubt || is_found || is_logged_cancel)) {
     std::tie(state.amount, state.price, state.updated_ms) = std::tie(old.amount, old.price, old.updated_ms);
+    state.trigger_price = old.trigger_price;
     news.is_ahead = true;
     news.terms_epoch = before.terms_epoch != 0 ? before.terms_epoch : before.version.value_or(order_version{}).epoch;
   }

@@ -6,6 +6,7 @@ bool order_progress::has_reached(const order& response) const noexcept {
   if (!latest || filled < response.filled)
     return false;
   return !latest->is_open() || (latest->price == response.price && latest->amount == response.amount &&
+                                (latest->fired || latest->trigger_price == response.trigger_price) &&
                                 (response.status == order_status::pending || response.status == latest->status) &&
                                 (latest->cancelling || !response.cancelling));
 }

@@ -37,12 +37,21 @@ json::object params_of(const new_order& order) {
     params["post_only"] = true;
   if (order.reduce_only)
     params["reduce_only"] = true;
+  add_param(params, "trigger_price", order.trigger_price);
+  add_param(params, "pair_with", order.pair_with);
+  if (order.trigger == trigger_kind::take_profit)
+    params["trigger"] = "take_profit";
+  if (order.trigger_by == trigger_source::last)
+    params["trigger_by"] = "last";
+  if (order.protective)
+    params["protective"] = true;
   return params;
 }
 
 json::object params_of(const subscription& wanted) {
   auto params = params_of(
       {{"channel", name_of(wanted.channel)}, {"instrument", wanted.instrument}, {"exchange", wanted.exchange}});
+  add_param(params, "period", wanted.period);
   if (wanted.depth)
     params["depth"] = *wanted.depth;
   if (wanted.interval_ms)

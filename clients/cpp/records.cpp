@@ -14,7 +14,7 @@ std::string_view name_of(order_status status) noexcept {
 }
 
 std::string_view name_of(market_channel channel) noexcept {
-  constexpr std::array<std::string_view, 3> names{"ticker", "book", "trades"};
+  constexpr std::array<std::string_view, 5> names{"ticker", "book", "trades", "stats", "candles"};
   return names[static_cast<std::size_t>(channel)];
 }
 

@@ -108,8 +108,9 @@ task<void> session::stop() {
     is_confirmed = co_await log_out(*last);
   co_await changed_.within(login_wait, [this] { return logouts_ == 0; });
   is_confirmed = is_confirmed && login_.ready;
-  if ((is_confirmed && logouts_ == 0 && !has_lost_holder_) || was_rejected || inbox_.state().orders.open().empty() ||
-      login_.lease_ms == 0)
+  const bool has_leased =
+      std::ranges::any_of(inbox_.state().orders.open(), [](const auto& each) { return !each.second.protective; });
+  if ((is_confirmed && logouts_ == 0 && !has_lost_holder_) || was_rejected || !has_leased || login_.lease_ms == 0)
     co_return;
   const bool are_cancelled = co_await cancel_own_orders(!is_confirmed);
   if (!are_cancelled)
@@ -127,7 +128,7 @@ task<void> session::log_out_beside(std::shared_ptr<session> self, std::size_t in
 task<bool> session::cancel_own_orders(bool is_node_lost) {
   std::vector<order> own;
   for (const auto& [id, each] : inbox_.state().orders.open())
-    if (placed_.find(id) != nullptr)
+    if (!each.protective && placed_.find(id) != nullptr)
       own.push_back(each);
   bool is_done = false;
   for (std::size_t turn = 0; turn < nodes_.size() && !own.empty() && !is_done; ++turn) {
@@ -321,6 +322,12 @@ task<outcome<done>> session::subscribe(connection& at, const welcome& as) {
     if (!told && told.fault().kind != error_kind::refused) // a node of an older version refuses it
       co_return base::failure{told.fault()};
   }
+  if (as.ready && subscribed_.account) {
+    connection::request account{at, "account.subscribe", *subscribed_.account};
+    const auto told = co_await account.response(limit);
+    if (!told && told.fault().kind != error_kind::refused)
+      co_return base::failure{told.fault()};
+  }
   if (as.lease)
     inbox_.note_lease(as.lease);
   // Channels that do not exist must not take the places of those that do.
@@ -336,14 +343,16 @@ task<outcome<done>> session::subscribe(connection& at, const welcome& as) {
     if (!result && result.fault().kind != error_kind::refused)
       co_return base::failure{result.fault()};
     if (!result)
-      inbox_.mark_stale({which.channel, which.exchange, which.instrument, result.fault().reason, result.fault().text});
+      inbox_.mark_stale(
+          {which.channel, which.exchange, which.instrument, result.fault().reason, result.fault().text, which.period});
   }
   co_return done{};
 }
 
 void session::mark_markets_stale() {
   for (const auto& [which, params] : subscribed_.markets)
-    inbox_.mark_stale({which.channel, which.exchange, which.instrument, "not_live", "the client is changing nodes"});
+    inbox_.mark_stale(
+        {which.channel, which.exchange, which.instrument, "not_live", "the client is changing nodes", which.period});
 }
 
 void session::warn(const std::string& text) const {

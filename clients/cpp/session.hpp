@@ -18,6 +18,7 @@ struct repeated_call {
 struct subscriptions {
   std::map<topic, json::object> markets;
   bool has_budget = false;
+  std::optional<json::object> account;
 };
 
 /// Keeps a login at one of several nodes, goes to the pool's home, and repeats requests at the next node.

@@ -23,6 +23,7 @@ Client, Instrument, new_inbox, url_of = (
     (cpp_adapter.Client, cpp_adapter.Instrument, cpp_adapter.Inbox, cpp_adapter.url_of) if IS_CPP else
     (cafnode.Client, cafnode.Instrument, inbox.Inbox, connection.url_of))
 TOPIC = {"exchange": "deribit", "instrument": "X", "at_ms": 1}
+STOP = {"trigger_price": "5", "trigger": "stop_loss", "trigger_by": "mark", "protective": True, "fired": False}
 
 
 def order(name, status="open"):
@@ -69,6 +70,14 @@ class EarlyEvents(unittest.TestCase):
 
     def tell(self, method, epoch, record, **changes):
         self.box.notify(method, {"seq": 1, "epoch": epoch, "record": record, "order": order("a") | changes})
+
+    def test_a_new_trigger_and_a_firing_are_events_and_a_stop_stays_fired(self):
+        self.tell("order", 1, 1, **STOP)
+        self.tell("early_order", 1, 2, **STOP | {"trigger_price": "6"})
+        self.tell("early_order", 1, 3, **STOP | {"trigger_price": "6", "fired": True})
+        self.tell("order", 2, 1, **STOP, in_doubt=True)
+        self.assertEqual([(each.trigger_price, each.fired) for each in drained(self.box)],
+                         [(5, False), (6, False), (6, True), (6, True)])
 
     def test_the_numbered_stream_repeats_nothing_and_never_steps_back(self):
         self.tell("early_order", 1, 2)
@@ -230,6 +239,17 @@ class BothInboxes(unittest.TestCase):
                 self.assertEqual(*map(state, boxes), f"seed {seed}, after {told}")
 
 
+class Candles(unittest.TestCase):
+    def test_unread_candles_are_merged_by_period_and_bounded(self):
+        box = new_inbox()
+        for period, starts, price in (("1m", [1, 2], "1"), ("5m", range(400), "2"), ("1m", [2, 3], "3")):
+            prices = dict.fromkeys(("open", "high", "low", "close", "volume"), price)
+            box.notify("candles", TOPIC | {"period": period, "candles": [prices | {"start_ms": at} for at in starts]})
+        minutes, longer = drained(box)
+        self.assertEqual([(each.start_ms, each.close) for each in minutes.candles], [(1, 1), (2, 3), (3, 3)])
+        self.assertEqual([each.start_ms for each in longer.candles], list(range(100, 400)))
+
+
 class ScriptedNode:
     """Takes logins, and keeps the other requests for the test to answer."""
 
@@ -347,6 +367,45 @@ class Repetitions(unittest.IsolatedAsyncioTestCase):
         for each in requests:
             await self.node.answer(each, {"order": order(each["params"]["id"]), "epoch": 1, "record": 1})
         await asyncio.gather(*edits)
+
+    async def test_only_a_cancel_all_that_names_it_ends_the_tries_of_a_protective_stop(self):
+        client = await self.connect()
+        placing = asyncio.create_task(client.place("X", "sell", 1, trigger_price=5, protective=True))
+        for is_named in (False, True):
+            unanswered = await self.node.next()
+            cancelling = asyncio.create_task(client.cancel_all(protective=is_named))
+            await self.node.answer(request := await self.node.next(), {"matched": 0, "left": 0, "durable": True})
+            await cancelling
+            self.assertEqual("protective" in request["params"], is_named)  # an older node would refuse it
+            await self.node.refuse(unanswered, 2, "no_answer")
+        with self.assertRaisesRegex(cafnode.Unknown, "^superseded"):
+            await placing
+
+    async def test_a_stop_loss_stays_if_its_take_profit_is_refused(self):
+        client = await self.connect()
+        with self.assertRaisesRegex(cafnode.Refused, "nothing was sent"):
+            await client.place_exits("X", "buy", 1, stop_loss=5, take_profit=9)
+        placing = asyncio.create_task(client.place_exits("X", "sell", 1, stop_loss=5, take_profit=9, id="a"))
+        await self.placed(await self.node.next())
+        await self.node.refuse(second := await self.node.next(), 1, "trigger_passed")
+        with self.assertRaises(cafnode.Refused) as raised:
+            await placing
+        self.assertEqual([second["params"][each] for each in ("pair_with", "pool", "trigger", "trigger_price")],
+                         ["a-sl", "p", "take_profit", "9"])
+        self.assertEqual((raised.exception.id, list(client.orders)), ("a-tp", ["a-sl"]))
+
+    async def test_the_account_and_each_period_are_subscribed_again_at_the_next_node(self):
+        client = await self.connect()
+        subscribing = asyncio.gather(client.subscribe_account("BTC"),
+                                     *(client.subscribe("candles", "X", period=each) for each in ("1m", "5m")))
+
+        async def served():
+            await self.node.answer(request := await self.node.next(), TOPIC | request["params"])
+            return request["params"]
+        first = [await served() for _ in range(3)]
+        await subscribing
+        await self.node.socket.close()
+        self.assertCountEqual([await served() for _ in range(3)], first)
 
     async def test_a_request_over_the_limit_is_not_sent(self):
         client = await self.connect()

@@ -88,12 +88,19 @@ def shared_driver():
     return driver
 
 
-def record(kind, fields):
+def with_nones(value):
     """The C++ client has an empty text where the Python client has None."""
-    if fields is None:
-        return None
-    optional = {each.name for each in dataclasses.fields(kind) if each.type == str | None}
-    return records.read(kind, fields | {name: fields[name] or None for name in optional})
+    if isinstance(value, tuple):
+        return tuple(map(with_nones, value))
+    if not dataclasses.is_dataclass(value):
+        return value
+    optional = {each.name for each in dataclasses.fields(value) if each.type == str | None}
+    return type(value)(**{name: (each or None) if name in optional else with_nones(each)
+                          for name, each in vars(value).items()})
+
+
+def record(kind, fields):
+    return None if fields is None else with_nones(records.read(kind, fields))
 
 
 def by_name(kind, rows):
@@ -111,10 +118,6 @@ def event_of(told):
     if kind is cafnode.Snapshot:
         orders = tuple(record(cafnode.Order, each) for each in fields["orders"])
         return kind(orders, dict(sizes_of(fields["positions"])))
-    if kind is cafnode.Book:
-        fields |= {side: tuple(tuple(map(Decimal, each)) for each in fields[side]) for side in ("bids", "asks")}
-    if kind is cafnode.Trades:
-        fields["trades"] = tuple(record(cafnode.Trade, each) for each in fields["trades"])
     return record(kind, fields)
 
 
@@ -223,19 +226,25 @@ class Client(State):
     async def renew(self):
         await self.ask("renew")
 
-    async def place(self, instrument, side, amount, price=None, tif=None, after_loss=None, **more):
+    async def place(self, instrument, side, amount, price=None, tif=None, after_loss=None, trigger_price=None, **more):
         return record(cafnode.Order, await self.ask(
             "place", instrument=instrument, side=side, amount=digits_of(amount), price=digits_of(price), tif=TIFS[tif],
-            after_loss=POLICIES[after_loss], **more))
+            after_loss=POLICIES[after_loss], trigger_price=digits_of(trigger_price), **more))
 
-    async def edit(self, id, *, price=None, amount=None):
-        return record(cafnode.Order, await self.ask("edit", id=id, price=digits_of(price), amount=digits_of(amount)))
+    async def place_exits(self, instrument, side, amount, *, stop_loss, take_profit, **more):
+        return record(cafnode.Exits, await self.ask(
+            "place_exits", instrument=instrument, side=side, amount=digits_of(amount), stop_loss=digits_of(stop_loss),
+            take_profit=digits_of(take_profit), **more))
+
+    async def edit(self, id, *, price=None, amount=None, trigger_price=None):
+        return record(cafnode.Order, await self.ask("edit", id=id, price=digits_of(price), amount=digits_of(amount),
+                                                    trigger_price=digits_of(trigger_price)))
 
     async def cancel(self, id):
         return record(cafnode.Order, await self.ask("cancel", id=id))
 
-    async def cancel_all(self, instrument=None, side=None):
-        return await self.ask("cancel_all", instrument=instrument, side=side)
+    async def cancel_all(self, instrument=None, side=None, protective=False):
+        return await self.ask("cancel_all", instrument=instrument, side=side, protective=protective)
 
     async def order(self, id):
         return record(cafnode.Order, await self.ask("order", id=id))
@@ -257,6 +266,22 @@ class Client(State):
 
     async def subscribe(self, channel, instrument, **more):
         await self.ask("subscribe", channel=channel, instrument=instrument, **more)
+
+    async def account(self, currency=None):
+        return record(cafnode.Account, await self.ask("account", currency=currency))
+
+    async def subscribe_account(self, currency=None):
+        await self.ask("subscribe_account", currency=currency)
+
+    async def set_leverage(self, instrument, leverage, pool=None):
+        await self.ask("set_leverage", instrument=instrument, leverage=digits_of(leverage), pool=pool)
+
+    async def stats(self, instrument, exchange=None):
+        return record(cafnode.Stats, await self.ask("stats", instrument=instrument, exchange=exchange))
+
+    async def candles(self, instrument, period="1m", **more):
+        listed = await self.ask("candles", instrument=instrument, period=period, **more)
+        return [record(cafnode.Candle, each) for each in listed]
 
     async def subscribe_budget(self):
         await self.ask("subscribe_budget")

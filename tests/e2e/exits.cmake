@@ -1,0 +1,3 @@
+cafnode_script_test(strategy_stops ${CAFNODE_CLIENT_PYTHON}
+  EXTENDED exits_outlive_a_client_that_closes_at_a_dead_node the_client_has_exits_at_every_venue
+    the_maker_trades_and_keeps_its_stop)

@@ -1,9 +1,11 @@
 """An asyncio client for the strategy API of caf-node. See docs/guides/strategies.md."""
 from .client import Client
 from .errors import Error, LoginFailed, Refused, Unknown
-from .records import (Balance, Book, Budget, Event, Fill, Halt, Instrument, LeaseEnded, Order, PoolState,
-                      PositionChanged, Side, Snapshot, Stale, Ticker, Trade, Trades)
+from .records import (Account, Balance, Book, Budget, Candle, Candles, Event, ExchangeAccount, ExchangePosition, Exits,
+                      Exposure, Fill, Halt, Holder, Holding, Instrument, LeaseEnded, LossLimit, Order, PoolState,
+                      PositionChanged, Profit, Side, Snapshot, Stale, Stats, Ticker, Trade, Trades)
 
-__all__ = ["Balance", "Book", "Budget", "Client", "Error", "Event", "Fill", "Halt", "Instrument", "LeaseEnded",
-           "LoginFailed", "Order", "PoolState", "PositionChanged", "Refused", "Side", "Snapshot", "Stale", "Ticker",
-           "Trade", "Trades", "Unknown"]
+__all__ = ["Account", "Balance", "Book", "Budget", "Candle", "Candles", "Client", "Error", "Event", "ExchangeAccount",
+           "ExchangePosition", "Exits", "Exposure", "Fill", "Halt", "Holder", "Holding", "Instrument", "LeaseEnded",
+           "LoginFailed", "LossLimit", "Order", "PoolState", "PositionChanged", "Profit", "Refused", "Side", "Snapshot",
+           "Stale", "Stats", "Ticker", "Trade", "Trades", "Unknown"]

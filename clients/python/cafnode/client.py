@@ -13,10 +13,11 @@ from typing import Any, AsyncIterator, Callable, Iterator, Literal, Mapping, Seq
 from .connection import Fields
 from .errors import Error, Refused, Unknown
 from .order_watch import OrderWatch
-from .records import Balance, Budget, Event, Fill, Halt, Instrument, Number, Order, PoolState, Side, read
+from .records import (Account, Balance, Budget, Candle, Event, Exits, Fill, Halt, Instrument, Number, Order, PoolState,
+                      Side, Stats, read)
 from .session import Session
 
-Channel = Literal["ticker", "book", "trades"]
+Channel = Literal["ticker", "book", "trades", "stats", "candles"]
 EXPONENT_MAX = 100  # beyond it a number is not written out; up to it the node judges
 RENEWALS_PER_LEASE = 5
 IDLE_RENEWAL_SECONDS = 1.0  # without a lease, a renewal still finds out that the node is cut off
@@ -43,7 +44,8 @@ def given(**params: Any) -> Fields:
 
 
 class Client:
-    """A strategy's connection to a cluster. Use it in `async with`; leaving the block cancels its orders.
+    """A strategy's connection to a cluster. Use it in `async with`; leaving the block cancels its orders, but for
+    protective stops.
 
     `nodes` are tried in turn, and the client moves on when one fails. `lease` is how many seconds the strategy may be
     silent before its orders are cancelled. `timeout` bounds each request with its repetitions. `ca_file` is needed
@@ -158,11 +160,16 @@ class Client:
     async def place(self, instrument: str, side: Side, amount: Number, price: Number | None = None, *,
                     id: str | None = None, type: str | None = None, tif: str | None = None, post_only: bool = False,
                     reduce_only: bool = False, label: str | None = None, after_loss: str | None = None,
-                    pool: str | None = None, new: bool = False) -> Order:
+                    pool: str | None = None, new: bool = False, trigger_price: Number | None = None,
+                    trigger: str | None = None, trigger_by: str | None = None, protective: bool = False,
+                    pair_with: str | None = None) -> Order:
         """A limit order, or with type="market" and no price a market order. The same `id` again is the same order.
 
         `new=True` vouches that no client has ever sent this `id`. Such an order, like one without an `id`, does not
         wait while a direct pool looks for the orders of a lost home.
+
+        With `trigger_price` it is a stop, and without a price a market stop. A `protective` stop is reduce-only, and
+        outlives the lease, this client, a halt and cancel_all().
         """
         name = id or secrets.token_hex(8)
         first = False if name in self._new_ids else True if new or not id else None
@@ -172,12 +179,34 @@ class Client:
             self._new_ids.popitem(last=False)
         return await self._change("order.place", given(
             id=name, first=first, instrument=instrument, side=side, amount=digits_of(amount),
-            price=digits_of(price), type=type, tif=tif, post_only=post_only, reduce_only=reduce_only, label=label,
-            after_loss=after_loss, pool=pool))
+            price=digits_of(price), type=type, tif=tif, post_only=post_only, reduce_only=reduce_only or None,
+            label=label, after_loss=after_loss, pool=pool, trigger_price=digits_of(trigger_price), trigger=trigger,
+            trigger_by=trigger_by, protective=protective or None, pair_with=pair_with))
 
-    async def edit(self, id: str, *, price: Number | None = None, amount: Number | None = None) -> Order:
+    async def place_exits(self, instrument: str, side: Side, amount: Number, *, stop_loss: Number, take_profit: Number,
+                          id: str | None = None, trigger_by: str | None = None, label: str | None = None,
+                          pool: str | None = None) -> Exits:
+        """Two protective market stops at these trigger prices. `side` is theirs: "sell" closes a long position.
+
+        Their IDs are `id` with "-sl" and "-tp", so the same `id` again is the same pair. The stop-loss is placed
+        first, and stays if the take-profit fails.
+        """
+        gain = Decimal(digits_of(take_profit) or 0) - Decimal(digits_of(stop_loss) or 0)
+        if not gain.is_finite() or (gain if side.lower() == "sell" else -gain) <= 0:
+            raise Refused("bad_request", "exits that sell have the stop-loss below the take-profit, and exits that buy "
+                          "have it above: nothing was sent")
+        name = id or secrets.token_hex(8)
+        both: Fields = {"new": not id, "trigger_by": trigger_by, "label": label, "protective": True}
+        stop = await self.place(instrument, side, amount, id=f"{name}-sl", trigger_price=stop_loss, pool=pool, **both)
+        take = await self.place(instrument, side, amount, id=f"{name}-tp", trigger_price=take_profit, pool=stop.pool,
+                                trigger="take_profit", pair_with=stop.id, **both)
+        return Exits(stop, take)
+
+    async def edit(self, id: str, *, price: Number | None = None, amount: Number | None = None,
+                   trigger_price: Number | None = None) -> Order:
         """`amount` includes what is filled."""
-        params = given(id=id, price=digits_of(price), amount=digits_of(amount), pool=self._pool_of(id))
+        params = given(id=id, price=digits_of(price), amount=digits_of(amount), trigger_price=digits_of(trigger_price),
+                       pool=self._pool_of(id))
         for method, open_params in self._requests.values():  # it is not repeated, so this one carries its change
             if method == "order.edit" and open_params["id"] == id:
                 params = open_params | params
@@ -194,11 +223,17 @@ class Client:
                 await self._show(result, order, watch)
             return order
 
-    async def cancel_all(self, instrument: str | None = None, side: Side | None = None) -> int:
-        """The key's orders, of all its sessions. Gives how many there were; raises Unknown if one may still live."""
+    async def cancel_all(self, instrument: str | None = None, side: Side | None = None, *,
+                         protective: bool = False) -> int:
+        """The key's orders, of all its sessions. Gives how many there were; raises Unknown if one may still live.
+
+        Protective stops are cancelled only with `protective=True`.
+        """
         wanted = given(instrument=instrument, side=side)
-        self._supersede(lambda _, earlier: wanted.items() <= earlier.items())
-        result = await self.call("order.cancel_all", **wanted, timeout_ms=0)
+        stops = {each.id for each in self.orders.values() if each.protective}
+        stops |= {params["id"] for _, params in self._requests.values() if "protective" in params}
+        self._supersede(lambda _, each: wanted.items() <= each.items() and (protective or each["id"] not in stops))
+        result = await self.call("order.cancel_all", **wanted, protective=protective or None, timeout_ms=0)
         if result["left"]:
             raise Unknown("no_answer", f"{result['left']} of {result['matched']} orders may still live; the node goes "
                           "on cancelling them", "maybe")
@@ -234,23 +269,50 @@ class Client:
         listed = await self.call("account.positions", pool=pool)
         return {each["instrument"]: Decimal(each["size"]) for each in listed["positions"]}
 
+    async def account(self, currency: str | None = None) -> Account:
+        """The key's positions with their profit, and the margin of its pools' accounts. Sums are in `currency`."""
+        return read(Account, await self.call("account.summary", currency=currency))
+
+    async def set_leverage(self, instrument: str, leverage: Number, pool: str | None = None) -> None:
+        """For the pool's whole account. The key needs the right to it."""
+        await self.call("account.set_leverage", instrument=instrument, leverage=digits_of(leverage), pool=pool)
+
+    async def stats(self, instrument: str, exchange: str | None = None) -> Stats:
+        """Funding and open interest; of an option, its volatility and greeks."""
+        return read(Stats, await self.call("market.stats", instrument=instrument, exchange=exchange))
+
+    async def candles(self, instrument: str, period: str = "1m", *, count: int | None = None,
+                      until_ms: int | None = None, exchange: str | None = None) -> list[Candle]:
+        """The oldest first. The last may still change."""
+        listed = await self.call("market.candles", instrument=instrument, period=period, count=count, until_ms=until_ms,
+                                 exchange=exchange)
+        return [read(Candle, each) for each in listed["candles"]]
+
     async def subscribe(self, channel: Channel, instrument: str, *, exchange: str | None = None,
-                        depth: int | None = None, interval_ms: int | None = None) -> None:
-        params = given(channel=channel, instrument=instrument, exchange=exchange, depth=depth, interval_ms=interval_ms)
+                        depth: int | None = None, interval_ms: int | None = None, period: str | None = None) -> None:
+        params = given(channel=channel, instrument=instrument, exchange=exchange, depth=depth, interval_ms=interval_ms,
+                       period=period)
         result = await self.call("market.subscribe", **params)
-        self._session.markets[channel, result["exchange"], result["instrument"]] = params
+        self._session.markets[channel, result["exchange"], result["instrument"], result.get("period")] = params
 
     async def subscribe_budget(self) -> None:
         """From now on events() has the newest Budget of each pool."""
         await self.call("status.subscribe", budget=True)
         self._session.wants_budget = True
 
-    async def unsubscribe(self, channel: Channel, instrument: str, *, exchange: str | None = None) -> None:
-        topics = [each for each in self._session.markets
-                  if each[0] == channel and exchange in (None, each[1]) and each[2].upper() == instrument.upper()]
+    async def subscribe_account(self, currency: str | None = None) -> None:
+        """From now on events() has the newest Account."""
+        await self.call("account.subscribe", currency=currency)
+        self._session.account = given(currency=currency)
+
+    async def unsubscribe(self, channel: Channel, instrument: str, *, exchange: str | None = None,
+                          period: str | None = None) -> None:
+        topics = [each for each in self._session.markets if each[0] == channel and exchange in (None, each[1])
+                  and each[2].upper() == instrument.upper() and period in (None, each[3])]
         for topic in topics:
             del self._session.markets[topic]
-            await self.call("market.unsubscribe", channel=channel, exchange=topic[1], instrument=topic[2])
+            await self.call("market.unsubscribe", channel=channel, exchange=topic[1], instrument=topic[2],
+                            period=topic[3])
             self._session.inbox.forget(topic)
 
     async def call(self, method: str, **params: Any) -> Fields:

@@ -8,14 +8,15 @@ from typing import Any, Iterator
 
 from .merger import REMEMBERED, Merger, Version, substance
 from .order_watch import OrderWatch
-from .records import (Book, Budget, Event, Fill, Halt, LeaseEnded, Order, PoolState, PositionChanged, Snapshot, Stale,
-                      Ticker, Trade, Trades, read)
+from .records import (Account, Book, Budget, Candles, Event, Fill, Halt, LeaseEnded, Order, PoolState, PositionChanged,
+                      Snapshot, Stale, Stats, Ticker, Trade, Trades, read)
 
 ORDER_EVENTS_MAX = 100_000  # unread; beyond it a snapshot takes their place
 TRADES_MAX = 1_000  # unread, of one instrument
+CANDLES_MAX = 300  # likewise
 
 Fields = dict[str, Any]
-Topic = tuple[str, str, str]  # channel, exchange, instrument
+Topic = tuple[str, str, str, str | None]  # channel, exchange, instrument, and the period of candles
 
 
 def version_in(fields: Fields) -> Version | None:
@@ -112,14 +113,17 @@ class Inbox:
             self._take_pool_state(read(PoolState, params))
         elif method == "budget":
             budget = read(Budget, params)
-            self.budgets[budget.pool] = self._market["budget", budget.pool, ""] = budget
+            self.budgets[budget.pool] = self._market["budget", budget.pool, "", None] = budget
+            self.arrived.set()
+        elif method == "account":
+            self._market["account", "", "", None] = read(Account, params)
             self.arrived.set()
         elif method == "position":
             self._take_position(read(PositionChanged, params))
         elif method == "stale":
             self.mark_stale(read(Stale, params))
-        elif method in ("ticker", "book", "trades"):
-            self._take_market((method, params["exchange"], params["instrument"]), params)
+        elif method in ("ticker", "book", "trades", "stats", "candles"):
+            self._take_market((method, params["exchange"], params["instrument"], params.get("period")), params)
 
     def take_response(self, result: Fields) -> None:
         """One that has a version."""
@@ -164,7 +168,7 @@ class Inbox:
         self._lease = lease
 
     def mark_stale(self, stale: Stale) -> None:
-        topic = stale.channel, stale.exchange, stale.instrument
+        topic = stale.channel, stale.exchange, stale.instrument, stale.period
         self._market[topic] = stale
         if stale.reason == "unknown_instrument":
             self.unknown_topics.add(topic)
@@ -250,6 +254,14 @@ class Inbox:
         elif topic[0] == "book":
             self._books[topic].apply(params)
             self._market[topic] = self._books[topic]
+        elif topic[0] == "stats":
+            self._market[topic] = read(Stats, params)
+        elif topic[0] == "candles":
+            unread, news = self._market.get(topic), read(Candles, params)
+            earlier = unread.candles if isinstance(unread, Candles) else ()
+            by_start = {each.start_ms: each for each in earlier + news.candles}
+            candles = tuple(by_start[start] for start in sorted(by_start)[-CANDLES_MAX:])
+            self._market[topic] = dataclasses.replace(news, candles=candles)
         else:
             unread = self._market.get(topic)
             trades, missed = (unread.trades, unread.missed) if isinstance(unread, Trades) else ((), 0)

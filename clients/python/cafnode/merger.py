@@ -20,7 +20,8 @@ class Known:
 
 
 def substance(order: Order) -> tuple[object, ...]:
-    return order.id, order.status, order.amount, order.price, order.filled, order.in_doubt, order.cancelling
+    return (order.id, order.status, order.amount, order.price, order.filled, order.in_doubt, order.cancelling,
+            order.trigger_price, order.fired)
 
 
 def is_older(news: Known, before: Known) -> bool:
@@ -84,13 +85,14 @@ class Merger:
     def _merged(before: Known, news: Known) -> Known:
         old, order = before.order, news.order
         is_found = order.id.startswith(UNNAMED)
-        order = dataclasses.replace(order, id=old.id if is_found else order.id, label=order.label or old.label)
+        order = dataclasses.replace(order, id=old.id if is_found else order.id, label=order.label or old.label,
+                                    fired=order.fired or old.fired)
         if is_found and not order.amount:  # only its fills were found
             order = dataclasses.replace(order, amount=old.amount, price=old.price)
         if order.filled < old.filled:
             order = dataclasses.replace(order, filled=old.filled, average_price=old.average_price)
         if not old.is_open:
-            return Known(dataclasses.replace(old, filled=order.filled,
+            return Known(dataclasses.replace(old, filled=order.filled, fired=order.fired,
                                              average_price=order.average_price or old.average_price), None, False)
         if not order.is_open:
             return Known(order, None, False)
@@ -101,7 +103,8 @@ class Merger:
                                     status=old.status if order.status == "pending" else order.status)
         # A new owner shows what the log has until it has asked the exchange, and does not ask before it cancels.
         if before.is_ahead and (order.in_doubt or is_found or (news.order.cancelling and not news.is_ahead)):
-            order = dataclasses.replace(order, amount=old.amount, price=old.price, updated_ms=old.updated_ms)
+            order = dataclasses.replace(order, amount=old.amount, price=old.price, updated_ms=old.updated_ms,
+                                        trigger_price=old.trigger_price)
             epoch = before.terms_epoch or (before.version[0] if before.version else None)
             return Known(order, news.version, True, terms_epoch=epoch)
         return Known(order, news.version, news.is_ahead)

@@ -26,6 +26,7 @@ class OrderWatch:
             return False
         return not latest.is_open or (
             (latest.price, latest.amount) == (response.price, response.amount)
+            and (latest.fired or latest.trigger_price == response.trigger_price)
             and response.status in ("pending", latest.status) and latest.cancelling >= response.cancelling)
 
     def misses_end(self, response: Order, began_ms: int) -> bool:

@@ -40,6 +40,7 @@ class Session:
         self.inbox = Inbox()
         self.markets: dict[Topic, Fields] = {}  # subscriptions, made again at each node
         self.wants_budget = False
+        self.account: Fields | None = None  # the parameters of that subscription
         self.welcome: Fields = {}  # the result of the last login
         self._url = ""  # at which that was
         self.failure: Error | None = None
@@ -81,10 +82,11 @@ class Session:
                 is_logged_out = self.welcome["ready"]
             await connection.close()
         is_ended = all(await logouts) and is_logged_out
-        if is_ended or was_rejected or not self.inbox.orders or not self.welcome["lease_ms"]:
+        leased = [each for each in self.inbox.orders.values() if not each.protective]
+        if is_ended or was_rejected or not leased or not self.welcome["lease_ms"]:
             return
         # A node that is lost cannot let go of the lease, and its successor would place the orders again.
-        own = [each for each in self.inbox.orders.values() if each.id in self._placed]
+        own = [each for each in leased if each.id in self._placed]
         for url in sorted(self._urls, key=lambda url: (url == self._url) != is_logged_out) if own else []:
             if await self._log_out_at(url, own):
                 return
@@ -243,7 +245,7 @@ class Session:
 
     def _mark_markets_stale(self) -> None:
         for topic in self.markets:
-            self.inbox.mark_stale(Stale(*topic, "not_live", "the client is changing nodes"))
+            self.inbox.mark_stale(Stale(*topic[:3], "not_live", "the client is changing nodes", topic[3]))
 
     async def _find_node(self, only_if_ready: bool = False) -> tuple[Connection | None, list[str]]:
         """The first node that is ready; else one that can still cancel. Its address is then the first of the list."""
@@ -314,11 +316,13 @@ class Session:
             try:
                 await connection.call("market.subscribe", params)
             except Refused as why:
-                self.inbox.mark_stale(Stale(*topic, why.reason, why.text))
+                self.inbox.mark_stale(Stale(*topic[:3], why.reason, why.text, topic[3]))
 
     async def _subscribe_status(self, connection: Connection) -> None:
         with contextlib.suppress(Refused):  # a node of an older version
             await connection.call("status.subscribe", {"budget": self.wants_budget})
+            if self.account is not None:
+                await connection.call("account.subscribe", self.account)
 
     def _signed_login(self) -> Fields:
         now, nonce = time.time_ns() // 1_000_000, secrets.token_hex(8)

@@ -1,8 +1,8 @@
 """Quotes on both sides of the mark, and leans against its position. An example, not a way to earn.
 
-    market_maker.py [INSTRUMENT [AMOUNT]]    at the exchange of the key's first pool; by default BTC-PERPETUAL, and the
-                                             least amount that the instrument takes
+It trades at the exchange of the key's first pool, as in: market_maker.py BTCUSDT 0.002 --stop 1
 """
+import argparse
 import asyncio
 import re
 import sys
@@ -10,26 +10,51 @@ from decimal import Decimal
 
 from cafnode import Client, Error, Fill, Instrument, Side, Stale, Ticker
 
-if not re.fullmatch(r"(\w\S*( (\d+\.?\d*|\.\d+)([eE]-?\d+)?)?)?", " ".join(sys.argv[1:])):
-    sys.exit("usage: market_maker.py [INSTRUMENT [AMOUNT]], as in: market_maker.py BTCUSDT 0.002")
-NAME = sys.argv[1].upper() if sys.argv[1:] else "BTC-PERPETUAL"
-AMOUNT = Decimal(sys.argv[2]) if sys.argv[2:] else None
-if AMOUNT == 0:
-    sys.exit("AMOUNT must be above 0; leave it out for the least that the instrument takes")
-SPREAD, LEAN = Decimal("0.0004"), Decimal("0.00004")
+
+def positive(text: str) -> Decimal:
+    if not re.fullmatch(r"(\d+\.?\d*|\.\d+)([eE]-?\d\d?)?", text) or not Decimal(text):
+        raise argparse.ArgumentTypeError(f"{text} is not a number above 0")
+    return Decimal(text)
+
+
+parser = argparse.ArgumentParser(description=__doc__)
+parser.add_argument("instrument", nargs="?", type=str.upper, default="BTC-PERPETUAL", help="by default %(default)s")
+parser.add_argument("amount", nargs="?", type=positive, help="by default the least that the instrument takes")
+parser.add_argument("--spread", type=positive, default="0.04", help="percent from the mark; by default %(default)s")
+parser.add_argument("--stop", type=positive, help="keep a protective stop for the position, so many percent away")
+OPTIONS = parser.parse_args()
+NAME, AMOUNT = OPTIONS.instrument, OPTIONS.amount
+SPREAD, LEAN = OPTIONS.spread / 100, OPTIONS.spread / 1000
 SIDES: dict[Side, int] = {"buy": -1, "sell": 1}
 
 
 async def quote(client: Client, instrument: Instrument, side: Side, mark: Decimal) -> None:
     amount = AMOUNT or instrument.least_amount(mark * Decimal("0.98"))  # still enough after a fall
     price = instrument.round_price(mark * (1 + SIDES[side] * SPREAD - LEAN * client.positions[NAME] / amount), side)
-    orders = [each for each in client.orders.values() if each.side == side and not each.cancelling]
+    orders = [each for each in client.orders.values() if each.side == side and not (each.cancelling or each.trigger)]
     if not orders:
         await client.place(NAME, side, amount, price, post_only=True)
     elif len(orders) > 1:  # as after a place that had no outcome
         await client.cancel(orders[-1].id)
     elif orders[0].price != price:
         await client.edit(orders[0].id, price=price)
+
+
+async def protect(client: Client, instrument: Instrument, mark: Decimal) -> None:
+    """One stop of the position's size. It outlives this program, and the next run takes it over."""
+    held = client.positions[NAME]
+    side: Side = "sell" if held > 0 else "buy"
+    stops = [each for each in client.orders.values()
+             if each.instrument == NAME and each.protective and not each.cancelling]
+    kept = next((each for each in stops if held and each.side == side), None)
+    if held and not kept:
+        trigger = instrument.round_price(mark * (1 - SIDES[side] * OPTIONS.stop / 100), side)
+        await client.place(NAME, side, abs(held), trigger_price=trigger, protective=True)
+    elif kept and kept.amount != abs(held) and not kept.fired:
+        await client.edit(kept.id, amount=abs(held))
+    for each in stops:
+        if each is not kept:
+            await client.cancel(each.id)
 
 
 async def main() -> None:
@@ -39,7 +64,11 @@ async def main() -> None:
         async for event in client.events():
             try:
                 if isinstance(event, Ticker) and (mark := event.mark or event.last):  # spot has no mark
-                    await asyncio.gather(*(quote(client, instrument, side, mark) for side in SIDES))
+                    steps = [protect(client, instrument, mark)] if OPTIONS.stop else []
+                    steps += [quote(client, instrument, side, mark) for side in SIDES]
+                    for why_not in await asyncio.gather(*steps, return_exceptions=True):
+                        if why_not:
+                            raise why_not  # only now, or the next tick could repeat a step that is still under way
                 elif isinstance(event, Stale):
                     await client.cancel_all()
                 elif isinstance(event, Fill):

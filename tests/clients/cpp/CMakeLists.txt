@@ -14,7 +14,8 @@ cafnode_script_test(cpp_client ${CAFNODE_CLIENT_PYTHON}
     the_home_is_lost_with_orders_that_the_log_lacks a_filled_order_is_repeated_without_a_wait
     a_home_that_thaws_cancels_nothing a_client_that_follows_its_home_repeats_no_new_order
     exits_wait_for_the_rate_where_other_orders_are_refused a_quoter_outlives_its_homes
-    a_client_that_closes_at_a_dead_node_leaves_no_order_behind no_request_overtakes_an_order)
+    a_client_that_closes_at_a_dead_node_leaves_no_order_behind no_request_overtakes_an_order
+    exits_outlive_a_client_that_closes_at_a_dead_node the_client_has_exits_at_every_venue)
 set_tests_properties(cpp_client cpp_client_extended cpp_client_rules PROPERTIES TIMEOUT 600 COST 1000
   ENVIRONMENT "CAFNODE_CPP_CLIENT=${CMAKE_BINARY_DIR}/tests")
 

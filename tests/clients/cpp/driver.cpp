@@ -57,6 +57,10 @@ client_options options_in(const arguments& in) {
   return options;
 }
 
+trigger_source source_in(const arguments& in) {
+  return in.text("trigger_by") == "last" ? trigger_source::last : trigger_source::mark;
+}
+
 new_order order_in(const arguments& in) {
   auto made = new_order::market(in.text("instrument"), *in.given<order_side>("side"), *in.given<number>("amount"));
   made.is_market = in.text("type") == "market";
@@ -71,12 +75,36 @@ new_order order_in(const arguments& in) {
     made.tif = static_cast<time_in_force>(*tif);
   if (const auto policy = in.given<std::int64_t>("after_loss"))
     made.after_loss = static_cast<loss_policy>(*policy);
+  made.trigger_price = in.given<number>("trigger_price");
+  made.trigger = in.text("trigger") == "take_profit" ? trigger_kind::take_profit : trigger_kind::stop_loss;
+  made.trigger_by = source_in(in);
+  made.protective = in.flag("protective");
+  made.pair_with = in.text("pair_with");
+  return made;
+}
+
+new_exits exits_in(const arguments& in) {
+  new_exits made{in.text("instrument"), *in.given<order_side>("side"), *in.given<number>("amount"),
+                 *in.given<number>("stop_loss"), *in.given<number>("take_profit")};
+  made.id = in.text("id");
+  made.trigger_by = source_in(in);
+  made.label = in.text("label");
+  made.pool = in.text("pool");
+  return made;
+}
+
+candle_request candles_in(const arguments& in) {
+  candle_request made{in.text("instrument"), in.text("period")};
+  made.exchange = in.text("exchange");
+  made.count = in.given<std::int64_t>("count");
+  made.until_ms = in.given<std::int64_t>("until_ms");
   return made;
 }
 
 subscription subscription_in(const arguments& in) {
   subscription made{*in.given<market_channel>("channel"), in.text("instrument")};
   made.exchange = in.text("exchange");
+  made.period = in.text("period");
   made.depth = in.given<std::int64_t>("depth");
   made.interval_ms = in.given<std::int64_t>("interval_ms");
   return made;
@@ -179,11 +207,13 @@ private:
     if (call == "place")
       co_return reply_of(co_await node.place(order_in(in)));
     if (call == "edit")
-      co_return reply_of(co_await node.edit(in.text("id"), in.given<number>("price"), in.given<number>("amount")));
+      co_return reply_of(co_await node.edit(in.text("id"), in.given<number>("price"), in.given<number>("amount"),
+                                            in.given<number>("trigger_price")));
     if (call == "cancel")
       co_return reply_of(co_await node.cancel(in.text("id")));
+    const auto stops = in.flag("protective") ? protective_stops::cancel : protective_stops::keep;
     if (call == "cancel_all")
-      co_return reply_of(co_await node.cancel_all(in.text("instrument"), in.given<order_side>("side")));
+      co_return reply_of(co_await node.cancel_all(in.text("instrument"), in.given<order_side>("side"), stops));
     if (call == "subscribe")
       co_return reply_of(co_await node.subscribe(subscription_in(in)));
     if (call == "unsubscribe")
@@ -202,6 +232,19 @@ private:
       co_return reply_of(co_await node.balances(in.text("pool")));
     if (call == "account_positions")
       co_return reply_of(co_await node.account_positions(in.text("pool")));
+    if (call == "place_exits")
+      co_return reply_of(co_await node.place_exits(exits_in(in)));
+    if (call == "account")
+      co_return reply_of(co_await get_account(node, in.text("currency")));
+    if (call == "subscribe_account")
+      co_return reply_of(co_await subscribe_account(node, in.text("currency")));
+    if (call == "set_leverage")
+      co_return reply_of(
+          co_await set_leverage(node, in.text("instrument"), *in.given<number>("leverage"), in.text("pool")));
+    if (call == "stats")
+      co_return reply_of(co_await get_stats(node, in.text("instrument"), in.text("exchange")));
+    if (call == "candles")
+      co_return reply_of(co_await get_candles(node, candles_in(in)));
     if (call == "call")
       co_return reply_of(co_await node.call(in.text("method"), in["params"].as_object()));
     CAFNODE_INVARIANT(call == "close", "the adapter has asked for a call that the driver lacks");

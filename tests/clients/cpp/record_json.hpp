@@ -51,8 +51,8 @@ inline json::value as_json(const snapshot& whole) {
 
 inline json::value as_json(const event& one) {
   constexpr std::array<const char*, std::variant_size_v<event>> kinds{
-      "Order",           "Fill",   "Snapshot", "LeaseEnded", "Halt", "PoolState", "Budget",
-      "PositionChanged", "Ticker", "Book",     "Trades",     "Stale"};
+      "Order",  "Fill", "Snapshot", "LeaseEnded", "Halt",  "PoolState", "Budget", "PositionChanged",
+      "Ticker", "Book", "Trades",   "Stale",      "Stats", "Candles",   "Account"};
   return json::object{{"kind", kinds[one.index()]},
                       {"fields", std::visit([](const auto& each) { return as_json(each); }, one)}};
 }
