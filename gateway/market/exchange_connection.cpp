@@ -77,9 +77,10 @@ bool exchange_connection::send_read(const exchange_read& wanted, on_read& done) 
   if (!is_live() || !spending_.can_spare(query_credits_, now.steady) ||
       (is_metered() && asked_.size() >= metered_reads_max))
     return false;
-  const auto request = wanted.what == exchange_read::kind::positions ? runner_.call(&venues::machine::list_positions)
-                       : wanted.what == exchange_read::kind::balances
-                           ? runner_.call(&venues::machine::list_balances)
+  const auto request = wanted.what == exchange_read::kind::positions  ? runner_.call(&venues::machine::list_positions)
+                       : wanted.what == exchange_read::kind::balances ? runner_.call(&venues::machine::list_balances)
+                       : wanted.what == exchange_read::kind::leverage
+                           ? runner_.call(&venues::machine::set_leverage, wanted.method, wanted.leverage)
                            : runner_.call(&venues::machine::read, wanted.method, wanted.params);
   if (request == 0)
     return false;
@@ -184,7 +185,7 @@ void exchange_connection::take_answer(const venues::event& happened) {
                                    ? read_result{.positions = positions->positions}
                                    : read_result{refusal_reason::no_answer, "some positions cannot be read"});
   else if (const auto* balances = std::get_if<venues::balances_listed>(&happened))
-    answer(balances->request, {.balances = balances->balances});
+    answer(balances->request, {.balances = balances->balances, .total = balances->total});
   else if (const auto* failed = std::get_if<venues::request_failed>(&happened))
     answer(failed->request, failed->code == 0
                                 ? read_result{refusal_reason::no_answer, failed->text}

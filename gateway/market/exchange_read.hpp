@@ -5,18 +5,20 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace cafnode::gateway {
 
-/// A question to an exchange that changes nothing.
+/// A question to an exchange that changes no order.
 struct exchange_read {
-  enum class kind : std::uint8_t { any, positions, balances };
+  enum class kind : std::uint8_t { any, positions, balances, leverage };
 
   kind what = kind::any;
-  std::string method{}; // of `any`, in the exchange's own API
-  std::string params{}; // a JSON object
+  std::string method{};     // of `any`, in the exchange's own API; of `leverage`, the instrument
+  std::string params{};     // a JSON object
+  base::numeric leverage{}; // to be set
 };
 
 struct read_result {
@@ -25,6 +27,7 @@ struct read_result {
   std::string result{}; // JSON; with `exchange_refused`, the exchange's whole frame
   std::vector<venues::position_report> positions{};
   std::vector<venues::balance_report> balances{};
+  std::optional<venues::balance_report> total{}; // see venues::balances_listed
 };
 
 using on_read = std::function<void(const read_result&)>;

@@ -32,6 +32,11 @@ json_buffer& operator<<(json_buffer& out, const market_trade& trade) {
              << trade.at_ms << "}";
 }
 
+json_buffer& operator<<(json_buffer& out, const venues::candle& one) {
+  return out << R"({"start_ms":)" << one.start_ms << R"(,"open":)" << one.open << R"(,"high":)" << one.high
+             << R"(,"low":)" << one.low << R"(,"close":)" << one.close << R"(,"volume":)" << one.volume << "}";
+}
+
 template<class Item>
 json_buffer& operator<<(json_buffer& out, const std::vector<Item>& items) {
   out << "[";
@@ -56,6 +61,8 @@ void write_members(json_buffer& out, const topic& of, const market_update& updat
         << R"(,"bids":)" << update.levels.bids << R"(,"asks":)" << update.levels.asks;
   } else if (of.name().kind == topic_kind::trades) {
     out << R"(,"trades":)" << update.trades;
+  } else if (of.name().kind != topic_kind::other) {
+    out << "," << update.frame;
   }
 }
 
@@ -95,16 +102,39 @@ std::string update_notification(const topic& of, const market_news& news, bool w
 } // namespace
 
 std::string_view to_string(topic_kind kind) noexcept {
-  return kind == topic_kind::ticker   ? "ticker"
-         : kind == topic_kind::book   ? "book"
-         : kind == topic_kind::trades ? "trades"
-                                      : "other";
+  return kind == topic_kind::ticker    ? "ticker"
+         : kind == topic_kind::book    ? "book"
+         : kind == topic_kind::trades  ? "trades"
+         : kind == topic_kind::stats   ? "stats"
+         : kind == topic_kind::candles ? "candles"
+                                       : "other";
 }
 
 void write_update(json_writer& out, const topic& of, const market_update& update) {
   json_buffer members;
   write_members(members, of, update);
   out.raw(members.take());
+}
+
+void write_stats(json_writer& out, const venues::instrument_stats& stats) {
+  json_buffer members;
+  members << R"("next_funding_ms":)";
+  stats.next_funding_ms == 0 ? members << "null" : members << stats.next_funding_ms;
+  for (const auto& [name, figure] :
+       {std::pair{"funding_rate"sv, stats.funding_rate}, std::pair{"open_interest"sv, stats.open_interest},
+        std::pair{"mark_iv"sv, stats.mark_iv}, std::pair{"bid_iv"sv, stats.bid_iv}, std::pair{"ask_iv"sv, stats.ask_iv},
+        std::pair{"underlying_price"sv, stats.underlying_price}, std::pair{"delta"sv, stats.delta},
+        std::pair{"gamma"sv, stats.gamma}, std::pair{"vega"sv, stats.vega}, std::pair{"theta"sv, stats.theta},
+        std::pair{"rho"sv, stats.rho}}) {
+    members << ",\"" << name << "\":";
+    figure ? members << *figure : members << "null";
+  }
+  out.raw(members.take());
+}
+
+void write_candles(json_writer& out, const std::vector<venues::candle>& candles) {
+  json_buffer members;
+  out.raw((members << R"("candles":)" << candles).take());
 }
 
 std::string market_notification(const topic& of, const market_news& news, bool with_frame, base::time_point now) {
@@ -114,8 +144,8 @@ std::string market_notification(const topic& of, const market_news& news, bool w
   if (news.update)
     return update_notification(of, news, with_frame, now);
   auto out = begin_notification("stale");
-  out.open_object().field("channel", to_string(of.name().kind)).field("exchange", of.exchange());
-  out.field("instrument", of.name().name).field("reason", of.is_unknown() ? "unknown_instrument" : "not_live");
+  out.open_object().field("channel", to_string(of.name().kind)).raw(of.json_members());
+  out.field("reason", of.is_unknown() ? "unknown_instrument" : "not_live");
   return std::move(out.field("text", of.why_stale()).close_object().close_object()).take();
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/venues/market_data.hpp"
 #include "gateway/market/topic.hpp"
 #include "gateway/rpc/json.hpp"
 
@@ -14,6 +15,10 @@ namespace cafnode::gateway {
 
 /// The members of a ticker, a book or a list of trades.
 void write_update(json_writer& out, const topic& of, const market_update& update);
+
+// These write members into an object that is open.
+void write_stats(json_writer& out, const venues::instrument_stats& stats);
+void write_candles(json_writer& out, const std::vector<venues::candle>& candles);
 
 /// The notification for these news. `with_frame`: for another node, which needs the exchange's own frame too,
 /// and how long from `now` a mark price holds.

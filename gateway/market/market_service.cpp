@@ -2,6 +2,8 @@
 
 #include "actors/orders/instrument_table.hpp"
 #include "actors/session/from_config.hpp"
+#include "actors/venues/data_query.hpp"
+#include "gateway/market/polled_topics.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -31,6 +33,39 @@ topic_result topic_or_fault(std::shared_ptr<topic> wanted) {
       market_fault{refusal_reason::too_many_requests,
                    "this key has its share of the channels that a node can read of the exchange: unsubscribe from "
                    "some, or use another node"}};
+}
+
+constexpr std::chrono::milliseconds public_data_kept{500};
+
+/// Makes the reads that a query of data_query.hpp asks for, one after the other.
+template<class Query, class Data>
+void run_query(Query query, const std::function<void(exchange_read, on_read)>& read, on_data<Data> done) {
+  const auto call = query.next();
+  if (!call)
+    return done(query.result());
+  read({exchange_read::kind::any, call->method, call->params},
+       [query = std::move(query), read, done = std::move(done),
+        method = call->method](const read_result& answer) mutable {
+         if (answer.reason != refusal_reason::none) // a relay passes on no text
+           return done(
+               base::failure{market_fault{answer.reason, answer.text.empty() ? method + " was refused" : answer.text}});
+         if (const auto why = query.take(answer.result); !why.empty())
+           return done(base::failure{market_fault{refusal_reason::no_answer, fmt::format("{}: {}", method, why)}});
+         run_query<Query, Data>(std::move(query), read, std::move(done));
+       });
+}
+
+auto public_reader(market_service& service, const std::string& exchange, const std::string& caller) {
+  return [&service, exchange, caller](exchange_read wanted, on_read done) {
+    service.read_public(exchange, std::move(wanted), {{}, caller, public_data_kept}, std::move(done));
+  };
+}
+
+std::optional<venues::instrument_stats> stats_in_frame(const venues::data_dialect* dialect, std::string_view frame) {
+  venues::instrument_stats stats;
+  const bool is_read = dialect->stats_in_ticker != nullptr &&
+                       dialect->read_stats(dialect->stats_in_ticker(venues::json::tree_of(frame)), stats);
+  return is_read ? std::optional{stats} : std::nullopt;
 }
 
 } // namespace
@@ -105,7 +140,45 @@ std::optional<market_fault> market_service::why_unlisted(const topic_table& topi
                                   names.empty() ? "" : "; near it: ", fmt::join(names, ", "))};
 }
 
+base::result<std::shared_ptr<const conf::exchange_config>, market_fault>
+market_service::exchange_with(std::string_view exchange, const std::string& instrument) {
+  const auto market = market_of(exchange);
+  if (!market)
+    return base::failure{market.fault()};
+  if (auto fault = why_unlisted(market.value()->topics(), {topic_kind::ticker, instrument}))
+    return base::failure{std::move(*fault)};
+  return names_.find_exchange(exchange).value();
+}
+
+topic_result market_service::subscribe_polled(std::string_view reader, std::string_view exchange,
+                                              const topic_name& name) {
+  if (name.kind == topic_kind::candles && !polled_topics::period_of(name))
+    return base::failure{market_fault{refusal_reason::bad_request, "there are no candles of this period"}};
+  const auto config = exchange_with(exchange, polled_topics::instrument_of(name));
+  if (!config)
+    return base::failure{config.fault()};
+  const auto* dialect = session::venue_of(*config.value()).data;
+  std::shared_ptr<topic> ticker;
+  if (name.kind == topic_kind::stats && dialect->stats_in_ticker != nullptr) {
+    auto subscribed = subscribe(reader, exchange, {topic_kind::ticker, name.name});
+    if (!subscribed)
+      return subscribed;
+    ticker = subscribed.value();
+  }
+  const auto& where = config.value()->name;
+  auto& polled = polled_[where];
+  if (!polled)
+    polled = std::make_shared<polled_topics>(
+        where, polled_topics::sources{std::bind_front(&market_service::read_stats, this, "#polls/" + where, where),
+                                      std::bind_front(&market_service::read_candles, this, "#polls/" + where, where),
+                                      std::bind_front(stats_in_frame, dialect), [this] { return loop_.clock->now(); }});
+  tick_soon();
+  return topic_or_fault(polled->want(reader, name, std::move(ticker)));
+}
+
 topic_result market_service::subscribe(std::string_view reader, std::string_view exchange, const topic_name& name) {
+  if (name.kind == topic_kind::stats || name.kind == topic_kind::candles)
+    return subscribe_polled(reader, exchange, name);
   const auto market = market_of(exchange);
   if (!market)
     return base::failure{market.fault()};
@@ -157,6 +230,57 @@ void market_service::read_private(const trading_pool& pool, exchange_read wanted
   tick_soon();
 }
 
+void market_service::read_stats(const std::string& caller, std::string_view exchange, const std::string& instrument,
+                                on_data<venues::instrument_stats> done) {
+  const auto found = exchange_with(exchange, instrument);
+  if (!found)
+    return done(base::failure{found.fault()});
+  const auto& config = *found.value();
+  run_query(venues::stats_reading{*session::venue_of(config).data, session::venue_settings_of(config), instrument},
+            public_reader(*this, config.name, caller), std::move(done));
+}
+
+void market_service::read_candles(const std::string& caller, std::string_view exchange, venues::candle_query wanted,
+                                  on_data<std::vector<venues::candle>> done) {
+  if (wanted.count < 1 || wanted.count > venues::candle_query::count_max || wanted.until_ms < 0)
+    return done(base::failure{market_fault{
+        refusal_reason::bad_request,
+        fmt::format("ask for 1 to {} candles, until a time that is not negative", venues::candle_query::count_max)}});
+  const auto found = exchange_with(exchange, wanted.instrument);
+  if (!found)
+    return done(base::failure{found.fault()});
+  const auto& config = *found.value();
+  run_query(venues::candle_reading{*session::venue_of(config).data, session::venue_settings_of(config),
+                                   std::move(wanted), loop_.unix_ms()},
+            public_reader(*this, config.name, caller), std::move(done));
+}
+
+void market_service::read_funding(const std::string& caller, const trading_pool& pool, std::int64_t since_ms,
+                                  on_data<venues::funding_page> done) {
+  const auto read = [this, pool, caller](exchange_read wanted, on_read answered) {
+    read_private(pool, std::move(wanted), {{}, caller}, std::move(answered));
+  };
+  const auto& config = *pool.exchange;
+  run_query(venues::funding_reading{*session::venue_of(config).data, session::venue_settings_of(config), since_ms,
+                                    loop_.unix_ms()},
+            read, std::move(done));
+}
+
+void market_service::set_leverage(const std::string& caller, const trading_pool& pool, const std::string& instrument,
+                                  base::numeric leverage, on_read done) {
+  const auto& config = *pool.exchange;
+  const auto why = leverage <= base::numeric{}
+                       ? "leverage has to be above zero"
+                       : session::venue_of(config).data->why_no_leverage(leverage, session::venue_settings_of(config));
+  if (!why.empty())
+    return done({refusal_reason::bad_request, std::string{why}});
+  if (const auto found = exchange_with(config.name, instrument); !found)
+    return done({found.fault().reason, found.fault().text});
+  // Its number keeps the cache from joining it with an earlier one.
+  read_private(pool, {exchange_read::kind::leverage, instrument, std::to_string(++settings_sent_), leverage},
+               {{}, caller}, std::move(done));
+}
+
 void market_service::take_news(const topic* changed) {
   on_news_();
   if (changed != nullptr && changed->name().kind == topic_kind::ticker && changed->is_live())
@@ -195,6 +319,9 @@ void market_service::tick() {
       if (const auto ticker = market.value()->topics().want({topic_kind::ticker, instrument}, now, true))
         take_mark(*ticker, now);
   follow_configuration();
+  for (const auto& [exchange, polled] : polled_)
+    polled->tick();
+  std::erase_if(polled_, [](const auto& each) { return each.second->is_idle(); });
   for (const auto& [exchange, market] : markets_)
     market->tick([this, &name = exchange](const std::string& instrument) {
       return verdict_in(names_.instruments(name).get(), instrument);
@@ -207,18 +334,19 @@ void market_service::tick() {
   // What is made anew has the configuration and the budget of then.
   std::erase_if(markets_, [](const auto& each) { return each.second->is_idle(); });
   std::erase_if(accounts_, [](const auto& each) { return each.second->source.is_idle(); });
-  reads_.forget_old(now);
+  reads_.forget_old(loop_.now()); // reads that began in this tick are younger than `now`
   on_news_();
 }
 
 void market_service::stop() {
+  polled_.clear();
   markets_.clear();
   accounts_.clear();
   reads_ = {};
 }
 
 bool market_service::is_idle() const {
-  return markets_.empty() && accounts_.empty();
+  return markets_.empty() && accounts_.empty() && polled_.empty();
 }
 
 const exchange_market* market_service::find(std::string_view exchange) const {

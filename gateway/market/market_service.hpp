@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/risk/mark_board.hpp"
+#include "actors/venues/market_data.hpp"
 #include "gateway/directory.hpp"
 #include "gateway/market/exchange_market.hpp"
 #include "gateway/market/read_cache.hpp"
@@ -17,6 +18,12 @@ struct market_fault {
 };
 
 using topic_result = base::result<std::shared_ptr<topic>, market_fault>;
+
+/// Called once, perhaps at once.
+template<class Data>
+using on_data = std::function<void(const base::result<Data, market_fault>&)>;
+
+class polled_topics;
 
 /// All that a node takes from exchanges for its strategies and its price limits: each channel once, and only while
 /// somebody wants it.
@@ -42,6 +49,19 @@ public:
   void read_public(const std::string& exchange, exchange_read wanted, read_cache::question asked, on_read done);
   void read_private(const trading_pool& pool, exchange_read wanted, read_cache::question asked, on_read done);
 
+  // In the same words for every venue. `caller` is charged as in `read_cache::question`.
+  void read_stats(const std::string& caller, std::string_view exchange, const std::string& instrument,
+                  on_data<venues::instrument_stats> done);
+  /// The oldest first. The last candle may still change.
+  void read_candles(const std::string& caller, std::string_view exchange, venues::candle_query wanted,
+                    on_data<std::vector<venues::candle>> done);
+  /// Of the pool's account. Exchanges list a payment late, so let lists overlap and compare the IDs.
+  void read_funding(const std::string& caller, const trading_pool& pool, std::int64_t since_ms,
+                    on_data<venues::funding_page> done);
+  /// After `no_answer` the leverage may have been set.
+  void set_leverage(const std::string& caller, const trading_pool& pool, const std::string& instrument,
+                    base::numeric leverage, on_read done);
+
   void tick();
   /// Drops every connection.
   void stop();
@@ -64,6 +84,11 @@ private:
   void take_news(const topic* changed);
   void take_mark(const topic& ticker, base::time_point now);
   [[nodiscard]] std::optional<market_fault> why_unlisted(const topic_table& topics, const topic_name& name);
+  /// The exchange that has this instrument.
+  [[nodiscard]] base::result<std::shared_ptr<const conf::exchange_config>, market_fault>
+  exchange_with(std::string_view exchange, const std::string& instrument);
+  [[nodiscard]] topic_result subscribe_polled(std::string_view reader, std::string_view exchange,
+                                              const topic_name& name);
   void tick_soon();
   void follow_configuration();
 
@@ -77,7 +102,9 @@ private:
   std::map<std::string, std::shared_ptr<exchange_market>, std::less<>> markets_; // by exchange
   std::map<std::string, std::unique_ptr<account_session>> accounts_;             // by exchange and account
   read_cache reads_;
-  base::token_bucket hints_; // for the search of similar names, which takes long
+  base::token_bucket hints_;                                     // for the search of similar names, which takes long
+  std::map<std::string, std::shared_ptr<polled_topics>> polled_; // by exchange
+  std::uint64_t settings_sent_ = 0;
   bool is_tick_posted_ = false;
 };
 

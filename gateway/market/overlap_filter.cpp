@@ -25,6 +25,8 @@ std::uint64_t sequence_of(topic_kind kind, const market_update& update) {
     return update.trades.empty() ? 0 : update.trades.back().number;
   case topic_kind::ticker:
     return static_cast<std::uint64_t>(update.at_ms);
+  case topic_kind::stats:
+  case topic_kind::candles:
   case topic_kind::other:
     break;
   }

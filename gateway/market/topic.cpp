@@ -8,11 +8,25 @@
 
 namespace cafnode::gateway {
 
+namespace {
+
+std::string members_of(const topic_name& of) {
+  const auto gap = of.kind == topic_kind::candles ? of.name.rfind(' ') : std::string::npos;
+  return R"(,"instrument":)" + base::json_string(of.name.substr(0, gap)) +
+         (gap == std::string::npos ? "" : R"(,"period":)" + base::json_string(of.name.substr(gap + 1)));
+}
+
+/// Whether an update replaces those before it.
+bool is_state(topic_kind kind) noexcept {
+  return kind == topic_kind::ticker || kind == topic_kind::stats;
+}
+
+} // namespace
+
 topic::topic(std::string exchange, topic_name name)
     : exchange_{std::move(exchange)},
       name_{std::move(name)},
-      json_members_{R"("exchange":)" + base::json_string(exchange_) + R"(,"instrument":)" +
-                    base::json_string(name_.name)} {}
+      json_members_{R"("exchange":)" + base::json_string(exchange_) + members_of(name_)} {}
 
 bool topic::publish(market_update&& update) {
   if (name_.kind == topic_kind::book) {
@@ -83,7 +97,8 @@ topic_reader::topic_reader(std::shared_ptr<topic> of, reading_rules rules)
       needs_snapshot_{topic_->name().kind == topic_kind::book},
       owes_stale_{rules.hears_stale && topic_->stale_since().has_value()} {
   topic_->readers_.push_back(this);
-  if ((topic_->name().kind == topic_kind::ticker || rules.starts_with_latest) && topic_->is_live())
+  const auto kind = topic_->name().kind;
+  if ((is_state(kind) || kind == topic_kind::candles || rules.starts_with_latest) && topic_->is_live())
     queue_.push_back(topic_->latest());
 }
 
@@ -92,8 +107,8 @@ topic_reader::~topic_reader() {
 }
 
 void topic_reader::enqueue(shared_update update) {
-  if (queue_.size() >= (topic_->name().kind == topic_kind::ticker ? 1 : messages_max)) {
-    if (const auto& oldest = queue_.front())
+  if (!queue_.empty() && queue_.size() >= (is_state(topic_->name().kind) ? 1 : messages_max)) {
+    if (const auto& oldest = queue_.front(); oldest && topic_->name().kind != topic_kind::candles)
       missed_ += oldest->missed + oldest->trades.size();
     else
       owes_stale_ = true;

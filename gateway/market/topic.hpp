@@ -20,11 +20,13 @@ enum class topic_kind : std::uint8_t {
   book,
   trades,
   other, // a channel by the exchange's own name, passed on as it comes
+  stats, // funding, open interest, an option's volatility and greeks
+  candles,
 };
 
 struct topic_name {
   topic_kind kind = topic_kind::ticker;
-  std::string name; // the instrument; of `other`, the channel
+  std::string name; // the instrument; of `other`, the channel; of `candles`, see `candle_topic`
 
   friend bool operator==(const topic_name&, const topic_name&) = default;
 
@@ -32,6 +34,11 @@ struct topic_name {
     return std::tie(left.kind, left.name) < std::tie(right.kind, right.name);
   }
 };
+
+/// `period` is a word of `venues::candle_periods`.
+[[nodiscard]] inline topic_name candle_topic(std::string instrument, std::string_view period) {
+  return {topic_kind::candles, std::move(instrument.append(" ").append(period))};
+}
 
 struct ticker_values {
   numeric bid;
@@ -69,7 +76,7 @@ struct market_update {
   numeric ask_edge{};
   base::time_point received{};
   std::int64_t received_ms = 0; // the same by the node's wall clock
-  std::string frame{};          // as the exchange sent it; empty for books
+  std::string frame{};          // as the exchange sent it; empty for books. Of stats and candles: their JSON members
 
   /// The text that `render` gives, made once for all readers of one `style`.
   template<class Render>
