@@ -63,6 +63,8 @@ MAKERS = {"market maker": Maker("maker", "quotes", "alpha", "BTC-PERPETUAL", Dec
           "usdt maker": Maker("usdt-maker", "usdt", "usdt", "BTCUSDT", Decimal("0.001")),
           "swaps maker": Maker("swaps-maker", "swaps", "swaps", "BTC-USDT-SWAP", Decimal("0.1")),
           "perps maker": Maker("perps-maker", "perps", "perps", "ETHUSDT", Decimal("0.01"))}
+# Near enough for the simulated market to reach the quotes several times a minute.
+MAKER_OPTIONS = ("--spread", "0.014", "--stop", "1")
 
 
 def client_python() -> str:

@@ -19,9 +19,11 @@ QUOTES = 12
 STEP_SECONDS = 1.5
 PAUSE_AFTER_CANCEL_SECONDS = 30
 ORDER = {"instrument": "BTC-PERPETUAL", "amount": "10"}
-OTHER_ORDERS = ({"connection": "usdt", "instrument": "BTCUSDT", "amount": "0.001"},
-                {"connection": "swaps", "instrument": "BTC-USDT-SWAP", "amount": "0.1"},
-                {"connection": "perps", "instrument": "ETHUSDT", "amount": "0.01"})
+# Not in the makers' instruments: their stops are reduce-only, which goes by the whole account's position.
+TRADE = {"instrument": "ETH_USDC-PERPETUAL", "amount": "0.01"}
+OTHER_ORDERS = ({"connection": "usdt", "instrument": "ETHUSDT", "amount": "0.01"},
+                {"connection": "swaps", "instrument": "ETH-USDT-SWAP", "amount": "0.1"},
+                {"connection": "perps", "instrument": "BTCUSDT", "amount": "0.001"})
 
 
 def is_over(answer: dict[str, Any]) -> bool:
@@ -75,7 +77,7 @@ class OrderFlow:
 
     def trade(self, step: int) -> None:
         terms = {"side": "buy" if step % 10 < (4 if step % 20 < 10 else 2) else "sell", "type": "market"}
-        self.send("POST", {**ORDER, **terms, "id": f"trade-{step + 1}", "connection": self.connection_for(step)})
+        self.send("POST", {**TRADE, **terms, "id": f"trade-{step + 1}", "connection": self.connection_for(step)})
         for order in OTHER_ORDERS:
             self.send("POST", {**order, **terms, "id": f"{order['connection']}-trade-{step + 1}"})
 

@@ -304,7 +304,7 @@ class launch:
                 return complain(f"the {name} has no key: {done.stderr.strip()}")
             self.next_signal(0.25)
         self.start(name, [demo_cluster.client_python(), demo_paths.CLIENT / "examples/market_maker.py",
-                          maker.instrument, str(maker.amount)],
+                          maker.instrument, str(maker.amount), *demo_cluster.MAKER_OPTIONS],
                    log=self.fresh_log(name.replace(" ", "-")), environment=self.cluster.maker_environment(maker))
 
     def start_view(self, socket):
