@@ -12,9 +12,11 @@ import conformance_answers  # noqa: F401
 import conformance_cancels  # noqa: F401
 import conformance_denials  # noqa: F401
 import conformance_failures  # noqa: F401
+import conformance_figures  # noqa: F401
 import conformance_lifetimes  # noqa: F401
 import conformance_numbers  # noqa: F401
 import conformance_orders  # noqa: F401
+import conformance_stops  # noqa: F401
 import conformance_strategies  # noqa: F401
 import conformance_timers  # noqa: F401
 from conformance_rig import SCENARIOS

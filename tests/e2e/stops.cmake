@@ -1,0 +1,10 @@
+# Stops and the account's figures on every venue. The tests conformance_ROW of venues.cmake run all scenarios.
+
+set(on_four_venues ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/conformance.py"
+                   --bin $<TARGET_FILE_DIR:caf-node> --venue deribit bybit-linear okx-swap binance)
+add_test(NAME conformance_stops COMMAND ${on_four_venues} --only a_stop_is_edited_and_fires_once)
+add_test(NAME conformance_stops_extended
+  COMMAND ${on_four_venues} --only a_stop_fires_while_its_node_is_down a_stop_outlives_cancel_on_disconnect
+          stats_and_candles_follow_the_market margin_and_funding_are_the_exchanges)
+set_tests_properties(conformance_stops conformance_stops_extended PROPERTIES LABELS e2e TIMEOUT 400)
+cafnode_extended(conformance_stops_extended)

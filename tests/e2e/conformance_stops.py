@@ -1,0 +1,145 @@
+"""Conformance: stops rest at the exchange, outlive their node, and fire once."""
+import contextlib
+from decimal import Decimal
+
+from conformance_rig import FAR, prepared, reason_of, scenario
+from real_cluster import ALL
+from real_processes import expect, wait_for
+
+START, TRIGGER, BELOW = 60_000, 59_500, 59_400
+stop_scenario = scenario(is_basic=True, needs=lambda venue: venue.has_positions)
+
+
+def move(rig, price):
+    rig.market.tell("POST", "/market", action="price", instrument=rig.venue.instrument, price=str(price),
+                    liquidity=str(100 * rig.venue.lot))
+
+
+def stop(rig, name, trigger_price=TRIGGER, price=None, **more):
+    return rig.place(name, price, side="sell", trigger_price=str(trigger_price), protective=True, **more)
+
+
+def wait_for_stops(market, *triggers):
+    def agrees():
+        seen[:] = sorted(Decimal(str(each["trigger_price"])) for each in market.ask("/orders")
+                         if "trigger_price" in each)
+        return seen == sorted(triggers)
+    seen = []
+    wait_for(("the exchange has stops at", triggers, "and not", seen), agrees)
+
+
+def expect_closed_by(rig, name):
+    expect(rig.wait_for_order(name, "filled", 1)["fired"], "the stop is not shown as fired")
+    expect(len(fired := rig.market.log("stop_fired")) == 1, f"not one stop has fired: {fired}")
+    expect(len(rig.market.log("order_filled")) == 2, "there is more than one entry and one exit")
+
+
+@contextlib.contextmanager
+def holding(binaries, venue, is_cluster=False, entry=None, **settings):
+    """A rig that is long by one lot, at a mark price that stays until it is moved."""
+    with prepared(binaries, venue, is_cluster, **settings) as (rig, market):
+        rig.exchange.update(entry or {})
+        move(rig, START)
+        rig.start_all()
+        rig.place("entry", None)
+        rig.wait_for_order("entry", "filled", 1)
+        yield rig, market
+
+
+@stop_scenario
+def a_stop_is_edited_and_fires_once(binaries, venue):
+    with holding(binaries, venue) as (rig, market):
+        rig.refused("trigger_passed", "wrong", None, side="sell", trigger_price=str(START + 500))
+        stop(rig, "loss", TRIGGER - 500)
+        stop(rig, "profit", START + 500, START + 490, trigger="take_profit", trigger_by="last")
+        rig.edit("loss", trigger_price=TRIGGER)
+        rig.edit("profit", trigger_price=START + 600, price=START + 590)
+        wait_for_stops(market, TRIGGER, START + 600)
+        rig.cancel("profit")
+        expect(not rig.wait_for_order("profit", "cancelled")["fired"], "a cancelled stop is shown as fired")
+        wait_for_stops(market, TRIGGER)
+        move(rig, BELOW)
+        expect_closed_by(rig, "loss")
+
+
+@stop_scenario
+def an_edit_to_the_wrong_side_leaves_the_stop(binaries, venue):
+    with holding(binaries, venue) as (rig, market):
+        stop(rig, "loss")
+        answer = rig.insist("PATCH", "/orders", {"id": "loss", "trigger_price": str(START + 500)})[1]
+        expect(reason_of(answer) == "trigger_passed", f"the edit is not refused for its trigger: {answer}")
+        wait_for_stops(market, TRIGGER)
+        move(rig, BELOW)
+        expect_closed_by(rig, "loss")
+
+
+@stop_scenario
+def a_fired_limit_stop_goes_on_as_an_order(binaries, venue):
+    with holding(binaries, venue) as (rig, market):
+        stop(rig, "loss", price=TRIGGER)
+        rig.kill()
+        move(rig, BELOW)
+        rig.start_all()
+        wait_for("it has fired", lambda: rig.wait_for_order("loss", "open")["fired"])
+        rig.edit("loss", price=TRIGGER - 10)
+        market.fill(TRIGGER - 10, venue.lot)
+        expect_closed_by(rig, "loss")
+
+
+@stop_scenario
+def a_stop_outlives_cancel_on_disconnect(binaries, venue):
+    """Bybit's switch takes stops too, so there the stop has to come back."""
+    entry = {"cancel_on_disconnect": True, **venue.cancel_timer}
+    with holding(binaries, venue, entry=entry, **venue.dead_man_switch) as (rig, market):
+        stop(rig, "loss", TRIGGER - 500)
+        rig.edit("loss", trigger_price=TRIGGER)
+        rig.place("quote", FAR, after_loss="leave")
+        placed = len(market.log("stop_placed"))
+        rig.kill()
+        wait_for("the quote is cancelled", lambda: market.log("order_cancelled"))
+        wait_for_stops(market, *([] if venue.dead_man_switch else [TRIGGER]))
+        rig.start_all()
+        rig.wait_for_order("loss", "untriggered")
+        expect(len(market.log("stop_placed")) == placed + bool(venue.dead_man_switch), "the stop is not adopted")
+        move(rig, BELOW)
+        expect_closed_by(rig, "loss")
+
+
+@stop_scenario
+def a_stop_fires_while_its_node_is_down(binaries, venue):
+    with holding(binaries, venue) as (rig, market):
+        stop(rig, "loss")
+        stop(rig, "late", TRIGGER - 200)
+        stop(rig, "far", FAR)
+        rig.kill()
+        move(rig, BELOW)
+        move(rig, BELOW - 200)
+        rig.start_all()
+        expect_closed_by(rig, "loss")
+        late = rig.wait_for_order("late", "cancelled")
+        expect(late["cancel_reason"] == "reduce_only", f"a stop without a position has ended otherwise: {late}")
+        rig.cancel("far")
+        rig.wait_for_order("far", "cancelled")
+        expect(len(market.log("stop_placed")) == 3, "a stop was placed again")
+
+
+@stop_scenario
+def a_stop_fires_during_a_takeover(binaries, venue):
+    with holding(binaries, venue, is_cluster=True) as (rig, _):
+        stop(rig, "loss", connection="orders-1")
+        victim = rig.get("/pools/orders")["connections"][0]["node"]
+        rig.by = next(name for name in ALL if name != victim)
+        rig.kill(victim)
+        move(rig, BELOW)
+        expect_closed_by(rig, "loss")
+
+
+@stop_scenario
+def a_lost_answer_makes_one_stop(binaries, venue):
+    with holding(binaries, venue) as (rig, market):
+        market.fault("drop_acks", count=1)
+        market.fault("lose_events", count=1)
+        status, answer = rig.try_place("loss", None, side="sell", trigger_price=str(TRIGGER))
+        expect(status in (200, 202) and market.log("reply_dropped"), f"the answer was not lost: {answer}")
+        rig.wait_for_order("loss", "untriggered")
+        expect(len(market.log("stop_placed")) == 1, "the stop was placed again")
