@@ -9,6 +9,7 @@ import threading
 
 from conformance_accounts import trade_a_round
 from conformance_rig import prepared
+from conformance_stops import stop
 from conformance_venues import VENUES
 from exchange_check import Trial
 from real_processes import check, expect, wait_for
@@ -94,6 +95,24 @@ def a_connection_is_recorded_without_secrets(binaries, _):
             expect(expect_clean(binaries, file, tap)[0]["fills"] == 1, f"the replay of {row} lacks the fill")
 
 
+def stops_are_replayed(binaries, _):
+    for row in ("deribit", "bybit-linear", "okx-swap", "binance"):
+        with prepared(binaries, VENUES[row]) as (rig, market):
+            tap, file = Tap(market.port), market.folder / "frames.jsonl"
+            rig.exchange["url"] = tap.url
+            rig.exchange["connections"][0]["record"] = str(file)
+            rig.start_all()
+            stop(rig, "loss", 50_000)
+            rig.edit("loss", trigger_price=50_100)
+            market.fault("close", params={"how": "rst"})
+            wait_for("the stops are listed", lambda: "expect_stops_in" in file.read_text())
+            rig.wait_until_ready()
+            rig.cancel("loss")
+            rig.place("last", None)
+            wait_for("all is recorded", lambda: replay(binaries, file, 0)["sessions"][-1]["fills"])
+            expect_clean(binaries, file, tap)
+
+
 def a_check_is_recorded_without_secrets_and_account(binaries, _):
     for row in ROWS:
         with Trial(binaries, row) as trial:
@@ -138,5 +157,6 @@ def a_connection_that_cannot_be_recorded_trades(binaries, _):
 
 
 if __name__ == "__main__":
-    check("recordings", [a_connection_is_recorded_without_secrets, a_check_is_recorded_without_secrets_and_account,
+    check("recordings", [a_connection_is_recorded_without_secrets, stops_are_replayed,
+                         a_check_is_recorded_without_secrets_and_account,
                          a_replay_says_what_it_cannot_read, a_connection_that_cannot_be_recorded_trades])

@@ -73,6 +73,7 @@ TEST_CASE("bybit frames: REST" * doctest::skip(frame.are_missing())) {
          fill.side == side::buy));
   one.venue->list_instruments({}, one.now, one);
   one.reply({0, 200, frame("rest_instruments.json")});
+  one.answer(page("")); // the pre-market contracts
   const auto rules = one.take<instruments_listed>().instruments.at(0);
   CHECK((rules.tick == number("0.1") && rules.amount_min == number("0.001") && rules.value_min == number("5")));
   CHECK((rules.kind == "future" && rules.currency == "USDT" && !rules.is_inverse && rules.expires_ms == 0));
