@@ -5,7 +5,6 @@ import type {Dashboard} from "./api/types";
 import {currentDashboard} from "./api/views";
 import {age, time} from "./format";
 import {MapPage} from "./map/page";
-import {problemsOf} from "./map/problems";
 import {ChaosPage} from "./pages/chaos";
 import {ConfigPage} from "./pages/config";
 import {EventsPage} from "./pages/events";
@@ -15,17 +14,19 @@ import {OrdersPage} from "./pages/orders";
 import {PoolsPage} from "./pages/pools";
 import {TreePage} from "./pages/tree";
 import {Access, LoginForm} from "./parts/access";
-import {State} from "./parts/badges";
+import {Verdict} from "./parts/verdict";
+import {RiskPage} from "./risk/page";
 import {linkTo, page} from "./route";
 import {HaltBanner, HaltButton, type StrategiesView, useStrategies} from "./strategies/halts";
 import {StrategiesPage} from "./strategies/page";
-import {ALL, haltSentence, haltWord} from "./strategies/rules";
+import {ALL, haltSentence} from "./strategies/rules";
 import {chooseTheme, theme} from "./theme";
 
 const PAGES: {name: string; label: string; View: (props: {dashboard: Dashboard}) => VNode}[] = [
   {name: "map", label: "Map", View: MapPage},
   {name: "tree", label: "Supervision", View: TreePage},
   {name: "pools", label: "Connections", View: PoolsPage},
+  {name: "risk", label: "Risk", View: RiskPage},
   {name: "strategies", label: "Strategies", View: StrategiesPage},
   {name: "orders", label: "Orders", View: OrdersPage},
   {name: "fills", label: "Fills", View: FillsPage},
@@ -40,15 +41,6 @@ interface FrameProps {
   strategies: StrategiesView;
 }
 
-/** Not healthy unless it is known that nothing is halted. */
-function Verdict({dashboard, strategies: {head, halts}}: Required<FrameProps>): VNode {
-  const [widest] = halts;
-  if (!stream.isLive) return <State of="unknown" />;
-  if (widest?.scope === ALL) return <State of={haltWord(widest)} tone="bad" />;
-  if (problemsOf(dashboard).length > 0) return <State of="degraded" />;
-  return <State of={widest ? "partly halted" : head ? "healthy" : "unknown"} />;
-}
-
 function Header({dashboard, strategies}: FrameProps): VNode {
   const other = theme() === "dark" ? "light" : "dark";
   return (
@@ -57,7 +49,7 @@ function Header({dashboard, strategies}: FrameProps): VNode {
         <img src="/ui/icon.svg" alt="" width="26" height="26" />
         <span>caf-node</span>
       </a>
-      {dashboard && <Verdict dashboard={dashboard} strategies={strategies} />}
+      {dashboard && <Verdict dashboard={dashboard} />}
       <nav aria-label="Views">
         {PAGES.map(({name, label}) => (
           <a key={name} href={linkTo(name)} aria-current={name === page() ? "page" : undefined}>

@@ -59,3 +59,25 @@ export const venueTitle = (venue: string): string => (venue === "okx" ? "OKX" : 
 export function sum(values: Maybe[]): number {
   return values.reduce<number>((total, each) => total + (each ?? 0), 0);
 }
+
+/** To the cent in dollars and euros, and to the satoshi in a coin. */
+export function money(value: string | Maybe, currency: string | null): string {
+  if (value == null) return UNKNOWN;
+  const places = /USD|EUR/.test(currency ?? "") ? 2 : 8;
+  const text = Number(value).toLocaleString("en-US", {minimumFractionDigits: 2, maximumFractionDigits: places});
+  return text === "-0.00" ? "0.00" : text;
+}
+
+/** For averages and quotients, which have more digits than anybody reads. Whole units are never rounded away. */
+export function rounded(value: string | Maybe, digits = 7): string {
+  if (value == null) return UNKNOWN;
+  const isLarge = Math.abs(Number(value)) >= 10 ** digits;
+  return Number(value).toLocaleString(
+    "en-US",
+    isLarge ? {maximumFractionDigits: 0} : {maximumSignificantDigits: digits},
+  );
+}
+
+export function signed(figure: string): string {
+  return /^[\d.,]*[1-9]/.test(figure) ? `+${figure}` : figure;
+}

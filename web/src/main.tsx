@@ -7,6 +7,7 @@ import "./style/details.css";
 import "./style/map.css";
 import "./style/proxies.css";
 import "./style/strategies.css";
+import "./style/risk.css";
 import {render} from "preact";
 import {redeemLink} from "./api/login";
 import {stream} from "./api/stream";

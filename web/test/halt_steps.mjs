@@ -74,10 +74,12 @@ export function haltSteps({browser, demo, tab, click, sees, card, confirm, read,
       const reason = "The exchange shows prices that nobody else has. ".repeat(4).trim();
       await page.getByRole("dialog").getByLabel("Reason").fill(reason);
       await confirm(`cafctl halt --all --reason '${reason}'`);
-      await eventually(
-        "the book is empty",
-        async () => (await demo.simulator("/orders?account=sim-key-1")).length === 0,
-      );
+      await eventually("only protective stops are left", async () => {
+        const stops = (await read("orders?state=live")).orders
+          .filter((each) => each.protective)
+          .map(({label}) => label);
+        return (await demo.simulator("/orders?account=sim-key-1")).every(({label}) => stops.includes(label));
+      });
       for (const [, route] of views()) {
         await tab.show(route);
         await haltBanner.getByText("All trading is halted").waitFor();
@@ -96,7 +98,7 @@ export function haltSteps({browser, demo, tab, click, sees, card, confirm, read,
       const onlooker = await openTab(browser, new URL("/#/strategies", page.url()).href);
       await onlooker.page.locator(".halt-banner").waitFor();
       await onlooker.page.getByText("Halts in force").waitFor();
-      assert.equal(await onlooker.page.getByRole("button", {name: /halt|resume|revoke/i}).count(), 0);
+      assert.equal(await onlooker.page.getByRole("button", {name: /halt\b|resume|revoke/i}).count(), 0);
       await onlooker.close();
     },
 

@@ -7,12 +7,13 @@ import {join} from "node:path";
 import {accessibilityFaults, eventually, launchBrowser, openTab, runSteps, screenshot} from "./browser.mjs";
 import {startDemo} from "./demo.mjs";
 import {haltSteps, KEY, MARKUP} from "./halt_steps.mjs";
+import {riskSteps} from "./risk_steps.mjs";
 
 const VIEWER = "frankfurt-1";
 const IS_SHORT = process.argv.includes("--short");
 const LOOKS = [
   ["dark", "dark", 1440],
-  ["light", "light", 1440],
+  ["light", "light", 1280],
   ["narrow", "dark", 390],
 ];
 // An order of the killed master. Which connections that node gets depends on what the nodes measure.
@@ -20,12 +21,13 @@ let restoredOrder;
 // name, route, and a text that only its live data has
 const views = () => [
   ["map", "map", /is master/],
-  ["node", "map?select=node:singapore-1", /network latency/],
+  ["node", "map?select=node:singapore-1", /To binance/],
   ["globe", "map?mode=globe&select=exchange:deribit", /Deribit in London/],
   ["okx", "map?select=exchange:okx", /OKX in Hong Kong/],
   ["table", "map?mode=table&select=link:singapore-1%2Btokyo-1", /Each node measures/],
   ["tree", "tree?node=singapore-1&select=singapore/deribit/prices/heartbeat_manager", /restart completed/],
-  ["pools", "pools", /node tokyo-1|node singapore-1/],
+  ["pools", "pools", /live again within \d/],
+  ["risk", "risk", /no stop/],
   ["strategies", "strategies", /At most 25 orders/],
   ["orders", `orders?order=${restoredOrder}`, /placed again as/],
   ["fills", "fills", /taker/],
@@ -72,13 +74,14 @@ async function exchangeOrders() {
 async function inEachLook(visit) {
   for (const [look, colorScheme, width] of IS_SHORT ? LOOKS.slice(0, 1) : LOOKS) {
     await page.emulateMedia({colorScheme});
-    await page.setViewportSize({width, height: width < 500 ? 1400 : 900});
+    await page.setViewportSize({width, height: width < 500 ? 1400 : width < 1400 ? 720 : 900});
     await visit(async (name) => {
       await page.getByText("Loading…").first().waitFor({state: "detached"});
       await page.locator(`html[data-theme=${colorScheme}]`).waitFor();
       await screenshot(page, `${name}-${look}`);
       assert.deepEqual(await accessibilityFaults(page), [], `${name}, ${look}`);
       assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), `${name} is too wide`);
+      if (width > 500) assert.ok((await page.locator(".top").boundingBox()).height < 60, `the header of ${name} wraps`);
     });
   }
   await page.setViewportSize({width: 1440, height: 900});
@@ -113,7 +116,7 @@ const firstSteps = {
     await marker("tokyo-1").getByText("MASTER").waitFor();
     await page.getByRole("link", {name: /^2\d\d ms, frankfurt-1 to tokyo-1/}).waitFor();
     for (const [name, trip] of Object.entries({
-      deribit: /2\d\d\sms/,
+      deribit: /^\d\d\sms/,
       bybit: /\d\sms/,
       okx: /\d\sms/,
       binance: /\d\sms/,
@@ -126,7 +129,7 @@ const firstSteps = {
     assert.equal(await page.locator(".marker").count(), 7);
     await eventually("all exchanges trade", async () => {
       const traded = (await read("fills")).fills.map(({instrument}) => instrument);
-      return ["BTC-PERPETUAL", "BTCUSDT", "BTC-USDT-SWAP", "ETHUSDT"].every((name) => traded.includes(name));
+      return ["ETH_USDC-PERPETUAL", "BTCUSDT", "ETH-USDT-SWAP", "ETHUSDT"].every((name) => traded.includes(name));
     });
     assert.doesNotMatch(page.url(), /login/);
   },
@@ -164,6 +167,14 @@ const firstSteps = {
     await clusterIsWell();
     await eventually("it has orders", async () => (await ordersOn("tokyo-1")) >= 3);
     restoredOrder = (await liveOrdersOn("tokyo-1")).find(({id}) => id.startsWith("demo-")).id;
+    const fills = async () =>
+      parseInt(
+        await page
+          .getByRole("link", {name: /^Fills in/})
+          .locator("b")
+          .innerText(),
+      );
+    const fillsBefore = await fills();
     await click("Kill the master");
     await confirm("cafctl node kill tokyo-1");
     await demo.withoutRestarts(async () => {
@@ -183,6 +194,7 @@ const firstSteps = {
           (await ordersOn("singapore-1")) + (await ordersOn(VIEWER)) === 12 &&
           (await exchangeOrders()) === 12,
       );
+      assert.ok(fillsBefore > 0 && (await fills()) >= fillsBefore);
       await tab.show("tree?node=tokyo-1");
       await sees("tokyo-1 does not answer");
     });
@@ -356,6 +368,16 @@ const laterSteps = {
   },
 
   ...haltSteps({browser, demo, tab, click, sees, card, confirm, read, inEachLook, views}),
+  ...riskSteps({demo, tab, card, confirm, read, inEachLook}),
+
+  async "the cluster's versions stand beside the nodes' own"() {
+    demo.cafctl(VIEWER, "config", "apply", join(demo.folder, "var/cluster/singapore-1.yaml"), "--cluster", "--force");
+    await tab.show("config");
+    await page.getByRole("table", {name: "Versions", exact: true}).getByText("Cluster version 1").waitFor();
+    await page.locator("tr", {hasText: "tokyo-1"}).getByText("synced").waitFor();
+    await page.getByRole("link", {name: "singapore-1"}).click();
+    await sees(/Node version \d+ of singapore-1/);
+  },
 };
 
 try {

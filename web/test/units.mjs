@@ -11,8 +11,8 @@ async function load(module) {
   return import(`data:text/javascript;base64,${Buffer.from(bundle.contents).toString("base64")}`);
 }
 
-const {commandLine, killActor, NO_OPTIONS} = await load("actions/catalogue");
-const {halt, resume} = await load("actions/trading");
+const {commandLine, cancelOrder, killActor, NO_OPTIONS} = await load("actions/catalogue");
+const {flatten, halt, resume} = await load("actions/trading");
 const {Subscription} = await load("api/subscription");
 const {overlaps, placeCards, placePins, Room} = await load("map/layout");
 const {flatLens, globeLens} = await load("map/projection");
@@ -22,6 +22,13 @@ const {causeOf, subjectOf, toneOfEvent} = await load("pages/event_text");
 const {haltsAround, keyState, toneOfUse, widestFirst} = await load("strategies/rules");
 const {failoversOf} = await load("pages/failover_steps");
 const {latestRuns, RUNS_SHOWN, stepState} = await load("pages/chaos_runs");
+const {shortfall} = await load("actions/outcome");
+const {money, rounded, signed} = await load("format");
+const {fillCount} = await load("map/problems");
+const {latestChanges, recentLapses} = await load("pages/lapses");
+const {triggerText} = await load("pages/order_terms");
+const {lossPercent, marginPermille, netExposure, openPositions, profitCurve, stopState} = await load("risk/figures");
+const {orderFlow} = await load("risk/order_flow");
 
 test("a name stays one word of a command", () => {
   const path = "a/it's $(echo x) `y`; z";
@@ -90,18 +97,19 @@ test("a failover is put together from the events of two nodes; the first electio
     [10_300, "c", "connection_lost", "q-1", {node: "a", orders: 1}],
     [10_340, "b", "phase_changed", "pools/q-1", {from: "dialing", to: "reconciling"}],
     [10_400, "b", "phase_changed", "pools/q-1", {from: "reconciling", to: "live"}],
-    [10_410, "b", "order_again", "pools/q-1", {}],
+    [10_410, "b", "order_again", "pools/q-1", {label: "new", before: "old"}],
+    [10_900, "b", "order_restored", "pools/q-1", {label: "new"}],
     [10_420, "c", "replaced", "q-1", {from: "a", to: "b"}],
     [14_000, "d", "connection_lost", "q-1", {node: "a", orders: 1}], // a late copy
     [90_000, "b", "phase_changed", "pools/q-1", {from: "idle", to: "dialing"}], // another story
   ].map(([ms, source, kind, subject, fields], seq) => ({ms, source, kind, subject, fields, seq}));
   const [failover, ...others] = failoversOf(events);
-  assert.deepEqual([failover.title, failover.end - failover.start, others], ["a was lost", 410, []]);
+  assert.deepEqual([failover.title, failover.end - failover.start, others], ["a was lost", 900, []]);
   assert.deepEqual(
     failover.lanes.map(({steps}) => steps.map(({from, to}) => to - from)),
     [
       [20, 5, 5, 20],
-      [300, 40, 60, 10],
+      [300, 40, 60, 500],
     ],
   );
 });
@@ -220,4 +228,131 @@ test("with many arcs, only those between nodes have labels, and with more none",
   assert.equal(labelledArcs(arcsOf([..."abc"], [..."wx"])).length, 9);
   assert.equal(labelledArcs(arcsOf([..."abc"], [..."wxyz"])).length, 3);
   assert.equal(labelledArcs(arcsOf([..."abcde"], [..."w"])).length, 0);
+});
+
+test("a restore ends with the exchange's last confirmation, and says when one is missing", () => {
+  const events = [
+    [0, "connection_lost", "q-1", {node: "a", orders: 2}],
+    [10, "replaced", "q-1", {to: "b"}],
+    [20, "order_again", "pools/q-1", {label: "x2", before: "x1"}],
+    [20, "order_again", "pools/q-1", {label: "s2", before: "s1"}, "an edit replaces it"],
+    [21, "order_again", "pools/q-1", {label: "y2", before: "y1"}],
+    [200, "order_restored", "pools/q-1", {label: "x2"}],
+    [700, "order_again", "pools/q-1", {label: "y3", before: "y2"}],
+    [900, "order_restored", "pools/q-1", {label: "y3"}],
+    [5000, "order_again", "pools/q-1", {label: "x3", before: "x2"}], // another loss
+    [5100, "order_restored", "pools/q-1", {label: "x3"}],
+  ].map(([ms, kind, subject, fields, cause], seq) => ({ms, cause, source: "b", kind, subject, fields, seq}));
+  const after = (count) => {
+    const [{end, lanes}] = failoversOf(events.slice(0, count));
+    return [end, lanes[0].steps.at(-1).label, lanes[0].unconfirmed];
+  };
+  assert.deepEqual(after(6), [200, "restore 1 of 2 orders", 1]);
+  assert.deepEqual(after(10), [900, "restore 2 orders", 0]);
+});
+
+test("a short lapse is no change of master, and a node is down from when it was lost", () => {
+  const role = (master, epoch) => ["role_changed", {master, epoch}];
+  const events = [
+    [0, role("a", 1)],
+    [10, role("none", 1)],
+    [11, role("a", 1)],
+    [20, role("none", 1)],
+    [40, role("a", 1)], // too long to leave out
+    [50, ["node_changed", {from: "up", to: "suspect"}]],
+    [51, role("none", 2)],
+    [52, role("b", 2)],
+    [55, ["node_changed", {from: "suspect", to: "down"}]],
+  ].map(([seq, [kind, fields]]) => ({seq, kind, fields, subject: "a", at: new Date(seq * 1000).toISOString()}));
+  assert.equal(
+    latestChanges(events)
+      .map(({seq, fields}) => `${seq} ${fields.master ?? fields.to}`)
+      .join(),
+    "52 b,51 none,50 down,40 a,20 none,0 a",
+  );
+  assert.deepEqual(
+    [60_000, 700_000].map((now) => recentLapses(events, now).length),
+    [1, 0],
+  );
+});
+
+test("the pools' fills count once, whichever node is lost", () => {
+  const nodes = [
+    {self: true, orders: {pool_fills: 300, own_fills: 1}},
+    {orders: {pool_fills: 300, own_fills: 2}},
+    {orders: {pool_fills: null, own_fills: null}},
+  ];
+  assert.equal(fillCount({nodes}), 303);
+});
+
+test("latency is weighted by the answers of all nodes, and the budget is that of the busiest", () => {
+  const node = (answers, us, used) => ({
+    at_ms: [9000, 19_000],
+    exchanges: [{name: "x", answers: [answers, 0], answers_us: [us, 0], budget_permille: [used, 0]}],
+    refusals: [{at_ms: 19_000, reason: "no_funds", count: 1}],
+  });
+  assert.deepEqual(orderFlow([node(1, 9000, 100), node(3, 3000, 700), {at_ms: [9000]}], 21_000), {
+    seconds: [10, 20],
+    latency: [{name: "x", values: [3000, null]}],
+    budget: [{name: "x", values: [700, 0]}],
+    refusals: [{name: "no funds", values: [0, 12]}],
+  });
+});
+
+test("positions without a full stop come first, and a closed one needs none", () => {
+  const positions = [
+    ["-10", "10"],
+    ["0", "0"],
+    ["-10", "9.99"],
+    ["5", "0"],
+  ].map(([size, stop]) => ({size, protected: stop}));
+  assert.deepEqual(
+    openPositions([{positions}]).map((each) => stopState(each).of),
+    ["stop for 99 %", "no stop", "protected"],
+  );
+});
+
+test("a risk that is not known is never shown as none", () => {
+  assert.equal(netExposure({exposure: [{value: "5"}, {value: "-7"}]}), 12);
+  assert.equal(netExposure({exposure: [{value: "5"}, {value: null}]}), null);
+  const used = (loss, reached) => lossPercent({loss, loss_limit: {max_loss: "200", reached}});
+  assert.deepEqual([used("50"), used("-50"), used(null), used("50", true)], [25, 0, null, 100]);
+  assert.equal(marginPermille({equity: "-1", maintenance_margin: "5"}), 1000);
+  assert.equal(marginPermille({equity: "1", maintenance_margin: null}), null);
+  assert.deepEqual(
+    [null, "-0.001", "1234.5"].map((each) => signed(money(each, "USDT"))),
+    ["–", "0.00", "+1,234.50"],
+  );
+  assert.deepEqual([rounded("48999.99999999"), rounded("123456", 4)], ["49,000", "123,456"]);
+});
+
+test("the curve of profit has only today and one currency, and a gap where nobody looked", () => {
+  const samples = [
+    [1000, "USD"],
+    [3000, "USD"],
+    [4000, "USDT"],
+  ].map(([at, currency]) => ({at_ms: at, currency, profit: "1"}));
+  const curve = profitCurve(samples, {currency: "USD", day_start_ms: 2000, profit: {day: "2"}}, 2_000_000);
+  assert.deepEqual(
+    curve.map(([, profit]) => profit),
+    [1, null, 2],
+  );
+});
+
+test("a trigger says on which side it fires", () => {
+  const texts = ["stop_loss", "take_profit"].flatMap((trigger) =>
+    ["sell", "buy"].map((side) => triggerText({side, trigger, trigger_by: "mark", trigger_price: "5"})),
+  );
+  assert.deepEqual(texts, ["mark ≤ 5", "mark ≥ 5", "mark ≥ 5", "mark ≤ 5"]);
+});
+
+test("a flatten that leaves something, and a cancel in doubt, are not done", () => {
+  const after = (body) => shortfall(flatten("all"), {body: {left: [], warnings: [], ...body}}, 0);
+  assert.equal(after({flat: true}), undefined);
+  assert.match(after({flat: true, warnings: ["1 BTC of others"]}), /1 BTC of others/);
+  assert.equal(
+    after({flat: false, left: [{size: "5", instrument: "X", pool: "p", why: "no mark"}]}),
+    "Not flat\n5 X in p: no mark",
+  );
+  assert.match(shortfall(cancelOrder({id: "a"}), {body: {outcome: "in_doubt"}}, 0), /may still trade/);
 });

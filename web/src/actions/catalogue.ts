@@ -1,6 +1,6 @@
 // What the page can do, each with the cafctl command that does the same. Pure.
 import type {Call, Scope} from "../api/login";
-import type {ClusterNode} from "../api/types";
+import type {ClusterNode, Order} from "../api/types";
 
 export interface Options {
   target: string;
@@ -8,20 +8,32 @@ export interface Options {
   force: boolean;
   reduceOnly: boolean;
   keepOrders: boolean;
+  protective: boolean;
+  slippage: string; // in percent
 }
 
-export const NO_OPTIONS: Options = {target: "", reason: "", force: false, reduceOnly: false, keepOrders: false};
+export const NO_OPTIONS: Options = {
+  target: "",
+  reason: "",
+  force: false,
+  reduceOnly: false,
+  keepOrders: false,
+  protective: false,
+  slippage: "1",
+};
 
-type Check = [option: "force" | "reduceOnly" | "keepOrders", label: string];
+type Check = [option: "force" | "reduceOnly" | "keepOrders" | "protective", label: string];
 
 export interface Action {
   title: string; // also the words on the button that confirms it
   effect: string;
   scope: Scope | "stop"; // a halt or a cancel: for operate and trade alike, and however old the page's data is
   isDestructive?: boolean;
+  isUrgent?: boolean; // like "stop", it does not wait for current data
   typeToConfirm?: string;
   targets?: {label: string; any: string; names: string[]};
   reasonLabel?: string;
+  slippageLabel?: string;
   checks?: Check[];
   consequence?: (options: Options) => string; // the part of the effect that the options change
   withoutMaster?: string; // what else to do if the cluster cannot take it
@@ -154,7 +166,35 @@ export function cancelAll(pools: string[]): Action {
     isDestructive: true,
     effect: "Every open order is cancelled and not placed again, whatever this page's filters show.",
     targets: pools.length > 0 ? {label: "In", any: "the whole cluster", names: pools} : undefined,
-    command: ({target}) => ["order", "cancel", "--all", target && "--pool", target],
-    request: ({target}) => ({method: "DELETE", path: api(["orders"], {all: true, pool: target})}),
+    checks: [["protective", "Cancel protective stops too"]],
+    consequence: ({protective}) => (protective ? "Positions lose their stops." : "Protective stops stay."),
+    command: ({target, protective}) => [
+      "order",
+      "cancel",
+      "--all",
+      target && "--pool",
+      target,
+      protective && "--protective",
+    ],
+    request: ({target, protective}) => ({
+      method: "DELETE",
+      path: api(["orders"], {all: true, pool: target, protective}),
+    }),
+  };
+}
+
+/** `node` has the order, unless it is a pool's. */
+export function cancelOrder(order: Order, node?: string): Action {
+  const {connection, side, remainder, instrument} = order;
+  const id = order.id || order.label;
+  return {
+    title: `Cancel ${id}`,
+    scope: "stop",
+    isDestructive: true,
+    effect:
+      `The order to ${side} ${remainder} ${instrument} is cancelled, and not placed again.` +
+      (order.protective ? " It is a protective stop: its position loses that protection." : ""),
+    command: () => [...(node ? ["--node", node] : []), "order", "cancel", "--connection", connection, id],
+    request: () => ({method: "DELETE", path: api(["orders"], {connection, id}), node}),
   };
 }

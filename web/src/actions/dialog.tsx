@@ -1,11 +1,10 @@
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
-import {type Answer, call} from "../api/login";
+import {call} from "../api/login";
 import {stream} from "../api/stream";
-import type {CancelWarning} from "../api/types";
-import {counted, time} from "../format";
 import {Modal} from "../parts/modal";
 import {type Action, commandLine, NO_OPTIONS} from "./catalogue";
+import {outcome, shortfall} from "./outcome";
 
 const ACTION_TIMEOUT_MS = 25_000;
 const DONE_SHOWN_MS = 6000;
@@ -32,8 +31,8 @@ function isAllowed({scope}: Action): boolean {
 }
 
 /** Other actions are chosen by what the page shows, so they wait until that is current. */
-function isAvailable({scope}: Action): boolean {
-  return scope === "stop" || stream.isLive;
+function isAvailable({scope, isUrgent}: Action): boolean {
+  return scope === "stop" || isUrgent || stream.isLive;
 }
 
 /** Absent without the scope, which the server checks as well. */
@@ -51,22 +50,6 @@ export function ActionButton({action, label}: {action: Action; label: string}): 
   );
 }
 
-/** Why it failed, or what a cancel of all has left undone; undefined if the action is complete. */
-function shortfall({withoutMaster}: Action, {body, error}: Answer): string | undefined {
-  if (withoutMaster && (error?.code === "timed_out" || error?.code === "unavailable"))
-    return `${error.message}. ${withoutMaster}`;
-  if (error) return [error.message, error.hint].filter(Boolean).join(": ");
-  if (body.complete !== false) return undefined;
-  const warnings = (body.warnings as CancelWarning[]).map(({message}) => message);
-  const left = `${counted(Number(body.left), "order")} left at ${time(stream.now, stream.now, "s")}`;
-  return [`Not complete: ${left}. Cancelling goes on, and the list shows how far`, ...warnings].join("; ");
-}
-
-function outcome(action: Action, {body}: Answer): string {
-  if (typeof body.matched === "number") return `${counted(body.matched, "order")} cancelled, or filled meanwhile`;
-  return typeof body.text === "string" ? body.text : `Done: ${action.title}`;
-}
-
 function Confirmation({action}: {action: Action}): VNode {
   const [options, setOptions] = useState(NO_OPTIONS);
   const [typed, setTyped] = useState("");
@@ -75,7 +58,9 @@ function Confirmation({action}: {action: Action}): VNode {
   const perform = async (): Promise<void> => {
     setBusy(true);
     const answer = await call(action.request(options), ACTION_TIMEOUT_MS).catch(() => undefined);
-    const why = answer ? shortfall(action, answer) : "The node did not answer. It may still have happened: look first.";
+    const why = answer
+      ? shortfall(action, answer, stream.now)
+      : "The node did not answer. It may still have happened: look first.";
     if (answer?.status === 401) stream.reconnect();
     setBusy(false);
     setFailure(why);
@@ -107,6 +92,17 @@ function Confirmation({action}: {action: Action}): VNode {
             type="text"
             maxLength={REASON_MAX}
             onInput={(event) => setOptions({...options, reason: event.currentTarget.value})}
+          />
+        </label>
+      )}
+      {action.slippageLabel && (
+        <label class="field">
+          {action.slippageLabel}
+          <input
+            type="text"
+            inputMode="decimal"
+            value={options.slippage}
+            onInput={(event) => setOptions({...options, slippage: event.currentTarget.value.trim()})}
           />
         </label>
       )}

@@ -1,4 +1,4 @@
-// Halts and keys, each action with the cafctl command that does the same. Pure.
+// Halts, flatten and keys, each action with the cafctl command that does the same. Pure.
 import {ALL, scopeName} from "../strategies/rules";
 import {type Action, api, type Options} from "./catalogue";
 
@@ -19,7 +19,7 @@ function oneLine(text: string): string {
 function fateOfOrders({reduceOnly, keepOrders}: Options): string {
   if (keepOrders) return "Open orders stay on the book, and can still trade.";
   const which = reduceOnly ? "Open orders that are not reduce-only" : "Open orders";
-  return `${which} are cancelled. A resume does not bring them back.`;
+  return `${which} are cancelled, except protective stops. A resume does not bring them back.`;
 }
 
 export function halt(scope: string, isHalted: boolean): Action {
@@ -51,6 +51,24 @@ export function halt(scope: string, isHalted: boolean): Action {
       path: api(["halt"], {timeout_ms: HALT_TIMEOUT_MS}),
       body: {...fields, reduce_only: reduceOnly, keep_orders: keepOrders, reason: oneLine(reason) || undefined},
     }),
+  };
+}
+
+export function flatten(scope: string): Action {
+  const {words, fields} = whose(scope);
+  return {
+    title: `Flatten ${scope === ALL ? "all positions" : scopeName(scope)}`,
+    scope: "trade",
+    isDestructive: true,
+    isUrgent: true,
+    typeToConfirm: scope === ALL ? ALL : undefined,
+    effect:
+      `This halts ${scopeName(scope)}, cancels its orders, and closes its positions with reduce-only orders. ` +
+      "The halt stays until you resume.",
+    slippageLabel: "Farthest from the mark price, in %",
+    withoutMaster: "Look at the positions: they may still be open.",
+    command: ({slippage}) => ["flatten", ...words, "--slippage", slippage],
+    request: ({slippage}) => ({method: "POST", path: api(["flatten"]), body: {...fields, slippage_percent: slippage}}),
   };
 }
 

@@ -2,6 +2,27 @@
 
 // The rest of this file is written by scripts/reference_pages.py.
 
+export interface AccountBalance {
+  currency: string;
+  balance: string;
+  equity: string;
+  available: string;
+  initial_margin: string | null;
+  maintenance_margin: string | null;
+}
+
+export interface Accounts {
+  currency: string;
+  day_start_ms: number;
+  profit: Profit;
+  keys: Holder[];
+  pools: Holder[];
+  accounts: ExchangeAccount[];
+  exposure: CoinExposure[];
+  missing: string[];
+  loading: boolean;
+}
+
 export interface ActorEnd {
   reason: "normal" | "shutdown" | "killed" | "crashed" | "start_failed" | "peer_unavailable" | "stuck" | "refused";
   text: string;
@@ -60,6 +81,7 @@ export interface CancelAllReport {
   complete: boolean;
   matched: number;
   left: number;
+  protective_left: number;
   durable: boolean;
   left_orders: OrderLeft[];
   warnings: CancelWarning[];
@@ -289,11 +311,19 @@ export interface ClusterNodeHealth {
 export interface ClusterNodeOrders {
   sent: number | null;
   fills: number | null;
+  own_fills: number | null;
+  pool_fills: number | null;
   deserted: number | null;
   open: number | null;
   in_doubt: number | null;
   known_open: number;
   known_in_doubt: number;
+}
+
+export interface CoinExposure {
+  coin: string;
+  size: string | null;
+  value: string | null;
 }
 
 export interface ConfigAppliedCounts {
@@ -565,6 +595,25 @@ export interface Exchange {
   links: ExchangeLink[];
 }
 
+export interface ExchangeAccount {
+  name: string;
+  pools: string[];
+  profit: Profit;
+  read_ms: number | null;
+  trouble: string | null;
+  total: AccountBalance | null;
+  balances: AccountBalance[];
+  positions: ExchangePosition[];
+}
+
+export interface ExchangeHistory {
+  name: string;
+  round_trip_us: number[];
+  answers: number[];
+  answers_us: number[];
+  budget_permille: number[];
+}
+
 export interface ExchangeLatency {
   name: string;
   round_trip_us: number;
@@ -576,6 +625,16 @@ export interface ExchangeLink {
   live: number | null;
   round_trip_us: number | null;
   egress?: LinkProxies;
+}
+
+export interface ExchangePosition {
+  instrument: string;
+  size: string;
+  entry_price: string | null;
+  mark_price: string | null;
+  liquidation_price: string | null;
+  leverage: string | null;
+  open_profit: string | null;
 }
 
 export interface Factor {
@@ -618,6 +677,15 @@ export interface FillPage {
 export interface FirstTerms {
   amount: string;
   price: string;
+}
+
+export interface FlattenResult {
+  scope: string;
+  flat: boolean;
+  running: boolean;
+  slippage_percent: string;
+  left: PositionLeft[];
+  warnings: string[];
 }
 
 export interface Forecast {
@@ -688,6 +756,39 @@ export interface History {
   live: number[];
   round_trip_us: number[];
   orders_sent: number[];
+  exchanges: ExchangeHistory[];
+  refusals: RefusalSample[];
+  day_profit: ProfitSample[];
+}
+
+export interface Holder {
+  name: string;
+  positions: Holding[];
+  profit: Profit;
+  loss_limit: LossLimit | null;
+  loss: string | null;
+}
+
+export interface Holding {
+  key: string | null;
+  pool: string;
+  exchange: string;
+  account: string;
+  instrument: string;
+  size: string;
+  unit: string | null;
+  coin: string | null;
+  coins: string | null;
+  value: string | null;
+  entry_price: string | null;
+  mark_price: string | null;
+  liquidation_price: string | null;
+  protected: string;
+  certain: boolean;
+  cost_known: boolean;
+  exact: boolean;
+  currency: string | null;
+  profit: Profit;
 }
 
 export interface Instrument {
@@ -696,6 +797,9 @@ export interface Instrument {
   kind: string;
   state: "open" | "paused" | "over";
   currency: string;
+  base_currency: string;
+  quote_currency: string;
+  settlement_currency: string;
   tick: string;
   tick_steps: TickStep[];
   amount_min: string;
@@ -728,6 +832,12 @@ export interface KeyRotation {
   text: string;
 }
 
+export interface Leverage {
+  pool: string;
+  instrument: string;
+  leverage: string;
+}
+
 export interface LimitChange extends RuleChange {
   warnings: string[];
 }
@@ -736,6 +846,7 @@ export interface Limited {
   name: string;
   max_rate: number | null;
   limits: Limits[];
+  loss_limit: LossLimit | null;
   usage: Usage[];
   halt: Halt | null;
 }
@@ -817,6 +928,13 @@ export interface LoginLink {
 
 export interface LoginSession {
   token: string;
+}
+
+export interface LossLimit {
+  max_loss: string;
+  currency: string;
+  flatten_percent: string | null;
+  reached: boolean;
 }
 
 export interface MarketBook {
@@ -1016,6 +1134,8 @@ export interface NodeSummaryExchange {
 export interface NodeSummaryOrders {
   sent: number;
   fills: number;
+  own_fills: number;
+  pool_fills: number;
   deserted: number;
   own_open: number;
   own_in_doubt: number;
@@ -1039,6 +1159,9 @@ export interface Order {
   instrument: string;
   side: "buy" | "sell";
   type: "limit" | "market";
+  trigger_price?: string;
+  trigger?: "stop_loss" | "take_profit";
+  trigger_by?: "mark" | "last";
   state: "open" | "untriggered" | "triggered" | "filled" | "cancelled" | "rejected" | "unknown";
   price: string;
   amount: string;
@@ -1051,6 +1174,9 @@ export interface Order {
   tif: "good_til_cancelled" | "good_til_day" | "fill_or_kill" | "immediate_or_cancel";
   post_only: boolean;
   reduce_only: boolean;
+  protective?: boolean;
+  fired?: boolean;
+  pair_with?: string;
   after_loss: "restore" | "leave" | "cancel";
   wanted: boolean;
   in_doubt: boolean;
@@ -1100,7 +1226,7 @@ export interface OrderOutcome {
     | "not_durable" | "order_in_doubt" | "no_answer" | "off_tick" | "bad_amount" | "unknown_instrument"
     | "instrument_closed" | "would_cross" | "price_out_of_range" | "no_funds" | "not_reducing" | "not_permitted"
     | "halted" | "lease_ended" | "stale_mark" | "no_instrument_data" | "limit_amount" | "limit_value" | "limit_collar"
-    | "limit_position" | "limit_rate" | "exchange_refused" | "other" | null;
+    | "limit_position" | "limit_rate" | "trigger_passed" | "fired" | "exchange_refused" | "other" | null;
   sent: "no" | "maybe" | "yes";
   why_there?: string;
   order: OrderReport;
@@ -1118,6 +1244,9 @@ export interface OrderReport {
   instrument: string;
   side: "buy" | "sell";
   type: "limit" | "market";
+  trigger_price?: string;
+  trigger?: "stop_loss" | "take_profit";
+  trigger_by?: "mark" | "last";
   state: "open" | "untriggered" | "triggered" | "filled" | "cancelled" | "rejected" | "unknown";
   price: string;
   amount: string;
@@ -1363,8 +1492,30 @@ export interface PositionChange extends RuleChange {
   warnings: string[];
 }
 
+export interface PositionLeft {
+  pool: string;
+  instrument: string;
+  size: string;
+  why: string;
+}
+
 export interface PositionList {
   positions: Position[];
+}
+
+export interface Profit {
+  realised: string | null;
+  open: string | null;
+  fees: string | null;
+  funding: string | null;
+  net: string | null;
+  day: string | null;
+}
+
+export interface ProfitSample {
+  at_ms: number;
+  profit: string | null;
+  currency: string;
 }
 
 export interface ProtocolFaultCounts {
@@ -1450,6 +1601,12 @@ export interface ReadinessCheck {
   why?: string;
 }
 
+export interface RefusalSample {
+  at_ms: number;
+  reason: string;
+  count: number;
+}
+
 export interface RestartRecord {
   supervisor: string;
   child: string;
@@ -1528,6 +1685,8 @@ export interface StrategyKey extends Limited {
   lease_ms: number;
   restore_within_ms: number;
   label_is_id: boolean;
+  may_set_leverage: boolean;
+  flatten_on_lease_end_percent: string | null;
   created_ms: number;
   sessions: StrategySession[];
   open_orders: number;

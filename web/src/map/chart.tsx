@@ -11,9 +11,13 @@ import {type Box, curveBetween, pathOf, placeCards, type Placed, placeLabel, pla
 import {flatLens, globeLens, type Lens, type Point} from "./projection";
 import {ProxyLabel} from "./proxies";
 import {describeProxies} from "./proxy_text";
-import {type Arc, arcsOf, labelledArcs, type Marker, markersOf, nodeKey} from "./scene";
+import {type Arc, arcsOf, labelledArcs, type Marker, markersOf, nearestArcKey, nodeKey} from "./scene";
 
 const MOVE_SHOWN_MS = 2600;
+type CardSizes = Record<"node" | "exchange", Point>;
+const FULL_CARDS: CardSizes = {node: [176, 74], exchange: [150, 50]};
+const COMPACT_CARDS: CardSizes = {node: [104, 40], exchange: [78, 40]};
+const CROWDED_CARDS: CardSizes = {node: [130, 40], exchange: [104, 40]}; // a node's card has a round trip too
 const LABEL_SIZE: Point = [58, 24];
 const PROXY_LABEL_SIZE: Point = [160, 40];
 
@@ -22,7 +26,7 @@ interface Drawing {
   arcs: Map<string, {path: string; label?: Box}>;
 }
 
-function draw(markers: Marker[], arcs: Arc[], labelled: Arc[], lens: Lens, size: Point, cardSize: Point): Drawing {
+function draw(markers: Marker[], arcs: Arc[], labelled: Arc[], lens: Lens, size: Point, cards: CardSizes): Drawing {
   const room = new Room(size);
   room.take({x: size[0] / 2, y: size[1] - 22, width: size[0], height: 44}); // the legend and the zoom buttons
   room.take({x: 110, y: 26, width: 220, height: 52}); // the choice of map, globe or table
@@ -32,7 +36,11 @@ function draw(markers: Marker[], arcs: Arc[], labelled: Arc[], lens: Lens, size:
     return from && to ? [{arc, curve: curveBetween(from, to, lens, arc.toExchange ? -0.13 : 0.15)}] : [];
   });
   const avoided = curves.flatMap(({arc, curve}) => (labelled.includes(arc) ? [curve] : []));
-  placeCards(placed.values(), cardSize, room, avoided);
+  // Nodes choose first: a node's card far from its pin misleads more than an exchange's.
+  for (const kind of ["node", "exchange"] as const) {
+    const pins = markers.flatMap((marker) => (marker[kind] && placed.get(marker.key)) ?? []);
+    placeCards(pins, cards[kind], room, avoided);
+  }
   const drawn = curves.map(({arc, curve}) => {
     const labelSize = arc.proxies ? PROXY_LABEL_SIZE : labelled.includes(arc) ? LABEL_SIZE : undefined;
     return [arc.key, {path: pathOf(curve), label: labelSize && placeLabel(curve, labelSize, room)}] as const;
@@ -123,16 +131,19 @@ export function Chart({dashboard, isGlobe, selected}: Props): VNode {
   const {camera, zoom, reset, handlers} = useCamera();
   const moves = useMoves(dashboard);
   const [markers, arcs] = [markersOf(dashboard), arcsOf(dashboard)];
-  const focus = markers.some(({key}) => key === selected) ? selected : nodeKey(dashboard.cluster.master ?? "");
+  const hasSelection = markers.some(({key}) => key === selected);
+  const focus = hasSelection ? selected : nodeKey(dashboard.cluster.master ?? "");
   const labelled = labelledArcs(arcs);
   const isCrowded = labelled.length === 0 && arcs.length > 0;
-  const stressed = arcs.filter(
-    (arc) => labelled.includes(arc) || [arc.from, arc.to].includes(focus) || arc.key === selected,
-  );
-  const tripTo = (key: string): string | undefined =>
-    key === focus
-      ? undefined
-      : stressed.find((arc) => !labelled.includes(arc) && [arc.from, arc.to].includes(key))?.label;
+  const nearest = dashboard.exchanges.map(nearestArcKey);
+  const isInFocus = (arc: Arc): boolean =>
+    arc.toExchange && !hasSelection ? nearest.includes(arc.key) : [arc.from, arc.to].includes(focus);
+  const stressed = arcs.filter((arc) => labelled.includes(arc) || isInFocus(arc) || arc.key === selected);
+  const tripTo = ({key, exchange}: Marker): string | undefined => {
+    const isItsArc = ({from, to}: Arc): boolean =>
+      [from, to].includes(key) && (!!exchange || [from, to].includes(focus));
+    return key === focus ? undefined : stressed.find((arc) => !labelled.includes(arc) && isItsArc(arc))?.label;
+  };
   const isCompact = isCrowded || markers.length > 7 || size[0] < 640;
   const places = markers.flatMap(({place}) => place ?? []);
   const lens = useMemo(
@@ -140,7 +151,7 @@ export function Chart({dashboard, isGlobe, selected}: Props): VNode {
     [JSON.stringify(places), size, camera],
   );
   const drawing = useMemo(
-    () => draw(markers, arcs, labelled, lens, size, isCompact ? [isCrowded ? 130 : 104, 40] : [176, 74]),
+    () => draw(markers, arcs, labelled, lens, size, isCrowded ? CROWDED_CARDS : isCompact ? COMPACT_CARDS : FULL_CARDS),
     [lens, [...markers, ...arcs].map(({key}) => key).join(), arcs.map(({proxies}) => !proxies).join()],
   );
   const unnamed = markers.filter(({key}) => size[0] > 0 && !drawing.placed.get(key)?.card).length;
@@ -183,7 +194,7 @@ export function Chart({dashboard, isGlobe, selected}: Props): VNode {
               box={card}
               dashboard={dashboard}
               isCompact={isCompact}
-              roundTrip={tripTo(marker.key)}
+              roundTrip={tripTo(marker)}
               isSelected={marker.key === selected}
             />
           ),
@@ -214,9 +225,13 @@ export function Chart({dashboard, isGlobe, selected}: Props): VNode {
       })}
       <Legend
         note={
-          labelled.length < arcs.length
-            ? `Round trips from ${focus.replace(/^\w+:/, "") || "the node that you select"}`
-            : "Arcs show round trips"
+          labelled.length === arcs.length
+            ? "Arcs show round trips"
+            : hasSelection
+              ? `Round trips from ${focus.replace(/^\w+:/, "")}`
+              : isCrowded
+                ? "Round trips along the bright arcs"
+                : "Exchanges: round trip from the nearest node"
         }
       />
       {unnamed > 0 && (

@@ -47,12 +47,15 @@ function Plots({name}: {name: string}): VNode {
       <div class="plots">
         <Plot label="CPU" seconds={seconds} values={history.head.cpu_permille} format={percent} />
         <Plot label="Memory" seconds={seconds} values={history.head.memory_permille} format={percent} />
-        <Plot
-          label="Exchange"
-          seconds={seconds}
-          values={history.head.round_trip_us.map((us) => us || null)}
-          format={latency}
-        />
+        {history.head.exchanges?.map((each) => (
+          <Plot
+            key={each.name}
+            label={`To ${each.name}`}
+            seconds={seconds}
+            values={each.round_trip_us.map((us) => us || null)}
+            format={latency}
+          />
+        ))}
         <Plot
           label="Orders/min"
           seconds={seconds}
@@ -77,11 +80,11 @@ function Fitness({name}: {name: string}): VNode {
         const owned = pool.connections.filter(({node}) => node === name).map((each) => each.name);
         return (
           fit && (
-            <div key={pool.name}>
-              <h3>
+            <details key={pool.name} class="fitness" open={pools.rows.length === 1 || undefined}>
+              <summary>
                 Fitness for {pool.name}
-                <b>{percent(fit.fitness_permille)}</b>
-              </h3>
+                <b class={fit.why_not ? "warn" : undefined}>{percent(fit.fitness_permille)}</b>
+              </summary>
               {fit.why_not && <p class="problem">{fit.why_not}</p>}
               {fit.order_wait && (
                 <p>
@@ -105,7 +108,7 @@ function Fitness({name}: {name: string}): VNode {
               <p class="muted">
                 Runs {owned.length > 8 ? counted(owned.length, "connection") : owned.join(", ") || "none of it"}
               </p>
-            </div>
+            </details>
           )
         );
       })}

@@ -1,51 +1,29 @@
-import type {ComponentChildren, VNode} from "preact";
+import type {VNode} from "preact";
 import {acknowledgeAlarms, killNode} from "../actions/catalogue";
 import {ActionButton} from "../actions/dialog";
 import {stream} from "../api/stream";
 import type {Cluster, Dashboard, NodeEvent} from "../api/types";
 import {isHeard, useView} from "../api/views";
-import {count, latency, sum, time} from "../format";
+import {age, count, latency, sum, time} from "../format";
 import {describeEvent} from "../pages/event_text";
-import type {Tone} from "../parts/badges";
+import {latestChanges} from "../pages/lapses";
 import {Problem} from "../parts/data_table";
+import {Figure} from "../parts/figure";
+import {ALL_IS_WELL, roleChangesOf, useUnsteadiness} from "../parts/verdict";
 import {linkTo} from "../route";
 import {useStrategies} from "../strategies/halts";
 import {haltSentence} from "../strategies/rules";
-import {hasAlarm, orderTotals, problemsOf} from "./problems";
+import {fillCount, hasAlarm, orderTotals, problemsOf} from "./problems";
 
+const CHANGES_SHOWN = 30;
 const NEWS_KINDS =
-  "role_changed,node_changed,cluster_alarm,connection_lost,replaced,connection_moved," +
+  "node_changed,cluster_alarm,connection_lost,replaced,connection_moved," +
   "replacement_failed,pool_degraded,pool_recovered,orders_given_up,cover_failed,halted,resumed,key_revoked," +
-  "record_set_aside,cancel_overdue," +
+  "record_set_aside,cancel_overdue,loss_limit_reached,flatten_done,flatten_failed," +
   "egress_banned,egress_exhausted,egress_recovered,egress_list_failed,forecast_raised";
-
-/** A node that starts is unreachable for a moment, which is no news. */
-function isLinkingUp({from, to}: NodeEvent["fields"]): boolean {
-  return to === "unreachable" && ["unknown", "down", "left"].includes(String(from));
-}
-
-interface FigureProps {
-  label: string;
-  href: string;
-  tone?: Tone | false;
-  note?: string;
-  children: ComponentChildren;
-}
 
 function masterLabel({etcd}: Cluster): string {
   return etcd ? `Master, etcd: takeover ${latency(etcd.takeover_us)}` : "Master";
-}
-
-function Figure({label, href, tone, note, children}: FigureProps): VNode {
-  return (
-    <a class="card figure" href={href}>
-      <span>{label}</span>
-      <b class={tone || undefined}>
-        {children}
-        {note && <small> {note}</small>}
-      </b>
-    </a>
-  );
 }
 
 /** The figures that can be read from across a room. */
@@ -56,6 +34,7 @@ export function Figures({dashboard}: {dashboard: Dashboard}): VNode {
   const [live, all] = [sum(nodes.map(({health}) => health?.live)), sum(nodes.map(({health}) => health?.connections))];
   const {open, inDoubt, restoring} = orderTotals(dashboard);
   const isCutOff = pools.some(({state}) => state === "unknown");
+  const started = nodes.find(({self}) => self)?.started;
   // A silent node may have orders outside the pools.
   const partial = nodes.some(({answers}) => !answers) ? "known" : undefined;
   return (
@@ -95,8 +74,12 @@ export function Figures({dashboard}: {dashboard: Dashboard}): VNode {
       >
         {isCutOff ? "unknown" : count(inDoubt)}
       </Figure>
-      <Figure label="Fills" href={linkTo("fills")} note="by running nodes">
-        {count(sum(nodes.map(({orders}) => orders.fills)))}
+      <Figure
+        label={started ? `Fills in ${age(stream.now - Date.parse(started))}` : "Fills"}
+        href={linkTo("fills")}
+        note={partial}
+      >
+        {count(fillCount(dashboard))}
       </Figure>
     </div>
   );
@@ -121,20 +104,10 @@ function Invitation({dashboard: {cluster, nodes}}: {dashboard: Dashboard}): VNod
 
 /** Beside the map while nothing is selected: what is wrong, and what has happened to the cluster. */
 export function Overview({dashboard}: {dashboard: Dashboard}): VNode {
-  const news = useView<NodeEvent>({view: "events", query: {kind: NEWS_KINDS, limit: "30"}});
-  const changes = news.rows
-    .filter(({fields}) => !fields.replayed && !isLinkingUp(fields))
-    .sort((a, b) => a.seq - b.seq)
-    .filter(
-      (event, at, all) =>
-        event.kind !== "role_changed" || // a change between HEDGE and STANDBY is left out
-        event.fields.master !==
-          all
-            .slice(0, at)
-            .filter(({kind}) => kind === event.kind)
-            .at(-1)?.fields.master,
-    )
-    .reverse();
+  const news = useView<NodeEvent>({view: "events", query: {kind: NEWS_KINDS, limit: String(CHANGES_SHOWN)}});
+  const roles = useView<NodeEvent>(roleChangesOf(dashboard.cluster.node));
+  const changes = latestChanges([...news.rows, ...roles.rows]).slice(0, CHANGES_SHOWN);
+  const unsteadiness = useUnsteadiness(dashboard);
   const problems = [...problemsOf(dashboard), ...useStrategies().halts.map(haltSentence)];
   return (
     <section class="card panel" aria-label="Cluster" tabIndex={0}>
@@ -148,7 +121,8 @@ export function Overview({dashboard}: {dashboard: Dashboard}): VNode {
       {dashboard.nodes.filter(hasAlarm).map(({name}) => (
         <ActionButton key={name} action={acknowledgeAlarms(name)} label={`Acknowledge on ${name}`} />
       ))}
-      {problems.length === 0 && <p class="good">All nodes are up, and all connections are live.</p>}
+      {problems.length === 0 && <p class="good">{ALL_IS_WELL}</p>}
+      {unsteadiness && <Problem text={unsteadiness} />}
       <Invitation dashboard={dashboard} />
       <h3>
         Latest changes<a href={linkTo("failovers")}>Failovers</a>

@@ -20,6 +20,11 @@ export function orderTotals({nodes, pools}: Dashboard): OrderTotals {
   };
 }
 
+/** The pools' fills are in the log, so the page's own node has counted them all. */
+export function fillCount({nodes}: Dashboard): number {
+  return sum([nodes.find(({self}) => self)?.orders.pool_fills, ...nodes.map(({orders}) => orders.own_fills)]);
+}
+
 /** Whether it has an alarm to acknowledge: of its orders, or of a pool. */
 export function hasAlarm({alarm, why}: ClusterNode): boolean {
   return !!alarm || why.some((text) => text.includes("cafctl alarm ack"));

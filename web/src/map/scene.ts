@@ -92,6 +92,13 @@ export function arcsOf({nodes, exchanges}: Dashboard): Arc[] {
   ];
 }
 
+/** The arc from the node that is nearest to the exchange. */
+export function nearestArcKey(exchange: Exchange): string | undefined {
+  const distance = (link: ExchangeLink): number => link.round_trip_us ?? Number.MAX_VALUE;
+  const [nearest] = exchange.links.filter((link) => link.connections !== 0).sort((a, b) => distance(a) - distance(b));
+  return nearest && exchangeArc(exchange, nearest).key;
+}
+
 const LABELS_MAX = 10;
 
 /** All arcs if they are few; else those between nodes, if there are few of these; else none. */

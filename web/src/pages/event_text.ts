@@ -7,7 +7,7 @@ import {scopeName, scopeTitle} from "../strategies/rules";
 
 const BAD = /lost|failed|failing|alarm|exceeded|given_up|in_doubt|refused|differs|stuck|exhausted|fenced|undone|banned/;
 const WARN = /degraded|silent|missed|closed|ended|fault|stalled|circuit_opened|missing|restart_scheduled/;
-const GOOD = /recovered|replaced|moved|applied|restart_completed|order_again/;
+const GOOD = /recovered|replaced|moved|applied|restart_completed|order_again|order_restored/;
 
 /** The kinds whose subject is a key, a pool or all trading. */
 const RULE_TONES: Record<string, Tone> = {
@@ -17,6 +17,11 @@ const RULE_TONES: Record<string, Tone> = {
   halted: "bad",
   resumed: "good",
   lease_ended: "warn",
+  loss_limit_reached: "bad",
+  loss_unknown: "bad",
+  flatten_started: "warn",
+  flatten_done: "good",
+  flatten_failed: "bad",
 };
 
 export function isAboutRules({kind}: NodeEvent): boolean {
@@ -60,6 +65,10 @@ function sentence({kind, subject, cause, fields}: NodeEvent): string {
       return `${scopeTitle(subject)}: ${cause}`;
     case "resumed":
       return `${scopeTitle(subject)}: the halt is lifted`;
+    case "loss_limit_reached":
+    case "flatten_done":
+    case "flatten_failed":
+      return `${scopeTitle(subject)}: ${words(kind)}`;
     case "key_revoked":
       return `${scopeTitle(subject)} is revoked`;
     default:

@@ -7,8 +7,10 @@ import {time, words} from "../format";
 import {State} from "../parts/badges";
 import {named, Search, Select} from "../parts/controls";
 import {DataTable, merged} from "../parts/data_table";
-import {parameter} from "../route";
+import {roleChangesOf} from "../parts/verdict";
+import {linkHere, parameter} from "../route";
 import {causeOf, isAboutRules, subjectOf, toneOfEvent} from "./event_text";
+import {lapseSentence, recentLapses, withoutLapses} from "./lapses";
 
 const ROUTINE =
   /^((order|phase)_changed|fill_seen|reconciled|egress_rotated|child_(add|start[ei]|ready|stop|delet)|supervisor_st)/;
@@ -34,7 +36,7 @@ function useEvents(dashboard: Dashboard, kinds: string[]): {rows: Row[]; sources
   const sources = useViews<NodeEvent>(
     names.map((each) => ({view: "events", node: each, query: queryOf({kind: wanted, limit})})),
   );
-  const rows = merged(sources)
+  const rows = merged(kind ? sources : sources.map((each) => ({...each, rows: withoutLapses(each.rows)})))
     .filter(
       (row) => node || row.source === dashboard.cluster.node || !(TOLD_BY_ALL.test(row.kind) || isAboutRules(row)),
     )
@@ -47,6 +49,19 @@ function useEvents(dashboard: Dashboard, kinds: string[]): {rows: Row[]; sources
     )
     .sort((a, b) => (a.at < b.at ? 1 : a.at > b.at ? -1 : b.seq - a.seq));
   return {rows, sources};
+}
+
+/** Stands for the rows that the usual list leaves out. */
+function Lapses({nodes}: {nodes: string[]}): VNode | null {
+  const [worst] = useViews<NodeEvent>(nodes.map(roleChangesOf))
+    .map(({node, rows}) => ({node, lapses: recentLapses(rows, stream.now)}))
+    .sort((a, b) => b.lapses.length - a.lapses.length);
+  if (!worst?.lapses.length) return null;
+  return (
+    <p class="problem">
+      {lapseSentence(worst.node, worst.lapses)} <a href={linkHere({kind: "role_changed"})}>Show each lapse</a>
+    </p>
+  );
 }
 
 export function EventsPage({dashboard}: {dashboard: Dashboard}): VNode {
@@ -68,6 +83,7 @@ export function EventsPage({dashboard}: {dashboard: Dashboard}): VNode {
           {paused ? "Continue" : "Pause"}
         </button>
       </div>
+      {!parameter("kind") && <Lapses nodes={parameter("node") ? [parameter("node")] : memberNames(dashboard)} />}
       {paused && <p class="problem">Paused at {time(paused.at, stream.now, "s")}: later events are not shown.</p>}
       <DataTable
         label="Events"

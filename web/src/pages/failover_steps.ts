@@ -155,7 +155,8 @@ function restoreSteps(events: TimedEvent[], orders: number): {steps: [string, nu
   const awaited = new Set<unknown>();
   const confirmed: number[] = [];
   let sent: number | undefined;
-  for (const {kind, fields, ms} of events) {
+  for (const {kind, cause, fields, ms} of events) {
+    if (/^an edit/.test(cause)) continue; // where a stop cannot be edited, it is placed again without any loss
     if (kind === "order_restored" && awaited.delete(fields.label)) confirmed.push(ms);
     if (kind === "order_again" && (awaited.delete(fields.before) || awaited.size + confirmed.length < orders)) {
       awaited.add(fields.label);

@@ -3,11 +3,25 @@ import {stream} from "../api/stream";
 import type {Dashboard, NumberedFill, Position} from "../api/types";
 import {memberNames, useViews} from "../api/views";
 import {age, time, UNKNOWN} from "../format";
+import {Amount, exchangeOfAccount, type Market, useExchanges, useUnits} from "../parts/amount";
 import {State} from "../parts/badges";
 import {DataTable, merged} from "../parts/data_table";
 import {linkTo} from "../route";
 
 const FILLS_SHOWN = 100;
+
+const marketOf = ({account, instrument}: Position): Market => ({exchange: exchangeOfAccount(account), instrument});
+
+/** The exchange's figure is older than ours, so beside ours it would look like a mismatch where there is none. */
+function Comparison({of: {agree, exchange, compared_ms: at}}: {of: Position}): VNode {
+  return (
+    <span class="standing">
+      <State of={agree === null ? "unchecked" : agree ? "agreed" : "differed"} />
+      {at !== null && <span class="muted"> {age(stream.now - at)} ago</span>}
+      {agree === false && `when the exchange had ${exchange ?? UNKNOWN}`}
+    </span>
+  );
+}
 
 function Positions({dashboard}: {dashboard: Dashboard}): VNode {
   const sources = useViews<Position>(memberNames(dashboard).map((node) => ({view: "positions", node})));
@@ -27,6 +41,7 @@ function Positions({dashboard}: {dashboard: Dashboard}): VNode {
         : row,
     )
     .sort((a, b) => `${a.account} ${a.instrument}`.localeCompare(`${b.account} ${b.instrument}`));
+  const unitOf = useUnits(rows.map(marketOf));
   return (
     <section class="card">
       <header>
@@ -42,14 +57,9 @@ function Positions({dashboard}: {dashboard: Dashboard}): VNode {
         columns={[
           {name: "Account", cell: ({account, source}) => (isPooled(account) ? account : `${account} on ${source}`)},
           {name: "Instrument", cell: (row) => row.instrument},
-          {name: "By our fills, now", kind: "number", cell: (row) => row.ours},
-          {name: "By others", kind: "number", cell: (row) => row.beside ?? UNKNOWN},
-          {name: "Last compared", cell: ({compared_ms: at}) => (at ? `${age(stream.now - at)} ago` : UNKNOWN)},
-          {name: "Exchange, then", kind: "number", cell: (row) => row.exchange ?? UNKNOWN},
-          {
-            name: "Result, then",
-            cell: ({agree}) => <State of={agree === null ? "unchecked" : agree ? "agreed" : "differed"} />,
-          },
+          {name: "By our fills", kind: "number", cell: (row) => <Amount of={row.ours} unit={unitOf(marketOf(row))} />},
+          {name: "By others", kind: "number", cell: (row) => <Amount of={row.beside} unit={unitOf(marketOf(row))} />},
+          {name: "Last comparison with the exchange", cell: (row) => <Comparison of={row} />},
         ]}
       />
     </section>
@@ -62,9 +72,11 @@ export function FillsPage({dashboard}: {dashboard: Dashboard}): VNode {
     ...(dashboard.pools.length > 0 ? [{view: "fills", node: dashboard.cluster.node, query: {limit}}] : []),
     ...memberNames(dashboard).map((node) => ({view: "fills", node, query: {limit, own: "1"}})),
   ]);
-  const rows = merged(sources)
+  const latest = merged(sources)
     .sort((a, b) => b.at_ms - a.at_ms)
     .slice(0, FILLS_SHOWN);
+  const rows = useExchanges(dashboard, latest);
+  const unitOf = useUnits(rows);
   return (
     <>
       <Positions dashboard={dashboard} />
@@ -83,14 +95,21 @@ export function FillsPage({dashboard}: {dashboard: Dashboard}): VNode {
             {
               name: "Order",
               cell: ({id, label = "", source, connection = ""}) => (
-                <a href={linkTo("orders", {order: id || label, at: source, of: connection})}>{id || label}</a>
+                <a
+                  class="order-id"
+                  title={id || label}
+                  href={linkTo("orders", {order: id || label, at: source, of: connection})}
+                >
+                  {id || label}
+                </a>
               ),
             },
+            {name: "Exchange", cell: (fill) => fill.exchange || UNKNOWN},
             {name: "Instrument", cell: (fill) => fill.instrument},
             {name: "Side", cell: ({side}) => <span class={side}>{side}</span>},
-            {name: "Amount", kind: "number", cell: (fill) => fill.amount},
+            {name: "Amount", kind: "number", cell: (fill) => <Amount of={fill.amount} unit={unitOf(fill)} />},
             {name: "Price", kind: "number", cell: (fill) => fill.price},
-            {name: "Fee", kind: "number", cell: (fill) => `${fill.fee} ${fill.fee_currency}`},
+            {name: "Fee", kind: "number", cell: (fill) => <Amount of={fill.fee} unit={fill.fee_currency} />},
             {name: "As", cell: (fill) => (fill.maker ? "maker" : "taker")},
             {name: "Connection", cell: (fill) => fill.connection},
           ]}

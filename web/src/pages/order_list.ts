@@ -12,15 +12,16 @@ const PAGE_ROWS = 150;
 const TROUBLED = "in_doubt,lost";
 const FINISHED = "filled,cancelled,rejected";
 
+export const isOver = (order: Order): boolean => FINISHED.includes(order.state) && !order.waits_for;
+
 /** `phase` is that of its connection. Unless that is live, nobody hears what becomes of the order. */
 export function stateOf(order: Order, phase = "live"): string {
-  const isOver = FINISHED.includes(order.state) && !order.waits_for;
-  if (order.deserted && !isOver) return "deserted";
+  if (order.deserted && !isOver(order)) return "deserted";
   if (order.in_doubt) return "in_doubt";
   if (order.lost) return "being_restored";
   if (order.state === "cancelled" && order.refusal) return "lost,_not_restored";
   if (order.waits_for === "cancel") return "being_cancelled";
-  return isOver || phase === "live" ? order.state : `${order.state}_when_last_known`;
+  return isOver(order) || phase === "live" ? order.state : `${order.state}_when_last_known`;
 }
 
 /** A pool's orders are in the log, so any node has them. A node's own orders are only there. */

@@ -1,24 +1,30 @@
 import type {VNode} from "preact";
-import {cancelAll} from "../actions/catalogue";
+import {cancelAll, cancelOrder} from "../actions/catalogue";
 import {ActionButton} from "../actions/dialog";
 import {stream} from "../api/stream";
 import type {Dashboard, Order, OrderDetail} from "../api/types";
 import {isPooled, memberNames, queryOf, useViews} from "../api/views";
 import {count, time, UNKNOWN, words} from "../format";
 import {orderTotals} from "../map/problems";
+import {Amount, type Market, useExchanges, useUnits} from "../parts/amount";
 import {State} from "../parts/badges";
 import {Facts, named, Pager, Panel, Search, Select, Tabs} from "../parts/controls";
 import {type Column, DataTable, Problem, Problems} from "../parts/data_table";
 import {linkHere, linkTo, parameter} from "../route";
 import {historyOf} from "./order_history";
-import {type ListedOrder, stateOf, useOrders} from "./order_list";
+import {isOver, type ListedOrder, stateOf, useOrders} from "./order_list";
+import {stopKind, triggerText} from "./order_terms";
+
+/** The columns that make room for an order's panel: a price that is cut off would read as another. */
+const LEFT_TO_PANEL = ["Exchange", "Connection", "Placed, UTC", "Action"];
 
 const nameOf = (order: Order): string => order.id || order.label;
 
 const keyLink = ({key}: Order): VNode | undefined =>
   key ? <a href={linkTo("strategies", {key})}>{key}</a> : undefined;
 
-function OrderDetails({order, where}: {order: OrderDetail; where: string}): VNode {
+/** `node` has the order, unless it is a pool's. */
+function OrderDetails({order, node}: {order: OrderDetail; node?: string}): VNode {
   return (
     <>
       <p class="standing">
@@ -33,11 +39,20 @@ function OrderDetails({order, where}: {order: OrderDetail; where: string}): VNod
       {order.note && <p class="muted">{order.note}</p>}
       <Facts
         of={[
-          ["Connection", where],
+          ["Connection", node ? `${order.connection} on ${node}` : order.connection],
           ["Filled", `${order.filled} of ${order.amount}`],
           ["After a loss", order.after_loss],
         ]}
       />
+      {order.trigger && (
+        <Facts
+          of={[
+            ["Kind", stopKind(order)],
+            ["Trigger", triggerText(order)],
+            ["Paired with", order.pair_with ?? UNKNOWN],
+          ]}
+        />
+      )}
       {order.key && (
         <Facts
           of={[
@@ -46,6 +61,7 @@ function OrderDetails({order, where}: {order: OrderDetail; where: string}): VNod
           ]}
         />
       )}
+      {!isOver(order) && <ActionButton label="Cancel" action={cancelOrder(order, node)} />}
       <h3>History, UTC</h3>
       <ol class="timeline">
         {historyOf(order)
@@ -68,9 +84,7 @@ function OrderPanel({name, dashboard}: {name: string; dashboard: Dashboard}): VN
   const answers = useViews<never, OrderDetail>(nodes.map((node) => ({view: "order", node, query})));
   const found = new Map(
     answers.flatMap(({node, head}) =>
-      head
-        ? [[isPooled(dashboard, head.connection) ? head.connection : `${head.connection} on ${node}`, head] as const]
-        : [],
+      head ? [[isPooled(dashboard, head.connection) ? undefined : node, head] as const] : [],
     ),
   );
   const failed = answers.filter(({error}) => error && error.code !== "not_found");
@@ -79,8 +93,8 @@ function OrderPanel({name, dashboard}: {name: string; dashboard: Dashboard}): VN
       <Problems sources={failed} />
       {found.size > 1 && <Problem text={`${found.size} orders have this ID.`} />}
       {failed.length === 0 && answers.every(({error}) => error) && <p class="empty">No such order is known.</p>}
-      {[...found].map(([where, order]) => (
-        <OrderDetails key={where} order={order} where={where} />
+      {[...found].map(([node, order]) => (
+        <OrderDetails key={node} order={order} node={node} />
       ))}
     </Panel>
   );
@@ -89,16 +103,91 @@ function OrderPanel({name, dashboard}: {name: string; dashboard: Dashboard}): VN
 /** Who runs its connection now, which says nothing about a finished order of a pool. */
 function ownerOf({connection, source}: ListedOrder, {pools}: Dashboard): string {
   const pooled = pools.flatMap(({connections}) => connections).find(({name}) => name === connection);
-  return pooled ? (parameter("show") !== "finished" && pooled.node) || UNKNOWN : source;
+  return pooled ? (parameter("show") !== "finished" && pooled.node) || "" : source;
+}
+
+/** Related facts share a cell, so that the table fits a laptop's screen. */
+function useColumns(dashboard: Dashboard, rows: Market[], isFinished: boolean): Column<ListedOrder & Market>[] {
+  const unitOf = useUnits(rows);
+  const cancel: Column<ListedOrder> = {
+    name: "Action",
+    cell: (order) => (
+      <ActionButton
+        label="Cancel"
+        action={cancelOrder(order, isPooled(dashboard, order.connection) ? undefined : order.source)}
+      />
+    ),
+  };
+  return [
+    {
+      name: "Order",
+      cell: (order) => (
+        <>
+          <a
+            class="order-id"
+            title={nameOf(order)}
+            href={linkHere({order: nameOf(order), at: order.source, of: order.connection})}
+          >
+            {nameOf(order)}
+          </a>
+          {order.key && <small class="below">key {keyLink(order)}</small>}
+        </>
+      ),
+    },
+    {name: "State", cell: (order) => <State of={stateOf(order, order.phase)} />},
+    {name: "Exchange", cell: (order) => order.exchange || UNKNOWN},
+    {name: "Instrument", cell: (order) => order.instrument},
+    {
+      name: "Side",
+      cell: (order) => (
+        <>
+          <span class={order.side}>{order.side}</span>
+          {order.trigger && <small class="below stop">{stopKind(order)}</small>}
+        </>
+      ),
+    },
+    {
+      name: "Amount",
+      kind: "number",
+      cell: (order) => (
+        <>
+          <Amount of={order.amount} unit={unitOf(order)} />
+          {order.filled !== "0" && <small class="below">{order.filled} filled</small>}
+        </>
+      ),
+    },
+    {
+      name: "Price",
+      kind: "number",
+      cell: (order) => (
+        <>
+          {order.type === "market" ? "market" : order.price}
+          {order.trigger && <small class="below stop">{triggerText(order)}</small>}
+        </>
+      ),
+    },
+    {
+      name: "Connection",
+      cell: (order) => (
+        <>
+          {order.connection}
+          <small class="below">{ownerOf(order, dashboard)}</small>
+        </>
+      ),
+    },
+    {name: "Placed, UTC", kind: "code", cell: (order) => time(order.placed_ms, stream.now, "s")},
+    ...(!isFinished && stream.scopes.some((scope) => scope !== "read") ? [cancel] : []),
+  ];
 }
 
 export function OrdersPage({dashboard}: {dashboard: Dashboard}): VNode {
   const isFinished = parameter("show") === "finished";
-  const {rows, sources} = useOrders(dashboard, isFinished);
+  const {rows: listed, sources} = useOrders(dashboard, isFinished);
+  const rows = useExchanges(dashboard, listed);
+  const columns = useColumns(dashboard, rows, isFinished);
   const {open, inDoubt, restoring} = orderTotals(dashboard);
   const isPart = sources.some(({head}) => head?.next) || parameter("after") !== "";
   const selected = parameter("order");
-  const keyColumn: Column<ListedOrder>[] = rows.some(({key}) => key) ? [{name: "Key", cell: keyLink}] : [];
   return (
     <div class="split">
       <section class="card" aria-label="Orders">
@@ -146,24 +235,7 @@ export function OrdersPage({dashboard}: {dashboard: Dashboard}): VNode {
                 ? "alarming"
                 : undefined
           }
-          columns={[
-            {
-              name: "Order",
-              cell: (order) => (
-                <a href={linkHere({order: nameOf(order), at: order.source, of: order.connection})}>{nameOf(order)}</a>
-              ),
-            },
-            ...keyColumn,
-            {name: "State", cell: (order) => <State of={stateOf(order, order.phase)} />},
-            {name: "Instrument", cell: (order) => order.instrument},
-            {name: "Side", cell: ({side}) => <span class={side}>{side}</span>},
-            {name: "Amount", kind: "number", cell: (order) => order.amount},
-            {name: "Price", kind: "number", cell: (order) => (order.type === "market" ? "market" : order.price)},
-            {name: "Filled", kind: "number", cell: (order) => order.filled},
-            {name: "Connection", cell: (order) => order.connection},
-            {name: "Node", cell: (order) => ownerOf(order, dashboard)},
-            {name: "Placed, UTC", kind: "code", cell: (order) => time(order.placed_ms, stream.now, "s")},
-          ]}
+          columns={selected ? columns.filter(({name}) => !LEFT_TO_PANEL.includes(name)) : columns}
         />
         <Pager sources={sources} narrow="Choose a pool, a connection or a node to page through them." />
       </section>

@@ -13,35 +13,56 @@ import {linkTo, parameter} from "../route";
 /** Its state is "unknown" while the node is cut off, as in the dashboard's summary. */
 type ShownConnection = Omit<PoolConnectionDetail, "state"> & Pick<PoolConnection, "state">;
 
-function Losses({pool}: {pool: Pool}): VNode {
+interface PoolProps {
+  pool: Pool;
+  dashboard: Dashboard;
+}
+
+function Losses({pool, dashboard: {nodes}}: PoolProps): VNode {
+  // The loss of a region with one node is the loss of that node.
+  const rows = pool.losses.filter(
+    ({of, name}) => of !== "region" || nodes.filter(({region}) => region === name).length !== 1,
+  );
+  const longest = (field: "live_again_ms" | "live_again_at_worst_ms"): string =>
+    span(rows.length > 0 ? Math.max(...rows.map((loss) => loss[field] ?? 0)) : null);
   return (
-    <DataTable
-      label={`Recovery times of ${pool.name}`}
-      rows={pool.losses}
-      rowKey={({of, name}) => `${of}/${name}`}
-      empty="No node runs a connection of this pool."
-      columns={[
-        {
-          name: "If lost",
-          cell: ({of, name}) => (
-            <>
-              <span class="muted">{of}</span> {name}
-            </>
-          ),
-        },
-        {name: "Orders proven", kind: "number", cell: (loss) => span(loss.proven_ms)},
-        {
-          name: pool.orders_outlive_node ? "Adopted" : "Live again",
-          kind: "number",
-          cell: (loss) => (loss.why_not ? <span class="bad">{loss.why_not}</span> : span(loss.live_again_ms)),
-        },
-        {name: "At worst", kind: "number", cell: (loss) => span(loss.live_again_at_worst_ms)},
-      ]}
-    />
+    <details class="losses">
+      <summary>
+        If a node or a region is lost:{" "}
+        {rows.some((loss) => loss.why_not) ? (
+          <span class="bad">it may need an operator</span>
+        ) : (
+          `live again within ${longest("live_again_ms")}, at worst ${longest("live_again_at_worst_ms")}`
+        )}
+      </summary>
+      <DataTable
+        label={`Recovery times of ${pool.name}`}
+        rows={rows}
+        rowKey={({of, name}) => `${of}/${name}`}
+        empty="No node runs a connection of this pool."
+        columns={[
+          {
+            name: "If lost",
+            cell: ({of, name}) => (
+              <>
+                <span class="muted">{of}</span> {name}
+              </>
+            ),
+          },
+          {name: "Orders proven", kind: "number", cell: (loss) => span(loss.proven_ms)},
+          {
+            name: pool.orders_outlive_node ? "Adopted" : "Live again",
+            kind: "number",
+            cell: (loss) => (loss.why_not ? <span class="bad">{loss.why_not}</span> : span(loss.live_again_ms)),
+          },
+          {name: "At worst", kind: "number", cell: (loss) => span(loss.live_again_at_worst_ms)},
+        ]}
+      />
+    </details>
   );
 }
 
-function PoolCard({pool}: {pool: Pool}): VNode {
+function PoolCard({pool, dashboard}: PoolProps): VNode {
   const isCutOff = pool.state === "unknown";
   const rows = pool.connections.map((each): ShownConnection =>
     isCutOff ? {...each, state: "unknown", order_latency_us: 0} : each,
@@ -78,30 +99,24 @@ function PoolCard({pool}: {pool: Pool}): VNode {
         .map(({name, node, trouble}) => (
           <Problem key={name} text={`${name}${node && ` on ${node}`}: ${trouble}`} />
         ))}
-      <div class="columns">
-        <div>
-          <DataTable
-            label={`Connections of ${pool.name}`}
-            rows={rows}
-            rowKey={({name}) => name}
-            empty="The pool has no connections."
-            columns={[
-              {name: "Connection", cell: ({name}) => <a href={linkTo("orders", {connection: name})}>{name}</a>},
-              {name: "Node", cell: ({node, to}) => `${node || UNKNOWN}${to && ` → ${to}`}`},
-              {name: "State", cell: ({state}) => <State of={state} />},
-              {name: "For", kind: "number", cell: (each) => (isCutOff ? UNKNOWN : age(each.for_ms))},
-              {name: "Open", kind: "number", cell: (each) => count(each.open)},
-              {name: "In doubt", kind: "number", cell: (each) => count(each.in_doubt)},
-              {name: "To restore", kind: "number", cell: (each) => count(each.to_place_again)},
-              {name: "Latency", kind: "number", cell: (each) => latency(each.order_latency_us)},
-              ...(stream.scopes.includes("operate") ? [move] : []),
-            ]}
-          />
-        </div>
-        <div>
-          <Losses pool={pool} />
-        </div>
-      </div>
+      <DataTable
+        label={`Connections of ${pool.name}`}
+        rows={rows}
+        rowKey={({name}) => name}
+        empty="The pool has no connections."
+        columns={[
+          {name: "Connection", cell: ({name}) => <a href={linkTo("orders", {connection: name})}>{name}</a>},
+          {name: "Node", cell: ({node, to}) => `${node || UNKNOWN}${to && ` → ${to}`}`},
+          {name: "State", cell: ({state}) => <State of={state} />},
+          {name: "For", kind: "number", cell: (each) => (isCutOff ? UNKNOWN : age(each.for_ms))},
+          {name: "Open", kind: "number", cell: (each) => count(each.open)},
+          {name: "In doubt", kind: "number", cell: (each) => count(each.in_doubt)},
+          {name: "To restore", kind: "number", cell: (each) => count(each.to_place_again)},
+          {name: "Latency", kind: "number", cell: (each) => latency(each.order_latency_us)},
+          ...(stream.scopes.includes("operate") ? [move] : []),
+        ]}
+      />
+      <Losses pool={pool} dashboard={dashboard} />
     </section>
   );
 }
@@ -165,7 +180,7 @@ export function PoolsPage({dashboard}: {dashboard: Dashboard}): VNode {
         <p class="card empty">No pool is configured: each connection stays on its node.</p>
       )}
       {pools.rows.map((pool) => (
-        <PoolCard key={pool.name} pool={pool} />
+        <PoolCard key={pool.name} pool={pool} dashboard={dashboard} />
       ))}
       <Connections dashboard={dashboard} />
     </>

@@ -6,7 +6,20 @@ import {words} from "../format";
 export type Tone = "good" | "warn" | "bad" | "quiet";
 
 const TONES: Record<Exclude<Tone, "warn">, string[]> = {
-  good: ["up", "ok", "live", "healthy", "running", "open", "alive", "active", "stable", "agreed"],
+  good: [
+    "up",
+    "ok",
+    "live",
+    "healthy",
+    "running",
+    "open",
+    "alive",
+    "active",
+    "stable",
+    "agreed",
+    "synced",
+    "untriggered",
+  ],
   bad: [
     "down",
     "unreachable",
@@ -17,6 +30,7 @@ const TONES: Record<Exclude<Tone, "warn">, string[]> = {
     "cut_off",
     "rejected",
     "undone",
+    "nack",
     "differed",
     "deserted",
     "lost,_not_restored",

@@ -1,12 +1,14 @@
 // The limits of a key or a pool, and how much of them is used.
 import type {VNode} from "preact";
-import type {Limited, Limits, Usage} from "../api/types";
+import type {Limited, Limits} from "../api/types";
 import {count, UNKNOWN} from "../format";
 import {type Column, DataTable} from "../parts/data_table";
 import {scopeName, toneOfUse} from "./rules";
 
-function UseBar({usage: {used_percent: used, max_position: limit}}: {usage: Usage}): VNode {
-  if (used === null) return <span class="muted">no limit</span>;
+/** `used` is in percent. */
+export function UseBar({used, limit}: {used: number | null; limit: string | null}): VNode {
+  if (limit === null) return <span class="muted">no limit</span>;
+  if (used === null) return <span class="warn">unknown, of {limit}</span>;
   return (
     <span class={`use ${toneOfUse(used) ?? ""}`}>
       <span class="bar" aria-hidden="true">
@@ -47,7 +49,13 @@ function LimitTable({scope, limits}: {scope: string; limits: Limits[]}): VNode {
   );
 }
 
-export function LimitsAndUse({scope, of: {limits, usage, max_rate: rate}}: {scope: string; of: Limited}): VNode {
+export function LimitsAndUse({
+  scope,
+  of: {limits, usage, max_rate: rate, loss_limit: loss},
+}: {
+  scope: string;
+  of: Limited;
+}): VNode {
   return (
     <div class="columns limits">
       <div>
@@ -67,14 +75,20 @@ export function LimitsAndUse({scope, of: {limits, usage, max_rate: rate}}: {scop
             {name: "Buying", kind: "number", cell: (row) => row.buying},
             {name: "Selling", kind: "number", cell: (row) => row.selling},
             {name: "At worst", kind: "number", cell: (row) => row.at_worst},
-            {name: "Position limit used", cell: (row) => <UseBar usage={row} />},
+            {name: "Position limit used", cell: (row) => <UseBar used={row.used_percent} limit={row.max_position} />},
           ]}
         />
       </div>
       <div>
         {limits.length > 0 && <LimitTable scope={scope} limits={limits} />}
         {rate !== null && <p class="rate">At most {count(rate)} orders and edits a second.</p>}
-        {limits.length === 0 && rate === null && (
+        {loss && (
+          <p class="rate">
+            After a loss of {loss.max_loss} {loss.currency} in a day it is{" "}
+            {loss.flatten_percent ? "flattened" : "reduce-only"}.
+          </p>
+        )}
+        {limits.length === 0 && rate === null && !loss && (
           <p class="empty">
             No limits of its own. <code>cafctl limit set --{scopeName(scope)}</code> sets them.
           </p>
