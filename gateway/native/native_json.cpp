@@ -14,10 +14,6 @@ constexpr std::array<std::string_view, 4> time_in_force_words{"good_til_cancelle
                                                               "immediate_or_cancel"};
 constexpr std::array<std::string_view, 3> sent_words{"no", "maybe", "yes"};
 
-std::string_view side_word(venues::side side) {
-  return side == venues::side::buy ? "buy" : "sell";
-}
-
 void write_text_or_null(json_buffer& out, std::string_view text) {
   if (text.empty())
     out << "null";
@@ -39,7 +35,7 @@ void write_names(json_buffer& out, const orders::order_view& order, std::string_
   (out << R"(,"key":)").quoted(order.key);
   (out << R"(,"pool":)").quoted(pool);
   (out << R"(,"instrument":)").quoted(order.terms.instrument);
-  (out << R"(,"side":)").quoted(side_word(order.terms.side));
+  order.terms.side == venues::side::buy ? out << R"(,"side":"buy")" : out << R"(,"side":"sell")";
 }
 
 /// The members that only a stop, or an exit of a pair, has.

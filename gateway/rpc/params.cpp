@@ -58,6 +58,8 @@ const param* params::take(std::string_view name) {
     if (each.name.size() == name.size() && (name.empty() || each.name[0] == name[0]) && each.name == name) {
       taken_ |= std::uint64_t{1} << (&each - members_.data());
       found = &each;
+      if (!fault_) // so no name is there twice
+        break;
     }
   return found == nullptr || found->is(json::kind::null) ? nullptr : found;
 }
