@@ -6,7 +6,7 @@ cafnode_program(caf-bench PRECOMPILED caf
           scratch_folder.cpp session_bed.cpp sim_bench.cpp simulator.cpp storm_bench.cpp stub_exchange.cpp
           supervise_bare.cpp supervise_bed.cpp supervise_bench.cpp supervise_otp.cpp supervise_ours.cpp
           cluster_bed.cpp cluster_talk.cpp detection_bench.cpp failover_bench.cpp voter_trio.cpp write_load.cpp
-          bulk_bench.cpp pool_bed.cpp pools_bench.cpp contest.cpp guarded_run.cpp run_sizes.cpp
+          bulk_bench.cpp flatten_bench.cpp pool_bed.cpp pools_bench.cpp contest.cpp guarded_run.cpp run_sizes.cpp
           dashboard_bench.cpp stream_viewers.cpp cluster_config_bench.cpp
           bare_relay.cpp gateway_bench.cpp gateway_fixture.cpp strategy_wire.cpp
           egress_bench.cpp proxy_choice_bench.cpp proxy_heartbeat_bench.cpp proxy_kill_bench.cpp

@@ -4,6 +4,7 @@
 #include "bench/bulk_bench.hpp"
 #include "bench/contest.hpp"
 #include "bench/edits_bench.hpp"
+#include "bench/flatten_bench.hpp"
 #include "bench/pool_bed.hpp"
 #include "bench/stop_bench.hpp"
 #include "chaos/plan/world_plan.hpp"
@@ -335,6 +336,8 @@ bench_case run_pools_case(const std::string& name, const pools_options& options)
     return halt_case(name == "halt_exclusive", options.rounds, options.folder);
   if (name == "cancel_alone")
     return cancel_alone_case(few_rounds, options.folder);
+  if (name == "flatten")
+    return flatten_case(options.rounds, options.folder);
   return loss_case(name, options);
 }
 

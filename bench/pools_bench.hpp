@@ -26,6 +26,7 @@ struct pools_options {
                                  "halt",
                                  "halt_exclusive",
                                  "cancel_alone",
+                                 "flatten",
                                  "edits",
                                  "idle_node"};
   std::size_t rounds = 30;

@@ -29,10 +29,11 @@ std::string simulator_program() {
 #endif
 }
 
-[[noreturn]] void become_simulator(int output, bool tls, const std::vector<std::string>& settings) {
+[[noreturn]] void become_simulator(int output, bool tls, const std::vector<std::string>& settings,
+                                   std::string_view venue) {
   ::dup2(output, STDOUT_FILENO);
   const auto program = simulator_program();
-  std::vector<std::string> words{program, "--port", "0", "--control-port", "0"};
+  std::vector<std::string> words{program, "--venue", std::string{venue}, "--port", "0", "--control-port", "0"};
   if (tls)
     words.emplace_back("--tls");
   for (const auto& setting : settings) {
@@ -49,13 +50,13 @@ std::string simulator_program() {
 
 } // namespace
 
-simulator::simulator(bool tls, const std::vector<std::string>& settings) {
+simulator::simulator(bool tls, const std::vector<std::string>& settings, std::string_view venue) {
   int ends[2];
   if (::pipe2(ends, O_CLOEXEC) != 0)
     throw std::runtime_error{"no pipe for the simulator"};
   pid_ = ::fork();
   if (pid_ == 0)
-    become_simulator(ends[1], tls, settings);
+    become_simulator(ends[1], tls, settings, venue);
   ::close(ends[1]);
   output_ = ends[0];
   read_addresses(ends[0], tls);

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <sys/types.h>
 #include <vector>
 
@@ -12,7 +13,7 @@ namespace cafnode::bench {
 class simulator {
 public:
   /// Throws std::runtime_error when it does not come up.
-  explicit simulator(bool tls, const std::vector<std::string>& settings);
+  explicit simulator(bool tls, const std::vector<std::string>& settings, std::string_view venue = "deribit");
   ~simulator();
   simulator(const simulator&) = delete;
   simulator& operator=(const simulator&) = delete;
