@@ -39,6 +39,14 @@ void add_liquidation_prices(std::vector<risk::scope_view>& scopes, const risk::e
           row.liquidation_price = each.liquidation_price;
 }
 
+/// Any node of a cluster may have to flatten, and a new subscription takes up to a second.
+void keep_marks_ready(const risk::holdings& held, const risk::mark_source& marks) {
+  for (const auto& pool : held.pools)
+    for (const auto& [instrument, listed] : pool.listed)
+      if (listed.kind == "future" && !pool.size_of(instrument).is_zero())
+        static_cast<void>(marks(pool.exchange, instrument));
+}
+
 /// From when on the pool may lack payments; none: it has held no future lately.
 std::optional<std::int64_t> unfunded_since(const risk::pool_holdings& pool, std::int64_t now_ms) {
   std::optional<std::int64_t> since;
@@ -223,6 +231,8 @@ void account_service::keep_books() {
   if (const auto held = read(risk::which_orders::none); held.is_current && held.is_counted) {
     book_prices(held, now);
     book_funding(held, now);
+    if (inputs_.pools)
+      keep_marks_ready(held, marks());
   }
 }
 

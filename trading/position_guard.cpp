@@ -248,10 +248,14 @@ private:
                             const bool is_outage = !said.is_answered() || said.outcome == session::outcome::in_doubt ||
                                                    said.reason == reason::not_live ||
                                                    said.reason == reason::over_budget;
-                            if (const auto one = runs_.find(number); one != runs_.end())
-                              one->second.decisions.answered(place,
-                                                             said.is_done() ? "" : "its order has failed: " + said.text,
-                                                             is_outage, now().steady);
+                            const auto one = runs_.find(number);
+                            if (one == runs_.end())
+                              return;
+                            if (said.reason == reason::price_out_of_range)
+                              one->second.decisions.narrow(place);
+                            one->second.decisions.answered(place,
+                                                           said.is_done() ? "" : "its order has failed: " + said.text,
+                                                           is_outage, now().steady);
                           }));
   }
 

@@ -123,7 +123,7 @@ void flatten_run::look_at(turn& now, const pool_holdings& pool, const std::strin
   auto& known = positions_[{pool.name, instrument}];
   now.is_busy = now.is_busy || now.busy.contains({pool.name, instrument});
   if (known.size != size) {
-    known = {size, known.mark};
+    known = {size, known.mark, known.narrowed};
     progressed_ = now.at;
   }
   if (!size.is_zero()) {
@@ -169,6 +169,11 @@ std::pair<flatten_run::obstacle, std::string> flatten_run::close(turn& now, cons
                       side,
                       room_of(pool, instrument, key_in(scope_), side),
                       worst_price(*listed, mark, now.rule.slippage, side)};
+  if (known.narrowed > 1) { // the band moves with the market
+    const auto percent = quotient(now.rule.slippage, numeric::whole(known.narrowed), base::rounding::toward_zero);
+    const auto inside = worst_price(*listed, now.marks(pool.exchange, instrument).value_or(mark), percent, side);
+    order.price = side == venues::side::sell ? std::max(order.price, inside) : std::min(order.price, inside);
+  }
   if (order.key.empty())
     give_to_key(order, pool, *listed);
   if (order.amount < least || !knows_all_of(pool))
@@ -180,7 +185,7 @@ std::pair<flatten_run::obstacle, std::string> flatten_run::close(turn& now, cons
   order.amount = order.amount.rounded_to(listed->amount_step, base::rounding::toward_zero);
   auto why = !known.failure.empty()
                  ? known.failure
-                 : fmt::format("it has not traded at {} or better, {} % from the mark price {}",
+                 : fmt::format("it has not traded at {} or better, within {} % of the mark price {}",
                                order.price.to_string(), now.rule.slippage.to_string(), mark.to_string());
   if (of_account < least)
     why = "others on its account hold the opposite, so no reduce-only order can close it";
@@ -200,6 +205,14 @@ void flatten_run::answered(const position_place& place, std::string failure, boo
   known.is_outage = is_outage;
   known.due = now + known.pause;
   known.pause = std::min<base::duration>(2 * known.pause, pause_max);
+}
+
+void flatten_run::narrow(const position_place& place) {
+  constexpr std::int64_t narrowed_max = 256;
+  if (auto& known = positions_[place]; known.narrowed < narrowed_max) {
+    known.narrowed *= 2;
+    known.pause = pause_min;
+  }
 }
 
 bool reaches(const std::string& scope, std::string_view pool) {

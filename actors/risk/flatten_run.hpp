@@ -42,11 +42,14 @@ public:
 
   /// `failure` is empty if the exchange has taken the order. `is_outage`: the pool could not ask the exchange.
   void answered(const position_place& place, std::string failure, bool is_outage, base::time_point now);
+  /// Before that: the price was outside the exchange's band. The next order goes half as far from the mark price.
+  void narrow(const position_place& place);
 
 private:
   struct position {
     base::numeric size{};
     std::optional<base::numeric> mark{}; // its first: the slippage must not add up over several orders
+    std::int64_t narrowed = 1;           // divides the slippage
     base::time_point due{};
     base::duration pause = pause_min;
     std::string failure{};

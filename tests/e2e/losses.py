@@ -90,7 +90,7 @@ def compare_profit(binaries: Path, row: str) -> None:
         said = rig.ctl("account show")
         expect("?" not in said and "could not be read" not in said, f"{row}: {said}")
         if rig.venue.has_positions:
-            rig.ctl("flatten --all")
+            rig.ctl("flatten --all --slippage 50")  # beyond the price band of each exchange
             expect(lots_held(rig) == 0, f"{row} is not flat")
         else:
             expect("no reduce-only orders" in rig.ctl("flatten --all", 1), "the spot position is not explained")

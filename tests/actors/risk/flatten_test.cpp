@@ -78,6 +78,15 @@ TEST_CASE_FIXTURE(flatten_rig, "a flatten waits until a home that sends ahead of
   CHECK(step().orders.size() == 1);
 }
 
+TEST_CASE_FIXTURE(flatten_rig, "a price outside the exchange's band moves to the mark, and never beyond the slippage") {
+  rule.slippage = dec("10");
+  CHECK(step().orders.at(0).price == dec("117"));
+  run.narrow({"p", "LINEAR"});
+  CHECK(step().orders.at(0).price == dec("123.5"));
+  prices["LINEAR"] = "100";
+  CHECK(step().orders.at(0).price == dec("117"));
+}
+
 TEST_CASE_FIXTURE(flatten_rig, "a pool is flattened key by key, and only by what its keys do not offset") {
   run = {"pool:p", now};
   trade("LINEAR", "-2", "100", "b");

@@ -95,7 +95,7 @@ SCENARIO("orders are exported a line each, for programs or for a spreadsheet") {
   CHECK(node.heard() == "GET /api/v1/orders?all=1&attempts=1 ");
   const auto csv = cafctl({"order", "export", "--csv", "--addr", node.address()}).out;
   CHECK(csv.starts_with("id,label,order_id,"));
-  CHECK(csv.ends_with(",\"x, y\",\r\n"));
+  CHECK(csv.ends_with(",\"x, y\",,,,,,,\r\n"));
   CHECK(node.heard() == "GET /api/v1/orders?all=1 ");
 }
 
