@@ -80,6 +80,45 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "The exchange sends {{ $labels.instance }} what this version cannot read."}
 
+  - name: caf-node-risk
+    rules:
+      - alert: CafNodeLossLimitNear
+        expr: max by (job, scope) (caf_node_limit_used_ratio{limit="loss"}) > 0.8
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.scope }} has used over 80 % of its loss limit."}
+      - alert: CafNodeLossLimitReached
+        expr: max by (job, scope) (caf_node_limit_used_ratio{limit="loss"}) >= 1
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.scope }} has reached its loss limit."}
+      - alert: CafNodeMarginLow
+        expr: max by (job, account) (caf_node_margin_used_ratio{margin="maintenance"}) > 0.5
+        labels: {severity: critical}
+        annotations: {summary: "The maintenance margin of {{ $labels.account }} is over half of its equity."}
+      - alert: CafNodeLiquidationNear
+        expr: min by (job, account, instrument) (caf_node_liquidation_distance_ratio) < 0.05
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instrument }} of {{ $labels.account }} is within 5 % of liquidation."}
+      - alert: CafNodeStopMissing
+        # Only for a position that stops have covered within a day: many strategies use none.
+        expr: >
+          max by (job, scope, instrument) (caf_node_position_unprotected_ratio) > 0
+          and min by (job, scope, instrument) (min_over_time(caf_node_position_unprotected_ratio[1d])) == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Stops no longer cover {{ $labels.instrument }} of {{ $labels.scope }}."}
+      - alert: CafNodeRateBudgetSpent
+        expr: avg_over_time(caf_node_rate_budget_used_ratio[5m]) > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has nearly spent its rate budget at {{ $labels.exchange }}."}
+      - alert: CafNodeOrdersRefused
+        expr: >
+          sum by (job, reason) (rate(caf_node_order_refusals_total{
+          reason!~"filled|cancelled|fired|superseded|would_cross|halted"}[5m])) > 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Orders in {{ $labels.job }} keep being refused: {{ $labels.reason }}."}
+
   - name: caf-node-egress
     rules:
       - alert: CafNodeNoProxy

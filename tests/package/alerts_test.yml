@@ -373,3 +373,84 @@ tests:
         exp_alerts:
           - exp_labels: {job: caf-node, instance: a, severity: warning}
             exp_annotations: {summary: "a cannot read a list of proxies."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_limit_used_ratio{job="caf-node",scope="key:k",limit="loss"}
+        values: 0.8 0.9
+    alert_rule_test:
+      - {eval_time: 0m, alertname: CafNodeLossLimitNear}
+      - eval_time: 1m
+        alertname: CafNodeLossLimitNear
+        exp_alerts:
+          - exp_labels: {job: caf-node, scope: "key:k", severity: warning}
+            exp_annotations: {summary: "key:k has used over 80 % of its loss limit."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_limit_used_ratio{job="caf-node",scope="key:k",limit="loss"}
+        values: 0.9 1
+    alert_rule_test:
+      - {eval_time: 0m, alertname: CafNodeLossLimitReached}
+      - eval_time: 1m
+        alertname: CafNodeLossLimitReached
+        exp_alerts:
+          - exp_labels: {job: caf-node, scope: "key:k", severity: critical}
+            exp_annotations: {summary: "key:k has reached its loss limit."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_margin_used_ratio{job="caf-node",account="x/main",margin="maintenance"}
+        values: 0.5 0.6
+    alert_rule_test:
+      - {eval_time: 0m, alertname: CafNodeMarginLow}
+      - eval_time: 1m
+        alertname: CafNodeMarginLow
+        exp_alerts:
+          - exp_labels: {job: caf-node, account: x/main, severity: critical}
+            exp_annotations: {summary: "The maintenance margin of x/main is over half of its equity."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_liquidation_distance_ratio{job="caf-node",account="x/main",instrument="BTCUSDT"}
+        values: 0.05 0.04
+    alert_rule_test:
+      - {eval_time: 0m, alertname: CafNodeLiquidationNear}
+      - eval_time: 1m
+        alertname: CafNodeLiquidationNear
+        exp_alerts:
+          - exp_labels: {job: caf-node, account: x/main, instrument: BTCUSDT, severity: critical}
+            exp_annotations: {summary: "BTCUSDT of x/main is within 5 % of liquidation."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_position_unprotected_ratio{job="caf-node",scope="key:k",instrument="BTCUSDT"}
+        values: 0 1x5
+      - series: caf_node_position_unprotected_ratio{job="caf-node",scope="key:maker",instrument="BTCUSDT"}
+        values: 1x6
+    alert_rule_test:
+      - {eval_time: 2m, alertname: CafNodeStopMissing}
+      - eval_time: 3m
+        alertname: CafNodeStopMissing
+        exp_alerts:
+          - exp_labels: {job: caf-node, scope: "key:k", instrument: BTCUSDT, severity: warning}
+            exp_annotations: {summary: "Stops no longer cover BTCUSDT of key:k."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_rate_budget_used_ratio{job="caf-node",instance="a",exchange="x"}
+        values: 0 1x15
+    alert_rule_test:
+      - {eval_time: 6m, alertname: CafNodeRateBudgetSpent}
+      - eval_time: 12m
+        alertname: CafNodeRateBudgetSpent
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, exchange: x, severity: warning}
+            exp_annotations: {summary: "a has nearly spent its rate budget at x."}
+  - interval: 1m
+    input_series:
+      - series: caf_node_order_refusals_total{job="caf-node",reason="no_funds"}
+        values: 0+60x10
+      - series: caf_node_order_refusals_total{job="caf-node",reason="would_cross"}
+        values: 0+60x10
+    alert_rule_test:
+      - {eval_time: 4m, alertname: CafNodeOrdersRefused}
+      - eval_time: 8m
+        alertname: CafNodeOrdersRefused
+        exp_alerts:
+          - exp_labels: {job: caf-node, reason: no_funds, severity: warning}
+            exp_annotations: {summary: "Orders in caf-node keep being refused: no_funds."}

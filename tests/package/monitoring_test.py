@@ -71,6 +71,18 @@ def scrape_with_a_proxy(binaries):
         return rig.call(TOKYO, "GET", "/metrics")[1]
 
 
+def check_risk_figures(scrapes):
+    """Of a long position of 1,000 USD without a stop, in a large account."""
+    for series, least, most in (('exposure{coin="BTC",currency="USD"}', 999, 1001),
+                                ('position_unprotected_ratio{scope="pool:quotes"', 1, 1),
+                                ('day_profit{scope="all"', -20, 20),
+                                ('limit_used_ratio{scope="pool:quotes",limit="loss"}', 0, 0.001),
+                                ("liquidation_distance_ratio", 0.9, 1)):
+        found = [float(line.split()[-1]) for line in "".join(scrapes).splitlines()
+                 if line.startswith("caf_node_" + series)]
+        expect(len(found) == 1 and least <= found[0] <= most, f"one node should report {series}: {found}")
+
+
 def metrics(binaries):
     wanted = wanted_series()
     expect(len(wanted) > 30, f"only these were read from the files: {wanted}")
@@ -87,17 +99,22 @@ def metrics(binaries):
         wait_for("an order is placed", lambda: cluster.ask(
             TOKYO, "order", "place", "--id", "one", "quotes", "buy", "10", "BTC-PERPETUAL",
             "--price", "50000")[0] == 0)
+        wait_for("a loss limit is set", lambda: cluster.ask(
+            TOKYO, "limit", "set", "--pool", "quotes", "--max-loss", "1000000", "--loss-currency", "USD")[0] == 0)
+        wait_for("a position is opened", lambda: cluster.ask(
+            TOKYO, "order", "place", "--id", "two", "quotes", "buy", "1000", "BTC-PERPETUAL", "--market")[0] == 0)
         wait_for("a connection is closed", lambda: cluster.ask(TOKYO, "conn", "close", "prices")[0] == 0)
-        missing = []
+        missing, scrapes = [], []
 
         def all_exist():
-            scrapes = [cluster.call(name, "GET", "/metrics")[1] for name in ALL]
+            scrapes[:] = [cluster.call(name, "GET", "/metrics")[1] for name in ALL]
             missing[:] = missing_in("".join([with_a_proxy, *scrapes]), wanted)
             return not missing
         try:
             wait_for("every series exists", all_exist)
         except failed:
             raise failed(f"no node has {missing}") from None
+        check_risk_figures(scrapes)
     print(f"{len(wanted)} series exist")
 
 
