@@ -1,5 +1,7 @@
 // Steps of page.mjs: a position gets a stop, loses it, and is flattened.
 import assert from "node:assert/strict";
+import {readFileSync} from "node:fs";
+import {join} from "node:path";
 import {screenshot} from "./browser.mjs";
 
 const INSTRUMENT = "ETH-PERPETUAL"; // the demo does not trade it
@@ -54,7 +56,28 @@ export function riskSteps({demo, tab, card, confirm, read, inEachLook}) {
       await position.getByText("no stop").waitFor();
     },
 
+    async "a strategy's order is cancelled from its panel, and another node's own order says where to cancel it"() {
+      cafctl("order place --id far delta buy 10 BTC-PERPETUAL --price 100");
+      await tab.show("orders");
+      await row("Orders", /^far.*deribit.*10 USD/)
+        .getByText("cancel on tokyo-1")
+        .waitFor();
+      cafctl("order cancel --connection delta far");
+      const secretFile = join(demo.folder, "by-hand.secret");
+      cafctl(`key create by-hand --pool quotes --lease 5m --secret-file ${secretFile}`);
+      const {host} = new URL(JSON.parse(cafctl("gateway -o json")).url);
+      await fetch(`http://${host}/api/v2/private/buy?instrument_name=${INSTRUMENT}&amount=1&price=100`, {
+        headers: {Authorization: `Basic ${btoa(`by-hand:${readFileSync(secretFile, "utf8").trim()}`)}`},
+      });
+      await page.getByRole("link", {name: "@by-hand"}).click();
+      const {id, connection} = (await read("orders?state=live")).orders.find(({key}) => key === "by-hand");
+      await card(id).getByRole("button", {name: "Cancel"}).click();
+      await confirm(`cafctl order cancel --connection ${connection} ${id}`);
+      await card(id).getByText("cancelled", {exact: true}).waitFor();
+    },
+
     async "flatten refuses a bad slippage, closes the position, and the header says why the pool is halted"() {
+      await tab.show("risk");
       const dialog = page.getByRole("dialog");
       await row("Profit and limits", "Pool quotes").getByRole("button", {name: "Flatten"}).click();
       await dialog.getByLabel("Farthest").fill("much");

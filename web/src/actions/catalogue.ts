@@ -183,8 +183,7 @@ export function cancelAll(pools: string[]): Action {
   };
 }
 
-/** `node` has the order, unless it is a pool's. */
-export function cancelOrder(order: Order, node?: string): Action {
+export function cancelOrder(order: Order): Action {
   const {connection, side, remainder, instrument} = order;
   const id = order.id || order.label;
   return {
@@ -194,7 +193,7 @@ export function cancelOrder(order: Order, node?: string): Action {
     effect:
       `The order to ${side} ${remainder} ${instrument} is cancelled, and not placed again.` +
       (order.protective ? " It is a protective stop: its position loses that protection." : ""),
-    command: () => [...(node ? ["--node", node] : []), "order", "cancel", "--connection", connection, id],
-    request: () => ({method: "DELETE", path: api(["orders"], {connection, id}), node}),
+    command: () => ["order", "cancel", "--connection", connection, id],
+    request: () => ({method: "DELETE", path: api(["orders"], {connection, id})}),
   };
 }

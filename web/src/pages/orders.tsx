@@ -23,8 +23,19 @@ const nameOf = (order: Order): string => order.id || order.label;
 const keyLink = ({key}: Order): VNode | undefined =>
   key ? <a href={linkTo("strategies", {key})}>{key}</a> : undefined;
 
-/** `node` has the order, unless it is a pool's. */
-function OrderDetails({order, node}: {order: OrderDetail; node?: string}): VNode {
+interface OrderProps<Shown> {
+  order: Shown;
+  node?: string; // that has the order, unless it is a pool's
+  dashboard: Dashboard;
+}
+
+/** Nodes do not relay requests for their own orders. */
+function CancelButton({order, node, dashboard}: OrderProps<Order>): VNode {
+  if (node && node !== dashboard.cluster.node) return <small class="muted">cancel on {node}</small>;
+  return <ActionButton label="Cancel" action={cancelOrder(order)} />;
+}
+
+function OrderDetails({order, node, dashboard}: OrderProps<OrderDetail>): VNode {
   return (
     <>
       <p class="standing">
@@ -61,7 +72,7 @@ function OrderDetails({order, node}: {order: OrderDetail; node?: string}): VNode
           ]}
         />
       )}
-      {!isOver(order) && <ActionButton label="Cancel" action={cancelOrder(order, node)} />}
+      {!isOver(order) && <CancelButton order={order} node={node} dashboard={dashboard} />}
       <h3>History, UTC</h3>
       <ol class="timeline">
         {historyOf(order)
@@ -94,7 +105,7 @@ function OrderPanel({name, dashboard}: {name: string; dashboard: Dashboard}): VN
       {found.size > 1 && <Problem text={`${found.size} orders have this ID.`} />}
       {failed.length === 0 && answers.every(({error}) => error) && <p class="empty">No such order is known.</p>}
       {[...found].map(([node, order]) => (
-        <OrderDetails key={node} order={order} node={node} />
+        <OrderDetails key={node} order={order} node={node} dashboard={dashboard} />
       ))}
     </Panel>
   );
@@ -112,9 +123,10 @@ function useColumns(dashboard: Dashboard, rows: Market[], isFinished: boolean): 
   const cancel: Column<ListedOrder> = {
     name: "Action",
     cell: (order) => (
-      <ActionButton
-        label="Cancel"
-        action={cancelOrder(order, isPooled(dashboard, order.connection) ? undefined : order.source)}
+      <CancelButton
+        order={order}
+        node={isPooled(dashboard, order.connection) ? undefined : order.source}
+        dashboard={dashboard}
       />
     ),
   };
