@@ -177,7 +177,7 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
     order.id = fmt::format("o-{:016x}", ids_.next());
   if (is_named || pool.rules.strategy != conf::pool_strategy::distribute ||
       order.id.find(own_id_sign) != std::string::npos || order.tif == venues::time_in_force::fill_or_kill ||
-      !order.origin.key.empty() || order.is_conditional())
+      !order.origin.key.empty() || order.is_conditional() || order.purpose == orders::purpose::flatten)
     return send(one, chosen);
   // What cannot be right stays whole, and is refused by a gate.
   const auto table = sessions_.instruments(pool.exchange);

@@ -3,6 +3,7 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/marker.hpp"
 #include "actors/orders/restore_rules.hpp"
+#include "actors/risk/flatten_run.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "runtime/base/points.hpp"
 
@@ -37,11 +38,12 @@ std::string text_of_doubt(std::string_view instrument, std::string_view why) {
                      instrument, why);
 }
 
-/// A marker is sent on behalf of the order in doubt. That its strategy's lease has ended is no obstacle.
+/// A marker is sent on behalf of the order in doubt. That its strategy's lease has ended is no obstacle. Nor is a halt,
+/// if a protective stop or a flatten waits for the proof.
 permission_check marker_permission(const gate_core& core, std::uint64_t intent) {
   const auto& outside = core.context.outside;
   const auto* one = core.find_live(intent);
-  if (!outside.risk)
+  if (!outside.risk || (one != nullptr && risk::is_exempt(one->asked, risk::request_kind::restore)))
     return {};
   return [board = outside.risk, pool = outside.tenure ? outside.tenure->pool : core.context.config.name,
           origin = one != nullptr ? one->origin : orders::order_origin{}]() -> std::optional<not_sent> {
@@ -49,7 +51,7 @@ permission_check marker_permission(const gate_core& core, std::uint64_t intent) 
     if (!origin.key.empty() && rules->find_key(origin.key) == nullptr)
       return not_sent{"its key is revoked", false, refusal_reason::not_permitted};
     for (const auto& scope : {std::string{risk::all_scope}, risk::pool_scope(pool), risk::key_scope(origin.key)})
-      if (rules->halts().contains(scope))
+      if (rules->halts().contains(scope) && !risk::is_being_flattened(*rules, scope))
         return not_sent{"it is under a halt", false, refusal_reason::halted};
     return std::nullopt;
   };
