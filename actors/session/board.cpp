@@ -79,6 +79,16 @@ void connection_record::set_gate(const caf::actor& gate) {
   gate_ = gate.address();
 }
 
+void connection_record::set_budget(std::weak_ptr<const rate_budget> budget) {
+  const std::lock_guard guard{mutex_};
+  budget_ = std::move(budget);
+}
+
+std::shared_ptr<const rate_budget> connection_record::budget() const {
+  const std::lock_guard guard{mutex_};
+  return budget_.lock();
+}
+
 void connection_record::set_orders(std::shared_ptr<const orders::kept_ledger> orders) {
   const std::lock_guard lock{mutex_};
   orders_ = std::move(orders);

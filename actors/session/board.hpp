@@ -24,6 +24,8 @@ class kept_ledger;
 
 namespace cafnode::session {
 
+class rate_budget;
+
 /// A fixed histogram of durations in microseconds: bucket i counts durations up to 2^i us. Lock-free.
 class duration_histogram {
 public:
@@ -74,6 +76,7 @@ struct connection_counters {
   std::atomic<std::int64_t> last_frame_ns{0}; // base::clock, since its epoch; 0: none yet
   duration_histogram answer_time;             // test_request in to public/test out
   duration_histogram round_trip;              // public/test out to its reply in
+  duration_histogram order_round_trip;        // an order, edit or cancel out to the exchange's answer in
 };
 
 /// The latest close of a connection, for the operator.
@@ -113,6 +116,7 @@ public:
   void set_client(const caf::actor& client); // a new incarnation; its gate is forgotten
   void set_gate(const caf::actor& gate);
   void set_orders(std::shared_ptr<const orders::kept_ledger> orders);
+  void set_budget(std::weak_ptr<const rate_budget> budget);
 
   /// An order of this user's id waits for the rate budget, and nobody else knows of it: until what is returned goes.
   [[nodiscard]] std::shared_ptr<void> show_waiting(const std::string& id);
@@ -139,12 +143,16 @@ public:
   /// The orders that the connection knows, whether it is up or not; null before its first start. Only to be copied.
   [[nodiscard]] std::shared_ptr<const orders::kept_ledger> orders() const;
 
+  /// This node's rate budget of the connection's account; null without a login.
+  [[nodiscard]] std::shared_ptr<const rate_budget> budget() const;
+
 private:
   mutable std::mutex mutex_;
   connection_view view_;
   caf::actor_addr client_;
   caf::actor_addr gate_;
   std::shared_ptr<const orders::kept_ledger> orders_;
+  std::weak_ptr<const rate_budget> budget_;
   std::atomic<bool> held_{false};
 
   struct waiting_orders {

@@ -106,19 +106,29 @@ bool endpoint_budget::waits_for_instrument(const charge& what, base::time_point 
   return own_is_full && !common_is_full;
 }
 
+std::int64_t endpoint_budget::most_held(const rule_state& of, base::time_point now) {
+  std::int64_t most = 0;
+  for (const auto& [instrument, held] : of.windows) {
+    const std::int64_t waiting = held.free_at.end() - std::ranges::upper_bound(held.free_at, now);
+    most = std::max(most, held.unanswered + waiting);
+  }
+  return most;
+}
+
 std::int64_t endpoint_budget::free_slots(venues::endpoint what, base::time_point now) const {
   auto least = std::numeric_limits<std::int64_t>::max();
-  for (const auto& each : rules_) {
-    if ((each.rule.endpoints & what) == 0)
-      continue;
-    std::int64_t most_held = 0;
-    for (const auto& [instrument, held] : each.windows) {
-      const std::int64_t waiting = held.free_at.end() - std::ranges::upper_bound(held.free_at, now);
-      most_held = std::max(most_held, held.unanswered + waiting);
-    }
-    least = std::min(least, slots(each, now) - most_held);
-  }
+  for (const auto& each : rules_)
+    if ((each.rule.endpoints & what) != 0)
+      least = std::min(least, slots(each, now) - most_held(each, now));
   return least;
+}
+
+std::int64_t endpoint_budget::used_permille(std::uint8_t endpoints, base::time_point now) const {
+  std::int64_t most = 0;
+  for (const auto& each : rules_)
+    if ((each.rule.endpoints & endpoints) != 0)
+      most = std::max(most, 1000 * most_held(each, now) / slots(each, now));
+  return most;
 }
 
 void endpoint_budget::take(const charge& what) {

@@ -46,6 +46,9 @@ public:
   /// Of the fullest window that counts this endpoint, whatever its instrument. The largest number if none does.
   [[nodiscard]] std::int64_t free_slots(venues::endpoint what, base::time_point now) const;
 
+  /// The part of its slots that is held, of the fullest window that counts one of these endpoints.
+  [[nodiscard]] std::int64_t used_permille(std::uint8_t endpoints, base::time_point now) const;
+
   void take(const charge& what);
 
   /// `arrives_by`: it got no answer, and may arrive until then. Such requests never hold the last slot of a window,
@@ -72,6 +75,7 @@ private:
     std::map<std::string, window, std::less<>> windows; // by instrument, or one; those that hold nothing are dropped
   };
 
+  [[nodiscard]] static std::int64_t most_held(const rule_state& of, base::time_point now);
   [[nodiscard]] std::int64_t slots(const rule_state& of, base::time_point now) const noexcept;
   [[nodiscard]] base::duration wait_for(const rule_state& rule, window& held, std::int64_t room,
                                         base::time_point now) const;

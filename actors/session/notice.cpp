@@ -118,6 +118,10 @@ field_list fields_of(fact::order_again& one) {
           kv("amount", one.amount.to_string())};
 }
 
+field_list fields_of(fact::order_restored& one) {
+  return {kv("label", std::move(one.label)), kv("order_id", std::move(one.order_id))};
+}
+
 field_list fields_of(fact::position_differs& one) {
   return {kv("instrument", std::move(one.instrument)), kv("exchange", one.exchange.to_string()),
           kv("expected", one.expected.to_string()), kv("trades", std::move(one.trades))};

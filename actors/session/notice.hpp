@@ -145,6 +145,13 @@ struct order_again {
   base::numeric amount;
 };
 
+/// The exchange has taken the order of an order_again.
+struct order_restored {
+  static constexpr std::string_view kind = "order_restored";
+  std::string label;
+  std::string order_id;
+};
+
 /// The exchange has another position than all trades that are known explain.
 struct position_differs {
   static constexpr std::string_view kind = "position_differs";
@@ -165,7 +172,7 @@ struct others_traded {
 using any = std::variant<phase_changed, link_closed, refused, upkeep_failed, heartbeat_missed, heartbeat_by_client,
                          silent, private_stream_silent, protocol_fault, subscription_missing, platform_changed,
                          order_changed, order_in_doubt, reconciled, fill_seen, order_alarm, order_again,
-                         position_differs, others_traded, order_dropped>;
+                         position_differs, others_traded, order_dropped, order_restored>;
 
 template<class... Fact>
 constexpr std::array<std::string_view, sizeof...(Fact)> kinds_of(const std::variant<Fact...>*) {

@@ -361,6 +361,15 @@ std::int64_t rate_budget::requests_left_of_all(venues::endpoint what, base::time
   return left * 1000 / std::max(order_share_.sizes_bucket ? order_share_.leased : leased_, 1U);
 }
 
+std::int64_t rate_budget::used_permille(base::time_point now) const {
+  const std::lock_guard guard{mutex_};
+  const auto at = latest(now);
+  const auto spent = limits_.matching.pool - matching_.available(at);
+  const auto of_bucket = 1000 * spent / std::max<std::int64_t>(1, limits_.matching.pool - reserve());
+  const auto of_rules = endpoints_.used_permille(venues::endpoint_place | venues::endpoint_edit, at);
+  return std::min<std::int64_t>(1000, std::max(of_bucket, of_rules));
+}
+
 std::int64_t rate_budget::matching_left(base::time_point now) const {
   const std::lock_guard guard{mutex_};
   return std::max<std::int64_t>(0, matching_.available(latest(now)));

@@ -169,6 +169,9 @@ public:
   /// The same, if this node had all of the account and had used as much of it.
   [[nodiscard]] std::int64_t requests_left_of_all(venues::endpoint what, base::time_point now) const;
 
+  /// How much of this node's budget for orders and edits is spent, by the fullest limit. At 1,000 they wait.
+  [[nodiscard]] std::int64_t used_permille(base::time_point now) const;
+
   [[nodiscard]] std::int64_t matching_left(base::time_point now) const;
   [[nodiscard]] std::int64_t credits_left(base::time_point now) const;
 

@@ -13,6 +13,7 @@ session_context::session_context(session_config settings, session_outside world,
       pulse{{config.heartbeat.interval, config.heartbeat.silence_limit}},
       answers{config.heartbeat} {
   outside.record->set_orders(orders);
+  outside.record->set_budget(outside.budget);
 }
 
 venues::live_settings session_context::take_settings() {

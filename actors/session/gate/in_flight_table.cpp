@@ -316,8 +316,10 @@ void in_flight_table::finish(entry& one, order_outcome&& answer) {
     answer.reason = refusal_reason::fired;
     answer.text = "the stop has fired before the exchange confirmed the edit";
   }
-  if (answer.sent == was_sent::yes && one.left)
+  if (answer.sent == was_sent::yes && one.left) {
     answer.round_trip = core_.now().steady - *one.left;
+    core_.context.outside.record->counters.order_round_trip.record(answer.round_trip);
+  }
   one.what.done(std::move(answer));
 }
 

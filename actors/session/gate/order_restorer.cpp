@@ -165,7 +165,7 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
   }
   const auto& which = one->latest();
   core_.context.notify(fact::order_again{taken.label, task.what.label, which.number, which.report.amount}, at,
-                       "a loss had taken it from the exchange");
+                       edit.replaces_order ? "an edit replaces it" : "a loss had taken it from the exchange");
   auto done = [this, task = std::move(task), label = taken.label, edit = std::move(edit)](order_outcome said) mutable {
     on_placed_again(task, label, std::move(said), edit);
   };
@@ -177,6 +177,8 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
 void order_restorer::on_placed_again(const orders::errand& task, const std::string& label, order_outcome answer,
                                      waiting_edit& edit) {
   core_.care.answered(task, {}, core_.book(), core_.now());
+  if (answer.is_done())
+    core_.context.notify(fact::order_restored{label, answer.order.order_id}, core_.now(), {});
   if (answer.outcome == outcome::refused) {
     const auto* one = core_.find_live(task.intent);
     if (one != nullptr && one->asked.trigger && orders::wants_again(*one) && !edit.is_met_by(*one)) {
