@@ -51,8 +51,10 @@ void order_audit::on_change(order_event event, const order& changed, const instr
     fields["reason"] = reason_text(changed);
   if (by && (event == order_event::cancelled || event == order_event::edited))
     fields["by"] = *by;
-  if (event == order_event::triggered)
+  if (event == order_event::triggered) {
     fields["fired_order_id"] = changed.fired_id;
+    write(audit_, "order_triggered", fields, on); // its released name
+  }
   if (changed.failure) {
     fields["code"] = words_(*changed.failure).code;
     fields["reason"] = name_of(changed.failure->kind);

@@ -45,10 +45,11 @@ def all_wrong(program, folder):
         yield wrong(program, ["mutants", "--list"], 0, f"\n| {simulation} | `")
     for command in (["sim"], ["pools"], simulated):
         yield wrong(program, [*command, "--venue", "typo"], 2, "there is no venue 'typo'; there are: deribit, bybit")
-    funding = folder / "funding.yaml"
-    funding.write_text("{apiVersion: caf-node/v1, kind: Chaos, name: f, steps: [{fault: {type: exchange_funding}}]}")
-    yield wrong(program, ["validate", funding], 2, "the venue deribit has no fault exchange_funding")
-    yield wrong(program, ["validate", funding, "--venue", "Bybit"], 0, "good")
+    lacking = folder / "lacking.yaml"
+    lacking.write_text(
+        "{apiVersion: caf-node/v1, kind: Chaos, name: f, steps: [{fault: {type: exchange_forget_orders}}]}")
+    yield wrong(program, ["validate", lacking], 2, "the venue deribit has no fault exchange_forget_orders")
+    yield wrong(program, ["validate", lacking, "--venue", "Bybit"], 0, "good")
     yield wrong(program, ["mutants", "--simulation", "typo"], 2, "consensus")
     yield wrong(program, ["mutants", "--only", "term_from_log"], 0, "1 of 1 mistakes caught")
     yield wrong(program, ["consensus", "--replay", "1", "--mutant", "term_from_log"], 1, "shrunk to")
