@@ -62,6 +62,26 @@ struct hedge_plan {
   std::optional<fault_order> late_list{};  // of that exchange, from the start of the nodes
 };
 
+enum class stop_act : std::uint8_t {
+  place,
+  place_pair,
+  edit,
+  edit_to_wrong_side,
+  cancel,
+  move_price,
+  quote,
+  cancel_all,
+  strategy_dies,
+  halt,
+  flatten // another key's position
+};
+
+struct stop_step {
+  std::chrono::microseconds at{}; // below zero: before the faults begin
+  stop_act act = stop_act::place;
+  std::uint64_t seed = 0; // of its details
+};
+
 /// One simulation run as data: what exists, what users ask for, and what breaks. It is drawn from a seed by independent
 /// random streams, so taking one part out leaves the others as they were. Times count from the start of the nodes, or,
 /// with a pool, from when the pool is healthy.
@@ -88,6 +108,7 @@ struct run_plan {
   std::vector<planned_push> pushes{};
   std::vector<planned_fault> etcd_faults{}; // their types are in etcd_fault_names; the target is a node or "master"
   std::optional<hedge_plan> hedging{};
+  std::optional<std::vector<stop_step>> stops{}; // in place of users and strategies
 };
 
 /// "c3", as the nodes of lives call their connections.

@@ -86,6 +86,12 @@ bool exchange_desk::fill(const std::string& order_id, const std::string& amount)
              .status == done;
 }
 
+void exchange_desk::set_price(const std::string& instrument, const std::string& price, const std::string& liquidity) {
+  call("POST", "/market",
+       boost::json::serialize(boost::json::object{
+           {"action", "price"}, {"instrument", instrument}, {"price", price}, {"liquidity", liquidity}}));
+}
+
 bool exchange_desk::cancel(const std::string& order_id) {
   return call("POST", "/market", fmt::format(R"({{"action":"cancel","order_id":"{}","reason":"by others"}})", order_id))
              .status == done;

@@ -52,6 +52,9 @@ public:
   bool fill(const std::string& order_id, const std::string& amount);
   bool cancel(const std::string& order_id);
 
+  /// Moves the mark and the last price, and offers so much on each side of them.
+  void set_price(const std::string& instrument, const std::string& price, const std::string& liquidity);
+
 private:
   sim::control_answer call(std::string method, const std::string& path, std::string body = {});
 

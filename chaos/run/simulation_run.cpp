@@ -1,6 +1,7 @@
 #include "chaos/run/simulation_run.hpp"
 
 #include "actors/egress/board.hpp"
+#include "actors/pool/pool_board.hpp"
 #include "chaos/etcd/virtual_etcd.hpp"
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/plan/chance.hpp"
@@ -11,9 +12,9 @@
 #include "chaos/run/proxy_operator.hpp"
 #include "chaos/run/push_load.hpp"
 #include "chaos/run/replay.hpp"
+#include "chaos/strategies/stop_load.hpp"
 #include "chaos/strategies/strategy_load.hpp"
 #include "chaos/strategies/two_pool_trial.hpp"
-#include "runtime/observe/event.hpp"
 
 #include <fmt/format.h>
 
@@ -175,6 +176,8 @@ void simulation_run::run() {
   const base::point_scope asked{points_};
   look_each_second();
   warm_up();
+  if (plan_.stops)
+    return run_stops();
   run_chapter();
   if (hedges_ && is_settled())
     trade_in_both_pools();
@@ -183,7 +186,35 @@ void simulation_run::run() {
 /// The rules of hedges take every order at the second exchange for a hedge, so the history is closed first.
 void simulation_run::trade_in_both_pools() {
   auto all = history();
-  const auto found = try_two_pools(*world_, plan_);
+  close_history(std::move(all), try_two_pools(*world_, plan_));
+}
+
+/// The other rules know an order by its price, which a stop need not have. So their history ends before the first stop.
+void simulation_run::run_stops() {
+  auto all = history();
+  stops_ = std::make_unique<stop_load>(*world_, plan_, [this](std::string line) { note(std::move(line)); });
+  if (!stops_->begin())
+    add_first(all.observed, {"never_healthy", {}, world_->age_us(), "the positions cannot be opened", {}});
+  pass(stop_load::lead);
+  pass(schedule());
+  heal();
+  stops_->note_healed();
+  const auto end = world_->time().now() + recovery_max;
+  const auto is_at_rest = [this] { return stops_->is_idle() && is_settled(); };
+  for (auto pause = 1s; world_->time().now() < end; pause = std::min(2 * pause, 20s)) {
+    stops_->clear_up();
+    pass(pause);
+    if (is_at_rest() && (stops_->check().violations.empty() || (pause > 8s && !plan_.mutant.empty())))
+      break;
+  }
+  if (!is_at_rest())
+    add_first(all.observed, {"I3_no_rest", {}, world_->age_us(), "connections are away, or orders in doubt", {}});
+  all.hits = faults_.hits();
+  all.fingerprint = fingerprint_of(*world_);
+  close_history(std::move(all), stops_->check());
+}
+
+void simulation_run::close_history(run_history all, const strategy_findings& found) {
   for (const auto& each : found.violations)
     add_first(all.observed, each);
   for (const auto& [name, count] : found.teeth)

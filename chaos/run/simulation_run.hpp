@@ -20,6 +20,7 @@ class hedge_load;
 class pool_monitor;
 class proxy_operator;
 class push_load;
+class stop_load;
 class strategy_load;
 
 /// One simulation run: a world, what users ask for, and what breaks, as a plan says. `run` carries out the whole plan;
@@ -69,6 +70,8 @@ private:
   void heal();
   void await_pushes();
   void trade_in_both_pools();
+  void run_stops();
+  void close_history(run_history all, const strategy_findings& found);
   void await_rest();
   void rest_pool();
   void look_each_second();
@@ -89,6 +92,7 @@ private:
   std::unique_ptr<pool_monitor> pool_;
   std::unique_ptr<hedge_load> hedges_;
   std::unique_ptr<strategy_load> strategies_;
+  std::unique_ptr<stop_load> stops_;
   std::unique_ptr<push_load> pushes_;
   std::unique_ptr<proxy_operator> proxies_;
   std::vector<violation> overdue_;    // what did not happen within its time

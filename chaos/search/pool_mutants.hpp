@@ -309,4 +309,21 @@ inline constexpr std::array hedge_mutants{
         .from_seed(26), // both exchanges must have one name for their instruments
 };
 
+/// Those of `caf-chaos stops`.
+inline constexpr std::array stop_mutants{
+    driver::mutant{"fired_stop_waits_again", "actors/orders/stop_rules.cpp",
+                   "restores the order of a fired stop as a stop", "stop_fired_twice"}
+        .on("bybit"),
+    driver::mutant{"refused_edit_ends_stop", "actors/orders/stop_rules.cpp",
+                   "gives a stop up that was cancelled for an edit which the exchange refuses", "stop_missing"}
+        .on("binance"),
+    driver::mutant{"passed_trigger_ends_stop", "actors/orders/stop_rules.cpp",
+                   "gives a lost stop up whose trigger the market has passed", "stop_missing"}
+        .on("bybit"),
+    driver::mutant{"protective_stop_ruled", "actors/risk/order_check.cpp",
+                   "cancels a protective stop at a halt or the end of a lease", "stop_missing"},
+    driver::mutant{"partner_left_resting", "actors/orders/ledger.cpp", "leaves the other exit of a filled pair",
+                   "stop_outlived"},
+};
+
 } // namespace cafnode::chaos

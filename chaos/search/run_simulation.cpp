@@ -8,11 +8,13 @@
 #include "chaos/run/pool_monitor.hpp"
 #include "chaos/run/push_load.hpp"
 #include "chaos/run/simulation_run.hpp"
+#include "chaos/run/stop_plan.hpp"
 #include "chaos/search/life_line.hpp"
 #include "chaos/search/machine_guard.hpp"
 #include "chaos/search/mutants.hpp"
 #include "chaos/search/pool_mutants.hpp"
 #include "chaos/search/shrink.hpp"
+#include "chaos/strategies/stop_checker.hpp"
 
 #include <fmt/format.h>
 
@@ -38,6 +40,10 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
     add(hedge_hazards, 300);
     return all;
   }
+  if (choice.kind == run_kind::stops) {
+    add(stop_hazards, 100);
+    return all;
+  }
   if (choice.kind != run_kind::nodes) {
     add(pool_hazards, 1'000);
     add(strategy_teeth, 1'000);
@@ -61,6 +67,8 @@ run_plan draw_plan(const run_choice& choice, const driver::trial& wanted) {
   auto size = choice.size;
   size.nodes = std::max(size.nodes, wanted.nodes_min);
   size.venue = venue_named(wanted.venue).value_or(size.venue);
+  if (choice.kind == run_kind::stops)
+    return draw_stop_plan(wanted.seed, size.venue);
   auto plan = choice.kind == run_kind::nodes ? plan_of(wanted.seed, size) : draw_pool_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::nodes && has_proxies(wanted.seed))
     add_proxies(plan);
@@ -122,6 +130,12 @@ driver::simulation_info run_simulation::info() const {
             .mutants = hedge_mutants,
             .seeds = 500,
             .hunt_seeds = 500};
+  case run_kind::stops:
+    return {.name = "stops",
+            .help = "The clusters and faults of `pools`, with stops, pairs of exits and flatten",
+            .mutants = stop_mutants,
+            .seeds = 500,
+            .hunt_seeds = 1'000};
   case run_kind::nodes:
     break;
   }
@@ -179,7 +193,7 @@ std::string run_simulation::summary(const driver::sweep_totals& totals) const {
                           totals.repeated, orders_, fills_);
   for (const auto& [type, count] : hits_)
     text += fmt::format(" {} {}", type, count);
-  text += "\n" + found_.to_text();
+  text += "\n" + (choice_.kind == run_kind::stops ? std::string{} : found_.to_text());
   std::string hazards;
   for (const auto& each : hazards_of(choice_))
     hazards += fmt::format(" {} {}", each.name, totals.count(each.name));
@@ -189,7 +203,8 @@ std::string run_simulation::summary(const driver::sweep_totals& totals) const {
 }
 
 std::vector<std::string> run_simulation::problems(const driver::sweep_totals& totals) const {
-  auto found = found_.why_red(choice_.kind != run_kind::nodes);
+  auto found =
+      choice_.kind == run_kind::stops ? std::vector<std::string>{} : found_.why_red(choice_.kind != run_kind::nodes);
   for (auto& each : missing_proxy_hazards(totals.counters, simulated(choice_.size.venue).address_load))
     found.push_back(std::move(each));
   auto required = hazards_of(choice_);

@@ -27,6 +27,7 @@ enum plan_list : std::uint8_t {
   config_pushes,
   etcd_faults,
   hedge_steps,
+  stop_steps,
   plan_lists,
 };
 
@@ -79,6 +80,8 @@ void reduce_requests(run_plan& plan, const driver::omissions& omitted) {
   omitted.apply(others_requests, plan.others);
   omitted.apply(strategy_steps, plan.trading.steps);
   omitted.apply(rule_changes, plan.trading.changes);
+  if (plan.stops)
+    omitted.apply(stop_steps, *plan.stops);
   omitted.apply(config_pushes, plan.pushes);
 }
 
@@ -133,6 +136,7 @@ driver::step_lists removable_steps(const run_plan& whole, const driver::omission
   lists[rule_changes] = driver::all_steps(whole.trading.changes.size());
   lists[config_pushes] = driver::all_steps(whole.pushes.size());
   lists[etcd_faults] = driver::all_steps(whole.etcd_faults.size());
+  lists[stop_steps] = driver::all_steps(whole.stops ? whole.stops->size() : 0);
   lists[hedge_steps] = driver::all_steps(whole.hedging ? whole.hedging->steps.size() : 0);
   for (std::size_t fault = 0; fault < whole.faults.size(); ++fault) {
     if (!keeps_fault(whole, fault, omitted))

@@ -59,6 +59,23 @@ public:
   virtual void on_notice(std::size_t /*node*/, std::string_view /*method*/, const boost::json::object& /*params*/) {}
 };
 
+/// Takes no notice of anything.
+class deaf_listener : public client_listener {
+  socket_tap tap_for(std::size_t) override { return {}; }
+
+  void on_note(std::size_t, const std::string&) override {}
+
+  void on_wrong_credentials() override {}
+
+  void on_lease(std::size_t, std::uint64_t, std::int64_t) override {}
+
+  void on_lease_ended(std::uint64_t) override {}
+
+  void on_subscribed(std::size_t, const boost::json::object&) override {}
+
+  void on_event(std::size_t, const boost::json::object&) override {}
+};
+
 /// A client of the native API in virtual time, with the rules and the times of clients/python. It logs in, renews its
 /// lease and follows its stream at one node. When that node fails, it resumes at the next one, and repeats open
 /// requests with the same IDs.

@@ -24,22 +24,6 @@ constexpr std::int64_t first_distance = 3'000; // in ticks; no user or other per
 constexpr auto trial_tick = 10ms;
 constexpr auto answers_within = 20s;
 
-class deaf_listener final : public client_listener {
-  socket_tap tap_for(std::size_t) override { return {}; }
-
-  void on_note(std::size_t, const std::string&) override {}
-
-  void on_wrong_credentials() override {}
-
-  void on_lease(std::size_t, std::uint64_t, std::int64_t) override {}
-
-  void on_lease_ended(std::uint64_t) override {}
-
-  void on_subscribed(std::size_t, const boost::json::object&) override {}
-
-  void on_event(std::size_t, const boost::json::object&) override {}
-};
-
 /// The key's process for one of the pools.
 struct trial_leg {
   std::string_view pool;
