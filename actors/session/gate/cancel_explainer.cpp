@@ -36,6 +36,11 @@ void add_creation_time(venues::order_report& report, const orders::attempt* know
     report.created_ms = known->report.created_ms;
 }
 
+/// The order that a stop has made has another ID too, and its end may be the first news of it.
+bool is_of_second_order(const orders::attempt& known, const venues::order_report& report) {
+  return known.is_known() && known.report.order_id != report.order_id && (report.trigger || !known.report.trigger);
+}
+
 /// Whether a lost home may have cancelled it, and told its user so.
 bool may_be_early_cancel(const orders::attempt& known, const venues::order_report& report) {
   constexpr std::int64_t clock_error_ms = 500; // of that home's estimate of the exchange's
@@ -116,8 +121,7 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
   if (config.care.proof.cancels_absent && known->ending == orders::ending::absent && one != nullptr &&
       known != &one->latest())
     return finding::came_late;
-  if (one == nullptr || !one->is_wanted || known != &one->latest() ||
-      (known->is_known() && known->report.order_id != report.order_id))
+  if (one == nullptr || !one->is_wanted || known != &one->latest() || is_of_second_order(*known, report))
     return finding::none; // we have cancelled it
   const auto by_timer = known->standing == orders::standing::open && config.traits.has_cancel_timer
                             ? finding::timer_while_live
