@@ -131,6 +131,14 @@ TEST_CASE_FIXTURE(stop_fixture, "an exit ends its partner once it is filled, als
   CHECK((!next.at("s").is_wanted && next.at("s").note == partner_filled_note && next.at("p").is_wanted));
 }
 
+TEST_CASE_FIXTURE(stop_fixture, "a smaller exit cannot end a larger stop") {
+  const auto stop = at("s");
+  auto other = stop_terms();
+  CHECK(why_no_pair(other, {}, &stop, false).empty());
+  other.amount = whole(2);
+  CHECK_FALSE(why_no_pair(other, {}, &stop, false).empty());
+}
+
 TEST_CASE_FIXTURE(stop_fixture, "cancel-all takes a protective stop only if it says so") {
   CHECK_FALSE(order_filter{}.matches(at("s")));
   CHECK(order_filter{.with_protective = true}.matches(at("s")));
