@@ -75,16 +75,15 @@ std::string ledger::why_not(const command::place& wanted) const {
 }
 
 void ledger::plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, std::string label) {
-  attempt next;
-  next.number = one.attempts.empty() ? 1 : one.latest().number + 1;
+  const auto number = one.attempts.empty() ? 1 : one.latest().number + 1;
+  auto& next = one.attempts.emplace_back();
+  next.number = number;
   next.planned_ms = at_ms;
   next.valid_until_ms = valid_until_ms;
-  auto terms = one.asked;
-  terms.amount = CAFNODE_MUTANT(whole_again) ? one.amount : one.remainder();
-  terms.price = one.price;
-  terms.trigger = one.trigger();
-  next.report = not_yet_seen(terms, std::move(label));
-  one.attempts.push_back(std::move(next));
+  next.report = not_yet_seen(one.asked, std::move(label));
+  next.report.amount = CAFNODE_MUTANT(whole_again) ? one.amount : one.remainder();
+  next.report.price = one.price;
+  next.report.trigger = one.trigger();
 }
 
 std::string ledger::next_label(const intent& one) const {
@@ -106,8 +105,8 @@ applied ledger::apply(const command::place_ahead& ahead) {
 applied ledger::take_in(const command::place& what, const label_parts& first) {
   if (!labels_.can_write(first))
     return {.refusal = std::string{"an order cannot be placed: "} + no_label_left};
-  intent one;
-  one.number = ++last_;
+  auto& one = live_.try_emplace(live_.end(), ++last_)->second;
+  one.number = last_;
   one.id = what.id;
   one.placed_ms = what.at_ms;
   one.asked = what.terms;
@@ -130,7 +129,6 @@ applied ledger::take_in(const command::place& what, const label_parts& first) {
   applied done{true, one.number, one.latest().report.label};
   count(one, true);
   touched_.push_back(one.number);
-  live_.emplace(one.number, std::move(one));
   return done;
 }
 

@@ -74,7 +74,7 @@ order_view view_of(const intent& one, const label_shape& labels, std::string_vie
   const auto& latest = one.latest();
   order_view view;
   view.order_id = labels.order_name(latest.report.label);
-  view.id = one.id.substr(0, one.id.rfind(key_sign));
+  view.id.append(one.id, 0, one.id.rfind(key_sign));
   view.key = one.origin.key;
   view.label = one.origin.label;
   view.connection = connection;

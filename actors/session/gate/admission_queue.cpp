@@ -428,7 +428,8 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
     core_.policy.unsent(core_.now().steady);
     promise.deliver(refusal_of(reason, std::move(why)));
   };
-  if (answer_if_known(wanted, promise)) // it came while the first one waited in the line
+  // It has waited, perhaps behind the first request with its ID.
+  if (order.shown.use_count() != 0 && answer_if_known(wanted, promise))
     return core_.policy.unsent(core_.now().steady);
   if (const auto trouble = context.orders->records().trouble(); !trouble.empty())
     return refuse(refusal_reason::not_durable, "orders cannot be written down: " + trouble + ": nothing was sent");
@@ -490,9 +491,9 @@ void admission_queue::send(std::uint64_t intent, risk_check::preview& seen) {
   if (!wrong && one.trigger() && !core_.context.config.traits.edits_stops) {
     core_.policy.unsent(core_.now().steady);
     if (!replace(intent, edit))
-      edit.answer(refusal_of(
-          refusal_reason::exchange_refused,
-          "this exchange changes a stop by cancel and place, and the cancel did not succeed: the stop is as it was"));
+      edit.answer(
+          refusal_of(refusal_reason::exchange_refused, "this exchange changes a stop by cancel and place, and has not "
+                                                       "confirmed the cancel: the stop keeps its old terms"));
     return;
   }
   // An attempt that this node has only found may be its successor's, who does not reckon with edits from here.

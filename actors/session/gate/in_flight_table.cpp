@@ -350,14 +350,17 @@ void in_flight_table::settle_relayed(entry one, const order_news& news) {
 void in_flight_table::settle_accepted(entry one, const venues::order_accepted& accepted) {
   const auto& what = one.what;
   const bool is_edit = what.kind == kind::edit;
-  auto order = accepted.order;
-  if ((order.lacks & venues::field_label) != 0 || order.label.empty())
-    order.label = what.label;
+  std::optional<venues::order_report> corrected;
+  if (is_edit || (accepted.order.lacks & venues::field_label) != 0 || accepted.order.label.empty())
+    corrected = accepted.order;
+  const auto& order = corrected ? *corrected : accepted.order;
+  if (corrected && ((order.lacks & venues::field_label) != 0 || order.label.empty()))
+    corrected->label = what.label;
   // What was known before the edit is older than its answer. A list could not settle that, since it may lag.
   if (const auto* known = is_edit ? core_.book().find_attempt(what.label) : nullptr;
-      is_outdated(known, order) && known->report.updated_ms == one.updated_ms && order.amount == one.amount &&
-      order.price == one.price)
-    order.updated_ms = one.updated_ms + 1;
+      corrected && is_outdated(known, order) && known->report.updated_ms == one.updated_ms &&
+      order.amount == one.amount && order.price == one.price)
+    corrected->updated_ms = one.updated_ms + 1;
   if (is_edit)
     writer_.learn_edited(order);
   else

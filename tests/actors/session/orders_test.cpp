@@ -104,6 +104,9 @@ SCENARIO("no answer is not a rejection: the order is in doubt until the exchange
         REQUIRE(world.machine().placed.size() == 2);
         CHECK(world.machine().placed[1].label != label);
         CHECK(world.notices->count(session::fact::order_again::kind) == 1);
+        CHECK(world.notices->count(session::fact::order_restored::kind) == 0);
+        world.peer_says(venues::order_accepted{
+            world.request("place"), report(world.machine().placed[1].label, order_state::open), {}});
         CHECK(world.notices->count(session::fact::order_restored::kind) == 1);
       }
     }
