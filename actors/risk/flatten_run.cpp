@@ -38,6 +38,14 @@ numeric account_size(const holdings& held, const std::string& account, const std
   return sum;
 }
 
+/// What the account holds from before these nodes or from others.
+numeric held_beside(const holdings& held, const pool_holdings& pool, const std::string& instrument) {
+  const auto found = pool.beside.find(instrument);
+  return found == pool.beside.end()
+             ? numeric{}
+             : found->second - held.rules->positions().correction(pool_scope(pool.name), pool.name, instrument);
+}
+
 /// On the tick that is next within the slippage.
 numeric worst_price(const venues::instrument_rules& listed, numeric mark, numeric percent, venues::side side) {
   const auto price =
@@ -138,6 +146,13 @@ void flatten_run::look_at(turn& now, const pool_holdings& pool, const std::strin
     return;
   // Any other order could still open a position that needs its stop.
   const auto other = std::ranges::find(orders, false, &held_order::is_stop);
+  const auto rest = held_beside(now.held, pool, instrument);
+  const auto guards_rest = [rest](const held_order* each) { return closable(rest, each->side) > numeric{}; };
+  const bool were_for_key = !key.empty() && known.mark; // whose position this flatten has closed
+  if (other == orders.end() && !were_for_key && std::ranges::any_of(orders, guards_rest))
+    return now.leave({pool.name, instrument, rest,
+                      "it is from before these nodes or from others, so it stays, with its protective stops"},
+                     obstacle::lasting);
   if (other == orders.end() && knows_all_of(pool) && now.at >= known.due) {
     known.due = now.at + pause_max;
     for (const auto* each : orders)
@@ -229,8 +244,7 @@ std::vector<std::string> flatten_warnings(const std::string& scope, const holdin
         all.insert(fmt::format("the key {} still counts {} of {}, which others in that pool offset", holder.second,
                                size.to_string(), position_name(holder.first, pool.name)));
     for (const auto& [instrument, size] : pool.beside)
-      if (const auto rest = size - held.rules->positions().correction(pool_scope(pool.name), pool.name, instrument);
-          !rest.is_zero())
+      if (const auto rest = held_beside(held, pool, instrument); !rest.is_zero())
         all.insert(
             fmt::format("{} also holds {} {} from before these nodes or from others, which a flatten leaves alone",
                         pool.account, rest.to_string(), instrument));

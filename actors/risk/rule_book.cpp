@@ -58,7 +58,10 @@ scope_limits changed_by(scope_limits limits, const command::set_limits& what) {
     limits.instruments.erase(what.instrument);
   limits.rate = what.rate.value_or(limits.rate);
   if (what.loss) {
+    const auto slippage = limits.loss ? limits.loss->flatten_slippage : std::nullopt;
     limits.loss = what.loss->amount.is_zero() ? std::nullopt : what.loss;
+    if (limits.loss && !limits.loss->flatten_slippage) // what is not given stays
+      limits.loss->flatten_slippage = slippage;
     limits.is_loss_reached = false;
   }
   return limits;
@@ -393,10 +396,10 @@ rule_result rule_book::editor::take(const command::set_position& what) {
   const auto name = position_name(what.instrument, what.pool);
   const auto counted = what.filled + book_.positions_.correction(what.scope, what.pool, what.instrument);
   if (what.has_orders && !CAFNODE_MUTANT(position_set_during_fill))
-    return {
-        fmt::format("orders of {} are open, and a fill may be on its way: nothing was changed; cancel them or halt, "
-                    "then look at the position again",
-                    name)};
+    return {fmt::format("orders of {} are open, and a fill may be on its way: nothing was changed; cancel them, "
+                        "protective stops too (`cafctl order cancel --all --protective`), "
+                        "then look at the position again",
+                        name)};
   if (counted != what.was)
     return {fmt::format("the position of {} is {} by now, not {}: nothing was changed; look at it again", name,
                         counted.to_string(), what.was.to_string())};

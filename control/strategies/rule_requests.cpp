@@ -157,8 +157,8 @@ reading<risk::command::flatten> read_flatten(std::string_view body) {
   body_fields fields{body};
   risk::command::flatten wanted{read_scope(fields, true)};
   wanted.slippage = read_slippage(fields, "slippage_percent").value_or(base::numeric::whole(1));
-  wanted.reason =
-      fields.may_have("reason") ? shortened(fields.text("reason", text_kind::path)) : "flattened by an operator";
+  wanted.reason = fields.may_have("reason") ? shortened(fields.text("reason", text_kind::path))
+                                            : "an operator has asked to flatten it";
   return with_scope(fields, std::move(wanted), "key, pool and all");
 }
 

@@ -264,7 +264,8 @@ def a_direct_pool_is_flattened_at_its_loss_limit(binaries: Path, _: object) -> N
         move(rig, 60_000)
         buy_with_stop(rig, "maker", 100)
         buy_with_stop(rig, "other", 50)
-        rig.ctl("limit set --pool orders --max-loss 50 --loss-currency USD --flatten-on-loss 1")
+        rig.ctl("limit set --pool orders --max-loss 40 --loss-currency USD --flatten-on-loss 1")
+        rig.ctl("limit set --pool orders --max-loss 50 --loss-currency USD")  # it still flattens
         move(rig, 57_000)
         wait_for("the pool is flat", lambda: rig.events("flatten_done"))
         expect(lots_held(rig) == 0 and not market.ask("/orders"), "something is left")

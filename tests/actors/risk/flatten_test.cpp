@@ -47,6 +47,14 @@ TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps to its first price, and cancels 
   CHECK(step().left.empty());
 }
 
+TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps the stop of a holding that it leaves open") {
+  trade("LINEAR", "-5", "129");
+  pool().beside["LINEAR"] = dec("5");
+  const auto only = step();
+  CHECK((only.cancels.empty() && only.is_over));
+  CHECK(only.left.at(0).size == dec("5"));
+}
+
 TEST_CASE_FIXTURE(flatten_rig, "a flatten leaves to other orders what they may close") {
   pool().orders.push_back({"a", "LINEAR", venues::side::sell, dec("4"), "in doubt"});
   CHECK(step().orders.at(0).amount == dec("1"));
