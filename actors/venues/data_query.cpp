@@ -105,7 +105,8 @@ funding_page funding_reading::result() const {
     return one.amount.is_zero() || one.at_ms < at_.from_ms || one.at_ms > at_.until_ms;
   });
   std::ranges::sort(all, {}, [](const funding_payment& one) { return std::tie(one.at_ms, one.id); });
-  all.erase(std::ranges::unique(all, {}, &funding_payment::id).begin(), all.end());
+  const auto is_same = [](const funding_payment& one, const funding_payment& other) { return one.id == other.id; };
+  all.erase(std::unique(all.begin(), all.end(), is_same), all.end());
   return {std::move(all), at_.until_ms, at_.until_ms < at_.now_ms};
 }
 

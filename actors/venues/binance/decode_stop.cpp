@@ -18,8 +18,8 @@ constexpr algo_keys short_algo_keys{"aid", "caid", "s", "S", "o", "X", "q", "p",
 void read_algo_state(const std::string& status, const std::string& reason, algo_row& to) {
   auto& stop = to.order;
   if (status == "REJECTED" || (status == "EXPIRED" && to.made_id.empty())) {
-    // Only the stream gives a reason. An order that reduces needs no margin, which is the other usual one.
-    const bool lacks_position = reason.empty() ? stop.reduce_only : reason.find("Reduce") != std::string::npos;
+    // Only the stream gives a reason. Without one the position may still be open, which has to raise an alarm.
+    const bool lacks_position = reason.find("Reduce") != std::string::npos;
     stop.state = venues::order_state::cancelled;
     stop.cancel_reason = lacks_position ? "reduce_only" : (reason.empty() ? status : reason).substr(0, 64);
   } else if (!to.made_id.empty() || status == "TRIGGERING" || status == "TRIGGERED" || status == "FINISHED") {

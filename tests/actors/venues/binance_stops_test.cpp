@@ -70,6 +70,7 @@ TEST_CASE("binance: the stream tells a stop, and its order gets its label") {
   };
   CHECK(is_stop(report_of({{"X", "NEW"}}), order_state::untriggered));
   CHECK(report_of({{"X", "REJECTED"}, {"rm", "Reduce Only reject"}}).cause() == cancel_cause::reduce_only);
+  CHECK(report_of({{"X", "EXPIRED"}, {"R", "true"}}).cause() == cancel_cause::other);
   CHECK(is_stop(report_of({{"X", "FINISHED"}, {"ai", "11"}}), order_state::triggered));
   one.feed(1, update({{"c", "other"}, {"x", "TRADE"}, {"l", "1"}}));
   CHECK(one.all<filled>().at(0).fill.label == "s");
