@@ -252,6 +252,12 @@ async def the_basis_trade_never_keeps_one_leg(binaries):
         with example(*command) as program:
             await eventually("it fails without its second leg", lambda: program.poll() == 1)
         await eventually("it has closed the first leg", lambda: state() == [(0, 0)] * 2)
+        rig.ctl("resume --pool others")
+        move_both(60_000)
+        with example(*command) as program:
+            await holding(program)
+            first.fault("liquidate")
+            await eventually("a liquidation closes the other leg", lambda: state()[1] == (0, 0))
 
 
 async def the_maker_trades_and_keeps_its_stop(binaries):

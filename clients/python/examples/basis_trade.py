@@ -4,7 +4,7 @@
 
 Each leg gets a pair of exits, and the stop-loss of one leg lies where the take-profit of the other does. So a large
 move closes both legs, even if this program is dead. While it runs, it closes a leg whose other leg is gone. A second
-run takes over the legs of the first. It takes both exchanges to pay funding at the same interval.
+run takes over the legs of the first, with their exits. It takes both exchanges to pay funding at the same interval.
 """
 import argparse
 import asyncio
@@ -14,7 +14,7 @@ import sys
 from dataclasses import dataclass
 from decimal import Decimal
 
-from cafnode import Account, Client, Error, Fill, Instrument, Order, Refused, Side, Ticker
+from cafnode import Account, Client, Error, Fill, Instrument, Order, PositionChanged, Refused, Side, Ticker
 
 MARK_SECONDS = 15
 
@@ -106,6 +106,8 @@ async def enter(client: Client, long: Leg, short: Leg, coins: Decimal, distance:
 
 
 async def main(options: argparse.Namespace) -> None:
+    if options.stop >= 100:
+        raise ValueError("--stop has to be below 100")
     async with Client.from_environment() as client:
         legs = [await read_leg(client, *each) for each in options.leg]
         long, short = sorted(legs, key=lambda leg: leg.funding_rate)
@@ -121,6 +123,11 @@ async def main(options: argparse.Namespace) -> None:
         async for event in client.events():
             if isinstance(event, Account) and event.profit.net is not None:
                 print(f"profit {event.profit.net:.4f} {event.currency}", flush=True)
+            if isinstance(event, PositionChanged) and not event.certain and any(
+                    (leg.pool, leg.rules.name) == (event.pool, event.instrument) for leg in legs):
+                await asyncio.gather(long.close(), short.close())
+                raise Error("other", f"a {event.cause} in {event.pool} has ended the trade: check both positions, "
+                            "and correct them with `cafctl position set`")
             if isinstance(event, (Account, Fill)) and not (long.held and short.held):
                 await asyncio.gather(long.close(), short.close())
                 if not long.held and not short.held:
