@@ -491,9 +491,9 @@ void admission_queue::send(std::uint64_t intent, risk_check::preview& seen) {
   if (!wrong && one.trigger() && !core_.context.config.traits.edits_stops) {
     core_.policy.unsent(core_.now().steady);
     if (!replace(intent, edit))
-      edit.answer(
-          refusal_of(refusal_reason::exchange_refused, "this exchange changes a stop by cancel and place, and has not "
-                                                       "confirmed the cancel: the stop keeps its old terms"));
+      edit.answer(refusal_of(refusal_reason::exchange_refused,
+                             "this exchange changes a stop by cancel and place, and has not "
+                             "confirmed the cancel: the stop keeps its old terms"));
     return;
   }
   // An attempt that this node has only found may be its successor's, who does not reckon with edits from here.
