@@ -85,7 +85,10 @@ class Linters:
             sources = [name for name in names if name.endswith(".cpp")]
             found = sort_into_batches(str(self.root), sources, TIDY_BATCH_LINES_MAX) or [[]]
             found[0][:0] = [name for name in names if name.endswith(".hpp") and name[:-3] + "cpp" not in sources]
-            batches += found
+            for batch in found:
+                # One unit has room for one main.
+                others = [name for name in batch if "\nint main(" in pathlib.Path(name).read_text("utf-8")][1:]
+                batches += [[name for name in batch if name not in others], *([name] for name in others)]
         return batches
 
     def compile_flags(self) -> list[str]:
