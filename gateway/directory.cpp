@@ -6,6 +6,7 @@
 #include "actors/pool/offer_board.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/session/depot.hpp"
+#include "runtime/base/built_in_place.hpp"
 
 #include <fmt/format.h>
 
@@ -21,7 +22,10 @@ constexpr std::size_t ended_read_max = 1'000;         // of one connection
 std::optional<orders::order_view> view_in(const orders::kept_ledger& ledger, std::string_view name) {
   return ledger.read([&](const orders::ledger& book) -> std::optional<orders::order_view> {
     const auto one = book.peek(book.number_of(name));
-    return one ? std::optional{orders::view_of(*one, book.labels(), ledger.connection())} : std::nullopt;
+    if (!one)
+      return std::nullopt;
+    const base::built_in_place view{[&] { return orders::view_of(*one, book.labels(), ledger.connection()); }};
+    return std::optional<orders::order_view>{std::in_place, view};
   });
 }
 

@@ -18,10 +18,7 @@ constexpr std::size_t looked_through_max = 1000; // for an id of the exchange's
 constexpr unsigned slot_bits = 32;               // of a place that is told: below the number of its block
 
 std::uint64_t hash_of(std::string_view id) noexcept {
-  std::uint64_t hash = 0xcbf29ce484222325ULL;
-  for (const char each : id)
-    hash = (hash ^ static_cast<unsigned char>(each)) * 0x100000001b3ULL;
-  return hash;
+  return std::hash<std::string_view>{}(id); // it is never stored
 }
 
 std::string packed_form(const intent& one) {

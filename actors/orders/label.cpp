@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 
 namespace cafnode::orders {
 
@@ -47,14 +48,19 @@ constexpr std::uint64_t values_of(std::size_t width) noexcept {
   return std::uint64_t{1} << (bits_of_digit * width);
 }
 
+std::size_t width_of(std::uint64_t number, std::size_t digits_min) noexcept {
+  return std::max(digits_min, (static_cast<std::size_t>(std::bit_width(number)) + bits_of_digit - 1) / bits_of_digit);
+}
+
+void write_digits(char* to, std::uint64_t number, std::size_t width) noexcept {
+  for (; width != 0; number /= digits.size())
+    to[--width] = digits[number % digits.size()];
+}
+
 std::string base32(std::uint64_t number, std::size_t digits_min) {
-  std::array<char, 13> text{};
-  std::size_t size = 0;
-  do {
-    text[text.size() - ++size] = digits[number % digits.size()];
-    number /= digits.size();
-  } while (number != 0 || size < digits_min);
-  return {text.end() - size, size};
+  std::string text(width_of(number, digits_min), '0');
+  write_digits(text.data(), number, text.size());
+  return text;
 }
 
 /// By byte; the number of digits where it is none.
@@ -195,7 +201,7 @@ std::string label_shape::order_name(std::string_view label) const {
     return std::string{label.substr(0, direct::name)};
   if (sign_.empty())
     return std::string{label.substr(0, head_.size() + packed.parts[0] + packed.parts[1])};
-  return std::string{label.substr(0, label.find(sign_, head_.size() + packed.parts[0] + sign_.size()))};
+  return std::string{label.substr(0, label.find(sign_.front(), head_.size() + packed.parts[0] + sign_.size()))};
 }
 
 std::string label_shape::first_label(std::string_view order_name) const {
@@ -237,15 +243,17 @@ std::string label_shape::write(const label_parts& parts, std::string_view key) c
   const auto high = sign_.empty() ? parts.intent >> packed_intent_bits : 0;
   const std::array<std::uint64_t, 4> numbers{static_cast<std::uint64_t>(parts.birth_ms) | high << birth_bits,
                                              parts.intent - (high << packed_intent_bits), epoch, attempt};
-  std::string label;
-  label.reserve(length_max(head_.size()));
-  label.append(head_);
+  const auto& widest = sign_.empty() ? packed : spoken;
+  std::string label(length_max(head_.size()), sign_.empty() ? '0' : sign_.front());
+  auto size = head_.copy(label.data(), head_.size());
   for (std::size_t i = 0; i < numbers.size(); ++i) {
-    const auto text = base32(numbers[i], sign_.empty() || i == 0 ? packed.parts[i] : 1);
-    CAFNODE_INVARIANT(text.size() <= (sign_.empty() ? packed : spoken).parts[i], "a number too long for a label");
-    label.append(text).append(sign_);
+    const auto width = width_of(numbers[i], sign_.empty() || i == 0 ? packed.parts[i] : 1);
+    CAFNODE_INVARIANT(width <= widest.parts[i], "a number too long for a label");
+    write_digits(&label[size], numbers[i], width);
+    size += width + sign_.size();
   }
-  label.append(check_of(label));
+  write_digits(&label[size], code_number_of(hash_of({label.data(), size}, system_), widest.check), widest.check);
+  label.erase(size + widest.check);
   return label;
 }
 

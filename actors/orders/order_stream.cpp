@@ -1,6 +1,7 @@
 #include "actors/orders/order_stream.hpp"
 
 #include "actors/orders/kept_ledger.hpp"
+#include "runtime/base/built_in_place.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/base/rng.hpp"
 
@@ -212,8 +213,9 @@ bool order_stream::publish(const intent& one, order_view view, std::optional<str
   auto& all = histories_[{}];
   ++counts_.by_pool[pool_of(view.connection)];
   const auto number = &own == &all ? 0 : ++own.last;
-  const auto event =
-      std::make_shared<const order_event>(order_event{number, ++all.last, std::move(view), fill, is_same && !fill});
+  const auto event = std::make_shared<const order_event>(base::built_in_place{[&] {
+    return order_event{number, ++all.last, std::move(view), fill, is_same && !fill};
+  }});
   for (auto* each : {&own, &all}) {
     append_event(each->events, event, events_kept);
     if (fill)

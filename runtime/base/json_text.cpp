@@ -77,11 +77,16 @@ void append_harmless(std::string& out, std::string_view character) {
 std::size_t plain_bytes(std::string_view text) noexcept {
   constexpr std::uint64_t high_bits = 0x8080808080808080ULL;
   std::size_t count = 0;
-  for (std::uint64_t word = 0; count + sizeof word <= text.size(); count += sizeof word) {
-    std::memcpy(&word, text.data() + count, sizeof word);
-    if ((word & high_bits) != 0)
-      break;
-  }
+  constexpr auto size = sizeof high_bits;
+  const auto word = [&](std::size_t ahead) {
+    std::uint64_t bytes = 0;
+    std::memcpy(&bytes, text.data() + count + ahead * size, size);
+    return bytes;
+  };
+  while (count + 4 * size <= text.size() && ((word(0) | word(1) | word(2) | word(3)) & high_bits) == 0)
+    count += 4 * size;
+  while (count + size <= text.size() && (word(0) & high_bits) == 0)
+    count += size;
   return count;
 }
 

@@ -5,6 +5,7 @@
 #include "actors/session/gate/early_news.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "actors/session/gate/request_check.hpp"
+#include "runtime/base/built_in_place.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
@@ -140,7 +141,11 @@ void admission_queue::ask(place_order&& wanted, caf::response_promise promise) {
   };
   const bool is_alone = line_.empty();
   auto shown = is_alone ? nullptr : show(wanted.id);
-  join_line(new_order{std::move(wanted), std::move(promise), asked, until, std::move(shown)});
+  const auto make = [&] { return new_order{std::move(wanted), std::move(promise), asked, until, std::move(shown)}; };
+  if (is_alone)
+    line_.emplace_back(std::in_place_type<new_order>, base::built_in_place{make});
+  else
+    join_line(make());
   serve();
   for (auto at = line_.begin(); is_alone && at != line_.end(); ++at)
     if (auto* waiting = std::get_if<new_order>(&*at))

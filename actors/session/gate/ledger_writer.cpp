@@ -7,6 +7,7 @@
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/order_owner.hpp"
 #include "actors/session/position_news.hpp"
+#include "runtime/base/built_in_place.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -243,7 +244,8 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   const bool is_repriced = is_repriced_unasked(core_, before, report) && !echoes_.shows_last_edit(report);
   const bool is_dropped = is_unnamed_loss(core_, report);
   auto key = before == nullptr ? key_of_stray(core_, report.label, is_adopted) : std::string{};
-  const auto taken = core_.apply(orders::command::reported{report, asked_ms, std::move(key)});
+  const base::built_in_place record{[&] { return orders::command::reported{report, asked_ms, std::move(key)}; }};
+  const auto taken = core_.apply(orders::command::any{std::in_place_type<orders::command::reported>, record});
   if (!taken.changed)
     return false;
   if (is_repriced)

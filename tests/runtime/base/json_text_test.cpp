@@ -1,4 +1,5 @@
 #include "runtime/base/json_text.hpp"
+#include "runtime/base/plain_text.hpp"
 
 #include <doctest/doctest.h>
 
@@ -56,4 +57,16 @@ SCENARIO("what steers a terminal is escaped, and what stands beside it is not") 
   CHECK(json_string("\xd8\x9c\xe2\x80\x8e\xe2\x80\x8f\xe2\x80\x8d") == "\"\\u061c\\u200e\\u200f\xe2\x80\x8d\"");
   CHECK(harmless_json("{\"a\":\"\xc2\x9b\",\"b\":\"\xc3\xa9\xff\\n\"}\n") ==
         "{\"a\":\"\\u009b\",\"b\":\"\xc3\xa9\xff\\n\"}\n");
+}
+
+SCENARIO("a scan of many bytes at once sees every byte at every place") {
+  constexpr std::size_t size = 77;
+  for (std::size_t at = 0; at < size; ++at)
+    for (int byte = 0; byte < 256; ++byte) {
+      std::string text(size, 'a');
+      text[at] = static_cast<char>(byte);
+      const bool is_plain = byte >= ' ' && byte <= '~' && byte != '"' && byte != '\\';
+      REQUIRE(cafnode::base::plain_start_of(text).size() == (is_plain ? size : at));
+      REQUIRE(cafnode::base::is_utf8(text) == (byte < 128));
+    }
 }
