@@ -279,10 +279,11 @@ void order_router::change(job& one, const std::string& name) {
   if (one.pool.empty() && std::ranges::count_if(at_.tables().pools, is_there) == 1)
     one.pool = std::ranges::find_if(at_.tables().pools, is_there)->first;
   if (holders.empty() && (!is_cancel || one.pool.empty() || at_.tables().pools.at(one.pool).spec.count == 0))
-    return finish(one,
-                  answer_of(request_end::not_found,
-                            fmt::format("no order has the id, the label or the exchange's id '{}'{}", name,
-                                        is_cancel ? "; name its pool (--connection) to be sure that none will" : "")));
+    return finish(
+        one,
+        answer_of(request_end::not_found,
+                  fmt::format("no order has the id, the label or the exchange's id '{}'{}", name,
+                              is_cancel ? "; name its pool (--connection) to block a late order with that id" : "")));
   if (holders.empty() && goes_to_stray(one, name))
     return;
   if (holders.empty())
@@ -300,7 +301,9 @@ void order_router::change(job& one, const std::string& name) {
     return fan_out(one, name, claim);
   finish(one,
          answer_of(request_end::not_found,
-                   fmt::format("no order of {} that lives has the id '{}', and from now on none will{}", pool, name,
+                   fmt::format("no live order of {} has the id '{}', and none can take it now{}. After a restore, "
+                               "`cafctl order ls` shows newer orders under other ids",
+                               pool, name,
                                one.wanted.target.empty() ? " (other nodes' own connections were not asked)" : "")));
 }
 

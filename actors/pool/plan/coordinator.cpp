@@ -77,7 +77,7 @@ std::optional<command::assign> need_of(const pool_state& state, const lookout& s
   const auto* node = row_of(state.tables().nodes, row.node);
   const auto* link = row_of(seen.nodes, row.node);
   if (node == nullptr || node->has_lapsed || is_lost(seen, *link, pool))
-    return CAFNODE_MUTANT(loss_unnoticed) ? std::nullopt : need(move_cause::lost, row.node + " is not heard");
+    return CAFNODE_MUTANT(loss_unnoticed) ? std::nullopt : need(move_cause::lost, row.node + " was lost");
   const auto age = seen.now - sight.since;
   if (!row.heir.empty())
     return age < start_max ? std::nullopt : need(move_cause::failed, row.node + " does not hand it over");
