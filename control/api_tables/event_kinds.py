@@ -263,14 +263,14 @@ PROXIES = (
           Field("exchange", TEXT),
           Field("from", PROXY_STATE),
           Field("to", PROXY_STATE)),
-    Event({"egress_rotated": "A connection has [changed its proxy](../guides/egress.md#rotation). `subject` is "
+    Event({"egress_rotated": "A connection has [changed its proxy](../concepts/proxies.md#rotation). `subject` is "
                              "`egress/` and the group."},
           Field("connection", TEXT),
           Field("exchange", TEXT),
           Field("from", TEXT, "the ID of the proxy before"),
           Field("to", TEXT, "the ID of the new proxy")),
-    Event({"egress_banned": "An exchange has [banned](../guides/egress.md#bans-and-budgets) or refused an address, or "
-                            "has refused a key through a proxy. `subject` is as for `egress_changed`."},
+    Event({"egress_banned": "An exchange has [banned](../concepts/proxies.md#bans-and-budgets) or refused an address, "
+                            "or has refused a key through a proxy. `subject` is as for `egress_changed`."},
           PROXY,
           Field("exchange", TEXT),
           Field("address", TEXT, "the outgoing address"),
@@ -355,7 +355,7 @@ SUPERVISION = (
 )
 
 FAULTS = (
-    Event({"fault_began": "A [fault](../guides/chaos.md#faults) was injected. `subject` is the path that it has "
+    Event({"fault_began": "A [fault](chaos-scripts.md#faults) was injected. `subject` is the path that it has "
                           "struck, or the target as it was given if there are several paths. `corr` is `fault-` and "
                           "the fault's ID.",
            "fault_ended": "A fault is over.",

@@ -6,7 +6,7 @@ PROXY_STATE = Words("checking", "ready", "slow", "ejected", "banned", "refused",
 ROW_LIMIT = optional("limit", INTEGER, "the most rows of `proxies`: by default all, at most 1,000,000")
 
 PROXY_SCORE = Object(
-    "proxy_score", "A proxy's [score](../guides/egress.md#checks-and-scores), in thousandths; 1,000 is best.",
+    "proxy_score", "A proxy's [score](../concepts/proxies.md#checks-and-scores), in thousandths; 1,000 is best.",
     Field("total", INTEGER, "the weighted product of the three factors"),
     Field("latency", INTEGER),
     Field("success", INTEGER),
@@ -14,8 +14,8 @@ PROXY_SCORE = Object(
 
 PROXY = Object(
     "proxy",
-    "A proxy as it serves one exchange. [Budgets](../guides/egress.md#budgets) belong to its outgoing address, which "
-    "other proxies and nodes may share.",
+    "A proxy as it serves one exchange. [Budgets](../concepts/proxies.md#budgets) belong to its outgoing address, "
+    "which other proxies and nodes may share.",
     Field("id", TEXT),
     Field("group", TEXT),
     Field("exchange", TEXT, "empty if nothing on this node uses the group, so that the proxy is not checked"),
@@ -25,7 +25,7 @@ PROXY = Object(
     Field("role", Words("primary", "backup")),
     Field("residential", BOOLEAN, "a label from the configuration"),
     Field("listed", BOOLEAN, "it comes from its group's [list](../guides/egress.md#lists)"),
-    Field("state", PROXY_STATE, "see [the states](../guides/egress.md#checks-and-scores)"),
+    Field("state", PROXY_STATE, "see [the states](../concepts/proxies.md#checks-and-scores)"),
     Field("cause", TEXT, "of that state, or of the latest failure; may be empty"),
     Field("left_ms", INTEGER, "what is left of a ban, a refusal or a cool-down"),
     Field("active", BOOLEAN, "a connection uses it"),
@@ -61,7 +61,7 @@ PROXY_GROUP = Object(
     Field("list_trouble", TEXT, "what is wrong with its list, or empty"))
 
 ADDRESS_BAN = Object(
-    "address_ban", "An outgoing address that an exchange has [closed](../guides/egress.md#bans-and-budgets).",
+    "address_ban", "An outgoing address that an exchange has [closed](../concepts/proxies.md#bans-and-budgets).",
     Field("exchange", TEXT),
     Field("address", TEXT),
     Field("proxy", TEXT, "empty for direct dials"),
@@ -122,7 +122,7 @@ AREA = Area("Proxies", (
           notes="It returns at once, and a proxy's `check_due` is true until the result. A banned address is not "
                 "dialed. The response is 409 if nothing on this node uses the target."),
     Route("POST /api/v1/egress/rotate", "operate", "post_egress_rotate",
-          "Moves market data connections [to other proxies](../guides/egress.md#rotation) now.", {200: EGRESS_MOVES},
+          "Moves market data connections [to other proxies](../concepts/proxies.md#rotation) now.", {200: EGRESS_MOVES},
           query=(IGNORED_TIMEOUT,), body=EGRESS_TARGET_REQUEST,
           notes="It returns at once. A connection moves only if another proxy can take it."),
     Route("POST /api/v1/egress/drain", "operate", "post_egress_drain",
@@ -131,7 +131,7 @@ AREA = Area("Proxies", (
           notes="It returns at once. A drain outlasts restarts, and cancels no order. The response is 409 if the "
                 "target is a group, or if the drain needs `force`."),
     Route("POST /api/v1/egress/lift", "operate", "post_egress_lift",
-          "Ends the wait for this node's [bans](../guides/egress.md#bans-and-budgets).", {200: EGRESS_LIFT},
+          "Ends the wait for this node's [bans](../concepts/proxies.md#bans-and-budgets).", {200: EGRESS_LIFT},
           query=(IGNORED_TIMEOUT,), body=EGRESS_LIFT_REQUEST,
           notes="It also acts on the nodes that share the address. The response is 404 if the target has no ban."),
 ))
