@@ -70,7 +70,7 @@ own_profits::kept_book& own_profits::catch_up(const orders::kept_ledger& ledger,
       if (!book.positions().contains(each.instrument))
         expired.insert(each.instrument);
   });
-  risk::add_sizes(to.sizes, rules, ledger.connection());
+  risk::add_sizes(to.sizes, rules.version() < followed_.version() ? followed_ : rules, ledger.connection());
   if (!kept.waiting.empty())
     book_fills(kept.profits, std::exchange(kept.waiting, {}), to.sizes, expired);
   if (kept.stored_fill != kept.profits.last_fill && last_fill_ >= kept.stored_fill + store_every)
@@ -102,13 +102,21 @@ void own_profits::book(const orders::kept_ledger& ledger, const risk::rule_book&
   static_cast<void>(records_->sync_notes());
 }
 
-void own_profits::store_all(const risk::rule_book& rules) {
+void own_profits::follow(const risk::rule_book& before, const risk::rule_book& after, const risk::command::any& what) {
   const std::lock_guard guard{mutex_};
-  for (const auto& each : records_->opened()) {
+  const auto names = risk::pools_of_position(what);
+  auto ledgers = records_->opened();
+  std::erase_if(ledgers, [&names](const auto& each) { return std::ranges::count(names, each->connection()) == 0; });
+  std::vector<risk::pool_profits> pools;
+  for (const auto& each : ledgers) {
     risk::pool_holdings now;
-    if (auto& kept = catch_up(*each, rules, risk::which_orders::none, now); kept.stored_fill != kept.profits.last_fill)
-      store(each->name(), kept);
+    auto& kept = catch_up(*each, before, risk::which_orders::none, now);
+    pools.push_back({std::string{each->connection()}, &kept.profits, std::move(now.sizes)});
   }
+  risk::book_position(pools, what);
+  followed_ = after;
+  for (const auto& each : ledgers)
+    store(each->name(), book_of(each->name()));
 }
 
 } // namespace cafnode::trading

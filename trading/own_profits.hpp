@@ -25,8 +25,8 @@ public:
   void read(const orders::kept_ledger& ledger, const risk::rule_book& rules, risk::which_orders which,
             risk::pool_holdings& to);
   void book(const orders::kept_ledger& ledger, const risk::rule_book& rules, const risk::command::book_profit& what);
-  /// Before a position is corrected: the fills so far were made without that.
-  void store_all(const risk::rule_book& rules);
+  /// The command has changed a position of the rules. The fills so far were made under those `before` it.
+  void follow(const risk::rule_book& before, const risk::rule_book& after, const risk::command::any& what);
 
 private:
   struct kept_book {
@@ -45,6 +45,7 @@ private:
   std::mutex mutex_; // before any ledger's lock
   std::map<std::string, kept_book> books_;
   std::uint64_t last_fill_ = 0;
+  risk::rule_book followed_; // a reader may still come with older rules
 };
 
 } // namespace cafnode::trading

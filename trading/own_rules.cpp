@@ -132,11 +132,12 @@ risk::rule_result own_rules::apply(risk::command::any what) {
   auto admitting = risk::needs_holdings(what) ? inputs_.risk->admit() : std::unique_lock<std::mutex>{};
   if (admitting.owns_lock())
     add_holdings(what);
-  if (admitting.owns_lock() && inputs_.profits)
-    inputs_.profits->store_all(rules_);
   auto result = rules_.apply(what, inputs_.node);
   if (!result.refusal.empty())
     return result;
+  if (const auto before = inputs_.risk->rules();
+      inputs_.profits && before->positions().last() != rules_.positions().last())
+    inputs_.profits->follow(*before, rules_, what);
   if (const auto stream = inputs_.risk->stream())
     risk::follow_position(*stream, rules_, what);
   admitting = {};

@@ -38,8 +38,7 @@ constexpr std::size_t flatten_waiters_max = 64;
 constexpr std::size_t closing_orders_max = 64; // without an answer
 
 bool has_loss_limit(const risk::rule_book& rules) {
-  return std::ranges::any_of(rules.limits(),
-                             [](const auto& each) { return each.second.loss && !each.second.is_loss_reached; });
+  return std::ranges::any_of(rules.limits(), [](const auto& each) { return each.second.loss.has_value(); });
 }
 
 bool has_guard_work(const risk::rule_book& rules) {
@@ -157,32 +156,44 @@ private:
     waiters_.remove_if([this](const auto& each) { return answer(*each); });
     if (!runs_.empty() || !waiters_.empty())
       timer_ = after(flatten_look_every, [this] { look(); });
-    else if (has_loss_limit(*rules()))
+    else if (has_loss_limit(*rules()) || !limits_.empty())
       timer_ = after(limits_due_ - now().steady, [this] { look(); });
-    else
-      limits_.clear();
   }
 
   void check_limits() {
     auto before = std::exchange(limits_, {});
-    if (!has_loss_limit(*rules()))
-      return;
-    inputs_.accounts->keep_books();
-    const auto held = inputs_.accounts->read(risk::which_orders::none);
-    // A ledger that is not read yet may have the other leg of a trade.
-    if (!held.is_current ||
-        (!inputs_.is_clustered && !std::ranges::all_of(held.pools, &risk::pool_holdings::is_complete)))
-      return;
-    for (const auto& [scope, limits] : held.rules->limits())
-      if (limits.loss && !limits.is_loss_reached)
-        check_limit(held, scope, *limits.loss,
-                    limits_[scope] = before.try_emplace(scope, watched_limit{now().steady}).first->second);
+    std::map<std::string, std::string> unknown;
+    if (has_loss_limit(*rules())) {
+      inputs_.accounts->keep_books();
+      const auto held = inputs_.accounts->read(risk::which_orders::none);
+      for (const auto& [scope, limits] : held.rules->limits()) {
+        if (!limits.loss || !held.is_current)
+          continue;
+        // Also of a limit that is reached: this keeps the prices coming by which a resume is judged.
+        const auto lost = loss_of(held, scope, limits.loss->currency);
+        if (limits.is_loss_reached)
+          continue;
+        auto& watched = limits_[scope] = before.try_emplace(scope, watched_limit{now().steady}).first->second;
+        check_limit(lost, scope, *limits.loss, watched);
+        if (watched.is_told)
+          unknown[scope] = lost.missing;
+      }
+    }
+    inputs_.strategies->board()->accounts().set_unknown_losses(std::move(unknown));
   }
 
-  void check_limit(const risk::holdings& held, const std::string& scope, const risk::loss_limit& limit,
+  [[nodiscard]] risk::day_loss loss_of(const risk::holdings& held, const std::string& scope,
+                                       const std::string& currency) const {
+    // A ledger that is not read yet may have the other leg of a trade.
+    for (const auto& each : held.pools)
+      if (!inputs_.is_clustered && !each.is_complete && risk::reaches(scope, each.name))
+        return {std::nullopt, "the fills of " + each.name};
+    return inputs_.accounts->loss_of(held, scope, currency);
+  }
+
+  void check_limit(const risk::day_loss& lost, const std::string& scope, const risk::loss_limit& limit,
                    watched_limit& watched) {
     const auto at = now();
-    const auto lost = inputs_.accounts->loss_of(held, scope, limit.currency);
     if (!lost.loss) {
       if (at.steady - watched.known_at >= loss_unknown_after && !std::exchange(watched.is_told, true) && inputs_.tell)
         inputs_.tell({0,

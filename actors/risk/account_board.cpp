@@ -84,4 +84,14 @@ void account_board::add_funding(const std::string& account, const venues::fundin
   known.funding_read_ms = std::max(known.funding_read_ms, page.until_ms - (page.has_more ? 0 : overlap_ms));
 }
 
+std::map<std::string, std::string> account_board::unknown_losses() const {
+  const std::lock_guard guard{mutex_};
+  return unknown_losses_;
+}
+
+void account_board::set_unknown_losses(std::map<std::string, std::string> all) {
+  const std::lock_guard guard{mutex_};
+  unknown_losses_ = std::move(all);
+}
+
 } // namespace cafnode::risk

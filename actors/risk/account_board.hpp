@@ -39,6 +39,10 @@ public:
   void want_funding(const std::string& account, std::int64_t since_ms, base::duration every, base::time_point now);
   [[nodiscard]] std::vector<venues::funding_payment> take_funding(const std::string& account);
 
+  /// The scopes whose loss limits this node has long been unable to check, and what it lacks for each.
+  [[nodiscard]] std::map<std::string, std::string> unknown_losses() const;
+  void set_unknown_losses(std::map<std::string, std::string> all);
+
   // For the gateway.
   [[nodiscard]] std::vector<due_read> take_due(base::time_point now);
   /// A report with `trouble` leaves the figures of the report before.
@@ -59,6 +63,7 @@ private:
 
   mutable std::mutex mutex_;
   viewer source_;
+  std::map<std::string, std::string> unknown_losses_;
   std::map<std::string, row> rows_; // by account; bounded by the configuration
 };
 

@@ -75,6 +75,7 @@ struct coin_exposure {
   std::string coin{};
   figure size = base::numeric{};  // net, over all exchanges
   figure value = base::numeric{}; // in the view's currency
+  bool is_certain = true;         // all of its positions are
 };
 
 struct account_query {

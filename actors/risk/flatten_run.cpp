@@ -13,11 +13,6 @@ namespace {
 
 using base::numeric;
 
-/// How much of a position an order of this side can close; negative if it would add to it.
-numeric closable(numeric size, venues::side side) noexcept {
-  return side == venues::side::sell ? size : -size;
-}
-
 bool is_of_holder(const held_order& order, const std::string& instrument, std::string_view key) {
   return order.instrument == instrument && (key.empty() || order.key == key);
 }
@@ -31,19 +26,48 @@ numeric room_of(const pool_holdings& pool, const std::string& instrument, std::s
   return room;
 }
 
-numeric account_size(const holdings& held, const std::string& account, const std::string& instrument) {
-  numeric sum;
-  for (const auto& each : held.pools)
-    sum += each.account == account ? each.size_of(instrument) : numeric{};
-  return sum;
+/// What the exchange has closed of a position that still counts it, as a change.
+numeric forced_share(const pool_holdings& pool, const holder_name& holder) {
+  const auto row = pool.profits.rows.find(holder);
+  return row == pool.profits.rows.end() ? numeric{} : row->second.forced.share;
 }
 
-/// What the account holds from before these nodes or from others.
-numeric held_beside(const holdings& held, const pool_holdings& pool, const std::string& instrument) {
-  const auto found = pool.beside.find(instrument);
-  return found == pool.beside.end()
-             ? numeric{}
-             : found->second - held.rules->positions().correction(pool_scope(pool.name), pool.name, instrument);
+/// How much of a key's position orders without a key may have closed. Closing that again would take it from others.
+numeric closed_without_key(const holdings& held, const pool_holdings& pool, const closing_order& order) {
+  const auto& instrument = order.place.second;
+  const auto on_side = [&order](numeric size) { return std::max(numeric{}, closable(size, order.side)); };
+  auto lacking = -closable(pool.size_of(instrument) + forced_share(pool, {instrument, {}}), order.side) -
+                 on_side(held_beside(held, pool, instrument));
+  numeric of_others;
+  for (const auto& [holder, size] : pool.sizes)
+    if (holder.first == instrument && !holder.second.empty()) {
+      lacking += closable(size + forced_share(pool, holder), order.side);
+      of_others += holder.second == order.key ? numeric{} : on_side(size);
+    }
+  for (const auto& each : held.pools)
+    if (each.account == pool.account && each.name != pool.name)
+      of_others += on_side(each.size_of(instrument));
+  constexpr int places = 12; // shares are rounded
+  return of_others.is_zero() ? numeric{} : std::max(numeric{}, lacking.rounded(places));
+}
+
+numeric account_room(const holdings& held, const std::string& account, const closing_order& order) {
+  auto size = account_size(held, account, order.place.second);
+  for (const auto& each : held.pools)
+    size += each.account == account ? forced_share(each, {order.place.second, {}}) : numeric{};
+  return closable(size, order.side);
+}
+
+/// Takes out of a key's order what may be closed already. Gives the reason if less than `least` remains.
+std::string spare_others(closing_order& order, const holdings& held, const pool_holdings& pool, numeric least) {
+  order.amount += std::min(numeric{}, closable(forced_share(pool, {order.place.second, order.key}), order.side));
+  if (order.amount < least)
+    return "that is its share of what the exchange has closed: correct it with `cafctl position set`";
+  order.amount += -closed_without_key(held, pool, order);
+  return order.amount >= least
+             ? ""
+             : "the keys count more than their pool holds, as after a close without a key, so an order "
+               "could take another's position: use `cafctl position set`, or flatten the pool";
 }
 
 /// On the tick that is next within the slippage.
@@ -193,8 +217,10 @@ std::pair<flatten_run::obstacle, std::string> flatten_run::close(turn& now, cons
     give_to_key(order, pool, *listed);
   if (order.amount < least || !knows_all_of(pool))
     return {obstacle::own_orders, "an order that could close it may still be open"};
+  if (auto why = key_in(scope_).empty() ? "" : spare_others(order, now.held, pool, least); !why.empty())
+    return {obstacle::market, std::move(why)};
   // Some exchanges refuse all of an order that is larger than the account's position.
-  const auto of_account = closable(account_size(now.held, pool.account, instrument), side);
+  const auto of_account = account_room(now.held, pool.account, order);
   for (const auto most : {of_account, listed->amount_max})
     order.amount = most >= least ? std::min(order.amount, most) : order.amount;
   order.amount = order.amount.rounded_to(listed->amount_step, base::rounding::toward_zero);
@@ -203,7 +229,9 @@ std::pair<flatten_run::obstacle, std::string> flatten_run::close(turn& now, cons
                  : fmt::format("it has not traded at {} or better, within {} % of the mark price {}",
                                order.price.to_string(), now.rule.slippage.to_string(), mark.to_string());
   if (of_account < least)
-    why = "others on its account hold the opposite, so no reduce-only order can close it";
+    why = is_certain(now.held, pool, {instrument, std::string{key_in(scope_)}})
+              ? "others on its account hold the opposite or have closed it, so no reduce-only order can close it"
+              : "it is uncertain, and may be closed already: correct it with `cafctl position set`";
   if (now.at >= known.due && !now.busy.contains(order.place)) {
     known.due = now.at + known.pause;
     now.step.orders.push_back(std::move(order));

@@ -47,4 +47,29 @@ void add_orders(std::vector<held_order>& to, const orders::ledger& book, which_o
   }
 }
 
+base::numeric account_size(const holdings& held, const std::string& account, const std::string& instrument) {
+  base::numeric sum;
+  for (const auto& each : held.pools)
+    sum += each.account == account ? each.size_of(instrument) : base::numeric{};
+  return sum;
+}
+
+base::numeric held_beside(const holdings& held, const pool_holdings& pool, const std::string& instrument) {
+  const auto found = pool.beside.find(instrument);
+  if (found == pool.beside.end())
+    return {};
+  auto rest = found->second;
+  for (const auto& each : held.pools)
+    if (each.account == pool.account)
+      rest += -held.rules->positions().correction(pool_scope(each.name), each.name, instrument);
+  return rest;
+}
+
+bool is_certain(const holdings& held, const pool_holdings& pool, const holder_name& holder) {
+  const auto& [instrument, key] = holder;
+  const auto* entry =
+      held.rules->positions().find(key.empty() ? pool_scope(pool.name) : key_scope(key), pool.name, instrument);
+  return entry == nullptr || entry->is_certain;
+}
+
 } // namespace cafnode::risk

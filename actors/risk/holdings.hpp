@@ -69,4 +69,17 @@ void add_sizes(holder_sizes& to, const orders::ledger& book);
 void add_sizes(holder_sizes& to, const rule_book& rules, std::string_view pool);
 void add_orders(std::vector<held_order>& to, const orders::ledger& book, which_orders which);
 
+/// How much of a position an order of this side can close; negative if it would add to it.
+[[nodiscard]] inline base::numeric closable(base::numeric size, venues::side side) noexcept {
+  return side == venues::side::sell ? size : -size;
+}
+
+/// What all pools of the account count.
+[[nodiscard]] base::numeric account_size(const holdings& held, const std::string& account,
+                                         const std::string& instrument);
+/// What the pool's account holds on top of that, from before these nodes or from others, as far as this node knows.
+[[nodiscard]] base::numeric held_beside(const holdings& held, const pool_holdings& pool, const std::string& instrument);
+/// See position_entry.
+[[nodiscard]] bool is_certain(const holdings& held, const pool_holdings& pool, const holder_name& holder);
+
 } // namespace cafnode::risk

@@ -79,7 +79,7 @@ verdict for_limits(const rule_book& rules, const checked_request& request, Check
 
 verdict check_origin(const rule_book& rules, std::string_view pool, const orders::order_origin& origin,
                      bool needs_lease) {
-  if (origin.key.empty())
+  if (origin.key.empty() || origin.is_by_operator)
     return std::nullopt;
   const auto* key = rules.find_key(origin.key);
   if (key == nullptr)
@@ -263,8 +263,11 @@ verdict check_rules(const rule_book& rules, const checked_request& request) {
   if (is_exempt(request.terms, request.kind))
     return std::nullopt;
   if (auto refused = check_permission(rules, request.pool, request.origin, request.terms.reduce_only,
-                                      !request.terms.is_protective))
+                                      !request.terms.is_protective)) {
+    if (request.terms.is_protective && refused->reason == refusal_reason::halted)
+      refused->text += "; a protective stop passes once `cafctl halt --reduce-only` has replaced that halt";
     return refused;
+  }
   if (auto refused = check_certainty(rules, request.pool, request.origin, request.terms))
     return refused;
   return for_limits(rules, request, [&request](const std::string& scope, const applied_limits& all) -> verdict {

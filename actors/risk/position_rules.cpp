@@ -10,14 +10,28 @@ namespace cafnode::risk {
 
 namespace {
 
+/// The protective stops that wait at the exchange, by its word on a connection that would tell at once if they fired.
+base::numeric waiting_stops(const orders::ledger& book, std::string_view key, std::string_view instrument) {
+  base::numeric sum;
+  for (const auto& [number, one] : book.live())
+    if (one.asked.is_protective && one.asked.instrument == instrument && (key.empty() || one.origin.key == key) &&
+        one.trigger() && one.latest().standing == orders::standing::open && !orders::is_in_doubt(one) &&
+        one.latest().report.state != venues::order_state::triggered)
+      sum += orders::open_amount(one);
+  return sum;
+}
+
 void add_holdings_to(command::set_position& what, const std::vector<pool_ledger>& ledgers) {
   orders::exposure sum;
+  base::numeric waiting;
   for (const auto& each : ledgers)
     if (each.pool == what.pool)
-      sum += each.ledger->read(
-          [&what](const orders::ledger& book) { return book.exposure_of(key_in(what.scope), what.instrument); });
+      each.ledger->read([&](const orders::ledger& book) {
+        sum += book.exposure_of(key_in(what.scope), what.instrument);
+        waiting += waiting_stops(book, key_in(what.scope), what.instrument);
+      });
   what.filled = sum.position;
-  what.has_orders = !sum.buying.is_zero() || !sum.selling.is_zero();
+  what.has_orders = sum.buying + sum.selling != waiting;
 }
 
 /// An open order counts, since its fill may be on its way.

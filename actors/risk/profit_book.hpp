@@ -30,6 +30,15 @@ struct profit_tally {
   base::unknown_fields unknown{};
 };
 
+/// The trades that the exchange has forced on the account since a position was last set.
+struct forced_trades {
+  base::numeric share{};  // of their change: the tallies have it, and the position does not yet
+  base::numeric amount{}; // of all of them on `day`
+  base::numeric price{};  // their average on that day
+  std::int64_t day = 0;
+  base::unknown_fields unknown{};
+};
+
 struct profit_row {
   profit_tally total{};
   profit_tally today{}; // what was held at midnight enters at the day's first price
@@ -38,6 +47,8 @@ struct profit_row {
   bool is_cost_known = true; // false until it is flat: a part of the position came without a fill
   bool is_exact = true;      // false for good: `total` has a change that was valued without its own price
   base::unknown_fields unknown{};
+  forced_trades forced{};
+  std::int64_t since_ms = 0; // when the position was opened or set: it has no share in earlier forced trades
 };
 
 /// Of one pool.

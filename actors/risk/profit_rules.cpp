@@ -1,6 +1,7 @@
 #include "actors/risk/profit_rules.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::risk {
 
@@ -46,7 +47,9 @@ void begin_day(profit_row& row, std::int64_t day) {
 
 void forget_oldest(profit_book& book, const std::string& besides) {
   const auto rank = [&besides](const auto& each) {
-    return std::pair{!each.second.total.size.is_zero() || each.first.first == besides, each.second.day};
+    return std::pair{!each.second.total.size.is_zero() || !each.second.forced.share.is_zero() ||
+                         each.first.first == besides,
+                     each.second.day};
   };
   const auto oldest = std::ranges::min_element(book.rows, {}, rank);
   if (rank(*oldest).first)
@@ -80,6 +83,84 @@ void book_funding(profit_book& book, const command::book_profit& what) {
   }
 }
 
+numeric size_in(const holder_sizes& sizes, const holder_name& holder) {
+  const auto found = sizes.find(holder);
+  return found == sizes.end() ? numeric{} : found->second;
+}
+
+/// How much of this position the forced trade can have closed; negative on the other side.
+numeric exposed_to(const command::position_moved& what, const pool_profits& pool, const std::string& key) {
+  const auto row = pool.book->rows.find({what.instrument, key});
+  if (row == pool.book->rows.end() || what.at_ms < row->second.since_ms)
+    return {};
+  const auto size = size_in(pool.sizes, row->first) + row->second.forced.share;
+  return what.change < numeric{} ? size : -size;
+}
+
+/// At most `own`: the account may have held more than is counted here.
+numeric share_of(numeric amount, numeric own, numeric of_all) {
+  return own <= numeric{} ? numeric{} : multiply_divide(own, std::min(amount, of_all), of_all, base::rounding::nearest);
+}
+
+void add_forced(profit_row& row, numeric size, numeric amount, const command::position_moved& what) {
+  constexpr auto nearest = base::rounding::nearest;
+  const auto day = what.at_ms / day_ms;
+  const auto whole = what.change.magnitude();
+  auto& forced = row.forced;
+  forced.amount = (std::exchange(forced.day, day) == day ? forced.amount : numeric{}) + whole;
+  forced.price += multiply_divide(what.price - forced.price, whole, forced.amount, nearest);
+  if (amount.is_zero())
+    return;
+  give_price(row, size, day < row.day ? row.last_price : what.price, day);
+  const auto change = what.change < numeric{} ? -amount : amount;
+  const auto before = row.today;
+  for (auto* tally : {&row.total, &row.today}) {
+    add_trade(*tally, change, what.price);
+    add_money(tally->fees, what.fee_currency, multiply_divide(what.fee, amount, whole, nearest));
+  }
+  if (day < row.day) { // it was found late, and is no loss of this day
+    row.today.realised = before.realised;
+    row.today.fees = before.fees;
+  }
+  forced.share += change;
+  row.is_cost_known = row.is_cost_known || row.total.size.is_zero();
+}
+
+void book_forced(const pool_profits& pool, numeric amount, const command::position_moved& what) {
+  std::vector<std::string> keys;
+  for (const auto& each : what.holders)
+    if (each.pool == pool.name)
+      keys.emplace_back(key_in(each.scope));
+  numeric keyless = exposed_to(what, pool, {});
+  numeric of_keys;
+  for (const auto& key : keys) {
+    const auto own = key.empty() ? numeric{} : exposed_to(what, pool, key);
+    keyless += -own;
+    of_keys += std::max(numeric{}, own);
+  }
+  const auto of_all = of_keys + std::max(numeric{}, keyless);
+  for (const auto& key : keys)
+    if (const auto row = pool.book->rows.find({what.instrument, key}); row != pool.book->rows.end())
+      add_forced(row->second, size_in(pool.sizes, row->first),
+                 key.empty() ? amount : share_of(amount, exposed_to(what, pool, key), of_all), what);
+}
+
+/// An operator may divide the day's forced trades in another way. Any other change waits for the next price.
+void book_set(profit_book& book, const command::set_position& what) {
+  const holder_name holder{what.instrument, key_in(what.scope)};
+  if (what.size.is_zero() && !book.rows.contains(holder))
+    return;
+  auto& row = open_row(book, holder, what.at_ms);
+  row.since_ms = what.at_ms;
+  const auto forced = std::exchange(row.forced, {});
+  const auto change = std::clamp(what.size - row.total.size, -forced.amount, forced.amount);
+  if (change.is_zero() || forced.day != row.day)
+    return;
+  row.is_exact = false;
+  for (auto* tally : {&row.total, &row.today})
+    add_trade(*tally, change, forced.price);
+}
+
 } // namespace
 
 worth worth_at(numeric size, numeric price) noexcept {
@@ -87,11 +168,13 @@ worth worth_at(numeric size, numeric price) noexcept {
 }
 
 bool needs_price(const profit_row& row, numeric size, std::int64_t day) noexcept {
+  size += row.forced.share;
   return row.total.size != size || (row.day < day ? numeric{} : row.today.size) != size;
 }
 
 void give_price(profit_row& row, numeric size, numeric price, std::int64_t day) {
   begin_day(row, day);
+  size += row.forced.share;
   if (const auto before = row.total.size; before != size) {
     row.is_exact = false;
     row.is_cost_known =
@@ -107,7 +190,10 @@ void book_fill(profit_book& book, const holder_name& holder, numeric size_after,
   auto& row = open_row(book, holder, fill.at_ms);
   const auto change = fill.position_change(side);
   give_price(row, size_after - change, fill.price, fill.at_ms / day_ms);
-  row.is_cost_known = row.is_cost_known || size_after.is_zero() || are_opposed(row.total.size, size_after);
+  const auto after = row.total.size + change;
+  row.is_cost_known = row.is_cost_known || after.is_zero() || are_opposed(row.total.size, after);
+  if (row.total.size.is_zero() || are_opposed(row.total.size, after))
+    row.since_ms = fill.at_ms;
   for (auto* tally : {&row.total, &row.today}) {
     add_trade(*tally, change, fill.price);
     if (fill.is_fee_in_base) // those coins have left the position, at this price
@@ -124,10 +210,37 @@ void book_command(profit_book& book, const holder_sizes& sizes, const command::b
     if (holder.first == what.instrument && !size.is_zero() && what.mark)
       open_row(book, holder, what.at_ms);
   for (auto& [holder, row] : book.rows) {
-    const auto size = sizes.contains(holder) ? sizes.at(holder) : numeric{};
+    const auto size = size_in(sizes, holder);
     if (holder.first == what.instrument && needs_price(row, size, what.at_ms / day_ms))
       give_price(row, size, what.mark.value_or(row.last_price), what.at_ms / day_ms);
   }
+}
+
+std::vector<std::string> pools_of_position(const command::any& what) {
+  if (const auto* set = std::get_if<command::set_position>(&what))
+    return {set->pool};
+  const auto* moved = std::get_if<command::position_moved>(&what);
+  return moved != nullptr ? moved->pools : std::vector<std::string>{};
+}
+
+void book_position(const std::vector<pool_profits>& pools, const command::any& what) {
+  if (const auto* set = std::get_if<command::set_position>(&what))
+    for (const auto& pool : pools)
+      book_set(*pool.book, *set);
+  const auto* moved = std::get_if<command::position_moved>(&what);
+  if (moved == nullptr)
+    return;
+  numeric of_all;
+  for (const auto& pool : pools)
+    of_all += std::max(numeric{}, exposed_to(*moved, pool, {}));
+  for (const auto& pool : pools)
+    if (moved->cause == position_cause::expiry) {
+      for (auto& [holder, row] : pool.book->rows)
+        if (holder.first == moved->instrument)
+          row.forced = {};
+    } else if (moved->price > numeric{} && !moved->change.is_zero()) {
+      book_forced(pool, share_of(moved->change.magnitude(), exposed_to(*moved, pool, {}), of_all), *moved);
+    }
 }
 
 } // namespace cafnode::risk

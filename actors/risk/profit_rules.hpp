@@ -24,6 +24,19 @@ void book_fill(profit_book& book, const holder_name& holder, base::numeric size_
 /// The same command again changes nothing.
 void book_command(profit_book& book, const holder_sizes& sizes, const command::book_profit& what);
 
+struct pool_profits {
+  std::string name;
+  profit_book* book = nullptr; // never null
+  holder_sizes sizes{};
+};
+
+/// The pools whose books `book_position` needs for this command.
+[[nodiscard]] std::vector<std::string> pools_of_position(const command::any& what);
+
+/// Call it once, when a command has changed the rules' positions. A forced trade counts at once and at its own price,
+/// divided by size among those who held what it has closed. Setting a position replaces its share.
+void book_position(const std::vector<pool_profits>& pools, const command::any& what);
+
 /// Whether a position of this size waits for a price on that day.
 [[nodiscard]] bool needs_price(const profit_row& row, base::numeric size, std::int64_t day) noexcept;
 void give_price(profit_row& row, base::numeric size, base::numeric price, std::int64_t day);

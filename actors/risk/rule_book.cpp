@@ -72,12 +72,6 @@ bool allows_more_loss(const std::optional<loss_limit>& next, const loss_limit& b
          (before.flatten_slippage && !next->flatten_slippage);
 }
 
-std::string left_text(const std::vector<position_left>& left) {
-  const auto& first = left.front();
-  return fmt::format("{} of {} is left: {}{}", first.size.to_string(), position_name(first.instrument, first.pool),
-                     first.why, left.size() > 1 ? fmt::format("; and {} more", left.size() - 1) : "");
-}
-
 bool allows_more(const scope_limits& next, const scope_limits& before) {
   const auto is_raised = [&](const auto& row) {
     const auto was = before.of(row.first);
@@ -107,6 +101,12 @@ std::string crossed_text(std::string_view scope) {
   std::string name{scope == all_scope ? "the halt of all trading" : scope};
   std::ranges::replace(name, ':', ' ');
   return fmt::format("{} {}", name, crossed_note);
+}
+
+std::string left_text(const std::vector<position_left>& left) {
+  const auto& first = left.front();
+  return fmt::format("{} of {} is left: {}{}", first.size.to_string(), position_name(first.instrument, first.pool),
+                     first.why, left.size() > 1 ? fmt::format("; and {} more", left.size() - 1) : "");
 }
 
 std::string scope_of(const command::any& what) {
@@ -397,8 +397,7 @@ rule_result rule_book::editor::take(const command::set_position& what) {
   const auto counted = what.filled + book_.positions_.correction(what.scope, what.pool, what.instrument);
   if (what.has_orders && !CAFNODE_MUTANT(position_set_during_fill))
     return {fmt::format("orders of {} are open, and a fill may be on its way: nothing was changed; cancel them, "
-                        "protective stops too (`cafctl order cancel --all --protective`), "
-                        "then look at the position again",
+                        "then look at the position again. A protective stop can stay while it is known to wait",
                         name)};
   if (counted != what.was)
     return {fmt::format("the position of {} is {} by now, not {}: nothing was changed; look at it again", name,
@@ -451,7 +450,8 @@ rule_result rule_book::editor::take(const command::flatten_progress& what) {
 rule_result rule_book::editor::take(const command::loss_reached& what) {
   const auto found = book_.limits_.find(what.scope);
   const auto limit = found != book_.limits_.end() && !found->second.is_loss_reached ? found->second.loss : std::nullopt;
-  if (!limit || limit->amount != what.limit.amount || limit->currency != what.limit.currency)
+  if (!limit || limit->amount != what.limit.amount || limit->currency != what.limit.currency ||
+      CAFNODE_MUTANT(loss_limit_ignored))
     return {"that loss limit has changed, or was reached before"};
   const auto text = fmt::format("it has lost {} {} today, and its limit is {}", what.loss.to_string(), limit->currency,
                                 limit->amount.to_string());

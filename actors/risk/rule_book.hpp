@@ -34,6 +34,11 @@ inline constexpr std::string_view flatten_failed = "flatten_failed";
 inline constexpr std::array kinds{
     key_created,  key_revoked,        limits_changed, halted,          resumed,      lease_ended,   position_uncertain,
     position_set, loss_limit_reached, loss_unknown,   flatten_started, flatten_done, flatten_failed};
+
+/// Whether money is at risk until a person acts.
+[[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {
+  return kind == position_uncertain || kind == loss_limit_reached || kind == loss_unknown || kind == flatten_failed;
+}
 } // namespace happened
 
 struct scope_limits {
@@ -88,6 +93,9 @@ inline constexpr std::string_view crossed_note =
 
 /// That refusal, whole.
 [[nodiscard]] std::string crossed_text(std::string_view scope);
+
+/// The first of what a flatten has left, and how much more there is. `left` is not empty.
+[[nodiscard]] std::string left_text(const std::vector<position_left>& left);
 
 /// Whose key, limits, halt or position the command changes; empty: no person has given it.
 [[nodiscard]] std::string scope_of(const command::any& what);

@@ -50,7 +50,8 @@ void fields(Archive& all, release_lease& of) {
 
 template<class Archive>
 void fields(Archive& all, position_moved& of) {
-  all(of.account, of.instrument, of.cause, of.id, of.change, of.since_ms, of.at_ms, of.pools, of.holders);
+  all(of.account, of.instrument, of.cause, of.id, of.change, of.since_ms, of.at_ms, of.pools, of.holders, of.price,
+      of.fee, of.fee_currency);
 }
 
 template<class Archive>

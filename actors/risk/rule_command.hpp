@@ -166,9 +166,12 @@ struct position_moved {
   std::int64_t at_ms = 0;
   std::vector<std::string> pools{};       // that trade on the account
   std::vector<position_holder> holders{}; // `add_holdings` adds those that hold the instrument now
+  base::numeric price{};                  // of a liquidation or a deleveraging; zero: not known
+  base::numeric fee{};
+  std::string fee_currency{};
 };
 
-/// Refused while an order could fill, or if a fill has come since its sender looked.
+/// Refused while an order is open that is no waiting protective stop, or if a fill has come since its sender looked.
 struct set_position {
   std::string scope;
   std::string pool{};

@@ -100,8 +100,13 @@ void fields(Archive& all, profit_tally& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, forced_trades& of) {
+  all(of.unknown, of.share, of.amount, of.price, of.day);
+}
+
+template<class Archive>
 void fields(Archive& all, profit_row& of) {
-  all(of.unknown, of.total, of.today, of.day, of.last_price, of.is_cost_known, of.is_exact);
+  all(of.unknown, of.total, of.today, of.day, of.last_price, of.is_cost_known, of.is_exact, of.forced, of.since_ms);
 }
 
 template<class Archive>

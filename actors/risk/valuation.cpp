@@ -56,13 +56,18 @@ numeric entry_of(const profit_tally& tally, const venues::instrument_rules& list
   return price.rounded(price >= numeric::whole(1) ? converted_places : figure_places + 2);
 }
 
-numeric protected_size(const pool_holdings& pool, const holder_name& holder, numeric size) {
+/// A stop is reduce-only, so it trades no more than the whole account holds on that side.
+numeric protected_size(const holdings& held, const pool_holdings& pool, const holder_name& holder, numeric size) {
+  const auto side = size > numeric{} ? venues::side::sell : venues::side::buy;
   numeric sum;
   for (const auto& each : pool.orders)
     if (each.stops_loss && each.instrument == holder.first && (holder.second.empty() || each.key == holder.second) &&
-        (each.side == venues::side::sell) == (size > numeric{}))
+        each.side == side)
       sum += each.amount;
-  return std::min(sum, size.magnitude());
+  if (sum.is_zero())
+    return sum;
+  const auto of_account = account_size(held, pool.account, holder.first) + held_beside(held, pool, holder.first);
+  return std::clamp(closable(of_account, side), numeric{}, std::min(sum, size.magnitude()));
 }
 
 bool is_asked_for(const account_query& query, const pool_holdings& pool) {
@@ -99,10 +104,8 @@ public:
   position_view position(const pool_holdings& pool, const holder_name& holder) {
     const auto& [instrument, key] = holder;
     position_view made{key, pool.name, pool.exchange, pool.account, instrument, pool.sizes.at(holder)};
-    const auto* entry =
-        held_.rules->positions().find(key.empty() ? pool_scope(pool.name) : key_scope(key), pool.name, instrument);
-    made.is_certain = entry == nullptr || entry->is_certain;
-    made.protected_size = protected_size(pool, holder, made.size);
+    made.is_certain = is_certain(held_, pool, holder);
+    made.protected_size = protected_size(held_, pool, holder, made.size);
     made.profit = unknown_profit;
     const auto* listed = pool.rules_of(instrument);
     if (listed == nullptr || profit_currency(*listed).empty())
@@ -136,16 +139,19 @@ private:
     made.currency = profit_currency(listed);
     made.unit = !listed.unit_size.is_zero() ? "contracts" : listed.is_inverse ? listed.quote_currency : made.coin;
     const bool waits = needs_price(row, size, today_);
-    const bool needs_mark = waits || !size.is_zero();
-    const auto mark = made.mark_price = needs_mark ? marks_(made.exchange, made.instrument) : std::nullopt;
-    if (needs_mark && !mark)
+    const bool needs_mark = waits || !row.total.size.is_zero(); // for its profit
+    const auto mark = made.mark_price =
+        needs_mark || !size.is_zero() ? marks_(made.exchange, made.instrument) : std::nullopt;
+    if ((needs_mark || !size.is_zero()) && !mark)
       missing_.insert(fmt::format("a mark price of {} at {}", made.instrument, made.exchange));
-    const bool lacks_price = !mark && row.total.size != size;
+    const bool lacks_price = !mark && row.total.size != size + row.forced.share;
+    if (!waits && row.day < today_)
+      row.today = {};
     if (waits) // as it is about to be booked
       give_price(row, size, mark.value_or(row.last_price), today_);
     made.is_cost_known = row.is_cost_known;
     made.is_exact = row.is_exact;
-    if (row.is_cost_known && !size.is_zero())
+    if (row.is_cost_known && !row.total.size.is_zero())
       made.entry_price = entry_of(row.total, listed);
     if (has_coins(&listed) && (!listed.is_inverse || size.is_zero()))
       made.coins = times_unit(size, listed);
@@ -209,9 +215,9 @@ void add_position(account_view& view, valuer& values, const pool_holdings& pool,
     add_figures(view.profit, converted);
     add_figures(row_named(view.accounts, pool.account).profit, converted);
   }
-  if (is_summed && has_coins(listed) && !one.size.is_zero()) {
+  if (is_summed && has_coins(listed) && (!one.size.is_zero() || !one.is_certain)) {
     auto& coin = row_named(view.exposure, one.coin, &coin_exposure::coin);
-    coin = {one.coin, plus(coin.size, one.coins), plus(coin.value, one.value)};
+    coin = {one.coin, plus(coin.size, one.coins), plus(coin.value, one.value), coin.is_certain && one.is_certain};
   }
   if (!one.is_cost_known)
     view.missing.push_back(fmt::format("the cost of {}{}{}, which came without a fill",

@@ -243,7 +243,7 @@ void exchange_client::handle(const venues::protocol_fault& fault) {
 
 void exchange_client::handle(const venues::upkeep_failed& failed) {
   if (failed.forced_trade)
-    report_forced_trade(*context_, *failed.forced_trade);
+    report_forced_trade(*context_, *failed.forced_trade, now());
   const bool again = failed.retry_in > base::duration::zero();
   context_->notify(fact::upkeep_failed{again ? std::optional{failed.retry_in} : std::nullopt}, now(),
                    failed.text + (again ? "; tried again, the connection stays up" : ""));

@@ -85,6 +85,24 @@ bool had_marks_before(const orders::ledger& book, std::uint64_t number) {
   return found;
 }
 
+/// Such a trade has changed no position of ours. A ledger's birth may be by another node's clock, so an earlier fill of
+/// ours overrules it.
+bool is_before_ledgers(const session_context& context, const venues::fill_report& trade, base::moment now) {
+  if (context.positions == nullptr || trade.at_ms == 0)
+    return false;
+  const auto here_ms = trade.at_ms + base::to_unix_ms(now.wall) - context.exchange.ms(now);
+  const auto has_earlier_fill = [&trade](const orders::intent& one) {
+    return !one.fills.empty() && one.fills.front().at_ms <= trade.at_ms;
+  };
+  bool is_before = true;
+  context.positions->each_ledger([&](const orders::ledger& book) {
+    is_before = is_before && here_ms < book.birth_ms() &&
+                std::ranges::none_of(book.live(), [&](const auto& each) { return has_earlier_fill(each.second); });
+    book.ended().for_latest([&](const orders::intent& one) { return is_before = is_before && !has_earlier_fill(one); });
+  });
+  return is_before;
+}
+
 } // namespace
 
 /// A label without a mark is an operator's or a hedge's, unless an older release has written it.
@@ -118,8 +136,8 @@ void report_uncounted_fill(const session_context& context, const venues::fill_re
   report(context, std::move(what));
 }
 
-void report_forced_trade(const session_context& context, const venues::fill_report& trade) {
-  if (trade.forced == venues::forced_by::none)
+void report_forced_trade(const session_context& context, const venues::fill_report& trade, base::moment now) {
+  if (trade.forced == venues::forced_by::none || is_before_ledgers(context, trade, now))
     return;
   report(context, {.instrument = trade.instrument,
                    .cause = trade.forced == venues::forced_by::liquidation    ? position_cause::liquidation
@@ -128,7 +146,11 @@ void report_forced_trade(const session_context& context, const venues::fill_repo
                    .id = identity_of(trade),
                    .change = trade.side == venues::side::buy ? trade.amount : -trade.amount,
                    .since_ms = trade.at_ms,
-                   .at_ms = trade.at_ms});
+                   .at_ms = trade.at_ms,
+                   // A settled position leaves the books with its instrument.
+                   .price = trade.forced == venues::forced_by::settlement ? base::numeric{} : trade.price,
+                   .fee = trade.fee,
+                   .fee_currency = trade.fee_currency});
 }
 
 void report_difference(const session_context& context, const orders::position_finding& found) {

@@ -13,8 +13,8 @@ namespace cafnode::session {
 
 // Tells the node's rules that the account's position has changed without a fill of ours. The caller holds no ledger.
 
-/// Does nothing unless the exchange has forced this trade.
-void report_forced_trade(const session_context& context, const venues::fill_report& trade);
+/// Does nothing unless the exchange has forced this trade since the account's oldest ledger began.
+void report_forced_trade(const session_context& context, const venues::fill_report& trade, base::moment now);
 
 /// A comparison has found a change that the account's own orders do not explain.
 void report_difference(const session_context& context, const orders::position_finding& found);

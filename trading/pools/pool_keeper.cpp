@@ -44,8 +44,7 @@ bool is_about_rotation(const command::any& one) {
 }
 
 bool stops_trading(const observe::event& one) {
-  return one.kind == risk::happened::halted || one.kind == risk::happened::position_uncertain ||
-         one.kind == risk::happened::loss_limit_reached || one.kind == risk::happened::flatten_failed ||
+  return one.kind == risk::happened::halted || risk::happened::needs_person(one.kind) ||
          (one.kind == risk::happened::lease_ended && one.fields.front() != observe::kv("orders_cancelled", 0U));
 }
 

@@ -122,12 +122,20 @@ void book_pool_fill(const pool_state& state, pool_row& pool, const std::string& 
   risk::book_fill(pool.profits, {fill.instrument, key}, size, fill.side, fill.what);
 }
 
-void book_for_pool(const pool_state& state, pool_row& pool, const risk::command::book_profit& what) {
+risk::holder_sizes sizes_of_pool(const pool_state& state, const std::string& pool) {
   risk::holder_sizes sizes;
-  risk::add_sizes(sizes, state.tables().rules, what.pool);
-  for (const auto* each : ledgers_of_pool(state, what.pool))
+  risk::add_sizes(sizes, state.tables().rules, pool);
+  for (const auto* each : ledgers_of_pool(state, pool))
     risk::add_sizes(sizes, *each);
-  risk::book_command(pool.profits, sizes, what);
+  return sizes;
+}
+
+void book_pool_position(const pool_state& state, pool_tables& tables, const risk::command::any& what) {
+  std::vector<risk::pool_profits> pools;
+  for (const auto& name : risk::pools_of_position(what))
+    if (auto* pool = row_of(tables.pools, name))
+      pools.push_back({name, &pool->profits, sizes_of_pool(state, name)});
+  risk::book_position(pools, what);
 }
 
 /// Whether this fill closes a position whose hedge is flattened too. A hedge order for it would open a new position.
@@ -297,7 +305,8 @@ risk::verdict pool_state::check_risk(connection_row& row, std::optional<risk::ch
                                      const orders::command::block_use* block) {
   if (!request)
     return std::nullopt;
-  if (request->terms.purpose == orders::purpose::flatten && request->kind == risk::request_kind::place)
+  if (request->terms.purpose == orders::purpose::flatten && request->kind == risk::request_kind::place &&
+      !CAFNODE_MUTANT(flatten_unchecked))
     if (auto why = risk::why_not_closing(is_.rules, row.pool, request->origin.key, request->terms,
                                          ledgers_of_pool(*this, row.pool));
         !why.empty())
@@ -353,7 +362,7 @@ void pool_state::take(const command::rule& what) {
   }
   if (const auto* booked = std::get_if<risk::command::book_profit>(&*wanted)) {
     if (auto* pool = row_of(is_.pools, booked->pool))
-      book_for_pool(*this, *pool, *booked);
+      risk::book_command(pool->profits, sizes_of_pool(*this, booked->pool), *booked);
     news_.ruled.emplace_back(what.ticket, "");
     return;
   }
@@ -372,7 +381,10 @@ void pool_state::take(const command::rule& what) {
       ledgers.push_back({row.pool, &shelf_->ledgers.at(name)});
     risk::add_holdings(*wanted, is_.rules, ledgers);
   }
+  const auto last_position = is_.rules.positions().last();
   const auto result = is_.rules.apply(*wanted, sender_, has_conditional_rules(is_));
+  if (is_.rules.positions().last() != last_position)
+    book_pool_position(*this, is_, *wanted);
   if (result.refusal.empty())
     risk::follow_position(*stream(), is_.rules, *wanted);
   if (const auto* halt = std::get_if<risk::command::halt>(&*wanted);

@@ -261,7 +261,7 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
 }
 
 void ledger_writer::learn(const venues::fill_report& fill) {
-  report_forced_trade(core_.context, fill);
+  report_forced_trade(core_.context, fill, core_.now());
   if (orders::is_leg(core_.book(), fill)) {
     if (core_.context.can_write(orders::features::amendments)) // else the position check finds it later
       core_.apply(orders::command::leg_traded{fill, fill.combination_trade_id});

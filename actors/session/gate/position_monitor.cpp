@@ -137,7 +137,7 @@ bool position_monitor::take(const order_news& news) {
     take_listing(all);
   } else if (trades != nullptr) {
     for (const auto& each : trades->fills)
-      report_forced_trade(core_.context, each);
+      report_forced_trade(core_.context, each, core_.now());
     if (const auto found = shared.traded(key_of(core_), *trades, core_.now().steady))
       publish(*found);
     learn_found_trades();
@@ -212,7 +212,7 @@ void position_monitor::take_search(const venues::fills_listed* page) {
   bool is_over = --one.questions_left == 0;
   if (page != nullptr) {
     for (const auto& each : page->fills)
-      report_forced_trade(core_.context, each);
+      report_forced_trade(core_.context, each, core_.now());
     is_over = is_over || !page->has_more || page->next_ms() <= one.next.since_ms;
     one.next.since_ms = page->next_ms();
   }

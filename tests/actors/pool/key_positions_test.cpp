@@ -230,4 +230,34 @@ TEST_CASE("reports that wait for the log are bounded, and no instrument is left 
   CHECK(board.position_reports().front().instrument == "ETH");
 }
 
+TEST_CASE_FIXTURE(two_pool_rig, "a liquidation that each connection reports is booked once, and a checkpoint has it") {
+  trade("q-1", "long", 100);
+  const auto booked = [this] { return state.tables().pools.at("q").profits.rows.at({"BTC", "maker"}); };
+  auto forced = moved("t1");
+  forced.change = whole(-40);
+  forced.at_ms = booked().since_ms;
+  forced.price = booked().last_price - whole(2);
+  rule(forced);
+  rule(forced);
+  restart_from_checkpoint();
+  CHECK(booked().total.realised.linear == whole(-80));
+  CHECK(booked().forced.share == whole(-40));
+  rule(moved("expiry", position_cause::expiry));
+  CHECK(booked().forced.share.is_zero());
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "a position is set beside a protective stop only while that is known to wait") {
+  trade("q-1", "long", 100);
+  auto stop = keyed("stop", 100);
+  stop.terms.side = venues::side::sell;
+  stop.terms.reduce_only = stop.terms.is_protective = true;
+  stop.terms.trigger = venues::trigger{whole(5)};
+  write("q-1", stop);
+  CHECK(!set(90, 100).empty());
+  write("q-1", report_of("stop", venues::order_state::untriggered));
+  CHECK(set(90, 100).empty());
+  write("q-1", orders::command::lost{});
+  CHECK(!set(80, 90).empty());
+}
+
 } // namespace cafnode::pool

@@ -165,4 +165,25 @@ TEST_CASE("a loss limit is reached once until a resume, and never weakens a halt
   CHECK(rules.halts().at("key:maker").mode == halt_mode::halted);
 }
 
+TEST_CASE_FIXTURE(flatten_rig, "a key's flatten does not take from another key what may be closed already") {
+  trade("LINEAR", "10", "100", "b");
+  SUBCASE("by an order without a key") {
+    trade("LINEAR", "-2", "100", "");
+  }
+  SUBCASE("by a liquidation") {
+    liquidate("-6", "60");
+  }
+  CHECK(step().orders.at(0).amount == dec("3"));
+  trade("LINEAR", "-3", "129");
+  const auto last = step();
+  CHECK((last.orders.empty() && last.cancels.empty()));
+  CHECK(last.left.at(0).why.find("cafctl position set") != std::string::npos);
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "a pool's flatten asks for no more than a liquidation has left") {
+  run = {"pool:p", now};
+  liquidate("-2", "60");
+  CHECK(step().orders.at(0).amount == dec("3"));
+}
+
 } // namespace cafnode::risk

@@ -39,6 +39,30 @@ struct holdings_rig {
                 side, fill);
   }
 
+  /// The exchange trades so much of LINEAR, for a fee of 4.
+  void liquidate(std::string_view change, std::string_view price, std::int64_t ago_ms = 0) {
+    command::position_moved what{"x/main", "LINEAR", position_cause::liquidation, std::string{price}, dec(change)};
+    what.at_ms = now_ms - ago_ms;
+    what.price = dec(price);
+    what.fee = dec("4");
+    for (const auto& [holder, size] : pool().sizes)
+      what.holders.push_back({holder.second.empty() ? "pool:p" : key_scope(holder.second), "p"});
+    auto rules = *held.rules;
+    accept(rules, what);
+    held.rules = std::make_shared<rule_book>(rules);
+    book_position({{"p", &pool().profits, pool().sizes}}, what);
+  }
+
+  void set(const std::string& key, std::string_view size) {
+    pool().sizes[{"LINEAR", key}] = dec(size);
+    book_position({{"p", &pool().profits, pool().sizes}},
+                  command::set_position{.scope = key.empty() ? "pool:p" : key_scope(key),
+                                        .pool = "p",
+                                        .instrument = "LINEAR",
+                                        .size = dec(size),
+                                        .at_ms = now_ms});
+  }
+
   [[nodiscard]] mark_source marks() const {
     return [this](const std::string&, const std::string& instrument) {
       return prices.contains(instrument) ? figure{dec(prices.at(instrument))} : std::nullopt;

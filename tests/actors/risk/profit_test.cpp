@@ -85,7 +85,7 @@ TEST_CASE_FIXTURE(holdings_rig,
   CHECK(!position().is_exact);
 }
 
-TEST_CASE_FIXTURE(holdings_rig, "the loss of a liquidated position stays when it is set to zero") {
+TEST_CASE_FIXTURE(holdings_rig, "a position that is set to zero counts as closed at the next price") {
   trade("LINEAR", "2", "100", "");
   pool().sizes[{"LINEAR", ""}] = {};
   CHECK(!view().profit.net);
@@ -128,6 +128,73 @@ TEST_CASE_FIXTURE(holdings_rig, "a full profit book forgets closed positions onl
   CHECK(pool().profits.rows.size() == profit_rows_max);
   CHECK(pool().profits.funded_ms.size() == profit_rows_max);
   CHECK(pool().profits.rows.contains({"0", ""}));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a liquidation counts at once at its own price, and setting the position keeps that") {
+  trade("LINEAR", "2", "100");
+  liquidate("-2", "60");
+  CHECK(view({"a"}).profit.day == dec("-84")); // without any mark price
+  CHECK(!view().exposure.at(0).is_certain);
+  prices["LINEAR"] = "100";
+  trade("LINEAR", "1", "90");
+  CHECK(view().profit.day == dec("-74"));
+  set("", "1");
+  CHECK(view().profit.net == dec("-74"));
+  CHECK(position().entry_price == dec("90"));
+  CHECK(position().is_exact);
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a liquidation is divided by size, until an operator divides it in another way") {
+  prices["LINEAR"] = "100";
+  trade("LINEAR", "2", "100", "a");
+  trade("LINEAR", "6", "100", "b");
+  trade("LINEAR", "-1", "100", "short");
+  liquidate("-2", "60");
+  CHECK(view({"a"}).profit.day == dec("-21"));
+  CHECK(view({"b"}).profit.day == dec("-63"));
+  CHECK(view({"short"}).profit.day == dec("0"));
+  set("a", "0");
+  set("b", "6");
+  CHECK(view({"a"}).profit.day == dec("-81"));
+  CHECK(view({"b"}).profit.day == dec("-3"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a liquidation costs only what was held then, and only on its own day") {
+  prices["LINEAR"] = "100";
+  trade("LINEAR", "2", "100");
+  liquidate("-2", "50", 1);
+  CHECK(view().profit.net == dec("0"));
+  SUBCASE("found at once") {
+    liquidate("-8", "60");
+    now_ms += day_ms;
+  }
+  SUBCASE("found on the next day") {
+    now_ms += day_ms;
+    book_command(pool().profits, pool().sizes, {"p", "LINEAR", now_ms, dec("90")});
+    liquidate("-8", "60", day_ms);
+  }
+  CHECK(view().profit.net == dec("-81"));
+  CHECK(view().profit.day == dec("0"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a stop protects no more than its account holds on that side") {
+  trade("LINEAR", "5", "100", "a");
+  trade("LINEAR", "-2", "100", "b");
+  pool().orders = {{"a", "LINEAR", venues::side::sell, dec("5"), "long", true, true},
+                   {"b", "LINEAR", venues::side::buy, dec("2"), "short", true, true}};
+  CHECK(view().keys.at(0).positions.at(0).protected_size == dec("3"));
+  CHECK(view().keys.at(1).positions.at(0).protected_size == dec("0"));
+  pool().beside["LINEAR"] = dec("9");
+  CHECK(view().keys.at(0).positions.at(0).protected_size == dec("5"));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "an older holding that one pool has taken over is not beside another pool") {
+  held.pools.push_back({"q", "x", "x/main"});
+  pool().beside["LINEAR"] = dec("5");
+  rule_book rules;
+  accept(rules, command::set_position{"pool:q", "q", "LINEAR", dec("5")});
+  held.rules = std::make_shared<rule_book>(rules);
+  CHECK(held_beside(held, pool(), "LINEAR").is_zero());
 }
 
 } // namespace cafnode::risk

@@ -98,6 +98,11 @@ SCENARIO("the rules hear of a difference and of a forced trade, but not of what 
     one.list_trades({theirs});
     causes = {risk::position_cause::deleveraging};
   }
+  WHEN("the list also has a liquidation from before the ledger began") {
+    auto old = trade({}, 7, 1);
+    old.forced = venues::forced_by::liquidation;
+    one.list_trades({old, theirs});
+  }
   WHEN("others have traded") {
     one.list_trades({theirs});
   }
