@@ -8,7 +8,8 @@ cafnode_module(control PRECOMPILED caf
           cluster/exchange_latencies.hpp cluster/log_settings.hpp cluster/placement_price.hpp cluster/role_event.hpp
           events/alarm_tally.hpp readiness.hpp routes.hpp orders/cancel_all_routes.hpp push/config_routes.hpp
           events/event_followers.hpp events/event_kinds.hpp events/event_pages.hpp http_api.hpp json_keys.hpp
-          json_writer.hpp node_views.hpp orders/order_finder.hpp orders/order_holders.hpp orders/order_json.hpp
+          json_writer.hpp node_views.hpp orders/order_finder.hpp
+    orders/key_exits.hpp orders/order_holders.hpp orders/order_json.hpp
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
           push/config_messages.hpp push/config_news.hpp push/config_plan.hpp push/config_startup.hpp
           push/push_course.hpp push/tree_change.hpp pools/pool_metrics.hpp pools/pool_orders.hpp pools/pool_summary.hpp
@@ -30,7 +31,8 @@ cafnode_module(control PRECOMPILED caf
           cluster/log_routes.cpp cluster/master_routes.cpp cluster/placement_price.cpp cluster/role_event.cpp
           events/event_followers.cpp events/event_kinds.cpp events/event_pages.cpp events/event_routes.cpp
           health_routes.cpp http_api.cpp json_keys.cpp json_writer.cpp orders/instrument_routes.cpp
-          orders/fill_routes.cpp orders/order_finder.cpp orders/order_holders.cpp orders/order_json.cpp
+          orders/fill_routes.cpp orders/order_finder.cpp
+    orders/key_exits.cpp orders/order_holders.cpp orders/order_json.cpp
           orders/order_list_routes.cpp orders/order_routes.cpp orders/page_place.cpp orders/position_routes.cpp
           push/config_drift.cpp push/config_json.cpp push/config_keeper.cpp push/config_keeper_push.cpp
           push/config_keeper_store.cpp push/config_plan.cpp push/config_routes.cpp push/config_startup.cpp

@@ -84,6 +84,13 @@ void read_manner(body_fields& fields, session::place_order& order) {
                                              after_loss{});
 }
 
+void read_key_of(body_fields& fields, session::place_order& order) {
+  order.origin.key = fields.text("key", text_kind::connection);
+  order.origin.is_by_operator = true;
+  if (!order.reduce_only)
+    fields.forbid("key", "is only for an order that closes the key's position: make it reduce-only or protective");
+}
+
 template<class Value>
 reading<Value> finished(body_fields& fields, Value value) {
   if (auto fault = fields.finish())
@@ -157,6 +164,8 @@ reading<addressed<session::place_order>> read_place(std::string_view body) {
   asked.order.instrument = fields.text("instrument", text_kind::instrument);
   read_conditions(fields, asked.order);
   read_manner(fields, asked.order);
+  if (fields.may_have("key"))
+    read_key_of(fields, asked.order);
   asked.order.amount = fields.amount("amount");
   if (asked.order.kind == venues::order_kind::limit)
     asked.order.price = fields.price("price");

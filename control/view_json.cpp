@@ -87,9 +87,7 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
   if (views.pools)
     std::ranges::move(pool_troubles(*views.pools, views.clock->now().steady), std::back_inserter(all));
   std::ranges::move(egress_troubles(view_of(views.egress.get())), std::back_inserter(all));
-  if (const auto count = views.risk ? risk::restrictions(*views.risk->rules()).size() : 0; count != 0)
-    all.push_back(fmt::format("{} uncertain: only reduce-only orders pass there until `cafctl position set`",
-                              count == 1 ? "a limited position is" : fmt::format("{} limited positions are", count)));
+  std::ranges::move(risk_troubles(views), std::back_inserter(all));
   if (tree.gave_up != 0)
     all.push_back(fmt::format("{} supervisors gave up", tree.gave_up));
   return all;

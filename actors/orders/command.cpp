@@ -153,7 +153,7 @@ std::optional<feature> missing_feature(const any& command, std::uint32_t level) 
   if (const auto* placed = level < features::stops.level ? std::get_if<place>(&command) : nullptr) {
     if (placed->terms.trigger || !placed->partner.empty())
       return features::stops;
-    if (placed->terms.purpose == purpose::flatten)
+    if (placed->terms.purpose == purpose::flatten || placed->origin.is_by_operator)
       return features::profits;
   }
   return missing_feature_of(command, level, kinds);

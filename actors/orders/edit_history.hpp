@@ -14,6 +14,8 @@ struct order_edit {
   std::int64_t at_ms = 0; // by the exchange's clock
   base::numeric amount;   // in all, fills included
   base::numeric price;
+  base::numeric trigger_price{}; // of a stop that waits
+  std::size_t attempts = 0;      // that the order had by then
 };
 
 /// The last edits of one order.

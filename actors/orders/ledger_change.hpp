@@ -40,7 +40,8 @@ applied ledger::change(std::uint64_t number, How how) {
       return {false, number, {}};
     if (terms != std::tuple{one.amount, one.price, one.trigger_price} &&
         (one.asked.kind == venues::order_kind::limit || one.trigger()) && !std::get<0>(terms).is_zero())
-      edits_.add(number, {wants_again(one) ? 0 : one.latest().report.updated_ms, one.amount, one.price});
+      edits_.add(number, {wants_again(one) ? 0 : one.latest().report.updated_ms, one.amount, one.price,
+                          one.trigger() ? one.trigger_price : numeric{}, one.attempts.size()});
   } else {
     auto one = ended_.find(number);
     if (!one || !how(*one))

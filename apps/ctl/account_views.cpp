@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <map>
+
 namespace cafnode::ctl {
 
 namespace {
@@ -83,6 +85,29 @@ std::string margins_text(const value& accounts, const look& how) {
   return rows.text(how) + troubles;
 }
 
+/// The positions that an exchange states, and that the pools do not count.
+std::string uncounted_text(const value& accounts, const look& how) {
+  const auto size_of = [](const value& row) {
+    const auto read = base::numeric::parse(text_at(row, "/size"));
+    return read ? read.value() : base::numeric{};
+  };
+  std::map<std::pair<std::string, std::string>, base::numeric> counted;
+  for (const auto& pool : list_at(accounts, "/pools"))
+    for (const auto& row : list_at(pool, "/positions"))
+      counted[{text_at(row, "/account"), text_at(row, "/instrument")}] += size_of(row);
+  std::string out;
+  for (const auto& account : list_at(accounts, "/accounts"))
+    for (const auto& row : list_at(account, "/positions")) {
+      const auto name = text_at(account, "/name"), instrument = text_at(row, "/instrument");
+      if (const auto ours = counted[{name, instrument}]; ours != size_of(row))
+        out += tinted(fmt::format("{} held {} {} at its last reading, and these nodes count {}", name,
+                                  text_at(row, "/size"), instrument, ours.to_string()),
+                      tint::warn, how) +
+               "\n";
+    }
+  return out;
+}
+
 } // namespace
 
 std::string loss_limit_text(const value& limited) {
@@ -94,7 +119,7 @@ std::string loss_limit_text(const value& limited) {
                                      is_so(limited, "/loss_limit/reached") ? " (reached)" : "");
 }
 
-std::string accounts_text(const value& accounts, const look& how) {
+std::string accounts_text(const value& accounts, const look& how, bool is_whole) {
   const auto currency = text_at(accounts, "/currency");
   table held{{{"FOR"},
               {"POOL", align::left, 40},
@@ -126,10 +151,11 @@ std::string accounts_text(const value& accounts, const look& how) {
   for (const auto& each : list_at(accounts, "/accounts"))
     add_profit(profits, text_at(each, "/name"), each);
   add_profit(profits, "all", accounts);
-  auto out = holds_any ? held.text(how) : "no position is open\n";
+  const auto uncounted = is_whole ? uncounted_text(accounts, how) : "";
+  auto out = (holds_any ? held.text(how) : "these nodes count no open position\n") + uncounted;
   for (const auto& each : list_at(accounts, "/exposure"))
-    out += fmt::format("exposure: {} {}, worth {} {}\n", figure_at(each, "/size").text, text_at(each, "/coin"),
-                       figure_at(each, "/value").text, currency);
+    out += fmt::format("exposure: {} {}, worth {} {}{}\n", figure_at(each, "/size").text, text_at(each, "/coin"),
+                       figure_at(each, "/value").text, currency, is_so(each, "/certain") ? "" : " (uncertain)");
   out += fmt::format("\nprofit in {}\n{}", currency, profits.text(how));
   for (const auto& each : list_at(accounts, "/missing"))
     out += tinted("not known: " + text_at(each, ""), tint::warn, how) + "\n";

@@ -5,7 +5,8 @@
 namespace cafnode::ctl {
 
 /// Of `GET /accounts`.
-[[nodiscard]] std::string accounts_text(const value& accounts, const look& how);
+/// `is_whole`: it has all pools, so they can be compared with the exchanges' positions.
+[[nodiscard]] std::string accounts_text(const value& accounts, const look& how, bool is_whole);
 
 /// Of `POST /flatten`. `whose` is "key maker".
 [[nodiscard]] std::string flatten_text(const value& result, const std::string& whose, const look& how);

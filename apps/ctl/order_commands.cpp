@@ -43,7 +43,7 @@ std::string order_body(const new_order& order) {
        {std::pair{"price", &order.price}, std::pair{"tif", &tif}, std::pair{"id", &order.id},
         std::pair{"after_loss", &order.after_loss}, std::pair{"trigger_price", &order.trigger_price},
         std::pair{"trigger", &order.trigger}, std::pair{"trigger_by", &order.trigger_by},
-        std::pair{"pair_with", &order.pair_with}})
+        std::pair{"pair_with", &order.pair_with}, std::pair{"key", &order.key}})
     if (!text->empty())
       body += "," + member(name, *text);
   if (order.is_protective)
@@ -54,6 +54,8 @@ std::string order_body(const new_order& order) {
 /// Shows what came of an order request.
 exit_code tell(const options& chosen, const value& outcome, bool is_cancel = false) {
   put(chosen.as_json ? json_line(outcome) : order_outcome_text(outcome, chosen.how));
+  if (const auto warning = text_at(outcome, "/warning"); warning != "-" && !chosen.as_json)
+    base::write_error(fmt::format("cafctl: warning: {}\n", warning));
   if (text_at(outcome, "/outcome") != "in_doubt")
     return exit_code::ok;
   const std::string id = text_at(outcome, "/id");

@@ -14,6 +14,7 @@ struct new_order {
   std::string id, after_loss;                                        // may be empty
   std::string trigger_price{}, trigger{}, trigger_by{}, pair_with{}; // likewise
   bool is_protective = false;
+  std::string key{}; // whose position it closes; empty: no key's
 };
 
 /// An order by its user's id, a label, or the exchange's id.

@@ -46,6 +46,8 @@ void add_stop_options(CLI::App& place, CLI::Option_group& kind, new_order& order
   place
       .add_option("--pair-with", order.pair_with, "The id of another exit: when one is filled, the other is cancelled")
       ->check(check_text);
+  place.add_option("--key", order.key, "The strategy key whose position this reduce-only order closes")
+      ->check(check_text);
 }
 
 void add_place(CLI::App& orders, line& said) {

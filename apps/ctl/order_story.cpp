@@ -13,7 +13,7 @@ namespace cafnode::ctl {
 namespace {
 
 /// In the order in which they follow from each other within one millisecond.
-enum class act : std::uint8_t { sent, taken, changed, filled, ended };
+enum class act : std::uint8_t { sent, taken, changed, filled, ended, amended };
 
 struct happening {
   std::int64_t at_ms = 0; // where nobody knows when it was, after what came before it
@@ -31,10 +31,31 @@ std::string terms_of(const value& order) {
   return text_at(order, "/amount") + (is_limit ? " at " + text_at(order, "/price") : " at the market");
 }
 
+/// ", trigger 55000", or nothing.
+std::string trigger_text(const value& terms, std::string_view pointer = "/trigger_price") {
+  const auto price = text_at(terms, pointer);
+  return price == "-" ? "" : ", trigger " + price;
+}
+
+bool is_cancelled_by_node(const value& order, const value& attempt) {
+  return std::ranges::any_of(
+      list_at(order, "/cancelled_as_absent"),
+      [id = text_at(attempt, "/order_id")](const value& each) { return text_at(each, "") == id; });
+}
+
+/// The attempt that was over when the order got this edit. Null: the exchange made the edit, or the node is older.
+const value* attempt_before(const value& order, const value& edit) {
+  const auto& attempts = list_at(order, "/attempts");
+  const auto count = static_cast<std::size_t>(count_at(edit, "/attempts"));
+  return count_at(edit, "/at_ms") == 0 && count > 0 && count <= attempts.size() ? &attempts[count - 1] : nullptr;
+}
+
 std::string reason_text(const value& order, const value& attempt) {
-  const std::string reason = text_at(attempt, "/cancel_reason"), id = text_at(attempt, "/order_id");
-  if (std::ranges::any_of(list_at(order, "/cancelled_as_absent"),
-                          [&id](const value& each) { return text_at(each, "") == id; }))
+  const std::string reason = text_at(attempt, "/cancel_reason");
+  const auto follows_it = [&](const value& edit) { return attempt_before(order, edit) == &attempt; };
+  if (is_cancelled_by_node(order, attempt) && std::ranges::any_of(list_at(order, "/edits"), follows_it))
+    return ": the node cancelled it, to place it with new terms";
+  if (is_cancelled_by_node(order, attempt))
     return list_at(order, "/edits").empty()
                ? ": the node cancelled its label, since the exchange's queries had denied the order"
                : ": the node cancelled it, since the exchange took no more edits or its queries had denied the order";
@@ -78,7 +99,7 @@ void tell_attempt(const value& order, const value& attempt, bool is_first, story
     all.push_back({planned, act::sent, true,
                    fmt::format("placed again{}, as {}",
                                is_unedited_since(order, planned, &attempt == &list_at(order, "/attempts").back())
-                                   ? ": " + terms_of(attempt)
+                                   ? ": " + terms_of(attempt) + trigger_text(attempt)
                                    : "",
                                label)});
   if (id != "-" && !is_second)
@@ -96,16 +117,34 @@ void tell_fill(const value& fill, story& all) {
                    text_at(fill, "/fee"), currency == "-" ? "" : " " + currency, text_at(fill, "/trade_id"))});
 }
 
+void tell_edit(const value& order, const value& edit, std::int64_t lost_ms, story& all) {
+  const auto at_ms = count_at(edit, "/at_ms");
+  const auto terms =
+      fmt::format("{} at {}{}", text_at(edit, "/amount"),
+                  text_at(order, "/type") != "market" ? text_at(edit, "/price") : "the market", trigger_text(edit));
+  const auto* before = attempt_before(order, edit);
+  if (before == nullptr)
+    return all.push_back({std::max(count_at(order, "/placed_ms"), at_ms > 0 ? at_ms : lost_ms), act::changed, at_ms > 0,
+                          "edited to " + terms + (at_ms > 0 ? "" : " while it was lost")});
+  const bool is_undone = text_at(*before, "/ended_by") == "refused";
+  all.push_back({std::max(count_at(*before, "/planned_ms"), count_at(*before, "/updated_ms")), act::amended, false,
+                 is_undone
+                     ? "changed to " + terms + " after that refusal"
+                     : "edited to " + terms +
+                           (is_cancelled_by_node(order, *before) ? ", by cancel and place" : " while it was lost"),
+                 static_cast<std::size_t>(count_at(edit, "/attempts") - 1)});
+}
+
 /// What was asked for at first; that it is another order by now nobody has written a time of.
 void tell_wish(const value& order, story& all) {
   const bool is_limit = text_at(order, "/type") != "market";
   const std::string amount = text_at(order, "/asked/amount"), price = text_at(order, "/asked/price");
   const auto placed = count_at(order, "/placed_ms");
   const bool is_split = text_at(order, "/note").find("distributed, and one part is told here") != std::string::npos;
-  all.push_back(
-      {placed, act::sent, placed > 0,
-       fmt::format("{}: {} at {}, {}as {}", is_split ? "split" : "sent", amount, is_limit ? price : "the market",
-                   is_split ? "and one part sent " : "", text_at(order, "/attempts/0/label"))});
+  all.push_back({placed, act::sent, placed > 0,
+                 fmt::format("{}: {} at {}{}, {}as {}", is_split ? "split" : "sent", amount,
+                             is_limit ? price : "the market", trigger_text(order, "/asked/trigger_price"),
+                             is_split ? "and one part sent " : "", text_at(order, "/attempts/0/label"))});
   const auto& edits = list_at(order, "/edits");
   if (const auto earlier = count_at(order, "/edit_count") - std::ssize(edits); earlier > 0 && !edits.empty())
     all.push_back({count_at(edits.front(), "/at_ms"), act::changed, false,
@@ -117,13 +156,8 @@ void tell_wish(const value& order, story& all) {
       : text_at(order, "/waits_for") == "place_again"
           ? std::max(count_at(attempts.back(), "/planned_ms"), count_at(attempts.back(), "/updated_ms")) + 1
           : count_at(attempts.back(), "/planned_ms") - 1;
-  for (const value& each : edits) {
-    const auto at_ms = count_at(each, "/at_ms");
-    all.push_back(
-        {std::max(placed, at_ms > 0 ? at_ms : lost_ms), act::changed, at_ms > 0,
-         fmt::format("edited to {} at {}{}", text_at(each, "/amount"),
-                     is_limit ? text_at(each, "/price") : "the market", at_ms > 0 ? "" : " while it was lost")});
-  }
+  for (const value& each : edits)
+    tell_edit(order, each, lost_ms, all);
   // The amount of a split order is that of the parts that were placed.
   if (edits.empty() && is_limit &&
       ((!is_split && amount != text_at(order, "/amount")) || price != text_at(order, "/price")))

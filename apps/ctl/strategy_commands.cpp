@@ -249,7 +249,9 @@ exit_code show_accounts(const options& chosen, const account_options& wanted) {
       std::this_thread::sleep_for(pause);
     }
   };
-  return show_document(chosen, get_loaded, accounts_text);
+  return show_document(chosen, get_loaded, [&wanted](const value& accounts, const look& how) {
+    return accounts_text(accounts, how, wanted.key.empty() && wanted.pool.empty());
+  });
 }
 
 exit_code set_leverage(const options& chosen, const account_options& wanted) {

@@ -31,11 +31,11 @@ constexpr std::chrono::milliseconds kill_grace{1500};
 constexpr std::chrono::milliseconds end_grace{1900};
 
 void tell_rule_news(control::telemetry& told, observe::event happened) {
-  log.info(happened.kind, {observe::kv("subject", happened.subject), observe::kv("cause", happened.cause)});
+  const bool needs_person = risk::happened::needs_person(happened.kind);
+  if (const auto level = needs_person ? observe::level::error : observe::level::info; observe::channel::enabled(level))
+    log.write(level, happened.kind, {observe::kv("subject", happened.subject), observe::kv("cause", happened.cause)});
   told.publish_beside_log(happened);
-  namespace kinds = risk::happened;
-  if (happened.kind == kinds::position_uncertain || happened.kind == kinds::loss_limit_reached ||
-      happened.kind == kinds::loss_unknown || happened.kind == kinds::flatten_failed)
+  if (needs_person)
     told.alert(std::move(happened));
 }
 

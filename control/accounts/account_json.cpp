@@ -85,7 +85,7 @@ void write_exchange_account(json_writer& out, const risk::exchange_account& of) 
 
 void write_exposure(json_writer& out, const risk::coin_exposure& of) {
   out.open_object().field("coin", of.coin).field("size", figure_text(of.size));
-  out.field("value", figure_text(of.value)).close_object();
+  out.field("value", figure_text(of.value)).field("certain", of.is_certain).close_object();
 }
 
 } // namespace

@@ -116,7 +116,8 @@ std::optional<std::string_view> waits_for(const intent& one) noexcept {
   return std::nullopt;
 }
 
-std::string order_outcome_json(std::string_view connection, const session::order_outcome& outcome) {
+std::string order_outcome_json(std::string_view connection, const session::order_outcome& outcome,
+                               std::string_view warning) {
   json_writer out;
   out.open_object()
       .field("outcome", outcome_word(outcome.outcome))
@@ -129,6 +130,8 @@ std::string order_outcome_json(std::string_view connection, const session::order
   out.field("sent", control::word_of(outcome.sent));
   if (!outcome.why_there.empty())
     out.field("why_there", outcome.why_there);
+  if (!warning.empty())
+    out.field("warning", warning);
   out.key("order").open_object();
   write_order(out, outcome.order);
   out.close_object().close_object();
@@ -141,12 +144,16 @@ void write_report(json_writer& out, const venues::order_report& order) {
 
 void write_edits(json_writer& out, const orders::recent_edits& edits) {
   out.field("edit_count", edits.count).key("edits").open_array();
-  for (const auto& each : edits.last)
+  for (const auto& each : edits.last) {
     out.open_object()
         .field("at_ms", each.at_ms)
         .field("amount", each.amount.to_string())
         .field("price", each.price.to_string())
-        .close_object();
+        .field("attempts", each.attempts);
+    if (!each.trigger_price.is_zero())
+      out.field("trigger_price", each.trigger_price.to_string());
+    out.close_object();
+  }
   out.close_array();
 }
 
@@ -188,6 +195,8 @@ void write_intent(json_writer& out, std::string_view connection, const intent& o
   if (!whole)
     return;
   out.key("asked").open_object().field("amount", one.asked.amount.to_string());
+  if (one.asked.trigger)
+    out.field("trigger_price", one.asked.trigger->price.to_string());
   out.field("price", one.asked.price.to_string()).close_object();
   out.key("attempts").open_array();
   for (const auto& each : one.attempts)

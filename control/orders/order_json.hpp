@@ -20,7 +20,8 @@ namespace cafnode::control {
 [[nodiscard]] std::optional<std::string_view> waits_for(const orders::intent& one) noexcept;
 
 /// The answer to a request for an order of this connection: `outcome` is "done", "refused" or "in_doubt".
-[[nodiscard]] std::string order_outcome_json(std::string_view connection, const session::order_outcome& outcome);
+[[nodiscard]] std::string order_outcome_json(std::string_view connection, const session::order_outcome& outcome,
+                                             std::string_view warning = {});
 
 /// The members of an order as its user sees it, however often it had to be placed; `whole`: with each order at the
 /// exchange and each fill, too. Within an open object.

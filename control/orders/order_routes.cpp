@@ -1,5 +1,6 @@
 #include "control/api_call.hpp"
 #include "control/orders/cancel_all_routes.hpp"
+#include "control/orders/key_exits.hpp"
 #include "control/orders/order_finder.hpp"
 #include "control/orders/order_json.hpp"
 #include "control/orders/order_refusal.hpp"
@@ -28,17 +29,18 @@ int status_of(session::outcome outcome) {
 }
 
 /// Sends what became of an order. What the exchange or the gate refused is an error whose text is theirs.
-session::on_outcome answer_with(std::shared_ptr<net::http_reply> reply, std::string connection) {
-  return [reply = std::move(reply), connection = std::move(connection)](const session::order_outcome& result) {
+session::on_outcome answer_with(std::shared_ptr<net::http_reply> reply, std::string connection, std::string warning) {
+  return [reply = std::move(reply), connection = std::move(connection),
+          warning = std::move(warning)](const session::order_outcome& result) {
     if (!result.is_answered() || result.outcome == session::outcome::refused)
       return reply->send(to_response(order_refusal(result)));
-    reply->send({status_of(result.outcome), "application/json", order_outcome_json(connection, result)});
+    reply->send({status_of(result.outcome), "application/json", order_outcome_json(connection, result, warning)});
   };
 }
 
 /// Hands an order to the order service, once its connection and deadline are known to be right.
 template<class Method, class Order>
-void forward(api_call& call, Method method, const std::string& connection, Order order) {
+void forward(api_call& call, Method method, const std::string& connection, Order order, std::string warning = {}) {
   if (!call.actions.orders)
     return call.fail(no_orders);
   const auto deadline = read_deadline(call.request);
@@ -47,7 +49,7 @@ void forward(api_call& call, Method method, const std::string& connection, Order
   if (!connection.empty() && call.views.board->find(connection) == nullptr && !is_pooled(call.views, connection))
     return call.fail(order_refusal(no_such_connection(connection)));
   std::invoke(method, *call.actions.orders, connection, std::move(order), deadline.value(),
-              answer_with(call.reply, connection));
+              answer_with(call.reply, connection, std::move(warning)));
 }
 
 /// The connection that has an order. Empty: it is for the pools to say, which may know more than this node has read.
@@ -83,7 +85,11 @@ void post_orders(api_call& call) {
         api_fault{409, "conflict",
                   name + " is a connection of this node, and a pool of the cluster or one of its: nothing was sent",
                   "ask another node for the pool, and rename this node's connection"}));
-  forward(call, &trading::order_service::place, asked.value().connection, std::move(asked.value().order));
+  auto& [connection, order] = asked.value();
+  if (const auto fault = order.origin.is_by_operator ? assign_to_key(call.views, connection, order) : std::nullopt)
+    return call.fail(order_refusal(*fault));
+  auto warning = order.reduce_only && order.origin.key.empty() ? keyless_warning(call.views, connection, order) : "";
+  forward(call, &trading::order_service::place, connection, std::move(order), std::move(warning));
 }
 
 void patch_orders(api_call& call) {

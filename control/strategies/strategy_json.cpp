@@ -3,9 +3,12 @@
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_records.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/risk/account_board.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/accounts/account_json.hpp"
 #include "control/orders/order_holders.hpp"
+
+#include <fmt/format.h>
 
 #include <map>
 
@@ -156,6 +159,26 @@ std::string strategies_json(const node_views& views) {
     }
   write_halts(out.close_array(), views);
   return std::move(out.close_object()).take();
+}
+
+std::vector<std::string> risk_troubles(const node_views& views) {
+  std::vector<std::string> all;
+  if (!views.risk)
+    return all;
+  const auto rules = views.risk->rules();
+  const auto in_words = [](std::string scope) {
+    std::ranges::replace(scope, ':', ' ');
+    return scope;
+  };
+  for (const auto& [scope, flatten] : rules->flattens())
+    if (!flatten.left.empty())
+      all.push_back(fmt::format("the flatten of {} has failed: {}", in_words(scope), risk::left_text(flatten.left)));
+  for (const auto& [scope, missing] : views.risk->accounts().unknown_losses())
+    all.push_back(fmt::format("the loss limit of {} cannot be checked without {}", in_words(scope), missing));
+  if (const auto count = risk::restrictions(*rules).size(); count != 0)
+    all.push_back(fmt::format("{} uncertain: only reduce-only orders pass there until `cafctl position set`",
+                              count == 1 ? "a limited position is" : fmt::format("{} limited positions are", count)));
+  return all;
 }
 
 } // namespace cafnode::control

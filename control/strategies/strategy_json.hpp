@@ -13,4 +13,7 @@ namespace cafnode::control {
 /// The member "halts".
 void write_halts(json_writer& out, const node_views& views);
 
+/// Where money is at risk until a person acts, in sentences.
+[[nodiscard]] std::vector<std::string> risk_troubles(const node_views& views);
+
 } // namespace cafnode::control

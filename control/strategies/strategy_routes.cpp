@@ -253,6 +253,18 @@ std::vector<std::string> limit_warnings(const risk::command::set_limits& wanted,
   return all;
 }
 
+/// The scope with its loss and its limit; none: it has no loss limit.
+std::optional<risk::scope_view> limited_scope(const node_views& views, const std::string& scope) {
+  const auto rules = views.risk->rules();
+  if (const auto limits = rules->limits().find(scope); limits == rules->limits().end() || !limits->second.loss)
+    return std::nullopt;
+  const std::string key{risk::key_in(scope)};
+  auto view = views.risk->accounts().view(key.empty() ? risk::account_query{.pools = pools_in_scope(views, scope)}
+                                                      : risk::account_query{key});
+  auto& found = key.empty() ? view.pools : view.keys;
+  return found.empty() || !found.front().limit ? std::nullopt : std::optional{std::move(found.front())};
+}
+
 void write_warnings(json_writer& out, const std::vector<std::string>& warnings) {
   out.key("warnings").open_array();
   for (const auto& each : warnings)
@@ -338,8 +350,20 @@ void post_resume(api_call& call) {
   auto wanted = scoped(call, read_resume(call.request.body));
   if (!wanted)
     return;
+  const auto limited = limited_scope(call.views, wanted->scope);
+  if (limited && limited->limit && limited->loss && *limited->loss > limited->limit->amount)
+    return call.fail(
+        {409, "conflict",
+         fmt::format(
+             "{} has lost {} {} today, and its limit is {}: it is not resumed, since the halt would return at once",
+             limited->name, limited->loss->to_string(), limited->limit->currency, limited->limit->amount.to_string()),
+         "raise the limit with `cafctl limit set --max-loss`, or let exits pass with `cafctl halt --reduce-only`"});
+  std::vector<std::string> warnings;
+  if (limited && !limited->loss)
+    warnings.emplace_back("its loss is not known now: the halt returns if that is beyond its limit");
   json_writer fields;
   fields.open_object().field("was_halted", call.views.risk->rules()->halts().contains(wanted->scope));
+  write_warnings(fields, warnings);
   change_rules(call, std::move(*wanted), std::move(fields));
 }
 

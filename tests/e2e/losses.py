@@ -2,17 +2,20 @@
 """Profit and loss against the simulator's own books, the loss limit, and flatten."""
 import asyncio
 import concurrent.futures
+import contextlib
 import itertools
 import json
+import re
+import shutil
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
-from conformance_rig import Rig, prepared, trading
+from conformance_rig import Rig, Simulator, prepared, trading
 from conformance_venues import VENUES
 from gateway_rig import Socket
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
-from real_processes import check, expect, wait_for
+from real_processes import check, expect, failed, wait_for
 
 BYBIT = VENUES["bybit-linear"]
 INSIDE_SPREAD = "0.00001"  # a slippage within which nobody bids, until the market rises
@@ -49,6 +52,16 @@ def buy_with_stop(rig: Rig, key: str, lots: int, flags: str = "--lease off") -> 
 
 def stops_at(rig: Rig) -> int:
     return sum("trigger_price" in each for each in rig.market.ask("/orders"))
+
+
+def refusal(rig: Rig, line: str) -> str:
+    code, said = rig.ask(rig.by, *line.split())
+    expect(code != 0, f"{line} has passed: {said}")
+    return " ".join(said.split())
+
+
+def expect_logged_as_error(rig: Rig, kind: str) -> None:
+    wait_for(f"{kind} is an error", lambda: f'"level":"error","msg":"{kind}"' in rig.log(TOKYO))
 
 
 def expect_books_agree(rig: Rig, by: str = TOKYO) -> None:
@@ -150,7 +163,10 @@ def a_loss_limit_restricts_or_flattens(binaries: Path, _: object) -> None:
         expect(reached == ["key:bold", "pool:orders"], f"these have reached their limits: {reached}")
         rig.refused("halted", "more")
         rig.place("less", 56_900, side="sell", reduce_only=True)
+        expect("is not resumed" in refusal(rig, "resume --pool orders"), "it is resumed beyond its limit")
+        rig.ctl("limit set --pool orders --max-loss 90 --loss-currency USDT")
         rig.ctl("resume --pool orders")
+        move(rig, 56_000)
         wait_for("the limit acts again", lambda: len(rig.events("loss_limit_reached")) == 3)
 
 
@@ -164,7 +180,10 @@ def a_flatten_says_what_is_left(binaries: Path, _: object) -> None:
         said = rig.ctl(f"flatten --key maker --slippage {INSIDE_SPREAD}%", 1)
         expect("0.01 BTCUSDT in orders" in said and "60000 or better" in said, said)
         expect(lots_held(rig) == 10 and stops_at(rig) == 1 and rig.events("flatten_failed"), "the rest has no stop")
+        expect("the flatten of key maker has failed: 0.01" in refusal(rig, "status"), "the status hides it")
+        expect_logged_as_error(rig, "flatten_failed")
         rig.ctl("flatten --key maker")
+        expect(rig.get("/status")["state"] == "ok", "it is degraded although it is flat")
         expect(lots_held(rig) == 0 and not market.ask("/orders"), "something is left")
 
 
@@ -178,6 +197,12 @@ def a_flatten_needs_market_data(binaries: Path, _: object) -> None:
         expect("no fresh mark price" in rig.ctl("flatten --all", 1), "the answer does not name the cause")
         expect("not known: a mark price of BTCUSDT" in rig.ctl("account show"), "a profit was guessed")
         wait_for("the blind limit is told", lambda: rig.events("loss_unknown"))
+        expect("pool orders cannot be checked without a mark" in refusal(rig, "status"), "the status hides it")
+        expect_logged_as_error(rig, "loss_unknown")
+        expect("its loss is not known" in rig.ctl("resume --pool orders"), "a resume does not warn")
+        rig.ctl("resume --all")
+        rig.ctl("limit set --pool orders --max-loss off")
+        wait_for("all is well", lambda: rig.get("/status")["state"] == "ok")
         rig.expect_placed(1)
 
 
@@ -273,10 +298,112 @@ def a_direct_pool_is_flattened_at_its_loss_limit(binaries: Path, _: object) -> N
         expect(len(rig.events("loss_limit_reached")) == 1, "each node has acted by itself")
 
 
+def liquidate(binaries: Path, row: str, is_cluster: bool) -> None:
+    with trading(binaries, VENUES[row], is_cluster=is_cluster) as (rig, market):
+        def agrees() -> bool:
+            book = market.ask("/books")[0]
+            lost = Decimal(book["realized_profit"]) - Decimal(book["fees"])
+            days = [holding(rig, name)["profit"]["day"] for name in ("maker", "orders")]
+            return all(each and abs(Decimal(each) - lost) <= ROUNDING for each in days)
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10)
+        rig.ctl("order cancel bid@maker")
+        move(rig, 50_000)
+        market.fault("liquidate")
+        move(rig, 60_000)
+        expect_logged_as_error(rig, "position_uncertain")
+        wait_for(f"{row} has the loss", agrees)
+        expect(re.search(r"exposure: .*uncertain", rig.ctl("account show")), "the exposure looks certain")
+        currency = "USD" if row == "deribit" else "USDT"
+        rig.ctl(f"limit set --key maker --max-loss 5 --loss-currency {currency}")
+        wait_for("the limit sees it", lambda: rig.events("loss_limit_reached"))
+        rig.ctl(f"position set {rig.venue.instrument} 0 --key maker --reason liquidated")
+        rig.kill()
+        rig.start(TOKYO)
+        rig.wait_until_ready()
+        wait_for(f"{row} keeps the loss", agrees)
+
+
+def a_liquidation_counts_at_its_price(binaries: Path, _: object) -> None:
+    for row in ("deribit", "bybit-linear", "okx-swap", "binance"):
+        liquidate(binaries, row, is_cluster=row == "binance")
+
+
+def a_liquidation_before_the_first_start_is_not_told(binaries: Path, _: object) -> None:
+    with Simulator(binaries, BYBIT, {}) as market, Rig(binaries, BYBIT, market, False) as rig:
+        rig.start_all()
+        move(rig, 60_000)
+        rig.place("liquidated", 60_100, 3)
+        market.fault("liquidate")
+        rig.place("held", 60_100, 5)
+        rig.kill()
+        for each in rig.plan.folder.glob(f"{TOKYO}*"):
+            if each.is_dir():
+                shutil.rmtree(each)
+        rig.start_all()
+        expect("held 0.005 BTCUSDT" in rig.ctl("account show"), "the older holding is hidden")
+        buy_with_stop(rig, "maker", 10)
+        rig.kill()
+        market.fault("liquidate")  # the search that finds this one lists both
+        rig.start_all()
+        for _ in range(3):  # it takes about half a minute
+            with contextlib.suppress(failed):
+                wait_for("the new one is told", lambda: "by -0.015" in rig.log(TOKYO))
+        expect("by -0.015" in rig.log(TOKYO), "the new one is not told")
+        expect("by -0.003" not in rig.log(TOKYO), "the old one is told too")
+
+
+def close_for_key(binaries: Path, is_cluster: bool) -> None:
+    with trading(binaries, BYBIT, is_cluster=is_cluster) as (rig, _market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10, "--lease 1s")
+        buy_with_stop(rig, "other", 20)
+        sell = "order place orders sell 0.004 BTCUSDT"
+        stop = f"{sell} --trigger-price 55000 --protective"
+        expect("reduce-only" in refusal(rig, f"{sell} --market --key maker"), "it could open a position")
+        expect("no key has" in refusal(rig, f"{stop} --key nobody"), "the key is not checked")
+        expect("holds 0.01 " in refusal(rig, f"{stop.replace('0.004', '0.011')} --key maker"), "it is too large")
+        rig.ctl("halt --key maker")
+        expect("halt --reduce-only" in refusal(rig, f"{stop} --key maker"), "no way out is named")
+        rig.ctl("halt --key maker --reduce-only")
+        rig.ctl(f"{stop} --key maker")
+        move(rig, 54_000)
+        wait_for("the stop has closed for its key", lambda: holding(rig, "maker")["size"] == "0.006")
+        for _ in range(2):
+            rig.ctl(f"{sell} --market --reduce-only --key maker --id once")
+            wait_for("it has closed once", lambda: holding(rig, "maker")["size"] == "0.002")
+        said = rig.ctl("order place orders sell 0.002 BTCUSDT --market --reduce-only")
+        expect("belongs to no key" in said, f"nobody is warned: {said}")
+        wait_for("it has traded", lambda: holding(rig)["size"] == "0.02")
+        expect("another's position" in refusal(rig, "flatten --key maker"), "the cause is not named")
+        rig.ctl("position set BTCUSDT 0 --key maker --reason closed")  # beside its stop
+        rig.ctl("flatten --key maker")
+        expect(lots_held(rig) == 20 and stops_at(rig) == 1, "the other key has lost its position or its stop")
+
+
+def an_operator_closes_for_a_key(binaries: Path, _: object) -> None:
+    close_for_key(binaries, False)
+    close_for_key(binaries, True)
+
+
+def the_history_of_a_stop_has_its_triggers(binaries: Path, _: object) -> None:
+    with trading(binaries, VENUES["binance"]) as (rig, _market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10)
+        for price in (41_000, 42_000):
+            rig.ctl(f"order edit stop@maker --trigger-price {price}")
+        said = " ".join(rig.ctl("order show stop@maker").split())
+        steps = ("trigger 40000", "to place it with new terms", "trigger 41000, by cancel and place", "placed again",
+                 "trigger 42000, by cancel and place", "placed again")
+        expect(re.search(".*".join(steps), said) and "lost" not in said, said)
+
+
 if __name__ == "__main__":
     check("losses", [profit_agrees_for_linear_inverse_and_spot, an_operator_has_stops_and_leverage,
                      a_loss_limit_restricts_or_flattens, profit_agrees_on_the_other_markets,
                      a_flatten_says_what_is_left, a_flatten_needs_market_data,
                      a_restarted_node_flattens_a_key_that_had_a_lease, a_cluster_flattens_once_and_needs_a_majority,
                      a_flatten_outlives_its_node, a_position_that_was_set_has_no_cost,
-                     a_direct_pool_is_flattened_at_its_loss_limit], at_once=2)
+                     a_direct_pool_is_flattened_at_its_loss_limit, a_liquidation_counts_at_its_price,
+                     a_liquidation_before_the_first_start_is_not_told, an_operator_closes_for_a_key,
+                     the_history_of_a_stop_has_its_triggers], at_once=2)

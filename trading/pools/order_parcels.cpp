@@ -97,7 +97,8 @@ std::optional<orders::feature> missing_feature(const order_wish& what, std::uint
   if (level < features::stops.level && ((order != nullptr && (order->is_conditional() || order->is_protective)) ||
                                         (edit != nullptr && edit->trigger_price)))
     return features::stops;
-  if (level < features::profits.level && order != nullptr && order->purpose == orders::purpose::flatten)
+  if (level < features::profits.level && order != nullptr &&
+      (order->purpose == orders::purpose::flatten || order->origin.is_by_operator))
     return features::profits;
   if (level >= features::wide_numbers.level)
     return std::nullopt;

@@ -78,6 +78,7 @@ EXPOSURE = Object(
     "coin_exposure", "The net position in one coin over all exchanges, without options and combinations.",
     Field("coin", TEXT),
     Field("size", FIGURE, "in that coin"),
+    Field("certain", BOOLEAN, "false while one of its positions is uncertain"),
     Field("value", FIGURE, "in the currency of the sums"))
 
 ACCOUNTS = Object(

@@ -115,14 +115,17 @@ ORDER = Object(
 ORDER_WITH_ATTEMPTS = Object(
     "order_with_attempts", "An order with its attempts and fills.",
     Field("asked", Object("first_terms", "What an order was placed with, before any edit.",
-                          Field("amount", DECIMAL), Field("price", DECIMAL))),
+                          Field("amount", DECIMAL), Field("price", DECIMAL),
+                          optional("trigger_price", DECIMAL, "of a stop"))),
     Field("attempts", ListOf(ATTEMPT), "oldest first"),
     Field("fills", ListOf(FILL), "in the order in which they became known"),
     base=ORDER)
 
 ORDER_EDIT = Object(
     "order_edit", "New terms that an order has got.",
-    Field("at_ms", INTEGER, "Unix time by the exchange's clock; 0 if the order was lost then"),
+    Field("at_ms", INTEGER, "Unix time by the exchange's clock; 0 if the order was lost then, or cancelled for it"),
+    Field("attempts", INTEGER, "how many attempts the order had by then"),
+    optional("trigger_price", DECIMAL, "of a stop that had not fired"),
     Field("amount", DECIMAL, "the total, including fills"),
     Field("price", DECIMAL))
 
@@ -165,6 +168,7 @@ ORDER_OUTCOME = Object(
           "reason is known. Treat an unknown reason as `other`"),
     Field("sent", Words("no", "maybe", "yes"), "whether this request reached the exchange"),
     optional("why_there", TEXT, "why a pool chose that connection"),
+    optional("warning", TEXT, "of a reduce-only order without a key that may close a key's position"),
     Field("order", ORDER_REPORT))
 
 CANCEL_ALL_REPORT = Object(
@@ -238,6 +242,8 @@ PLACE_REQUEST = Object(
     optional("post_only", BOOLEAN, "a market order rejects `true`"),
     optional("reduce_only", BOOLEAN, "`protective` and `pair_with` imply it"),
     *TRIGGER, PROTECTIVE, PAIR_WITH,
+    optional("key", TEXT, "the strategy key [whose position](../guides/losses.md#closing-for-a-key) this reduce-only "
+             "order closes; its ID becomes `ID@KEY`"),
     optional("after_loss", AFTER_LOSS,
              "what happens [after a loss](../concepts/orders.md#after-a-loss); `restore` by default for resting "
              "orders"))

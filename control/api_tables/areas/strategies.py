@@ -129,6 +129,7 @@ LIMIT_CHANGE = Object("limit_change", "The result of a change of limits.", LIMIT
 RESUME_RESULT = Object(
     "resume_result", "The result of a resume.",
     Field("was_halted", BOOLEAN, "this node knew of a halt of exactly that scope"),
+    Field("warnings", ListOf(TEXT), "says so if the scope has a loss limit, and its loss is not known"),
     base=RULE_CHANGE)
 
 POSITION_CHANGE = Object(

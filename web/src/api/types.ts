@@ -323,6 +323,7 @@ export interface ClusterNodeOrders {
 export interface CoinExposure {
   coin: string;
   size: string | null;
+  certain: boolean;
   value: string | null;
 }
 
@@ -677,6 +678,7 @@ export interface FillPage {
 export interface FirstTerms {
   amount: string;
   price: string;
+  trigger_price?: string;
 }
 
 export interface FlattenResult {
@@ -1206,6 +1208,8 @@ export interface OrderDetail extends OrderWithAttempts {
 
 export interface OrderEdit {
   at_ms: number;
+  attempts: number;
+  trigger_price?: string;
   amount: string;
   price: string;
 }
@@ -1229,6 +1233,7 @@ export interface OrderOutcome {
     | "limit_position" | "limit_rate" | "trigger_passed" | "fired" | "exchange_refused" | "other" | null;
   sent: "no" | "maybe" | "yes";
   why_there?: string;
+  warning?: string;
   order: OrderReport;
 }
 
@@ -1633,6 +1638,7 @@ export interface Restriction {
 
 export interface ResumeResult extends RuleChange {
   was_halted: boolean;
+  warnings: string[];
 }
 
 export interface RoleCheck {

@@ -49,7 +49,15 @@ export function Exposure({accounts}: Props): VNode {
         empty="No coin is held."
         columns={[
           {name: "Coin", cell: ({coin}) => <b>{coin}</b>},
-          {name: "Net", kind: "number", cell: ({size}) => signed(rounded(size, 4))},
+          {
+            name: "Net",
+            kind: "number",
+            cell: ({size, certain}) => (
+              <>
+                {!certain && <State of="uncertain" tone="bad" />} {signed(rounded(size, 4))}
+              </>
+            ),
+          },
           {name: `Value, ${currency}`, kind: "number", cell: ({value}) => signed(money(value, currency))},
           {
             name: "By exchange",

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "actors/session/order_messages.hpp"
+#include "control/api_fault.hpp"
+#include "control/node_views.hpp"
+
+// An operator's reduce-only orders where strategy keys hold positions. `target` is a pool or a connection.
+namespace cafnode::control {
+
+/// Gives the order the IDs of the key in its origin. A fault: that key does not hold as much as it would close.
+[[nodiscard]] std::optional<api_fault> assign_to_key(const node_views& views, const std::string& target,
+                                                     session::place_order& order);
+
+/// For an order without a key. Empty: no key holds what it would close.
+[[nodiscard]] std::string keyless_warning(const node_views& views, const std::string& target,
+                                          const session::place_order& order);
+
+} // namespace cafnode::control
