@@ -31,6 +31,7 @@ struct question {
   bool is_old = false;       // closed_orders, fills_of_order: what it is about may be in the exchange's history only
   std::size_t offset = 0;    // closed_orders: so many of the latest are left out
   bool is_stop = false;      // by_label, by_id: see venues::order_ref
+  std::vector<std::string> stops_in{}; // open_orders: instruments that may have stops which no ledger knows
 };
 
 /// What is known of an order in doubt by answers that did not name it: when the exchange gave each, by its own clock.

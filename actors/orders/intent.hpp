@@ -148,6 +148,7 @@ struct order_origin {
   std::string label{};      // the strategy's own text; it never reaches the exchange
   bool is_in_label = false; // the exchange's labels have a mark of the key; needs features::keys_in_labels
   base::unknown_fields unknown{};
+  bool is_by_operator = false; // for the key, whose rights and lease it does not need; needs features::profits
 };
 
 /// An order as its user sees it, however often it had to be placed.
@@ -168,12 +169,13 @@ struct intent {
   numeric trigger_price{}; // of a stop, as it is wanted now
   bool has_fired = false;  // for good: no later attempt has a trigger
   std::string partner{};   // the id of the order that ends when this one is filled, and the reverse
+  bool is_resized = false; // its user has asked for another amount since it has a partner
 
   /// Of a stop that has not fired; else none.
   [[nodiscard]] std::optional<venues::trigger> trigger() const noexcept {
     if (!asked.trigger || has_fired)
       return std::nullopt;
-    return venues::trigger{trigger_price, asked.trigger->kind, asked.trigger->by};
+    return venues::trigger{trigger_price, asked.trigger->kind, asked.trigger->by, asked.trigger->unknown};
   }
 
   /// The last one that was meant to be.

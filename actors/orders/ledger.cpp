@@ -14,6 +14,13 @@ namespace cafnode::orders {
 
 namespace {
 
+void ask_for_remainder(const intent& one, attempt& which, std::string label) {
+  which.report = not_yet_seen(one.asked, std::move(label));
+  which.report.amount = CAFNODE_MUTANT(whole_again) ? one.amount : one.remainder();
+  which.report.price = one.price;
+  which.report.trigger = one.trigger();
+}
+
 /// More than a process can have planned without that being written down.
 constexpr std::uint64_t numbers_left_out = 10'000;
 /// More than a desk places for days on end: since when a copy was made nobody knows.
@@ -37,11 +44,7 @@ void end_unplaced(attempt& which, ending by) {
 /// Its time of planning stays: what was sent then may still turn up.
 void send_again(intent& one, std::int64_t valid_until_ms) {
   auto& which = *attempt_in(one, one.latest().number);
-  auto terms = one.asked;
-  terms.amount = one.remainder();
-  terms.price = one.price;
-  terms.trigger = one.trigger();
-  which.report = not_yet_seen(terms, which.report.label);
+  ask_for_remainder(one, which, which.report.label);
   which.standing = standing::asked;
   which.ending = ending::none;
   which.valid_until_ms = valid_until_ms;
@@ -80,10 +83,7 @@ void ledger::plan(intent& one, std::int64_t at_ms, std::int64_t valid_until_ms, 
   next.number = number;
   next.planned_ms = at_ms;
   next.valid_until_ms = valid_until_ms;
-  next.report = not_yet_seen(one.asked, std::move(label));
-  next.report.amount = CAFNODE_MUTANT(whole_again) ? one.amount : one.remainder();
-  next.report.price = one.price;
-  next.report.trigger = one.trigger();
+  ask_for_remainder(one, next, std::move(label));
 }
 
 std::string ledger::next_label(const intent& one) const {
@@ -190,8 +190,9 @@ applied ledger::apply(const command::acknowledged& what) {
 }
 
 applied ledger::apply(const command::edit& what) {
-  return change_attempt(what.label, [&](attempt& which) {
+  return change_attempt(what.label, [&](intent& one, attempt& which) {
     which.edit = what.to;
+    one.is_resized |= !one.partner.empty() && !what.to.is_unknown() && what.to.amount != which.report.amount;
     // No report shows that an edit to the terms it has already is through: it waits for terms that no order has.
     if (what.to.is_shown_by(which.report))
       which.edit->amount = {};
@@ -284,14 +285,9 @@ applied ledger::apply(const command::unwanted& what) {
   });
 }
 
-/// One that has only fired, or traded in part, may never close the position. Until then its partner has to stay.
 void ledger::end_partner_of(const intent& one) {
-  const auto is_filled = [](const intent& each) {
-    return each.latest().report.state == venues::order_state::filled || each.filled >= each.amount;
-  };
-  const auto other = is_filled(one) ? live_.find(number_of_id(one.partner)) : live_.end();
-  if (other != live_.end() && other->second.is_wanted && other->second.partner == one.id && !is_filled(other->second) &&
-      !CAFNODE_MUTANT(partner_left_resting))
+  const auto other = live_.find(number_of_id(one.partner));
+  if (other != live_.end() && ends_partner(one, other->second) && !CAFNODE_MUTANT(partner_left_resting))
     apply(command::unwanted{other->first, std::string{partner_filled_note}});
 }
 
@@ -303,6 +299,7 @@ applied ledger::apply(const command::amended& what) {
   return change(what.intent, [&](intent& one) {
     if (!wants_again(one) || what.amount <= one.filled)
       return false;
+    one.is_resized |= !one.partner.empty() && what.amount != one.amount;
     one.amount = what.amount;
     one.price = what.price;
     if (what.trigger_price && one.trigger())

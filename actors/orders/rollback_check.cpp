@@ -187,7 +187,10 @@ bool rollback_check::read_trades_again() {
 }
 
 void rollback_check::read_all_again() {
-  waiting_.push_back({.ask = question_of(question_kind::open_orders), .is_of_account = true});
+  auto open = question_of(question_kind::open_orders);
+  for (const auto& [instrument, is_read] : instruments_)
+    open.stops_in.push_back(instrument);
+  waiting_.push_back({.ask = std::move(open), .is_of_account = true});
   for (auto& [instrument, is_read] : instruments_) {
     waiting_.push_back({question_of(question_kind::closed_orders, instrument)});
     is_read = false;

@@ -34,7 +34,11 @@ void follow_firing(intent& one, attempt& which, const std::string& order_id, std
 void outlive_refusal(intent& one, attempt& refused) {
   const auto rested = std::find_if(one.attempts.rbegin(), one.attempts.rend(),
                                    [](const attempt& each) { return each.is_known() && !each.is_second; });
-  if (!refused.report.trigger || rested == one.attempts.rend() || !rested->report.trigger)
+  if (rested == one.attempts.rend())
+    return;
+  refused.may_again = one.asked.is_protective && refused.refusal.find("reduce_only") == std::string::npos &&
+                      refusals_in_a_row(one) < stop_refusals_max && !CAFNODE_MUTANT(refused_stop_given_up);
+  if (!refused.report.trigger || !rested->report.trigger)
     return;
   const auto& was = rested->report;
   if (was.trigger->price != one.trigger_price || was.amount != one.amount || was.price != one.price) {
@@ -42,10 +46,25 @@ void outlive_refusal(intent& one, attempt& refused) {
     one.amount = was.amount;
     one.price = was.price;
     refused.may_again = !CAFNODE_MUTANT(refused_edit_ends_stop);
-  } else if (refused.refusal.starts_with(trigger_passed_note) && !CAFNODE_MUTANT(passed_trigger_ends_stop)) {
-    one.has_fired = true;
-    refused.may_again = true;
+  } else if (refused.refusal.starts_with(trigger_passed_note)) {
+    one.has_fired = refused.may_again = !CAFNODE_MUTANT(passed_trigger_ends_stop);
   }
+}
+
+std::size_t refusals_in_a_row(const intent& one) noexcept {
+  const auto taken = std::find_if(one.attempts.rbegin(), one.attempts.rend(),
+                                  [](const attempt& each) { return each.ending != ending::refused; });
+  return static_cast<std::size_t>(taken - one.attempts.rbegin());
+}
+
+/// An exit that has only fired, or traded in part, may never close the position. Nor does an exit that an edit has made
+/// the smaller one. If the exchange has cut it, the position is closed.
+bool ends_partner(const intent& one, const intent& other) noexcept {
+  const auto is_filled = [](const intent& each) {
+    return each.latest().report.state == venues::order_state::filled || each.filled >= each.amount;
+  };
+  const bool leaves_position = (one.is_resized || other.is_resized) && other.remainder() > one.filled;
+  return is_filled(one) && other.is_wanted && other.partner == one.id && !is_filled(other) && !leaves_position;
 }
 
 std::string why_no_pair(const order_terms& terms, std::string_view key, const intent* other, bool is_other_paired) {

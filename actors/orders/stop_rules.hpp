@@ -15,6 +15,12 @@ inline constexpr std::string_view trigger_passed_note = "trigger_passed: ";
 /// The `note` of the exit that is left of a pair.
 inline constexpr std::string_view partner_filled_note = "partner_filled: the other exit of its pair is filled";
 
+/// A protective stop that had rested is given up after so many refusals in a row: about a minute of tries.
+inline constexpr std::size_t stop_refusals_max = 20;
+
+/// Edits by cancel and place leave so many of a stop's attempts for its restores.
+inline constexpr std::size_t stop_attempts_reserved = 100;
+
 /// Whether this is a report of the stop itself, from before what is known: it has fired since.
 [[nodiscard]] bool is_before_firing(const attempt& which, const venues::order_report& news) noexcept;
 
@@ -25,8 +31,15 @@ void note_fired(intent& one, const attempt& which);
 void follow_firing(intent& one, attempt& which, const std::string& order_id, std::int64_t at_ms);
 
 /// The exchange has refused for good to take a stop again that had rested. If the market has passed its trigger
-/// meanwhile, its order is placed at once. If it had new terms, it is placed with the old ones.
+/// meanwhile, its order is placed at once. If it had new terms, it is placed with the old ones. A protective stop is
+/// tried again in any case, unless its position is gone.
 void outlive_refusal(intent& one, attempt& refused);
+
+/// How many of its latest attempts were refused.
+[[nodiscard]] std::size_t refusals_in_a_row(const intent& one) noexcept;
+
+/// Whether this exit is filled, and so has made the other one of its pair needless.
+[[nodiscard]] bool ends_partner(const intent& one, const intent& other) noexcept;
 
 /// Why a new order cannot form a pair of exits with `other`, which is null if it is not live; empty: it can.
 [[nodiscard]] std::string why_no_pair(const order_terms& terms, std::string_view key, const intent* other,

@@ -15,7 +15,7 @@ namespace cafnode::venues {
 
 template<class Archive>
 void fields(Archive& all, trigger& of) {
-  all(of.price, of.kind, of.by);
+  all(of.unknown, of.price, of.kind, of.by);
 }
 
 template<class Archive>
@@ -109,13 +109,13 @@ void fields(Archive& all, fill& of) {
 
 template<class Archive>
 void fields(Archive& all, order_origin& of) {
-  all(of.unknown, of.key, of.lease, of.label, of.is_in_label);
+  all(of.unknown, of.key, of.lease, of.label, of.is_in_label, of.is_by_operator);
 }
 
 template<class Archive>
 void fields(Archive& all, intent& of) {
   all(of.unknown, of.number, of.id, of.placed_ms, of.asked, of.amount, of.price, of.is_wanted, of.filled, of.attempts,
-      of.fills, of.note, of.origin, of.trigger_price, of.has_fired, of.partner);
+      of.fills, of.note, of.origin, of.trigger_price, of.has_fired, of.partner, of.is_resized);
   if constexpr (Archive::is_reading)
     if (of.attempts.empty())
       all.refuse();

@@ -23,9 +23,10 @@ cafnode_module(session PRECOMPILED caf
     account_request.hpp
     account_stops.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
-    kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp
+    kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp gate/stop_monitor.hpp
     ahead_permit.hpp demand_meter.hpp gate/early_news.hpp machine_maker.hpp
   SOURCES
+    gate/stop_monitor.cpp
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp
     instrument_check.cpp io_seats.cpp link_pulse.cpp notice.cpp order_owner.cpp

@@ -6,6 +6,15 @@
 
 namespace cafnode::session {
 
+namespace {
+
+std::string price_text(const orders::order_terms& terms) {
+  const auto price = terms.kind == venues::order_kind::market ? "the market" : terms.price.to_string();
+  return terms.trigger ? price + " on a trigger of " + terms.trigger->price.to_string() : price;
+}
+
+} // namespace
+
 orders::order_terms terms_of(const place_order& wanted) {
   const bool rests =
       (wanted.kind == venues::order_kind::limit || wanted.trigger) &&
@@ -52,7 +61,7 @@ order_outcome answer_again(const orders::intent& known, const place_order& wante
     answer.text = fmt::format("the id {} stands for another order, to {} {} {} at {}: nothing was sent; take a new "
                               "id for a new order",
                               wanted.id, known.asked.side == venues::side::buy ? "buy" : "sell",
-                              known.asked.amount.to_string(), known.asked.instrument, known.asked.price.to_string());
+                              known.asked.amount.to_string(), known.asked.instrument, price_text(known.asked));
     return answer;
   }
   // Where only the rest was refused, after a loss, the order is what it was before.

@@ -174,6 +174,8 @@ venues::request_id exchange_client::submit(const orders::question& question) {
         runner_->machine().expect_orders_in(each);
     for (const auto& each : instruments_with_stops(*context_))
       runner_->expect_stops_in(each);
+    for (const auto& each : question.stops_in)
+      runner_->expect_stops_in(each);
     return runner_->call(&venues::machine::list_open_orders);
   case question_kind::closed_orders:
     return question.offset == 0

@@ -5,6 +5,7 @@
 #include "actors/session/gate/outcomes.hpp"
 #include "actors/session/gate/position_monitor.hpp"
 #include "actors/session/gate/reconciler.hpp"
+#include "actors/session/gate/stop_monitor.hpp"
 #include "runtime/base/deferred_work.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
@@ -51,6 +52,7 @@ struct order_gate::parts {
   gate::edit_table edits{core};
   gate::cancel_queue cancels{core, barrier, in_flight};
   gate::position_monitor positions{core, writer};
+  gate::stop_monitor stops{core};
   gate::reconciler reconciler{core, writer, in_flight, edits, cancels};
   gate::block_sweeper sweeper{core, writer, reconciler.markers()};
   gate::admission_queue admission{core, barrier, in_flight, edits, cancels, sweeper};
@@ -206,6 +208,7 @@ void order_gate::look() {
   parts_->positions.learn_found_trades();
   if (!parts_->core.is_live || !parts_->reconciler.is_announced())
     return;
+  parts_->stops.look();
   parts_->positions.drop_expired();
   parts_->positions.compare();
   if (parts_->reconciler.check_stream())

@@ -25,12 +25,12 @@ enum class order_state : std::uint8_t { open, filled, rejected, cancelled, untri
 enum class stop_kind : std::uint8_t { stop_loss, take_profit };
 enum class price_source : std::uint8_t { mark, last };
 
-/// What makes an order a stop: the exchange holds it back until the price is reached. It is stored without room for
-/// unknown fields, so a new field goes into the struct that holds it.
+/// What makes an order a stop: the exchange holds it back until the price is reached.
 struct trigger {
   numeric price;
   stop_kind kind = stop_kind::stop_loss;
   price_source by = price_source::mark;
+  base::unknown_fields unknown{};
 
   [[nodiscard]] bool fires_on_rise(venues::side side) const noexcept {
     return (side == side::buy) == (kind == stop_kind::stop_loss);

@@ -1,5 +1,6 @@
 """Conformance: stops rest at the exchange, outlive their node, and fire once."""
 import contextlib
+import shutil
 from decimal import Decimal
 
 from conformance_rig import FAR, prepared, reason_of, scenario
@@ -8,6 +9,7 @@ from real_processes import expect, wait_for
 
 START, TRIGGER, BELOW = 60_000, 59_500, 59_400
 stop_scenario = scenario(is_basic=True, needs=lambda venue: venue.has_positions)
+replacing_scenario = scenario(needs=lambda venue: venue.simulator == "binance")
 
 
 def move(rig, price):
@@ -32,6 +34,11 @@ def expect_closed_by(rig, name):
     expect(rig.wait_for_order(name, "filled", 1)["fired"], "the stop is not shown as fired")
     expect(len(fired := rig.market.log("stop_fired")) == 1, f"not one stop has fired: {fired}")
     expect(len(rig.market.log("order_filled")) == 2, "there is more than one entry and one exit")
+
+
+def wait_for_alarm(rig, words):
+    rig.allowed_alarms = ("order_alarm",)
+    wait_for(("an alarm says", words), lambda: words in str(rig.events("order_alarm", rig.by)))
 
 
 @contextlib.contextmanager
@@ -81,6 +88,7 @@ def a_fired_limit_stop_goes_on_as_an_order(binaries, venue):
         move(rig, BELOW)
         rig.start_all()
         wait_for("it has fired", lambda: rig.wait_for_order("loss", "open")["fired"])
+        wait_for_alarm(rig, "a protective stop has fired")
         rig.edit("loss", price=TRIGGER - 10)
         market.fill(TRIGGER - 10, venue.lot)
         expect_closed_by(rig, "loss")
@@ -117,7 +125,10 @@ def a_stop_fires_while_its_node_is_down(binaries, venue):
         rig.start_all()
         expect_closed_by(rig, "loss")
         late = rig.wait_for_order("late", "cancelled")
-        expect(late["cancel_reason"] == "reduce_only", f"a stop without a position has ended otherwise: {late}")
+        if venue.simulator == "binance":  # only its stream says why a stop has failed, and the node does not guess
+            wait_for_alarm(rig, "has ended unasked (REJECTED)")
+        else:
+            expect(late["cancel_reason"] == "reduce_only", f"a stop without a position has ended otherwise: {late}")
         rig.cancel("far")
         rig.wait_for_order("far", "cancelled")
         expect(len(market.log("stop_placed")) == 3, "a stop was placed again")
@@ -143,3 +154,56 @@ def a_lost_answer_makes_one_stop(binaries, venue):
         expect(status in (200, 202) and market.log("reply_dropped"), f"the answer was not lost: {answer}")
         rig.wait_for_order("loss", "untriggered")
         expect(len(market.log("stop_placed")) == 1, "the stop was placed again")
+
+
+@stop_scenario
+def a_mass_cancel_leaves_a_protective_stop(binaries, venue):
+    entry = {"orders": {**venue.entry.get("orders", {}), "exclusive_account": True}}
+    with holding(binaries, venue, entry=entry) as (rig, market):
+        stop(rig, "loss")
+        rig.place("ordinary", None, side="sell", trigger_price=str(FAR))
+        for number in range(3):
+            rig.place(f"quote-{number}", FAR - number)
+        rig.ctl("order cancel --all")
+        wait_for("one order is left", lambda: len(market.ask("/orders")) == 1)
+        wait_for_stops(market, TRIGGER)
+        expect(len(market.log("stop_cancelled")) == 1, "the protective stop was away")
+
+
+@stop_scenario
+def a_stop_from_after_a_copy_of_the_state_is_adopted(binaries, venue):
+    with holding(binaries, venue) as (rig, market):
+        state, copy = rig.plan.folder / rig.by, rig.plan.folder / "copy"
+        rig.kill()
+        shutil.copytree(state, copy)
+        rig.start_all()
+        label = stop(rig, "loss")["label"]
+        rig.kill()
+        shutil.rmtree(state)
+        copy.rename(state)
+        rig.start_all()
+        wait_for_alarm(rig, "put back from a copy")
+        rig.wait_for_order(label, "untriggered")
+        move(rig, BELOW)
+        expect_closed_by(rig, label)
+
+
+@replacing_scenario
+def a_stop_comes_back_after_refusals(binaries, venue):
+    with holding(binaries, venue) as (rig, market):
+        stop(rig, "loss")
+        market.fault("reject_next", count=3, params={"method": "algoOrder.place", "code": -2019})
+        status, answer = rig.insist("PATCH", "/orders", {"id": "loss", "trigger_price": str(FAR)})
+        expect(status >= 400 and "old terms" in str(answer), f"the edit is not refused: {answer}")
+        wait_for_alarm(rig, "keeps trying")
+        wait_for_stops(market, TRIGGER)
+
+
+@replacing_scenario
+def an_unanswered_cancel_of_an_edit_raises_no_alarm(binaries, venue):
+    with holding(binaries, venue) as (rig, market):
+        stop(rig, "loss")
+        market.fault("unknown_outcome", count=1)
+        market.fault("lose_events", count=1)
+        rig.edit("loss", trigger_price=FAR)
+        wait_for_stops(market, FAR)

@@ -348,6 +348,10 @@ void admission_queue::expire_edit(std::uint64_t intent) {
   const bool is_lost =
       one != nullptr && orders::wants_again(*one) && core_.context.can_write(orders::features::amendments);
   auto edit = *edits_.take(intent);
+  if (!is_lost && edit.replaces_order)
+    return edit.answer(refusal_of(refusal_reason::order_in_doubt,
+                                  "the exchange has not confirmed the cancel that this "
+                                  "edit needs: the order keeps its old terms, and is placed again if it is gone"));
   if (!is_lost || why_outdated(*one, edit)) {
     constexpr auto* in_doubt =
         "what this order is now is being found out: nothing was sent; try again once it is known";

@@ -131,7 +131,11 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
   const bool may_be_early = may_be_early_cancel(*known, report);
   if (!may_be_early && core_.book().losses().was_cancelling(report.label, report.updated_ms)) {
     report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
-    return core_.being_replaced.contains(report.label) ? finding::none : finding::label_hit;
+    // The cancel for an edit is of a known order, and may have got no answer.
+    const bool is_for_edit =
+        core_.being_replaced.contains(report.label) ||
+        (known->is_known() && (known->report.trigger || known->standing == orders::standing::in_doubt));
+    return is_for_edit ? finding::none : finding::label_hit;
   }
   if (may_be_early && !config.traits.tells_cancel_cause && CAFNODE_MUTANT(cancel_taken_for_loss))
     report.cancel_reason = venues::to_string(cancel_cause::connection_lost);

@@ -43,7 +43,8 @@ std::string text_of_doubt(std::string_view instrument, std::string_view why) {
 permission_check marker_permission(const gate_core& core, std::uint64_t intent) {
   const auto& outside = core.context.outside;
   const auto* one = core.find_live(intent);
-  if (!outside.risk || (one != nullptr && risk::is_exempt(one->asked, risk::request_kind::restore)))
+  if (!outside.risk || (one != nullptr && risk::is_exempt(one->asked, risk::request_kind::restore) &&
+                        !CAFNODE_MUTANT(halt_holds_stops_marker)))
     return {};
   return [board = outside.risk, pool = outside.tenure ? outside.tenure->pool : core.context.config.name,
           origin = one != nullptr ? one->origin : orders::order_origin{}]() -> std::optional<not_sent> {

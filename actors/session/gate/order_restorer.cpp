@@ -3,6 +3,7 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/number_rules.hpp"
 #include "actors/orders/restore_rules.hpp"
+#include "actors/orders/stop_rules.hpp"
 #include "actors/session/gate/request_check.hpp"
 #include "runtime/base/points.hpp"
 
@@ -36,6 +37,17 @@ bool is_past_its_day(const gate_core& core, const orders::intent& one, const bas
   const auto exchange_ms = core.context.exchange.ms(at);
   return orders::outlives_its_day(one, exchange_ms + config.gate.valid_for.count(),
                                   exchange_ms - base::to_unix_ms(at.wall), config.care.day_ends_at);
+}
+
+/// The first two refusals may be an edit's terms and a passed trigger, which the next try leaves behind.
+void warn_if_refused_again(const gate_core& core, const orders::intent* one) {
+  constexpr std::size_t refusals_told = 3;
+  if (one != nullptr && one->asked.is_protective && orders::wants_again(*one) &&
+      orders::refusals_in_a_row(*one) == refusals_told)
+    core.raise_as_owner({one->latest().report.label, {}},
+                        "the exchange refuses to take a protective stop again, so its "
+                        "position is unguarded while the node keeps trying: " +
+                            one->latest().refusal);
 }
 
 } // namespace
@@ -77,7 +89,7 @@ bool order_restorer::give_up_if_due(const orders::intent& one, const base::momen
     return end(limit.count() != 0 && limit == core_.context.config.gate.restore_within,
                "it was lost too long ago to be placed again");
   }
-  if (may_be_forgotten(core_, one, at))
+  if (!one.asked.is_protective && may_be_forgotten(core_, one, at))
     return end(true, "the exchange may have had this order, and forgotten who cancelled it");
   if (const auto why = rollback_.why_outdated(one); !why.empty())
     return end(true, why);
@@ -181,6 +193,7 @@ void order_restorer::on_placed_again(const orders::errand& task, const std::stri
     core_.context.notify(fact::order_restored{label, answer.order.order_id}, core_.now(), {});
   if (answer.outcome == outcome::refused) {
     const auto* one = core_.find_live(task.intent);
+    warn_if_refused_again(core_, one);
     if (one != nullptr && one->asked.trigger && orders::wants_again(*one) && !edit.is_met_by(*one)) {
       answer.order.state = venues::order_state::unknown;
       answer.text = "the stop is placed again with its old terms: " + answer.text;

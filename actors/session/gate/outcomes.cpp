@@ -64,6 +64,8 @@ std::optional<order_outcome> why_not_editable(const orders::intent& one) {
   answer.text = is_filled(one)          ? "this order is over: it is filled; nothing was sent"
                 : orders::may_live(one) ? "this order is being cancelled: nothing was sent"
                                         : "this order is over: nothing was sent";
+  if (one.has_fired && is_filled(one)) // perhaps at the trigger of an earlier copy of this edit
+    answer.text = "this stop has fired, and is filled";
   return answer;
 }
 

@@ -51,6 +51,9 @@ std::optional<order_outcome> check_stop_edit(const session_context& context, con
     return bad_request("this stop makes a market order, which has no price: change its trigger price");
   if (one.trigger() && !context.config.traits.edits_stops && one.asked.after_loss != orders::after_loss::restore)
     return bad_request("this exchange changes a stop by cancel and place, which needs after_loss restore");
+  if (one.trigger() && !context.config.traits.edits_stops &&
+      one.attempts.size() + orders::stop_attempts_reserved >= orders::label_shape::attempts_max)
+    return bad_request("this stop takes no more edits; place a new stop, and then cancel this one");
   return wanted.trigger_price ? check_trigger(context, one.asked.instrument, *wanted.trigger_price) : std::nullopt;
 }
 
@@ -82,6 +85,8 @@ std::optional<order_outcome> check_request(const session_context& context, const
                                            base::moment now) {
   if (wanted.tif == venues::time_in_force::good_til_day && !context.config.traits.has_day_orders)
     return refusal_of(refusal_reason::bad_request, "this exchange has no good-til-day orders: nothing was sent");
+  if (wanted.origin.is_by_operator && !context.can_write(orders::features::profits))
+    return bad_request("a node of the cluster runs an older version, which knows no operator's order for a key");
   if (auto refused = wanted.is_conditional() || wanted.is_protective ? check_conditions(context, wanted) : std::nullopt)
     return refused;
   const auto wrong = why_not(context, wanted, now);
@@ -107,7 +112,7 @@ std::optional<order_outcome> check_request(const session_context& context, const
 
 std::optional<order_outcome> why_outdated(const orders::intent& one, const waiting_edit& edit) {
   if (one.has_fired && (edit.trigger_price || one.asked.kind == venues::order_kind::market))
-    return refusal_of(refusal_reason::fired, "this stop has fired: nothing was sent");
+    return refusal_of(refusal_reason::fired, "this stop has fired, and takes no more edits");
   const auto& amount = edit.amount;
   if (!amount || *amount > one.filled || one.filled.is_zero())
     return std::nullopt;

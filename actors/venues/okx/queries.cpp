@@ -81,7 +81,7 @@ queries::request_id queries::ask_rows(std::string_view what, venues::rest::call 
 
 queries::request_id queries::open_orders() {
   const auto id = begin("open orders");
-  if (id != 0 && std::exchange(lists_stops_, false))
+  if (id != 0 && std::exchange(lists_stops_, false) && !link_.is_spot())
     read_waiting_stops(rest_, [this, id](list_outcome<stop_row> stops) { list_orders(id, std::move(stops)); });
   else if (id != 0)
     list_orders(id, {});

@@ -104,8 +104,30 @@ TEST_CASE_FIXTURE(stop_fixture, "a lost stop falls back to its old trigger, and 
   refuse_as_passed(old);
   const auto order = place_again();
   CHECK_FALSE(order.trigger);
-  book.apply(command::refused{order.label, "no position"});
+  book.apply(command::refused{order.label, "reduce_only: no position"});
   CHECK(is_settled(at("s")));
+}
+
+TEST_CASE_FIXTURE(stop_fixture, "a protective stop that is refused again and again is given up in the end") {
+  say_of_stop(state::cancelled, 2);
+  for (std::size_t tries = 0; tries < stop_refusals_max; ++tries)
+    book.apply(command::refused{place_again().label, "no margin"});
+  CHECK(is_settled(at("s")));
+}
+
+TEST_CASE_FIXTURE(stop_fixture, "a smaller exit ends its partner if the exchange has cut it, and not after an edit") {
+  const auto profit = book.apply(command::place{.id = "p", .terms = terms(), .partner = "s"}).label;
+  say(profit, state::open, 0, 1, "8");
+  bool is_edited = false;
+  SUBCASE("cut") {}
+  SUBCASE("edited") {
+    is_edited = book.apply(command::edit{profit, {whole(4), whole(100), fence_ms}}).changed;
+  }
+  auto end = report(profit, state::filled, 4, 2, "8");
+  end.amount = whole(4);
+  book.apply(command::reported{end});
+  trade("t1", profit, 4, "8");
+  CHECK(at("s").is_wanted == is_edited);
 }
 
 TEST_CASE_FIXTURE(stop_fixture, "a new stop on the wrong side is refused, and does not fire") {

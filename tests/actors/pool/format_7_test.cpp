@@ -23,10 +23,8 @@ struct later_writer {
     base::record_writer{bytes}(sizeof...(values) + 1, inner.bytes);
   }
 
-  // A struct of a checkpoint that has no `unknown` does not compile here. The exceptions are named.
+  // A struct of a checkpoint that has no `unknown` does not compile here. The one exception is named.
   void put(const conf::hedge_rule& rule) { base::envelope_writer{bytes}.put(rule); }
-
-  void put(const venues::trigger& trigger) { base::envelope_writer{bytes}.put(trigger); }
 
   template<class Value>
   void put(const Value& value) {
