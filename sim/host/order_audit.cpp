@@ -59,8 +59,14 @@ void order_audit::on_change(order_event event, const order& changed, const instr
     fields["code"] = words_(*changed.failure).code;
     fields["reason"] = name_of(changed.failure->kind);
   }
-  std::string kind = is_trigger(changed.type) ? "stop_" : "order_";
-  write(audit_, kind.append(verbs.at(static_cast<std::size_t>(event))), std::move(fields), on);
+  const std::string verb{verbs.at(static_cast<std::size_t>(event))};
+  const bool is_stop = is_trigger(changed.type);
+  if (is_stop && event != order_event::triggered) { // for readers that know only the order_ lines
+    auto as_order = fields;
+    as_order["waiting"] = true;
+    write(audit_, event == order_event::failed ? "order_cancelled" : "order_" + verb, std::move(as_order), on);
+  }
+  write(audit_, (is_stop ? "stop_" : "order_") + verb, std::move(fields), on);
 }
 
 void order_audit::on_fill(const user_trade& made, const order& of, const instrument& on) {

@@ -47,13 +47,14 @@ class Simulator(egress_rig.Exchange):
         threading.Thread(target=self.process.stdout.read, daemon=True).start()
 
     def log(self, kind, of_markers=False):
-        """By the control API, which has every line that is due. The lines of markers are kept apart."""
+        """By the control API, which has every line that is due. The lines of markers are kept apart.
+        A stop that has not fired counts only in the stop_ lines."""
         text, page = "", {"next": 0, "end": 1}
         while page["next"] < page["end"]:
             page = self.ask(f"/audit?after={page['next']}")
             text += page["text"]
         return [entry for entry in map(json.loads, text.splitlines()) if entry["kind"] == kind
-                and entry.get("label", "").startswith("cafmark") == of_markers]
+                and "waiting" not in entry and entry.get("label", "").startswith("cafmark") == of_markers]
 
     def fault(self, type, **more):
         return self.tell("POST", "/faults", type=type, **more)

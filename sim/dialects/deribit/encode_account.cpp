@@ -38,10 +38,6 @@ json::object encoder::order_object(const order& of, std::int64_t user_id) {
     made["original_order_type"] = of.original_type;
   if (!reason_text(of).empty())
     made["cancel_reason"] = reason_text(of);
-  if (is_trigger(of.type)) {
-    made.erase("filled_amount");
-    made.erase("average_price");
-  }
   if (of.failure)
     made["order_state"] =
         "rejected:" + std::string{of.failure->kind == refusal_kind::nothing_to_reduce ? "reduce_direction"

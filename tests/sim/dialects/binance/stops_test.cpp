@@ -59,7 +59,7 @@ TEST_CASE("each mass cancel takes its own kind") {
   b.rest("a");
   b.over_rest("DELETE", "/v1/algoOpenOrders", "symbol=BTCUSDT");
   CHECK(b.audited("stop_cancelled") == 1);
-  CHECK(b.audited("order_cancelled") == 0);
+  CHECK(b.audited("order_cancelled", "waiting") == texts{"true"});
 }
 
 TEST_CASE("settings say whether the countdown takes an algo order, and whether a late one lapses") {

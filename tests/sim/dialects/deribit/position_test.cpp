@@ -80,6 +80,20 @@ TEST_CASE("a stop makes a new order with its label, and the history pairs both i
   CHECK(b.booked("BTC-PERPETUAL", "size") == "0");
 }
 
+TEST_CASE("a waiting stop has the fields and the audit lines of an order too") {
+  deribit_bench b;
+  const std::string id = text_at(b.post("private/sell", stop_terms()), "/result/order/order_id");
+  b.post("private/edit", {{"order_id", id}, {"amount", 2'000}, {"trigger_price", 58'000}});
+  CHECK(figure(b.post("private/cancel", {{"order_id", id}}), "filled_amount") == 0);
+  for (const char* kind : {"order_placed", "order_edited", "order_cancelled"}) {
+    CHECK(b.audited(kind, "order_id") == texts{id});
+    CHECK(b.audited(kind, "waiting") == texts{"true"});
+  }
+  b.post("private/sell", stop_terms());
+  b.move_price("BTC-PERPETUAL", "58000");
+  CHECK(b.audited("order_cancelled", "reason") == texts{"user_request", "nothing_to_reduce"});
+}
+
 TEST_CASE("stops are refused with Deribit's codes, and fail without a position") {
   deribit_bench b{{{"stops_max", 1}}};
   const auto code = [&b](object args) {
