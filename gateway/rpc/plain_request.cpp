@@ -119,6 +119,7 @@ std::optional<request_view> plain_request_reader::read(std::string_view text) no
   request_view request;
   std::size_t count = 0;
   bool has_params = false;
+  bool has_others = false;
   const auto take_param = [&](std::string_view name) {
     return count < params_.size() && in.take_scalar(params_[count++] = {.name = name});
   };
@@ -129,10 +130,11 @@ std::optional<request_view> plain_request_reader::read(std::string_view text) no
       return request.method.empty() && in.take_string(request.method) && !request.method.empty();
     if (name == "params")
       return !std::exchange(has_params, true) && in.take_object(take_param);
+    has_others = has_others || (!has_params && name != "jsonrpc");
     param ignored;
     return in.take_scalar(ignored);
   };
-  if (!in.take_object(take_member) || !in.take_end() || request.method.empty())
+  if (!in.take_object(take_member) || !in.take_end() || request.method.empty() || (has_others && !has_params))
     return std::nullopt;
   request.params = {params_.data(), count};
   return request;

@@ -14,6 +14,15 @@ bool is_mistyped_params(const json& member) {
                              [&member](const char* start) { return member.name.starts_with(start); });
 }
 
+/// Of all methods, only `order.cancel_all` does the most with no parameter. A member such as a trace ID does not stand
+/// in its way.
+bool may_be_filter(const json& member) {
+  constexpr std::array<std::string_view, 6> starts{"instrument", "side", "pool", "protective", "par", "symbol"};
+  return !member.items.empty() ||
+         (!member.is(json::kind::null) &&
+          std::ranges::any_of(starts, [&member](std::string_view start) { return member.name.starts_with(start); }));
+}
+
 } // namespace
 
 rpc_request read_request(json message) {
@@ -33,7 +42,8 @@ rpc_request read_request(json message) {
   request.method = message["method"].text;
   if (const auto params = std::ranges::find(message.items, "params", &json::name); params != message.items.end())
     request.params = std::move(*params);
-  else if (std::ranges::any_of(message.items, is_mistyped_params))
+  else if (std::ranges::any_of(message.items, is_mistyped_params) ||
+           (request.method == "order.cancel_all" && std::ranges::any_of(message.items, may_be_filter)))
     request.fault = "the parameters go in a member with the name params";
   const bool has_none =
       request.params.is(json::kind::null) || (request.params.is(json::kind::array) && request.params.items.empty());
@@ -48,16 +58,19 @@ std::string response_text(std::string_view id, const rpc_reply& reply, std::stri
   constexpr std::size_t envelope_bytes = 48;
   std::string text;
   text.reserve(envelope_bytes + id.size() + more.size() + (reply ? reply.value().size() : 0));
-  text.append(R"({"jsonrpc":"2.0",)");
-  if (!id.empty())
-    text.append(R"("id":)").append(id).append(",");
-  if (reply)
-    return std::move(text.append(R"("result":)").append(reply.value()).append(more).append("}"));
-  json_writer error;
-  error.open_object().field("code", reply.fault().code).field("message", reply.fault().message);
-  if (!reply.fault().data.empty())
-    error.key("data").raw(reply.fault().data);
-  return std::move(text.append(R"("error":)").append(std::move(error.close_object()).take()).append(more).append("}"));
+  using namespace std::string_view_literals;
+  text.append(id.empty() ? R"({"jsonrpc":"2.0")"sv : R"({"jsonrpc":"2.0","id":)"sv).append(id);
+  if (reply) {
+    text.append(R"(,"result":)"sv).append(reply.value());
+  } else {
+    json_writer error;
+    error.open_object().field("code", reply.fault().code).field("message", reply.fault().message);
+    if (!reply.fault().data.empty())
+      error.key("data").raw(reply.fault().data);
+    text.append(R"(,"error":)").append(std::move(error.close_object()).take());
+  }
+  text.append(more).push_back('}');
+  return text;
 }
 
 json_writer begin_notification(std::string_view method) {

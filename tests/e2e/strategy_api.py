@@ -208,6 +208,8 @@ async def bad_input_costs_its_sender_alone(binaries):
             return await Socket.open(nodes.url(), "bot", secret)
         for text, code in (("{", -32700), ("[" * 5000, -32700), ("[]", -32600), ("7", -32600),
                            ('{"jsonrpc":"2.0","id":1,"method":"order.cancel_all","param":{"side":"sell"}}', -32600),
+                           *(('{"id":1,"method":"order.cancel_all",%s}' % stray, -32600) for stray in
+                             ('"prms":{"side":"sell"}', '"args":["sell"]', '"side":"sell"')),
                            ('{"jsonrpc":"2.0","id":1,"method":"withdraw"}', -32601)):
             expect((await (await bad()).exchange(text))["error"]["code"] == code, f"{text[:20]} is answered {code}")
         for wrong in ({"amount": "ten"}, {"price": 1e-19}, {"side": "up"}, {"stop": 1}, {"amount": -10}):
