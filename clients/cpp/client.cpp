@@ -234,7 +234,10 @@ const by_name<number>& client::positions() const noexcept {
 }
 
 number client::position(std::string_view instrument) const {
-  const auto found = positions().find(instrument);
+  auto found = positions().find(instrument);
+  if (found == positions().end())
+    found = std::ranges::find_if(
+        positions(), [instrument](const auto& each) { return base::equal_ignoring_case(each.first, instrument); });
   return found != positions().end() ? found->second : number{};
 }
 

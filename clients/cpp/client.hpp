@@ -39,7 +39,7 @@ public:
   [[nodiscard]] task<outcome<done>> renew();
 
   [[nodiscard]] task<outcome<order>> place(new_order wanted);
-  /// The stop-loss is placed first, and stays if the take-profit fails.
+  /// The stop-loss is placed first, and stays if the take-profit fails. Refused as `id_taken` if either has ended.
   [[nodiscard]] task<outcome<exit_pair>> place_exits(new_exits wanted);
   /// `amount` includes what is filled.
   [[nodiscard]] task<outcome<order>> edit(std::string id, std::optional<number> price,

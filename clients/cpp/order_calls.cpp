@@ -6,6 +6,21 @@
 
 namespace cafnode::strategy {
 
+namespace {
+
+/// A node answers a known ID with its order, which protects nothing once it is over.
+outcome<order> open_exit(outcome<order> placed) {
+  if (!placed || (placed.value().is_open() && !placed.value().cancelling))
+    return placed;
+  const auto& one = placed.value();
+  const std::string state{one.is_open() ? "being cancelled" : name_of(one.status)};
+  return base::failure{
+      error{error_kind::refused, "id_taken",
+            "the exit " + one.id + " is " + state + ", and protects nothing: new exits need a new id"}};
+}
+
+} // namespace
+
 order_calls::order_calls(session& at, lease_renewer& renewer)
     : session_{at},
       renewer_{renewer},
@@ -71,14 +86,14 @@ task<outcome<exit_pair>> order_calls::place_exits(new_exits wanted) {
   next.trigger_by = wanted.trigger_by;
   next.label = wanted.label;
   next.pool = wanted.pool;
-  const auto stop = co_await place(next);
+  const auto stop = open_exit(co_await place(next));
   if (!stop)
     co_return base::failure{stop.fault()};
   next.pair_with = std::exchange(next.id, name + "-tp");
   next.pool = stop.value().pool;
   next.trigger = trigger_kind::take_profit;
   next.trigger_price = wanted.take_profit;
-  const auto take = co_await place(next);
+  const auto take = open_exit(co_await place(next));
   if (!take)
     co_return base::failure{take.fault()};
   co_return exit_pair{stop.value(), take.value()};

@@ -1,5 +1,7 @@
 #include "clients/cpp/position_table.hpp"
 
+#include "runtime/base/spelling.hpp"
+
 #include <algorithm>
 
 namespace cafnode::strategy {
@@ -53,7 +55,8 @@ void position_table::clear() {
 number position_table::in_pool(std::string_view pool, std::string_view instrument) const {
   number sum;
   for (const auto& [of, by_pool] : sizes_)
-    if (const auto found = by_pool.find(pool); of.second == instrument && found != by_pool.end())
+    if (const auto found = by_pool.find(pool);
+        base::equal_ignoring_case(of.second, instrument) && found != by_pool.end())
       sum += found->second;
   return sum;
 }

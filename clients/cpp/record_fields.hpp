@@ -191,7 +191,7 @@ void each_field(exchange_account& of, auto field) {
 }
 
 void each_field(coin_exposure& of, auto field) {
-  field("coin", of.coin), field("size", of.size), field("value", of.value);
+  field("coin", of.coin), field("size", of.size), field("value", of.value), field("certain", of.certain);
 }
 
 void each_field(account_summary& of, auto field) {

@@ -321,6 +321,7 @@ struct coin_exposure {
   std::string coin;
   std::optional<number> size;
   std::optional<number> value; // in the currency of the sums
+  bool certain = true;         // false: a position in it is uncertain
 };
 
 /// Positions, profit and margin: of the key, or of all that a read-only key sees.

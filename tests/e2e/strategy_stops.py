@@ -82,6 +82,7 @@ async def hand_exits_over(binaries, venue):
         async with cafnode.Client(url_of(rig), "bot", secret, lease=30) as client:
             await client.place(venue.instrument, "buy", venue.lot, type="market")
             await next_event(client.events(), cafnode.Fill)
+            expect(client.position(venue.instrument.lower(), "orders") == venue.lot, "lower case finds no position")
             pair, again = [await client.place_exits(*terms, stop_loss=59_000, take_profit=61_000, id="a")
                            for _ in range(2)]
             expect(pair.take_profit.order_id == again.take_profit.order_id, "one ID has made two pairs")
@@ -100,6 +101,12 @@ async def hand_exits_over(binaries, venue):
             expect(other.reason == "partner_filled" and not other.fired, f"the other exit is {other}")
             stop = await client.order("a-sl")
             expect(stop.fired and stop.order_id == pair.stop_loss.order_id and not stops_at(market), f"it is {stop}")
+            again = client.place_exits(*terms, stop_loss=59_000, take_profit=61_000, id="a")
+            expect(await reason_of(again) == "id_taken", "exits that have ended pass for new ones")
+            await client.place_exits(*terms, stop_loss=58_000, take_profit=61_000, id="b")
+            await client.cancel("b-tp")
+            again = client.place_exits(*terms, stop_loss=58_000, take_profit=61_000, id="b")
+            expect(await reason_of(again) == "id_taken", "half of a pair passes for a whole one")
 
 
 async def exits_outlive_their_client(binaries):
@@ -236,6 +243,9 @@ async def the_basis_trade_never_keeps_one_leg(binaries):
             expect("holds" in await asyncio.to_thread(program.stdout.readline), "it has not entered")
             expect(state() == [(Decimal("0.002"), 2), (Decimal("-0.2"), 2)], f"the exchanges have {state()}")
         move_both(60_000)
+        with example(*command[:3], command[4], f"first:others:{long.instrument}", "0.002") as program:
+            await eventually("a wrong pool ends it", lambda: program.poll() == 1)
+        expect(not first.log("order_placed"), "it has traded before it refused a pool of another exchange")
         for _ in range(2):  # the second run takes over
             with example(*command) as program:
                 await holding(program)
@@ -266,13 +276,17 @@ async def the_maker_trades_and_keeps_its_stop(binaries):
         move(market, venue, 60_000)
 
         def stops():
-            return [Decimal(str(each["amount"])) for each in market.ask("/orders") if "trigger_price" in each]
-        with example(rig, rig.key("bot"), "market_maker.py", venue.instrument, "0.002", "--stop", "1"):
+            return [Decimal(str(each["amount"])) for each in market.ask("/orders")
+                    if Decimal(str(each.get("trigger_price", 70_000))) != 70_000]
+        async with cafnode.Client(url_of(rig), "bot", secret := rig.key("bot"), lease=30) as other:
+            await other.place(venue.instrument, "sell", "0.002", trigger_price=70_000, trigger="take_profit",
+                              protective=True)
+        with example(rig, secret, "market_maker.py", venue.instrument, "0.002", "--stop", "1"):
             for price, held in ((59_950, "0.002"), (59_900, "0.004")):
-                await eventually("it quotes", lambda: len(market.ask("/orders")) - len(stops()) == 2)
+                await eventually("it quotes", lambda: len(market.ask("/orders")) - len(stops_at(market)) == 2)
                 move(market, venue, price)
                 await eventually("its stop has its size", lambda: stops() == [held_at(market)] == [Decimal(held)])
-        await eventually("the stop outlives it", lambda: len(market.ask("/orders")) == len(stops()) == 1)
+        await eventually("both exits outlive it", lambda: len(market.ask("/orders")) == len(stops_at(market)) == 2)
 
 
 OF_CLIENTS = [exits_outlive_their_client, the_client_has_exits_at_every_venue, the_client_reads_an_option,

@@ -43,6 +43,13 @@ def given(**params: Any) -> Fields:
     return {name: value for name, value in params.items() if value is not None}
 
 
+def require_open(one: Order) -> None:
+    """A node answers a known ID with its order, which protects nothing once it is over."""
+    if not one.is_open or one.cancelling:
+        raise Refused("id_taken", f"the exit {one.id} is {'being cancelled' if one.is_open else one.status}, and "
+                      "protects nothing: new exits need a new id")
+
+
 class Client:
     """A strategy's connection to a cluster. Use it in `async with`; leaving the block cancels its orders, but for
     protective stops.
@@ -117,6 +124,11 @@ class Client:
         return inbox.position_in(pool, instrument)
 
     @property
+    def exchanges(self) -> Mapping[str, str]:
+        """The exchange of each pool of the key, as of the last login."""
+        return {each["name"]: each["exchange"] for each in self._session.welcome.get("pools", [])}
+
+    @property
     def halts(self) -> Mapping[str, Halt]:
         """By pool, for the pools in which the key is halted or reduce-only."""
         return self._session.inbox.halts
@@ -189,7 +201,7 @@ class Client:
         """Two protective market stops at these trigger prices. `side` is theirs: "sell" closes a long position.
 
         Their IDs are `id` with "-sl" and "-tp", so the same `id` again is the same pair. The stop-loss is placed
-        first, and stays if the take-profit fails.
+        first, and stays if the take-profit fails. Raises Refused with the reason "id_taken" if either has ended.
         """
         gain = Decimal(digits_of(take_profit) or 0) - Decimal(digits_of(stop_loss) or 0)
         if not gain.is_finite() or (gain if side.lower() == "sell" else -gain) <= 0:
@@ -198,8 +210,10 @@ class Client:
         name = id or secrets.token_hex(8)
         both: Fields = {"new": not id, "trigger_by": trigger_by, "label": label, "protective": True}
         stop = await self.place(instrument, side, amount, id=f"{name}-sl", trigger_price=stop_loss, pool=pool, **both)
+        require_open(stop)
         take = await self.place(instrument, side, amount, id=f"{name}-tp", trigger_price=take_profit, pool=stop.pool,
                                 trigger="take_profit", pair_with=stop.id, **both)
+        require_open(take)
         return Exits(stop, take)
 
     async def edit(self, id: str, *, price: Number | None = None, amount: Number | None = None,

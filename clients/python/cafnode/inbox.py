@@ -159,7 +159,7 @@ class Inbox:
 
     def position_in(self, pool: str, instrument: str) -> Decimal:
         return sum((sizes[pool] for (_, name), sizes in self._position_rows.items()
-                    if name == instrument and pool in sizes), Decimal(0))
+                    if name.upper() == instrument.upper() and pool in sizes), Decimal(0))
 
     def note_lease(self, lease: int | None) -> None:
         """Another number than before means that the last lease has ended, also if no node could say so."""

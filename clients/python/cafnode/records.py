@@ -348,6 +348,7 @@ class Exposure:
     coin: str
     size: Decimal | None
     value: Decimal | None  # in the currency of the sums
+    certain: bool = True  # False: a position in it is uncertain
 
 
 @dataclass(frozen=True)

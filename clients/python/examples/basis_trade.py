@@ -37,8 +37,8 @@ class Leg:
 
     @property
     def exits(self) -> list[Order]:
-        return [each for each in self.client.orders.values()
-                if each.protective and (each.pool, each.instrument) == (self.pool, self.rules.name)]
+        return [each for each in self.client.orders.values() if each.protective and not each.cancelling
+                and (each.pool, each.instrument) == (self.pool, self.rules.name)]
 
     def amount_of(self, coins: Decimal) -> Decimal:
         """An exchange counts coins, contracts or dollars."""
@@ -77,6 +77,9 @@ class Leg:
 
 
 async def read_leg(client: Client, exchange: str, pool: str, name: str) -> Leg:
+    if client.exchanges.get(pool) != exchange:
+        known = ", ".join(f"{at}:{each}" for each, at in client.exchanges.items())
+        raise Refused("bad_request", f"the key has no pool {pool} at {exchange}; it has {known}")
     rules, rate = await client.instrument(name, exchange), (await client.stats(name, exchange)).funding_rate
     if rate is None:
         raise Refused("bad_request", f"{name} has no funding: name a perpetual")

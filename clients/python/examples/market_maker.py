@@ -26,12 +26,14 @@ OPTIONS = parser.parse_args()
 NAME, AMOUNT = OPTIONS.instrument, OPTIONS.amount
 SPREAD, LEAN = OPTIONS.spread / 100, OPTIONS.spread / 1000
 SIDES: dict[Side, int] = {"buy": -1, "sell": 1}
+STOP_LABEL = "maker-stop"  # other exits of the key, such as an operator's, are left alone
 
 
 async def quote(client: Client, instrument: Instrument, side: Side, mark: Decimal) -> None:
     amount = AMOUNT or instrument.least_amount(mark * Decimal("0.98"))  # still enough after a fall
     price = instrument.round_price(mark * (1 + SIDES[side] * SPREAD - LEAN * client.positions[NAME] / amount), side)
-    orders = [each for each in client.orders.values() if each.side == side and not (each.cancelling or each.trigger)]
+    orders = [each for each in client.orders.values()
+              if each.side == side and not (each.cancelling or each.trigger or each.reduce_only)]
     if not orders:
         await client.place(NAME, side, amount, price, post_only=True)
     elif len(orders) > 1:  # as after a place that had no outcome
@@ -45,11 +47,11 @@ async def protect(client: Client, instrument: Instrument, mark: Decimal) -> None
     held = client.positions[NAME]
     side: Side = "sell" if held > 0 else "buy"
     stops = [each for each in client.orders.values()
-             if each.instrument == NAME and each.protective and not each.cancelling]
+             if each.instrument == NAME and each.label == STOP_LABEL and not each.cancelling]
     kept = next((each for each in stops if held and each.side == side), None)
     if held and not kept:
         trigger = instrument.round_price(mark * (1 - SIDES[side] * OPTIONS.stop / 100), side)
-        await client.place(NAME, side, abs(held), trigger_price=trigger, protective=True)
+        await client.place(NAME, side, abs(held), trigger_price=trigger, protective=True, label=STOP_LABEL)
     elif kept and kept.amount != abs(held) and not kept.fired:
         await client.edit(kept.id, amount=abs(held))
     for each in stops:
