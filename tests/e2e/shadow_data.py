@@ -40,7 +40,8 @@ async def reads_stay_within_the_budget(nodes):
 
 
 def books_of(frames):
-    """The book after each frame, by its time. Only the first is a snapshot, and each of the others follows on."""
+    """The book after each frame, by its time and its ID: a snapshot and the next change can have one time.
+    Only the first is a snapshot, and each of the others follows on."""
     books, book = {}, {"bids": {}, "asks": {}}
     for before, frame in zip([None, *frames], frames):
         wanted = ("change", before["change_id"]) if before else ("snapshot", None)
@@ -49,7 +50,7 @@ def books_of(frames):
             for action, price, amount in frame[side]:
                 expect((action == "new") == (price not in levels), f"{action} of {price} in {frame}")
                 levels.pop(price) if action == "delete" else levels.update({price: amount})
-        books[frame["timestamp"]] = {side: dict(levels) for side, levels in book.items()}
+        books[frame["timestamp"], frame["change_id"]] = {side: dict(levels) for side, levels in book.items()}
     return books
 
 
