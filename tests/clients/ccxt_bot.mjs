@@ -134,4 +134,15 @@ say('positions', positions.map((each) => [pick(each, 'symbol side contracts'), f
 say('watch balance', fields((await balance).BTC));
 say('watch orders', orders.map(ofOrder).map((each) => pick(each, 'order status amount filled price')));
 say('watch own trades', trades.map(ofTrade));
+
+const ofStop = (order) => ({ ...pick(order, 'type side status amount price'), at: Number(order.info.trigger_price) });
+const protective = { stopLossPrice: 55_000, reduceOnly: true };
+const stop = await rest.createOrder(symbol, 'market', 'sell', 10, undefined, protective);
+say('stop', ofStop(stop));
+say('take-profit', ofStop(await rest.createOrder(symbol, 'limit', 'sell', 10, 65_000, { takeProfitPrice: 65_000 })));
+const higher = { trigger_price: 56_000 };
+say('moved stop', ofStop(await rest.editOrder(stop.id, symbol, 'market', 'sell', 10, undefined, higher)));
+say('open stops', (await rest.fetchOpenOrders(symbol)).map(ofStop));
+await rest.cancelOrder(stop.id, symbol);
+say('cancel all stops', (await rest.cancelAllOrders(symbol))[0].info.result);
 process.exit(0);
