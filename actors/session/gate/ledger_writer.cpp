@@ -187,6 +187,11 @@ void raise_repriced(const gate_core& core, const venues::order_report& report) {
                                   report.price.to_string()));
 }
 
+orders::command::any record_of_report(const venues::order_report& report, std::int64_t asked_ms, std::string&& key) {
+  const base::built_in_place record{[&] { return orders::command::reported{report, asked_ms, std::move(key)}; }};
+  return orders::command::any{std::in_place_type<orders::command::reported>, record};
+}
+
 } // namespace
 
 bool ledger_writer::learn(const venues::order_report& report, std::string_view source, std::int64_t asked_ms) {
@@ -244,8 +249,7 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   const bool is_repriced = is_repriced_unasked(core_, before, report) && !echoes_.shows_last_edit(report);
   const bool is_dropped = is_unnamed_loss(core_, report);
   auto key = before == nullptr ? key_of_stray(core_, report.label, is_adopted) : std::string{};
-  const base::built_in_place record{[&] { return orders::command::reported{report, asked_ms, std::move(key)}; }};
-  const auto taken = core_.apply(orders::command::any{std::in_place_type<orders::command::reported>, record});
+  const auto taken = core_.apply(record_of_report(report, asked_ms, std::move(key)));
   if (!taken.changed)
     return false;
   if (is_repriced)
