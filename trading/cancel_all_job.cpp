@@ -50,6 +50,7 @@ private:
   struct asked_node {
     bool is_open = false;
     bool has_answered = false;
+    bool knows_stops = true; // false: it has refused a request that names them, so it holds none
     base::time_point marks_from{};
   };
 
@@ -88,6 +89,7 @@ private:
     auto& asked = nodes_[node];
     auto request = wanted_;
     request.only_waits = !tally_.needs_marking(node);
+    request.filter.with_protective &= asked.knows_stops;
     if (asked.is_open || (!request.only_waits && now < asked.marks_from))
       return;
     asked.is_open = true;
@@ -104,12 +106,17 @@ private:
     };
     if (node == inputs_.node)
       return cancel_held_orders(self_, *inputs_.board, request, heard);
-    const auto found = [&self = self_, request, heard, missed](const cluster::remote_process& other) {
-      const auto on_parcel = [heard, missed](const cluster::parcel& said) {
-        const auto held = held_orders_in(said);
-        held ? heard(*held) : missed({});
+    const auto found = [job = shared_from_this(), node, request, heard, missed](const cluster::remote_process& other) {
+      const auto on_parcel = [job, node, names_stops = request.filter.with_protective, heard,
+                              missed](const cluster::parcel& said) {
+        if (const auto held = held_orders_in(said))
+          heard(*held);
+        else if (names_stops && said.schema == cluster::parcel_schema::unknown)
+          job->nodes_[node] = {.knows_stops = false}; // the next poll asks it again
+        else
+          missed({});
       };
-      process::ask(self, other.handle, node_patience, parcel_of(request), on_parcel, missed);
+      process::ask(job->self_, other.handle, node_patience, parcel_of(request), on_parcel, missed);
     };
     cluster::find_process(self_, {node, 0, std::string{dispatcher_name}}, found, missed);
   }

@@ -17,4 +17,6 @@ cafnode_compat_test(stored)
 cafnode_compat_test(legacy_orders)
 cafnode_compat_test(roll)
 cafnode_compat_test(levels)
-set_tests_properties(compat_roll compat_levels PROPERTIES LABELS "e2e;full" TIMEOUT 600 SKIP_RETURN_CODE 77)
+cafnode_compat_test(cancel_all)
+set_tests_properties(compat_roll compat_levels compat_cancel_all
+  PROPERTIES LABELS "e2e;full" TIMEOUT 600 SKIP_RETURN_CODE 77)

@@ -39,7 +39,7 @@ class Nodes(ground):
         self.names = (TOKYO,) if is_alone else ALL
         self.ports = dict(zip(ALL, free_ports(3)))
 
-    def start(self, name, exchange_port=None, gateway="", changes=(), shim_flags=()):
+    def start(self, name, exchange_port=None, gateway="", changes=(), shim_flags=(), program=None):
         """`gateway` has more keys of that section; `changes` are pairs of old and new text of the configuration."""
         text = (ROOT / "conf/pool.yaml").read_text().replace("9443", str(exchange_port or self.market.port))
         text = text.replace("balance: regions", "lost_after: 1s\n          balance: regions")
@@ -52,7 +52,8 @@ class Nodes(ground):
         config.write_text(f"{text}gateway: {{port: {self.ports[name]}, {gateway}}}\n")
         alone = dict.fromkeys(("cluster_port", "cluster_identity", "seed") if self.is_alone else ())
         alone |= dict.fromkeys(("cluster_port", "seed") if shim_flags else ())
-        super().start(name, "--allow-chaos", *shim_flags, config=config, cluster_preferred=None, **alone)
+        super().start(name, "--allow-chaos", *shim_flags, config=config, cluster_preferred=None, program=program,
+                      **alone)
 
     def wait_until_ready(self, *names):
         for name in names or self.names:
