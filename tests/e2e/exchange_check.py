@@ -16,7 +16,8 @@ UNCHECKED = {"deribit": {"duplicate_while_open", "duplicate_after_end", "rate_li
              "bybit": {"dead_man_switch", "amend_includes_fills"},
              "okx": {"duplicate_while_open", "duplicate_after_end", "rate_limit", "amend_includes_fills"},
              "binance": {"duplicate_while_open", "duplicate_after_end", "amend_includes_fills", "dead_man_switch",
-                         "timer_spares_others"}}
+                         "timer_spares_others", "timer_spares_stops"}}
+OF_STOPS = {"stop", "stop_after_loss", "timer_spares_stops"}
 
 
 class Trial(Simulator):
@@ -61,7 +62,9 @@ def with_result(found, result):
 def expect_all_held(binaries, row):
     with Trial(binaries, row) as trial:
         found = trial.expect_failed(0, words=("--instrument", VENUES[row].instrument) if row == "okx-futures" else ())
-        expect(with_result(found, "not_checked") == UNCHECKED[VENUES[row].simulator], f"{row}: {found}")
+        unchecked = UNCHECKED[VENUES[row].simulator] | (set() if VENUES[row].has_positions else OF_STOPS & set(found))
+        expect(with_result(found, "not_checked") == unchecked and "stop" in found, f"{row}: {found}")
+        expect(len(trial.log("stop_cancelled")) == len(OF_STOPS & with_result(found, "held")), f"{row}: its stops")
         placed = trial.log("order_placed")
         count = 4 if VENUES[row].simulator == "okx" else 2  # its timer takes two
         expect(len(placed) == count and all(each["post_only"] for each in placed), f"{row}: {placed}")
@@ -125,6 +128,40 @@ def binances_countdown_is_seen_to_fire_or_missed(binaries, _):
         expect(found["dead_man_switch"]["result"] == "held" and trial.log("cancelled_on_disconnect"), str(found))
         trial.fault("no_cod")
         trial.expect_failed(1, "dead_man_switch")
+
+
+def a_timer_that_takes_stops_is_found(binaries, _):
+    with Trial(binaries, "binance", countdown_takes_stops=True) as trial:  # at OKX, a stop lacks the timer's tag
+        trial.entry.update(VENUES["binance"].cancel_timer)
+        trial.expect_failed(1, "timer_spares_stops")
+
+
+def wait_for_second_stop(trial):
+    """It waits for a second, while the check has no connection."""
+    wait_for("the connection is to be lost", lambda: any(each["label"].endswith("n3") for each in
+                                                         trial.log("order_placed")))
+    return next(each for each in trial.ask("/orders") if "trigger_price" in each)
+
+
+def no_stop_is_left_behind(binaries, _):
+    for row in "deribit", "bybit-linear", "okx-swap", "binance":
+        for mishap in "interrupted", "fired":
+            with Trial(binaries, row) as trial:
+                process = trial.start()
+                stop = wait_for_second_stop(trial)
+                if mishap == "fired":
+                    trial.tell("POST", "/market", action="price", instrument=VENUES[row].instrument,
+                               mark=str(stop["trigger_price"]))
+                    expect(trial.log("stop_fired"), f"{row}: the stop has not fired")
+                process.send_signal(signal.SIGINT)
+                trial.finish(process, 130)
+    with Trial(binaries, "deribit") as trial:
+        process = trial.start()
+        trial.tell("POST", "/market", action="cancel", order_id=wait_for_second_stop(trial)["order_id"])
+        expect(with_result(trial.finish(process, 1)[0], "failed") == {"stop_after_loss"}, str(trial.report))
+    with Trial(binaries, "binance") as trial:
+        trial.fault("drop_acks", count=1, params={"method": "algoOrder.place"})
+        trial.expect_failed(1, "stop")
 
 
 def the_dead_man_switch_is_confirmed_or_missed(binaries, _):
@@ -236,4 +273,5 @@ if __name__ == "__main__":
                              it_stops_before_what_is_not_meant, what_okx_does_otherwise_fails,
                              what_binance_does_otherwise_fails, binances_countdown_is_seen_to_fire_or_missed,
                              everything_goes_through_the_proxy, the_doctor_and_init_know_each_venue,
-                             a_slow_exchange_gets_settings_that_fit, a_mute_stream_is_found])
+                             a_slow_exchange_gets_settings_that_fit, a_mute_stream_is_found,
+                             a_timer_that_takes_stops_is_found, no_stop_is_left_behind])

@@ -17,7 +17,7 @@ set(exchange_check ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/exchang
 add_test(NAME exchange_check COMMAND ${exchange_check} --only all_holds_at_bybit)
 add_test(NAME exchange_check_full COMMAND ${exchange_check})
 set_tests_properties(exchange_check PROPERTIES LABELS e2e TIMEOUT 120 SKIP_RETURN_CODE 77)
-set_tests_properties(exchange_check_full PROPERTIES LABELS "e2e;full" TIMEOUT 600 SKIP_RETURN_CODE 77)
+set_tests_properties(exchange_check_full PROPERTIES LABELS "e2e;full" TIMEOUT 900 SKIP_RETURN_CODE 77)
 
 set(recordings ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/recordings.py" --bin $<TARGET_FILE_DIR:cafctl>)
 add_test(NAME recordings COMMAND ${recordings} --only a_connection_is_recorded_without_secrets)

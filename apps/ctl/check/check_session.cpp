@@ -40,7 +40,8 @@ void check_session::on_event(const venues::event& happened) {
   if (std::holds_alternative<venues::order_accepted>(happened) ||
       std::holds_alternative<venues::order_acknowledged>(happened))
     measure(unanswered_since_, times_.answer);
-  else if (std::holds_alternative<venues::order_updated>(happened))
+  else if (const auto* updated = std::get_if<venues::order_updated>(&happened);
+           updated != nullptr && !updated->order.trigger)
     measure(unreported_since_, times_.report);
   else if (std::holds_alternative<venues::request_failed>(happened))
     unanswered_since_ = unreported_since_ = std::nullopt;
@@ -95,6 +96,21 @@ reply check_session::ask_by_label(const std::string& label) {
   return ask(&venues::machine::query_label, label, settings_.instrument);
 }
 
+reply check_session::look_up(std::size_t index) {
+  const auto of = orders().at(index);
+  if (!of.is_stop)
+    return ask_by_label(of.label);
+  return ask(&venues::machine::look_up_order,
+             venues::order_ref{settings_.instrument, of.order_id, of.label, false, true});
+}
+
+reply check_session::list_with_stops() {
+  return await([this](session::machine_runner& runner) {
+    runner.expect_stops_in(settings_.instrument);
+    return runner.call(&venues::machine::list_open_orders);
+  });
+}
+
 reply check_session::ask_timed(const std::function<reply()>& request, clock_sample& sample) {
   const auto take_time = [&sample](session::machine_runner& runner) -> venues::request_id {
     sample.exchange_ms = runner.machine().take_exchange_ms();
@@ -122,11 +138,12 @@ reply check_session::read_clock(clock_sample& sample) {
   return listed;
 }
 
-/// Half of the account's rate at most, and never a burst.
-void check_session::pace() {
+/// Half of the account's rate at most, and never a burst. Stops are not timed: some go by HTTP, and are not streamed.
+void check_session::pace(bool is_stop) {
   connection_.pause(next_order_at_ - settings_.clock.now().steady);
-  unanswered_since_ = settings_.clock.now().steady;
-  unreported_since_ = unreported_since_.value_or(*unanswered_since_);
+  unanswered_since_ = is_stop ? std::nullopt : std::optional{settings_.clock.now().steady};
+  if (!unreported_since_)
+    unreported_since_ = unanswered_since_;
   next_order_at_ = settings_.clock.now().steady + std::max(200ms, 2000ms / settings_.exchange.rate.matching_per_second);
 }
 
@@ -141,7 +158,7 @@ reply check_session::place(const far_order& order, const std::string& label, boo
 }
 
 reply check_session::send(venues::order_request request, bool is_late) {
-  pace();
+  pace(request.trigger.has_value());
   if (std::ranges::count(orders(), request.label, &tracked_order::label) == 0 && !is_interrupted())
     settings_.placing(request.label);
   request.valid_until_ms = exchange_ms() + (is_late ? -late_by : settings_.exchange.orders.valid_for).count();
@@ -169,20 +186,44 @@ reply check_session::amend(std::size_t index, const far_order& order) {
 }
 
 reply check_session::cancel(std::size_t index) {
-  pace();
+  pace(orders().at(index).is_stop);
   const auto of = orders().at(index);
-  auto answer = ask(&venues::machine::cancel_order, venues::order_ref{settings_.instrument, of.order_id, of.label});
+  auto answer = ask(&venues::machine::cancel_order,
+                    venues::order_ref{settings_.instrument, of.order_id, of.label, false, of.is_stop});
   // An order that was only acknowledged may reach the book after its cancel.
-  if (answer.failure && answer.failure->disposition == venues::disposition::gone && of.was_in_book)
+  if (!answer.failure || answer.failure->disposition != venues::disposition::gone || !of.was_in_book)
+    return answer;
+  // A stop is gone also if it has fired, and its order may rest.
+  const auto found = of.is_stop ? look_up(index) : reply{};
+  if (const auto* listed = found.as<venues::orders_listed>();
+      !of.is_stop || (listed != nullptr && listed->unreadable == 0 && listed->orders.empty() &&
+                      orders()[index].latest.state == venues::order_state::untriggered))
     tracker_.mark_over(index);
   return answer;
+}
+
+std::string check_session::await_end(std::size_t index) {
+  const auto deadline = settings_.clock.now().steady + lag() + settings_.timeout;
+  while (!orders()[index].is_over && settings_.clock.now().steady < deadline) {
+    if (const auto answer = look_up(index); answer.failure)
+      return "a query failed: " + answer.failure->text;
+    connection_.wait([&] { return orders()[index].is_over; }, 500ms);
+  }
+  return {};
+}
+
+/// For how long after its deadline it may still arrive.
+std::chrono::milliseconds check_session::overdue(const tracked_order& order) const {
+  const bool may_arrive = order.is_stop && !order.was_in_book && !order.is_over &&
+                          !session::venue_of(settings_.exchange).orders.fences_stops;
+  return std::chrono::milliseconds{may_arrive ? session::proof_rules_of(settings_.exchange).unfenced_ms : 0};
 }
 
 void check_session::settle(std::size_t index) {
   const auto& order = orders().at(index);
   if (!order.was_in_book) {
-    const bool is_proof = exchange_ms() > order.valid_until_ms + lag().count();
-    const auto answer = ask_by_label(order.label);
+    const bool is_proof = exchange_ms() > order.valid_until_ms + (overdue(order) + lag()).count();
+    const auto answer = look_up(index);
     if (const auto* listed = answer.as<venues::orders_listed>();
         listed != nullptr && listed->unreadable == 0 && is_proof && !order.was_in_book)
       tracker_.mark_over(index);
@@ -195,8 +236,11 @@ void check_session::settle(std::size_t index) {
 void check_session::clean_up() {
   constexpr int logins_max = 3;
   is_cleaning_ = true;
+  auto longest = 0ms;
+  for (const auto& each : orders())
+    longest = std::max(longest, overdue(each));
   const auto deadline =
-      settings_.clock.now().steady + settings_.exchange.orders.valid_for + lag() + 2 * settings_.timeout;
+      settings_.clock.now().steady + settings_.exchange.orders.valid_for + longest + lag() + 2 * settings_.timeout;
   int logins = 0;
   while (!std::ranges::all_of(orders(), &tracked_order::is_over) && !is_interrupted() &&
          settings_.clock.now().steady < deadline) {

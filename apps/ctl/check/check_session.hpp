@@ -37,6 +37,9 @@ public:
 
   [[nodiscard]] reply ask_by_label(const std::string& label);
 
+  /// The open orders, with the stops of the instrument.
+  [[nodiscard]] reply list_with_stops();
+
   /// Lists the open orders, and learns the exchange's clock.
   [[nodiscard]] reply read_clock(clock_sample& sample);
 
@@ -46,6 +49,9 @@ public:
   reply send(venues::order_request request, bool is_late = false);
   [[nodiscard]] reply amend(std::size_t index, const far_order& order);
   reply cancel(std::size_t index);
+
+  /// Empty: the order has ended, or is known to be still open.
+  [[nodiscard]] std::string await_end(std::size_t index);
 
   /// Cancels what is open, and looks for what is in doubt until it is proven absent. What it cannot end stays not over.
   void clean_up();
@@ -76,7 +82,9 @@ private:
   void on_event(const venues::event& happened);
   reply await(const blocking_connection::sender& request);
   reply ask_timed(const std::function<reply()>& request, clock_sample& sample);
-  void pace();
+  void pace(bool is_stop = false);
+  reply look_up(std::size_t index);
+  [[nodiscard]] std::chrono::milliseconds overdue(const tracked_order& order) const;
   void settle(std::size_t index);
   [[nodiscard]] std::int64_t exchange_ms() const;
 

@@ -12,6 +12,7 @@ bool has_ended(const venues::order_report& report) noexcept {
 std::size_t order_tracker::sent(const venues::order_request& order, venues::request_id request) {
   orders_.push_back({order.label, order.valid_until_ms, request});
   orders_.back().is_over = request == 0;
+  orders_.back().is_stop = order.trigger.has_value();
   return orders_.size() - 1;
 }
 
@@ -27,13 +28,16 @@ tracked_order* order_tracker::of_request(venues::request_id request) {
 
 tracked_order* order_tracker::take_report(const venues::order_report& report, tracked_order* of) {
   for (auto& each : orders_) // one with its id comes before any that waits for an id under its label
-    if (of == nullptr &&
-        (each.order_id.empty() ? each.label == report.label && !each.is_over : each.order_id == report.order_id))
+    if (of == nullptr && (each.order_id.empty() || each.is_stop ? each.label == report.label && !each.is_over
+                                                                : each.order_id == report.order_id))
       of = &each;
-  if (of == nullptr)
+  if (of == nullptr || (report.trigger && !of->is_stop))
     return nullptr;
+  of->is_stop = report.trigger.has_value();
   of->order_id = report.order_id;
-  of->was_in_book = of->was_in_book || report.state == venues::order_state::open || !report.filled.is_zero();
+  of->was_in_book = of->was_in_book || report.state == venues::order_state::open ||
+                    report.state == venues::order_state::untriggered ||
+                    report.state == venues::order_state::triggered || !report.filled.is_zero();
   if (!has_ended(of->latest))
     of->latest = report;
   of->is_over = of->is_over || has_ended(report);

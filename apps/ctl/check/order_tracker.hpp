@@ -18,6 +18,7 @@ struct tracked_order {
   venues::order_report latest{};                  // from wherever; its end is final
   bool was_in_book = false;
   bool is_over = false; // it has ended, or will never be
+  bool is_stop = false; // until the order that it has made is known, which this then stands for
 };
 
 /// Follows the check's orders through all that a machine emits, so that none is left behind unknown. Pure.

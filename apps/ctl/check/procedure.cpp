@@ -3,6 +3,7 @@
 #include "actors/orders/marker.hpp"
 #include "actors/session/machine_settings.hpp"
 #include "apps/ctl/check/book_check.hpp"
+#include "apps/ctl/check/stop_check.hpp"
 #include "apps/ctl/check/timer_check.hpp"
 
 #include <fmt/format.h>
@@ -72,6 +73,28 @@ venues::market_price read_ticker(check_session& session) {
   return answer.failure ? venues::market_price{} : venues::market_price_in(query, answer.result);
 }
 
+assessment read_account_id(check_session& session, const venues::venue& venue) {
+  const auto& query = venue.account;
+  if (query.method.empty())
+    return {verdict::not_checked, "this exchange does not say which account a key has"};
+  const auto answer = session.ask(&venues::machine::read, query.method, query.params);
+  const auto id = answer.failure ? "" : query.id_in(answer.result);
+  return held_if(!id.empty(), "its ID is " + id, answer.failure ? answer.failure->text : "the answer has no ID");
+}
+
+/// The check's first order had ended before the marker was sent.
+assessment assess_order_of(check_session& session, const venues::orders_listed& closed, const std::string& marker) {
+  if (std::ranges::count(closed.orders, session.orders()[0].order_id, &venues::order_report::order_id) == 0)
+    return {verdict::failed, "the closed orders list the marker, and lack an order that ended before it"};
+  const auto answer = session.ask_by_label(marker);
+  const auto* found = answer.as<venues::orders_listed>();
+  if (found == nullptr)
+    return {verdict::not_checked, answer.failure ? answer.failure->text : "the look-up gave no list"};
+  return held_if(!found->orders.empty(), "they had the order that ended before the marker, and a look-up was no older",
+                 "a look-up did not find the marker after the closed orders had listed it, so an order in doubt "
+                 "could be placed twice: give orders after_loss: leave");
+}
+
 class procedure {
 public:
   explicit procedure(check_settings settings)
@@ -82,6 +105,9 @@ public:
       report_.findings.push_back({name, {verdict::not_checked, "the check ended before"}});
     if (venue_.orders.has_cancel_timer)
       report_.findings.push_back({"timer_spares_others", {verdict::not_checked, "the check ended before"}});
+    for (const std::string_view name : {"stop", "stop_after_loss", "timer_spares_stops"})
+      if (venue_.orders.has_cancel_timer || name != "timer_spares_stops")
+        report_.findings.push_back({name, {verdict::not_checked, "the check ended before"}});
     note("amend_includes_fills", {verdict::not_checked, "it takes a partly filled order, and the check never trades"});
   }
 
@@ -89,7 +115,7 @@ public:
     for (const auto step :
          {&procedure::log_in, &procedure::read_account, &procedure::read_instruments, &procedure::read_price,
           &procedure::follow_book, &procedure::place, &procedure::amend, &procedure::cancel, &procedure::try_marker,
-          &procedure::send_late, &procedure::lose_connection, &procedure::try_timer})
+          &procedure::send_late, &procedure::try_stop, &procedure::try_loss, &procedure::try_timer})
       if (session_.is_interrupted() || !(this->*step)())
         break;
     if (!lags_.empty())
@@ -175,17 +201,8 @@ private:
     return fail("login", report_.login_failure->text);
   }
 
-  assessment read_account_id() {
-    const auto& query = venue_.account;
-    if (query.method.empty())
-      return {verdict::not_checked, "this exchange does not say which account a key has"};
-    const auto answer = session_.ask(&venues::machine::read, query.method, query.params);
-    const auto id = answer.failure ? "" : query.id_in(answer.result);
-    return held_if(!id.empty(), "its ID is " + id, answer.failure ? answer.failure->text : "the answer has no ID");
-  }
-
   bool read_account() {
-    note("account", read_account_id());
+    note("account", read_account_id(session_, venue_));
     note("balances", assess_list(session_.ask(&venues::machine::list_balances), &venues::balances_listed::balances));
     note("positions",
          assess_list(session_.ask(&venues::machine::list_positions), &venues::positions_listed::positions));
@@ -355,7 +372,7 @@ private:
         return assess_list(answer, &venues::orders_listed::orders);
       const auto found = std::ranges::find(listed->orders, marker.label, &venues::order_report::label);
       if (found != listed->orders.end()) {
-        note("closed_in_order", assess_order_of(*listed, marker.label));
+        note("closed_in_order", assess_order_of(session_, *listed, marker.label));
         note("list_order", assess_list_order(listed->orders));
         if (!found->filled.is_zero())
           return {verdict::failed, "it has traded: set orders.markers to false", {{"orders.markers", "false"}}};
@@ -367,24 +384,27 @@ private:
     return {verdict::failed, "the closed orders do not list it, so it would settle no order in doubt"};
   }
 
-  /// The check's first order had ended before the marker was sent.
-  assessment assess_order_of(const venues::orders_listed& closed, const std::string& marker) {
-    if (std::ranges::count(closed.orders, session_.orders()[0].order_id, &venues::order_report::order_id) == 0)
-      return {verdict::failed, "the closed orders list the marker, and lack an order that ended before it"};
-    const auto answer = session_.ask_by_label(marker);
-    const auto* found = answer.as<venues::orders_listed>();
-    if (found == nullptr)
-      return {verdict::not_checked, answer.failure ? answer.failure->text : "the look-up gave no list"};
-    return held_if(!found->orders.empty(),
-                   "they had the order that ended before the marker, and a look-up was no older",
-                   "a look-up did not find the marker after the closed orders had listed it, so an order in doubt "
-                   "could be placed twice: give orders after_loss: leave");
-  }
-
   bool send_late() {
     const auto answer = session_.place(order_, label_ + "2", true);
     note_refusal("expired_order", answer, answer.failure && answer.failure->reason == venues::refusal_reason::expired);
     return session_.connection().is_ready();
+  }
+
+  bool try_stop() {
+    has_stops_ = note("stop", rules_.kind == "future"
+                                  ? check_stop(session_, order_, label_ + "6")
+                                  : assessment{verdict::not_checked, "stops are for futures and perpetuals"});
+    return session_.connection().is_ready();
+  }
+
+  bool try_loss() {
+    const auto stop = has_stops_ ? place_stop(session_, order_, label_ + "7")
+                                 : waiting_stop{base::failure{std::string{"see the check `stop`"}}};
+    if (!lose_connection())
+      return false;
+    note("stop_after_loss",
+         check_survival(session_, stop, ends_with_connection() ? "cancel-on-disconnect" : "its connection"));
+    return true;
   }
 
   bool lose_connection() {
@@ -414,9 +434,10 @@ private:
 
   bool try_timer() {
     if (venue_.orders.has_cancel_timer) {
-      auto found = check_timer(session_, order_, label_);
+      auto found = check_timer(session_, order_, label_, has_stops_);
       note("dead_man_switch", std::move(found.fires));
       note("timer_spares_others", std::move(found.spares_others));
+      note("timer_spares_stops", std::move(found.spares_stops));
     }
     return true;
   }
@@ -449,6 +470,7 @@ private:
   std::string label_; // what all labels begin with
   venues::instrument_rules rules_;
   far_order order_;
+  bool has_stops_ = false; // one was placed and cancelled
   std::vector<lag_sample> lags_;
   check_report report_;
 };

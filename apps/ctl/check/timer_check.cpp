@@ -1,6 +1,7 @@
 #include "apps/ctl/check/timer_check.hpp"
 
 #include "actors/session/machine_settings.hpp"
+#include "apps/ctl/check/stop_check.hpp"
 
 #include <algorithm>
 
@@ -17,25 +18,13 @@ std::string rest_order(check_session& session, const far_order& order, const std
 }
 
 /// Empty: the timer can take nothing but the check's own orders.
-std::string why_timer_is_unsafe(check_session& session, const std::string& label) {
-  const auto answer = session.ask(&venues::machine::list_open_orders);
+std::string why_timer_is_unsafe(check_session& session, const std::string& label, bool has_stops) {
+  const auto answer = has_stops ? session.list_with_stops() : session.ask(&venues::machine::list_open_orders);
   const auto* open = answer.as<venues::orders_listed>();
   if (open == nullptr || open->unreadable != 0)
     return "the open orders could not be read";
   const auto is_own = [&label](const venues::order_report& each) { return each.label.starts_with(label); };
   return std::ranges::all_of(open->orders, is_own) ? "" : "it might cancel the account's other open orders";
-}
-
-/// Empty: the order has ended, or is known to be still open.
-std::string await_end(check_session& session, std::size_t index) {
-  const auto& clock = session.settings().clock;
-  const auto deadline = clock.now().steady + session.lag() + session.settings().timeout;
-  while (!session.orders()[index].is_over && clock.now().steady < deadline) {
-    if (const auto answer = session.ask_by_label(session.orders()[index].label); answer.failure)
-      return "a query failed: " + answer.failure->text;
-    session.connection().wait([&] { return session.orders()[index].is_over; }, std::chrono::milliseconds{500});
-  }
-  return {};
 }
 
 assessment assess_bystander(check_session& session, std::size_t index) {
@@ -49,14 +38,14 @@ assessment assess_bystander(check_session& session, std::size_t index) {
 
 } // namespace
 
-timer_findings check_timer(check_session& session, const far_order& order, const std::string& label) {
+timer_findings check_timer(check_session& session, const far_order& order, const std::string& label, bool has_stops) {
   const auto& exchange = session.settings().exchange;
   const auto not_checked = [](const std::string& why) {
-    return timer_findings{{verdict::not_checked, why}, {verdict::not_checked, why}};
+    return timer_findings{{verdict::not_checked, why}, {verdict::not_checked, why}, {verdict::not_checked, why}};
   };
   if (!exchange.cancel_on_disconnect)
     return not_checked("cancel_on_disconnect is false");
-  if (const auto why = why_timer_is_unsafe(session, label); !why.empty())
+  if (const auto why = why_timer_is_unsafe(session, label, has_stops); !why.empty())
     return not_checked(why);
   const auto bystander = session.orders().size();
   const bool is_shared = !exchange.orders.exclusive_account;
@@ -64,6 +53,8 @@ timer_findings check_timer(check_session& session, const far_order& order, const
     return not_checked(why);
   if (!session.log_in(true))
     return {{verdict::failed, session.connection().end().text}, {verdict::not_checked, "no timer was set"}};
+  const auto stop = has_stops ? place_stop(session, order, label + "8")
+                              : waiting_stop{base::failure{std::string{"see the check `stop`"}}};
   const auto index = session.orders().size();
   if (const auto why = rest_order(session, order, label + "5"); !why.empty())
     return not_checked(why);
@@ -71,14 +62,16 @@ timer_findings check_timer(check_session& session, const far_order& order, const
   session.connection().pause(session.timer_length());
   if (!session.log_in(false))
     return not_checked("no further login: " + session.connection().end().text);
-  if (const auto why = await_end(session, index); !why.empty())
+  if (const auto why = session.await_end(index); !why.empty())
     return not_checked(why);
   auto fires = assess_firing(session.orders()[index].latest, session.timer_due(),
                              cafnode::session::venue_of(exchange).orders.tells_cancel_cause);
-  if (!is_shared || !session.orders()[index].is_over)
-    return {std::move(fires),
-            {verdict::not_checked, is_shared ? "the timer did not fire" : "the account is exclusive"}};
-  return {std::move(fires), assess_bystander(session, bystander)};
+  if (!session.orders()[index].is_over)
+    return {std::move(fires), {verdict::not_checked, "the timer did not fire"}};
+  return {std::move(fires),
+          is_shared ? assess_bystander(session, bystander)
+                    : assessment{verdict::not_checked, "the account is exclusive"},
+          check_survival(session, stop, "the cancel timer")};
 }
 
 } // namespace cafnode::exchange_check
