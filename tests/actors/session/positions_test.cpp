@@ -99,7 +99,9 @@ SCENARIO("the rules hear of a difference and of a forced trade, but not of what 
     causes = {risk::position_cause::deleveraging};
   }
   WHEN("the list also has a liquidation from before the ledger began") {
-    auto old = trade({}, 7, 1);
+    const auto now = one.world.now();
+    one.context->exchange.heard(base::to_unix_ms(now.wall) + 5'000, now.steady); // its clock is ahead
+    auto old = trade({}, 7, one.book().birth_ms() + 4'000);
     old.forced = venues::forced_by::liquidation;
     one.list_trades({old, theirs});
   }
