@@ -105,6 +105,14 @@ class DemoCluster:
         """Of all nodes but the first, whose socket is where cafctl looks by itself."""
         return self.plan.folder / f"{self.names[number]}.sock"
 
+    def publish_names(self, socket: str) -> None:
+        """Lets `--addr NAME` find the other nodes. If two demos run, the names stay with the first."""
+        first_socket = pathlib.Path(socket)
+        link = first_socket.with_name("demo")
+        if first_socket.stem == self.names[0] and (link.is_symlink() or not link.exists()):
+            link.unlink(missing_ok=True)
+            link.symlink_to(self.plan.folder.resolve())
+
     def config_text(self, number: int, exchange_port: int, *other_ports: int) -> str:
         pool = regions.POOL if self.has_pool else ""
         for each, port in zip(EXCHANGES[1:], other_ports):

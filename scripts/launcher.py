@@ -230,6 +230,7 @@ class launch:
             if number == 0:  # over TCP one may only look
                 self.socket = self.find_in_log(node, r'"socket":"([^"]+)"', "where its control socket is")
         self.sockets = [self.socket, *map(self.cluster.socket_of, range(1, len(self.nodes)))]
+        self.cluster.publish_names(self.socket)
 
     def find_in_log(self, child, pattern, what):
         deadline = time.monotonic() + START_SECONDS

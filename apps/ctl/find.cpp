@@ -82,17 +82,27 @@ found the_only_one(const std::vector<std::string>& folders) {
                                  "say which one with --addr NAME, or CAF_ADDR"}};
 }
 
+/// The demo links the folder of its further nodes as `demo`. Only a name finds them, so that a bare `cafctl` still has
+/// one node to choose.
+std::vector<std::string> with_demo_folders(const std::vector<std::string>& folders) {
+  auto all = folders;
+  for (const auto& folder : folders)
+    if (own_folder(folder))
+      all.push_back(folder + "/demo/.");
+  return all;
+}
+
 found where_is(const std::string& address, const std::vector<std::string>& folders) {
   if (address.empty())
     return the_only_one(folders);
   if (address.find_first_of("/:") == std::string::npos) {
-    for (auto& path : live_sockets(folders))
+    for (auto& path : live_sockets(with_demo_folders(folders)))
       if (name_in(path) == address)
         return at_socket(std::move(path));
     // A name server would make another machine of a node's name.
     if (address != "localhost" && !conf::is_address(address))
       return base::failure{ctl_fault{exit_code::unreachable, "no_node",
-                                     fmt::format("no node of this user is called {} and runs here", address),
+                                     fmt::format("no node of this user is called {} on this machine", address),
                                      "is caf-node running, and as this user? a host is HOST:PORT"}};
   }
   if (const auto where = parse_address(address))
