@@ -217,8 +217,15 @@ int refuse(const ctl_fault& fault, bool as_json) {
   return static_cast<int>(fault.code);
 }
 
-/// CLI11 words two common slips as "--id: At Most 1 required but received 2" and "--id: 1 required TEXT missing".
+/// CLI11 words common slips as "--id: At Most 1 required but received 2", "--id: 1 required TEXT missing" and
+/// "Exactly 1 option from [--key,--all] is required".
 std::string plain_usage_error(const std::string& said) {
+  if (constexpr std::string_view choice = "Exactly 1 option from ["; said.starts_with(choice)) {
+    std::string text = "give exactly one of ";
+    for (const char letter : said.substr(choice.size(), said.find(']') - choice.size()))
+      text.append(1, letter).append(letter == ',' ? " " : "");
+    return text;
+  }
   const auto colon = std::min(said.find(": "), said.size());
   const auto option = said.substr(0, colon), rest = said.substr(colon);
   if (rest.starts_with(": At Most 1 required"))

@@ -338,6 +338,7 @@ SCENARIO("a drain says what follows from it, and how to end it") {
 SCENARIO("an option that is repeated or lacks its value is named in plain words") {
   CHECK(cafctl({"status", "--addr", "a", "--addr", "b"}).err.starts_with("cafctl: --addr is given more than once"));
   CHECK(cafctl({"status", "--addr"}).err.starts_with("cafctl: --addr needs a value"));
+  CHECK(cafctl({"halt"}).err.starts_with("cafctl: give exactly one of --key, --pool, --all\n"));
 }
 
 SCENARIO("one path is shown, and one that is not there ends with 5") {
