@@ -33,7 +33,14 @@ void event_counts::count(const supervision::event& happened) {
   const auto one_more = [&](const observe::metric_spec& of) { metrics_.counter_of(of, {happened.role}).increment(); };
   switch (happened.what) {
   case transition::child_started:
-    return happened.incarnation > 1 ? count_restart(happened) : void();
+    if (happened.incarnation > 1)
+      return count_restart(happened);
+    // Prometheus sees no increase in a series that begins at 1, so an alert would miss the first event.
+    for (const auto* each :
+         {&metric::supervisor_escalations, &metric::supervisor_budgets_exhausted, &metric::supervisor_circuits_opened,
+          &metric::supervisor_stalled, &metric::supervisor_fenced})
+      static_cast<void>(metrics_.counter_of(*each, {happened.role}));
+    return;
   case transition::intensity_exceeded:
     return one_more(metric::supervisor_escalations);
   case transition::budget_exhausted:

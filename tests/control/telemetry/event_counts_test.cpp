@@ -105,6 +105,13 @@ SCENARIO("what goes wrong in a supervisor is counted by its role, each thing for
     CHECK_MESSAGE(rig.metrics.counter_of(*each, {"exchange"}).value() == 1, each->name);
 }
 
+SCENARIO("a supervisor's counts of trouble exist from its first child on") {
+  count_rig rig;
+  rig.happen(transition::child_started, "exchange");
+  for (const std::string each : {"escalations", "budgets_exhausted", "circuits_opened", "stalled", "fenced"})
+    CHECK_MESSAGE(rig.lines("caf_node_supervisor_" + each + "_total{supervisor=\"exchange\"} 0") == 1, each);
+}
+
 SCENARIO("how long a failure kept its supervisor from being whole is measured") {
   count_rig rig;
   auto back = child("gate");
