@@ -125,6 +125,44 @@ constexpr std::array<std::string_view, 5> scope_titles{
     "## Each entry of `egress.groups`\n\nA group also takes a proxy's `type`, and its keys from `source_address` on, "
     "as defaults for its list.\n"};
 
+/// Each is a whole configuration, but for its first two lines and perhaps its exchanges.
+constexpr std::array<std::string_view, 5> scope_examples{
+    R"(node: {name: tokyo-1, region: tokyo}
+control:
+  health: {port: 7602}    # the key control.health.port
+log: {level: info, format: json}
+)",
+    R"(exchanges:
+  - name: deribit
+    venue: deribit
+    url: wss://test.deribit.com/ws/api/v2
+    auth:
+      client_id: {from: file, path: /etc/caf-node/deribit.id}
+      client_secret: {from: file, path: /etc/caf-node/deribit.secret}
+    rate:
+      matching: {per_second: 20, burst: 50}
+)",
+    R"(exchanges:
+  - name: deribit
+    venue: deribit
+    url: wss://test.deribit.com/ws/api/v2
+    connections:
+      - name: prices
+        auth: {method: none}
+        channels: [ticker.BTC-PERPETUAL.100ms]
+)",
+    R"(egress:
+  proxies:
+    - id: line-1
+      url: socks5://10.0.0.5:1080
+      username: trader
+      password: {from: env, name: PROXY_PASSWORD}
+)",
+    R"(egress:
+  groups:
+    - {name: feeds, size: 4, command: /usr/local/bin/list-proxies}
+)"};
+
 constexpr std::string_view preamble =
     R"(# Configuration
 
@@ -241,7 +279,7 @@ std::string describe_range(const key& key) {
   case value_form::id:
     return "1 to 64 letters, digits and . _ -";
   case value_form::host:
-    return "a host name or an address";
+    return key.path == "cluster.address" ? "an IP address" : "a host name or an address";
   case value_form::endpoint:
     return "HOST or HOST:PORT";
   case value_form::location:
@@ -266,8 +304,9 @@ std::string schema_to_markdown() {
     if (is_proxy_default(key))
       continue;
     if (&key == schema().data() || key.in != last) {
-      out += fmt::format("\n{}\n| key | is | range | default | change | meaning |\n|---|---|---|---|---|---|\n",
-                         scope_titles[static_cast<std::size_t>(key.in)]);
+      const auto section = static_cast<std::size_t>(key.in);
+      out += fmt::format("\n{}\n```yaml\n{}```\n\n", scope_titles[section], scope_examples[section]);
+      out += "| key | is | range | default | change | meaning |\n|---|---|---|---|---|---|\n";
       last = key.in;
     }
     out += fmt::format("| `{}` | {} | {} | {} | {} | {} |\n", key.path, describe_form(key.form), describe_range(key),
