@@ -3,6 +3,7 @@
 
     tutorial.py FOLDER_OF_PROGRAMS
 """
+import contextlib
 import os
 import pathlib
 import re
@@ -15,9 +16,11 @@ import tempfile
 from real_cluster import ROOT
 from real_processes import PATIENCE_SECONDS, expect, failed, wait_for
 
+PAGE = ROOT / "docs/start/tutorial.md"
 ELIDED = "..."
 TRY_AGAIN = "nothing was sent; try again"
 DEMO_ORDERS = 12
+BARE_COMMAND = re.compile(r"(cafctl|caf-\w+|exchange-sim|cmake|export|python3|sudo|systemctl) |CAF_\w+=")
 CHANGES_SOMETHING = re.compile(r"kill |cafctl (halt|resume) |cafctl \w+ (move|place|edit|cancel)\b")
 # What differs from run to run, and what stands for it on both sides of a comparison.
 VARYING = [
@@ -30,10 +33,16 @@ VARYING = [
 ]
 
 
+def blocks_of(page, language=""):
+    return [text for named, text in re.findall(r"^```(\w*)\n(.*?)^```", page, flags=re.M | re.S) if named == language]
+
+
 def steps_of(page):
-    """Each command of the page, with the lines shown below it."""
+    """Each command of the page, with the lines shown below it. A block without prompts shows no output."""
     steps = []
-    for block in page.split("```")[1::2]:
+    for block in blocks_of(page.replace("\\\n", "")):
+        if BARE_COMMAND.match(block):
+            steps += [(command, []) for command in block.splitlines()]
         for step in re.split(r"^\$ ", block, flags=re.M)[1:]:
             command, *shown = step.splitlines()
             steps.append((command, shown))
@@ -61,17 +70,19 @@ class terminal:
         self.folder, self.environment = folder, environment
         self.exports = []
         self.printed = ""
+        self.seconds_max = PATIENCE_SECONDS  # for one command
 
     def shows(self, command, shown):
         done = subprocess.run(["bash", "-ec", "\n".join([*self.exports, command])], cwd=self.folder, text=True,
-                              env=self.environment, capture_output=True, timeout=PATIENCE_SECONDS, check=False)
+                              env=self.environment, stdin=subprocess.DEVNULL, capture_output=True,
+                              timeout=self.seconds_max, check=False)
         self.printed = f"{done.stdout}{done.stderr}(exit code {done.returncode})"
         return done.returncode == 0 and matches(shown, done.stdout)
 
-    def follow(self, command, shown):
+    def follow(self, command, shown, once=False):
         """A command that only looks is repeated until it agrees, since a reader is slower than this test."""
         try:
-            if CHANGES_SOMETHING.match(command):
+            if once or CHANGES_SOMETHING.match(command):
                 verdict = wait_for("the rate budget allows it", lambda: (
                     "agrees" if self.shows(command, shown) else "" if TRY_AGAIN in self.printed else "differs"))
                 expect(verdict == "agrees", "it differs")
@@ -94,26 +105,39 @@ def checkout_in(folder, binaries):
     return {**inherited, "CAFNODE_BIN": str(binaries), "XDG_RUNTIME_DIR": str(folder)}
 
 
-def follow_page(folder, binaries):
-    (start, _), export, *steps = steps_of((ROOT / "docs/start/tutorial.md").read_text(encoding="utf-8"))
-    expect(any(command.startswith("kill -9") for command, _ in steps), "the page kills no node")
-    environment = checkout_in(folder, binaries)
+@contextlib.contextmanager
+def running_demo(folder, environment, is_checkout):
+    """Starts the demo as the tutorial says, and gives the second terminal."""
+    page = PAGE.read_text(encoding="utf-8")
+    (start, _), export, *_ = steps_of(page)
+    if not is_checkout:
+        start = re.search(r"With the package, run `(.*?)`", page)[1]
     reader = terminal(folder, {**environment, "CAF_ADDR": str(folder / "caf-node/tokyo-1.sock")})
     with subprocess.Popen(["bash", "-c", f"exec {start}"], cwd=folder, env=environment) as launcher:
         try:
-            reader.follow(*export)
+            if is_checkout:
+                reader.follow(*export)
             reader.follow("cafctl order ls | grep -c 'demo-.* open'", [str(DEMO_ORDERS)])
-            for step in steps:
-                reader.follow(*step)
+            yield reader
         finally:
             launcher.send_signal(signal.SIGINT)
     expect(launcher.returncode == 0, f"{start} ended with {launcher.returncode} after Ctrl-C")
 
 
+def follow_page(folder, environment, is_checkout):
+    _, _, *steps = steps_of(PAGE.read_text(encoding="utf-8"))
+    expect(any(command.startswith("kill -9") for command, _ in steps), "the page kills no node")
+    with running_demo(folder, environment, is_checkout) as reader:
+        reader.follow("cafctl --addr frankfurt-1 status", ["frankfurt-1 region frankfurt ...", ELIDED])
+        for step in steps:
+            reader.follow(*step)
+
+
 def main():
     with tempfile.TemporaryDirectory(prefix="tutorial-") as folder:
         try:
-            follow_page(pathlib.Path(folder), pathlib.Path(sys.argv[1]).resolve())
+            environment = checkout_in(pathlib.Path(folder), pathlib.Path(sys.argv[1]).resolve())
+            follow_page(pathlib.Path(folder), environment, True)
         except failed as why:
             sys.exit(f"tutorial: {why}")
 

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """The manual as a user of the package has it, in a tree that is installed like the package.
 
-    manual_test.py paths | guide  BUILD_FOLDER
+    manual_test.py paths | guide | demo  BUILD_FOLDER
 
 paths   each link and each path of the installed manual exists, and the system's Python finds the client
 guide   the commands of the testnet guide run from an empty folder
+demo    so do those of the tutorial, and of the guides that need only the demo
 """
 import os
 import pathlib
@@ -15,8 +16,10 @@ import tempfile
 from install_test import ROOT, install, run
 
 sys.path.append(str(ROOT / "scripts/checks"))
+import guides  # noqa: E402
 import pages  # noqa: E402
 import testnet_guide  # noqa: E402
+import tutorial  # noqa: E402
 from real_processes import exchange, expect, failed  # noqa: E402
 
 PYTHON = "/usr/bin/python3"
@@ -61,19 +64,28 @@ def paths(root):
     expect(found.startswith(str(root)), f"another client was imported: {found}")
 
 
+def new_user(root):
+    """An empty folder, and an environment that has only the installed tree."""
+    home = pathlib.Path(tempfile.mkdtemp(dir=root))
+    return home, {"PATH": f"{root}/usr/bin:{os.environ['PATH']}", "PYTHONPATH": search_path(root),
+                  "XDG_RUNTIME_DIR": str(home)}
+
+
 def guide(root):
-    home = root / "home"
-    home.mkdir(mode=0o700)
-    environment = {"PATH": f"{root}/usr/bin:{os.environ['PATH']}", "PYTHONPATH": search_path(root),
-                   "XDG_RUNTIME_DIR": str(home)}
     with exchange(root / "usr/bin") as simulator:
-        testnet_guide.follow_page(home, environment, simulator, False)
+        testnet_guide.follow_page(*new_user(root), simulator, False)
+
+
+def demo(root):
+    tutorial.follow_page(*new_user(root), False)
+    for name in guides.ON_THE_DEMO:
+        guides.follow_page(name, *new_user(root), root / "usr/share/doc/caf-node")
 
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory(prefix="manual-") as name:
         try:
             install(sys.argv[2], "/usr", env={**os.environ, "DESTDIR": name})
-            {"paths": paths, "guide": guide}[sys.argv[1]](pathlib.Path(name))
+            {"paths": paths, "guide": guide, "demo": demo}[sys.argv[1]](pathlib.Path(name))
         except failed as why:
             sys.exit(f"manual_test: {why}")
