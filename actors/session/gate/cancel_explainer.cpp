@@ -41,6 +41,12 @@ bool is_of_second_order(const orders::attempt& known, const venues::order_report
   return known.is_known() && known.report.order_id != report.order_id && (report.trigger || !known.report.trigger);
 }
 
+/// The cancel for an edit is of an order that was seen to rest, and may have got no answer.
+bool is_cancel_for_edit(const gate_core& core, const orders::attempt& known) {
+  return core.being_replaced.contains(known.report.label) || known.report.state == venues::order_state::untriggered ||
+         (known.report.state == venues::order_state::open && known.standing == orders::standing::in_doubt);
+}
+
 /// Whether a lost home may have cancelled it, and told its user so.
 bool may_be_early_cancel(const orders::attempt& known, const venues::order_report& report) {
   constexpr std::int64_t clock_error_ms = 500; // of that home's estimate of the exchange's
@@ -131,11 +137,7 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
   const bool may_be_early = may_be_early_cancel(*known, report);
   if (!may_be_early && core_.book().losses().was_cancelling(report.label, report.updated_ms)) {
     report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
-    // The cancel for an edit is of a known order, and may have got no answer.
-    const bool is_for_edit =
-        core_.being_replaced.contains(report.label) ||
-        (known->is_known() && (known->report.trigger || known->standing == orders::standing::in_doubt));
-    return is_for_edit ? finding::none : finding::label_hit;
+    return is_cancel_for_edit(core_, *known) ? finding::none : finding::label_hit;
   }
   if (may_be_early && !config.traits.tells_cancel_cause && CAFNODE_MUTANT(cancel_taken_for_loss))
     report.cancel_reason = venues::to_string(cancel_cause::connection_lost);
