@@ -63,8 +63,11 @@ constexpr std::array<std::string_view, 4> path_words{"/", "/v5/order/realtime", 
                                                      "/fapi/v1/openOrders"};
 constexpr std::array http_error_params{
     status_param[0], fault_param{"path", word, "/", "all, or a venue's list of open orders", 0, 0, path_words}};
-constexpr std::array reject_params{fault_param{"code", count, "10040", "of the refusal", first_error, last_error},
-                                   fault_param{"count", count, "0", "how many; 0: as long as it lasts", 0, most_times}};
+constexpr std::array<std::string_view, 2> method_words{"all", "algoOrder.place"};
+constexpr std::array reject_params{
+    fault_param{"code", count, "10040", "of the refusal", -9'999, 999'999},
+    fault_param{"method", word, "all", "all, or algoOrder.place for new stops at Binance", 0, 0, method_words},
+    fault_param{"count", count, "0", "how many; 0: as long as it lasts", 0, most_times}};
 
 constexpr std::array way_params{fault_param{"ms", count, "100", "milliseconds", 0, 10'000},
                                 fault_param{"jitter_ms", count, "0", "up to so many more", 0, 10'000}};

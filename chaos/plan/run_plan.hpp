@@ -73,7 +73,8 @@ enum class stop_act : std::uint8_t {
   cancel_all,
   strategy_dies,
   halt,
-  flatten // another key's position
+  flatten,   // another key's position
+  limit_loss // of that key
 };
 
 struct stop_step {

@@ -25,6 +25,8 @@ json::object fault_body(const fault_order& order, const std::string& account) {
     const auto text = value_of(order, known.name);
     if (known.name == "status" && text == "0") // the simulator knows the venue's own
       continue;
+    if (known.name == "method" && text == "all")
+      continue;
     const json::value value = known.type == param_type::count ? json::value(std::stoll(text)) : json::value(text);
     (known.name == "count" ? body : params)[known.name] = value;
   }

@@ -40,6 +40,21 @@ std::vector<stop_step> draw_stop_steps(const run_plan& plan, base::rng& chance) 
   return steps;
 }
 
+/// Binance takes the cancel of an edit. Then it lacks the margin for any stop, or it times out and a halt follows.
+void fail_replacement(run_plan& plan, std::vector<stop_step>& steps, base::rng& chance) {
+  const auto at = 1ms * chance.between(0, plan.size.span / 1ms);
+  const bool times_out = chance.chance(1, 2);
+  plan.faults.push_back({at,
+                         {"exchange_reject_next",
+                          "",
+                          {{"code", times_out ? "-1007" : "-2019"}, {"method", "algoOrder.place"}},
+                          1ms * chance.between(500, 6'000)}});
+  for (int edits = 0; edits < 2; ++edits)
+    steps.push_back({at, stop_act::edit, chance.next()});
+  if (times_out)
+    steps.push_back({at + 500ms, stop_act::halt, chance.next()});
+}
+
 } // namespace
 
 run_plan draw_stop_plan(std::uint64_t seed, conf::venue venue) {
@@ -47,7 +62,6 @@ run_plan draw_stop_plan(std::uint64_t seed, conf::venue venue) {
   auto chance = stream(seed, "stops");
   auto& world = plan.world;
   world.market = 0;
-  world.proxies.reset();
   world.pool->rules.cover = conf::pool_cover::none;
   world.pool->rules.cover_instrument.clear();
   plan.takes_rare_branches = false; // they include nodes of an older version, which take no stops
@@ -61,7 +75,12 @@ run_plan draw_stop_plan(std::uint64_t seed, conf::venue venue) {
   });
   if (venue == conf::venue::binance && chance.chance(1, 2)) // its documents leave that open
     world.exchange_settings.insert(1, R"("countdown_takes_stops":true,)");
-  plan.stops = draw_stop_steps(plan, chance);
+  auto steps = draw_stop_steps(plan, chance);
+  if (venue == conf::venue::binance && chance.chance(1, 4))
+    fail_replacement(plan, steps, chance);
+  if (chance.chance(1, 2))
+    steps.push_back({-stop_load::lead, stop_act::limit_loss, chance.next()});
+  plan.stops = std::move(steps);
   return plan;
 }
 

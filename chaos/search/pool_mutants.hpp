@@ -320,8 +320,18 @@ inline constexpr std::array stop_mutants{
     driver::mutant{"passed_trigger_ends_stop", "actors/orders/stop_rules.cpp",
                    "gives a lost stop up whose trigger the market has passed", "stop_missing"}
         .on("bybit"),
+    driver::mutant{"refused_stop_given_up", "actors/orders/stop_rules.cpp",
+                   "gives a protective stop up when the exchange refuses to take it again", "stop_missing"}
+        .on("binance"),
+    driver::mutant{"halt_holds_stops_marker", "actors/session/gate/marker_sender.cpp",
+                   "leaves a lost protective stop in doubt during a halt", "stop_missing"}
+        .on("binance"),
     driver::mutant{"protective_stop_ruled", "actors/risk/order_check.cpp",
                    "cancels a protective stop at a halt or the end of a lease", "stop_missing"},
+    driver::mutant{"flatten_unchecked", "actors/pool/state/pool_state_orders.cpp",
+                   "takes a closing order beyond what its key holds", "flatten_reversed"},
+    driver::mutant{"loss_limit_ignored", "actors/risk/rule_book.cpp", "lets a key trade on beyond its loss limit",
+                   "loss_limit_missed"},
     driver::mutant{"partner_left_resting", "actors/orders/ledger.cpp", "leaves the other exit of a filled pair",
                    "stop_outlived"},
 };

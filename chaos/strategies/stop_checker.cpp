@@ -25,6 +25,8 @@ std::vector<boost::json::object> order_lines(std::string_view audit) {
   while (!audit.empty()) {
     const auto line = audit.substr(0, audit.find('\n'));
     audit.remove_prefix(std::min(audit.size(), line.size() + 1));
+    if (line.find(R"("waiting":true)") != std::string_view::npos) // Deribit's second line for a stop
+      continue;
     if (line.find(R"("kind":"stop_)") != std::string_view::npos ||
         line.find(R"("kind":"order_)") != std::string_view::npos)
       lines.push_back(boost::json::parse(line).as_object());
@@ -102,7 +104,12 @@ public:
     }
     if (history_.flattened_lowest < base::numeric{})
       blame("flatten_reversed", {}, "a long position became " + history_.flattened_lowest.to_string());
-    if (history_.flattened_at_rest > base::numeric{})
+    count("loss_reached", history_.was_loss_reached);
+    if (history_.was_loss_reached && !history_.may_reach_loss)
+      blame("loss_limit_early", {}, "a key was halted for a loss that it cannot have had");
+    if (history_.is_beyond_loss && !history_.was_loss_reached)
+      blame("loss_limit_missed", {}, "a key is beyond its loss limit, and not halted");
+    else if (history_.flattened_at_rest > base::numeric{})
       blame("flatten_unfinished", {}, history_.flattened_at_rest.to_string() + " are left");
     return std::move(found_);
   }

@@ -34,14 +34,18 @@ struct stop_history {
   bool has_whole_stream = true;     // the strategy has never died
   base::numeric flattened_lowest{}; // the position of the key that is flattened, which began long
   base::numeric flattened_at_rest{};
+  bool may_reach_loss = false;   // the price was once so low that this key can have passed its loss limit
+  bool is_beyond_loss = false;   // at rest, by the price alone
+  bool was_loss_reached = false; // the log has halted the key for that
 };
 
 /// As docs/guides/stops.md states them: the longest that a protective stop is away from the exchange.
 inline constexpr std::int64_t stop_gap_calm_us = 3'000'000;
 inline constexpr std::int64_t stop_gap_after_fault_us = 45'000'000;
 
-inline constexpr auto stop_hazards = std::to_array<std::string_view>(
-    {"stop_fired", "stop_fired_in_fault", "stop_moved", "stop_cancelled", "stop_kept", "partner_ended"});
+inline constexpr auto stop_hazards =
+    std::to_array<std::string_view>({"stop_fired", "stop_fired_in_fault", "stop_moved", "stop_cancelled", "stop_kept",
+                                     "partner_ended", "loss_reached"});
 
 /// Holds the history to the exchange's audit log, by the rules in docs/internals/simulation.md. Pure.
 [[nodiscard]] strategy_findings check_stops(std::string_view audit, const stop_history& history);

@@ -18,12 +18,33 @@ namespace {
 
 constexpr const char* guarded_key = "guarded";
 constexpr const char* flattened_key = "flattened";
+constexpr std::int64_t flattened_amount = 200; // as plans count
+constexpr std::int64_t entry_price = 60'000;
+constexpr std::int64_t allowed_fall = 120; // of the price: what the loss limit is worth
+constexpr std::int64_t costs_max = 90;     // fees and spreads of an entry and an exit, as a fall of the price
 constexpr auto stop_tick = 20ms;
 constexpr std::chrono::milliseconds guarded_lease = 1s;
 
 risk::command::any flatten_command(world& where) {
   const auto now_ms = base::to_unix_ms(world::beginning.wall) + where.age_us() / 1000;
   return risk::command::flatten{risk::key_scope(flattened_key), base::numeric::whole(2), "drill", now_ms};
+}
+
+risk::command::any loss_command(const simulated_market& market, bool flattens) {
+  const auto value =
+      market.value_of(market.amount_of(base::numeric::whole(flattened_amount)), base::numeric::whole(entry_price));
+  risk::loss_limit limit{base::numeric::from_units(value.units() / (entry_price / allowed_fall)),
+                         market.units_per_coin == 0 ? "USD" : "USDT"};
+  if (flattens)
+    limit.flatten_slippage = base::numeric::whole(2);
+  return risk::command::set_limits{.scope = risk::key_scope(flattened_key), .loss = limit};
+}
+
+bool is_loss_reached(computer& at) {
+  const auto& rules = at.node()->member()->pools().tables().rules;
+  const auto scope = risk::key_scope(flattened_key);
+  const auto found = rules.limits().find(scope);
+  return found != rules.limits().end() && found->second.is_loss_reached && rules.halts().contains(scope);
 }
 
 void supply_mark(computer& at, base::numeric mark) {
@@ -54,6 +75,7 @@ void stop_load::tick() {
     for (const auto& each : world_.computers())
       if (each->node() != nullptr) {
         supply_mark(*each, base::numeric::whole(price_));
+        history_.was_loss_reached |= is_loss_reached(*each);
         history_.flattened_lowest = std::min(history_.flattened_lowest, position_of(flattened_key, *each));
       }
   world_.time().agenda().at(world_.time().now() + stop_tick, [this] { tick(); });
@@ -122,9 +144,9 @@ bool stop_load::buy(const std::string& key, std::int64_t planned) {
 bool stop_load::begin() {
   for (const auto& each : world_.computers())
     each->serve_strategies();
+  move_price(entry_price);
   tick();
-  move_price(price_);
-  if (!buy(flattened_key, 200) || !buy(guarded_key, 2'000))
+  if (!buy(flattened_key, flattened_amount) || !buy(guarded_key, 2'000))
     return false;
   const auto first = std::ranges::min_element(
       plan_.faults, {}, [](const planned_fault& each) { return each.what.type == "others_fill" ? 1h : each.at; });
@@ -140,6 +162,7 @@ bool stop_load::begin() {
 
 void stop_load::move_price(std::int64_t to) {
   price_ = to;
+  history_.may_reach_loss |= entry_price - price_ + costs_max > allowed_fall;
   const auto liquidity = market_of(plan_.world).amount_of(base::numeric::whole(10'000));
   note_(fmt::format("PRICE {}", price_));
   world_.desk().set_price(instrument_, std::to_string(price_), liquidity.to_string());
@@ -210,10 +233,18 @@ void stop_load::take(const stop_step& step) {
       later([this, node] { change(node, risk::command::resume{std::string{risk::all_scope}}); });
     return;
   }
+  if (step.act == limit_loss) {
+    note_("LOSS LIMIT");
+    has_loss_limit_ = true;
+    return change(node, loss_command(market_of(plan_.world), chance.chance(1, 2)));
+  }
   if (step.act == flatten) {
     note_("FLATTEN, at two nodes");
     change(node, flatten_command(world_));
-    return change(node + 1, flatten_command(world_));
+    // The second may come while the first one's order is on its way, at any distance between the nodes.
+    const auto apart = 1us * chance.between(0, std::int64_t{1'000} << chance.between(0, 9));
+    world_.time().agenda().at(world_.time().now() + apart, [this, node] { change(node + 1, flatten_command(world_)); });
+    return;
   }
   if (!client_)
     return;
@@ -263,8 +294,12 @@ void stop_load::clear_up() {
   // Other orders may stay in doubt under a halt, but a protective stop has to come back.
   if (world_.age_us() > history_.healed_us + stop_gap_after_fault_us + history_.proof_us)
     change(0, risk::command::resume{std::string{risk::all_scope}});
-  if (auto& first = *world_.computers().front();
-      first.node() != nullptr && !position_of(flattened_key, first).is_zero())
+  auto& first = *world_.computers().front();
+  const auto held = first.node() != nullptr ? position_of(flattened_key, first) : base::numeric{};
+  history_.is_beyond_loss = has_loss_limit_ && entry_price - price_ > allowed_fall &&
+                            held == market_of(plan_.world).amount_of(base::numeric::whole(flattened_amount));
+  // The operator leaves such a position to the limit.
+  if (!held.is_zero() && (history_.was_loss_reached || !history_.is_beyond_loss))
     change(0, flatten_command(world_));
 }
 

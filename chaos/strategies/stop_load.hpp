@@ -49,7 +49,8 @@ private:
   std::string instrument_;
   std::optional<gateway_client> client_;
   stop_history history_;
-  std::int64_t price_ = 60'000;
+  std::int64_t price_ = 0;
+  bool has_loss_limit_ = false;
   std::size_t logins_ = 0;
   std::size_t ticks_ = 0;
   std::size_t steps_left_ = 0;
