@@ -3,6 +3,7 @@
 #include "actors/pool/pool_board.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/venues/registry.hpp"
+#include "trading/order_service.hpp"
 #include "trading/strategy_service.hpp"
 
 #include <boost/json/serialize.hpp>
@@ -28,6 +29,21 @@ constexpr std::chrono::milliseconds guarded_lease = 1s;
 risk::command::any flatten_command(world& where) {
   const auto now_ms = base::to_unix_ms(world::beginning.wall) + where.age_us() / 1000;
   return risk::command::flatten{risk::key_scope(flattened_key), base::numeric::whole(2), "drill", now_ms};
+}
+
+/// What a node sends that has not yet read that another node has taken its flatten over.
+void close_unaware(computer& at, const simulated_market& market, std::uint64_t number) {
+  session::place_order order;
+  order.id = orders::keyed_id(fmt::format("flatten-late-{}", number), flattened_key);
+  order.instrument = market.instrument;
+  order.side = venues::side::sell;
+  order.kind = venues::order_kind::market;
+  order.amount = market.amount_of(base::numeric::whole(flattened_amount));
+  order.reduce_only = true;
+  order.origin.key = flattened_key;
+  order.purpose = orders::purpose::flatten;
+  if (at.node() != nullptr)
+    at.node()->orders().place(std::string{pool_name}, std::move(order), 3s, [](const auto&) {});
 }
 
 risk::command::any loss_command(const simulated_market& market, bool flattens) {
@@ -216,6 +232,21 @@ void stop_load::edit(std::size_t which, base::numeric trigger) {
        });
 }
 
+/// The second may come while the first one's order is on its way, at any distance between the nodes.
+void stop_load::flatten_twice(std::size_t node, base::rng& chance) {
+  const auto soon = [&](std::function<void()> then) {
+    const auto apart = 1us * chance.between(0, std::int64_t{1'000} << chance.between(0, 10));
+    world_.time().agenda().at(world_.time().now() + apart, std::move(then));
+  };
+  note_("FLATTEN, at two nodes");
+  change(node, flatten_command(world_));
+  soon([this, node] { change(node + 1, flatten_command(world_)); });
+  if (chance.chance(1, 2))
+    soon([this, node, number = steps_left_] {
+      close_unaware(*world_.computers()[node], market_of(plan_.world), number);
+    });
+}
+
 void stop_load::take(const stop_step& step) {
   using enum stop_act;
   base::rng chance{step.seed};
@@ -238,14 +269,8 @@ void stop_load::take(const stop_step& step) {
     has_loss_limit_ = true;
     return change(node, loss_command(market_of(plan_.world), chance.chance(1, 2)));
   }
-  if (step.act == flatten) {
-    note_("FLATTEN, at two nodes");
-    change(node, flatten_command(world_));
-    // The second may come while the first one's order is on its way, at any distance between the nodes.
-    const auto apart = 1us * chance.between(0, std::int64_t{1'000} << chance.between(0, 9));
-    world_.time().agenda().at(world_.time().now() + apart, [this, node] { change(node + 1, flatten_command(world_)); });
-    return;
-  }
+  if (step.act == flatten)
+    return flatten_twice(node, chance);
   if (!client_)
     return;
   if (step.act == strategy_dies) {

@@ -39,6 +39,7 @@ private:
   void take(const stop_step& step);
   void place(base::rng chance, bool wants_partner, const std::string& partner);
   void edit(std::size_t which, base::numeric trigger);
+  void flatten_twice(std::size_t node, base::rng& chance);
   void move_price(std::int64_t to);
   [[nodiscard]] base::numeric trigger_at(bool is_above, base::rng& chance) const;
   [[nodiscard]] base::numeric position_of(const std::string& key, computer& at) const;
