@@ -94,8 +94,11 @@ task<outcome<exit_pair>> order_calls::place_exits(new_exits wanted) {
   next.trigger = trigger_kind::take_profit;
   next.trigger_price = wanted.take_profit;
   const auto take = open_exit(co_await place(next));
-  if (!take)
-    co_return base::failure{take.fault()};
+  if (!take) {
+    auto problem = take.fault();
+    problem.text = "the stop-loss " + name + "-sl stays, but the take-profit has failed: " + problem.text;
+    co_return base::failure{std::move(problem)};
+  }
   co_return exit_pair{stop.value(), take.value()};
 }
 

@@ -34,9 +34,14 @@ error request_tries::result(const std::optional<error>& of_client) const {
     return *last_;
   if (!may_be_done_)
     return of_client ? *of_client : last_.value_or(error{error_kind::refused, "not_live", "no node can be reached"});
-  const std::string before = "a try has had no outcome, and may be carried out; then: ";
-  return {error_kind::unknown, last_->reason, last_->kind == error_kind::refused ? before + last_->text : last_->text,
-          "maybe"};
+  auto text = last_->text;
+  if (last_->kind == error_kind::refused) {
+    constexpr std::string_view unsent = "nothing was sent";
+    if (const auto at = text.find(unsent); at != std::string::npos)
+      text.replace(at, unsent.size(), "it was not sent again");
+    text.insert(0, "a try has had no outcome, and may be carried out; then: ");
+  }
+  return {error_kind::unknown, last_->reason, text, "maybe"};
 }
 
 } // namespace cafnode::strategy

@@ -249,6 +249,10 @@ async def the_basis_trade_never_keeps_one_leg(binaries):
         for _ in range(2):  # the second run takes over
             with example(*command) as program:
                 await holding(program)
+        async with cafnode.Client(url_of(rig), "bot", command[1], lease=30) as client:
+            await client.place(long.instrument, "buy", long.lot, 50_000, pool="orders")
+            counts = [await client.cancel_all(pool=each) for each in ("others", "orders")]
+            expect(counts == [0, 1], f"a cancel-all does not keep to its pool: {counts}")
         expect(len(first.log("stop_placed")) == 2, "the second run has placed exits of its own")
         move_both(58_700)
         await eventually("both legs close without the program", lambda: state() == [(0, 0)] * 2)
@@ -264,6 +268,12 @@ async def the_basis_trade_never_keeps_one_leg(binaries):
         await eventually("it has closed the first leg", lambda: state() == [(0, 0)] * 2)
         rig.ctl("resume --pool others")
         move_both(60_000)
+        fills = len(second.log("order_filled"))
+        second.fault("hold_orders", for_ms=6_000, params={"ms": 12_000})
+        with example(*command) as program:
+            expect(await asyncio.to_thread(program.wait, 60) == 1, "a leg without an answer does not end it")
+        await eventually("the late leg has traded", lambda: len(second.log("order_filled")) > fills)
+        await eventually("it has closed the late leg too", lambda: state() == [(0, 0)] * 2)
         with example(*command) as program:
             await holding(program)
             first.fault("liquidate")

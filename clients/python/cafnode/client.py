@@ -211,9 +211,14 @@ class Client:
         both: Fields = {"new": not id, "trigger_by": trigger_by, "label": label, "protective": True}
         stop = await self.place(instrument, side, amount, id=f"{name}-sl", trigger_price=stop_loss, pool=pool, **both)
         require_open(stop)
-        take = await self.place(instrument, side, amount, id=f"{name}-tp", trigger_price=take_profit, pool=stop.pool,
-                                trigger="take_profit", pair_with=stop.id, **both)
-        require_open(take)
+        try:
+            take = await self.place(instrument, side, amount, id=f"{name}-tp", trigger_price=take_profit,
+                                    pool=stop.pool, trigger="take_profit", pair_with=stop.id, **both)
+            require_open(take)
+        except (Refused, Unknown) as problem:
+            problem.text = f"the stop-loss {stop.id} stays, but the take-profit has failed: {problem.text}"
+            problem.args = (f"{problem.reason}: {problem.text}",)
+            raise
         return Exits(stop, take)
 
     async def edit(self, id: str, *, price: Number | None = None, amount: Number | None = None,
@@ -238,15 +243,16 @@ class Client:
             return order
 
     async def cancel_all(self, instrument: str | None = None, side: Side | None = None, *,
-                         protective: bool = False) -> int:
+                         protective: bool = False, pool: str | None = None) -> int:
         """The key's orders, of all its sessions. Gives how many there were; raises Unknown if one may still live.
 
         Protective stops are cancelled only with `protective=True`.
         """
-        wanted = given(instrument=instrument, side=side)
+        wanted = given(instrument=instrument, side=side, pool=pool)
         stops = {each.id for each in self.orders.values() if each.protective}
         stops |= {params["id"] for _, params in self._requests.values() if "protective" in params}
-        self._supersede(lambda _, each: wanted.items() <= each.items() and (protective or each["id"] not in stops))
+        self._supersede(lambda _, each: wanted.items() <= ({"pool": pool} | each).items()
+                        and (protective or each["id"] not in stops))
         result = await self.call("order.cancel_all", **wanted, protective=protective or None, timeout_ms=0)
         if result["left"]:
             raise Unknown("no_answer", f"{result['left']} of {result['matched']} orders may still live; the node goes "

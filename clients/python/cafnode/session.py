@@ -136,7 +136,8 @@ class Session:
                     self.welcome["ready"] = False
             await asyncio.sleep(PAUSE_SECONDS)
         if may_be_done:
-            raise Unknown(problem.reason, f"a try has had no outcome, and may be carried out; then: {problem.text}"
+            last = problem.text.replace("nothing was sent", "it was not sent again")
+            raise Unknown(problem.reason, f"a try has had no outcome, and may be carried out; then: {last}"
                           if isinstance(problem, Refused) else problem.text, "maybe")
         raise self.failure or Refused(problem.reason, problem.text)
 

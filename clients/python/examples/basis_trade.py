@@ -4,7 +4,8 @@
 
 Each leg gets a pair of exits, and the stop-loss of one leg lies where the take-profit of the other does. So a large
 move closes both legs, even if this program is dead. While it runs, it closes a leg whose other leg is gone. A second
-run takes over the legs of the first, with their exits. It takes both exchanges to pay funding at the same interval.
+run takes over the legs of the first, with their sizes and exits. It takes both exchanges to pay funding at the same
+interval.
 """
 import argparse
 import asyncio
@@ -14,9 +15,10 @@ import sys
 from dataclasses import dataclass
 from decimal import Decimal
 
-from cafnode import Account, Client, Error, Fill, Instrument, Order, PositionChanged, Refused, Side, Ticker
+from cafnode import Account, Client, Error, Fill, Instrument, Order, PositionChanged, Refused, Side, Ticker, Unknown
 
 MARK_SECONDS = 15
+SETTLE_SECONDS = 60
 
 
 @dataclass
@@ -93,6 +95,18 @@ async def read_leg(client: Client, exchange: str, pool: str, name: str) -> Leg:
     raise Refused("stale_mark", f"{exchange} sends no mark price of {name}")
 
 
+async def settle(client: Client, order_id: str) -> None:
+    """An order without an answer may still trade. Once it is over, the position is known."""
+    for _ in range(SETTLE_SECONDS):
+        with contextlib.suppress(Error):
+            with contextlib.suppress(Refused):  # it is filled
+                if await client.cancel(order_id) is None:
+                    return
+            if order_id not in client.orders and not (await client.order(order_id)).is_open:
+                return
+        await asyncio.sleep(1)
+
+
 async def enter(client: Client, long: Leg, short: Leg, coins: Decimal, distance: Decimal) -> None:
     orders: list[tuple[Leg, Side, Decimal]] = [(long, "buy", long.amount_of(coins)),
                                                (short, "sell", short.amount_of(coins))]
@@ -104,6 +118,8 @@ async def enter(client: Client, long: Leg, short: Leg, coins: Decimal, distance:
                     await anext(client.events())
             await leg.protect(distance)
     except (Error, TimeoutError) as why:
+        if isinstance(why, Unknown) and why.id:
+            await settle(client, why.id)
         await asyncio.gather(long.close(), short.close())
         raise Error("other", f"a leg has failed, so the other was to be closed; check the positions: {why!r}") from why
 
@@ -116,6 +132,8 @@ async def main(options: argparse.Namespace) -> None:
         long, short = sorted(legs, key=lambda leg: leg.funding_rate)
         if long.rules.base_currency != short.rules.base_currency or long.pool == short.pool:
             raise Refused("bad_request", "the legs have to be in one coin, and in two pools")
+        if long.held * short.held > 0:
+            raise Refused("bad_request", "the key holds both legs on one side, which is no hedge: close them first")
         if not long.held and not short.held:
             await enter(client, long, short, options.coins, options.stop / 100)
         for leg in legs:
