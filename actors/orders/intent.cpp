@@ -2,6 +2,7 @@
 
 #include "actors/orders/label.hpp"
 #include "actors/orders/number_rules.hpp"
+#include "actors/orders/stop_rules.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
@@ -71,7 +72,7 @@ bool is_in_doubt(const intent& one) noexcept {
 bool wants_again(const intent& one) noexcept {
   const bool knows_all =
       std::none_of(one.attempts.begin(), one.attempts.end(), [](const attempt& each) { return each.lacks_trades(); });
-  const bool is_gone = !may_live(one) && was_lost(one.latest());
+  const bool is_gone = !may_live(one) && (was_lost(one.latest()) || needs_more_liquidity(one));
   return (one.is_wanted || CAFNODE_MUTANT(again_in_spite)) && !CAFNODE_MUTANT(never_again) &&
          one.asked.after_loss == after_loss::restore && knows_all && one.remainder() > numeric{} &&
          (is_gone || (is_in_doubt(one) && CAFNODE_MUTANT(sent_anew))) &&

@@ -3,6 +3,7 @@
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::orders {
 
@@ -55,6 +56,16 @@ std::size_t refusals_in_a_row(const intent& one) noexcept {
   const auto taken = std::find_if(one.attempts.rbegin(), one.attempts.rend(),
                                   [](const attempt& each) { return each.ending != ending::refused; });
   return static_cast<std::size_t>(taken - one.attempts.rbegin());
+}
+
+bool needs_more_liquidity(const intent& one) noexcept {
+  const auto is_unfilled = [](const attempt& each) {
+    return each.ending == ending::told && each.report.cause() == venues::cancel_cause::not_filled;
+  };
+  return one.asked.is_protective && one.has_fired && one.asked.after_loss == after_loss::restore &&
+         is_unfilled(one.latest()) &&
+         std::cmp_less(std::ranges::count_if(one.attempts, is_unfilled), stop_refusals_max) &&
+         !CAFNODE_MUTANT(unfilled_stop_ends);
 }
 
 /// An exit that has only fired, or traded in part, may never close the position. Nor does an exit that an edit has made

@@ -15,7 +15,8 @@ inline constexpr std::string_view trigger_passed_note = "trigger_passed: ";
 /// The `note` of the exit that is left of a pair.
 inline constexpr std::string_view partner_filled_note = "partner_filled: the other exit of its pair is filled";
 
-/// A protective stop that had rested is given up after so many refusals in a row: about a minute of tries.
+/// A protective stop that had rested is given up after so many refusals in a row, or so many market orders that the
+/// book could not fill: about a minute of tries.
 inline constexpr std::size_t stop_refusals_max = 20;
 
 /// Edits by cancel and place leave so many of a stop's attempts for its restores.
@@ -37,6 +38,9 @@ void outlive_refusal(intent& one, attempt& refused);
 
 /// How many of its latest attempts were refused.
 [[nodiscard]] std::size_t refusals_in_a_row(const intent& one) noexcept;
+
+/// Whether the book could not fill a protective stop's market order, and its rest is to be sent again.
+[[nodiscard]] bool needs_more_liquidity(const intent& one) noexcept;
 
 /// Whether this exit is filled, and so has made the other one of its pair needless.
 [[nodiscard]] bool ends_partner(const intent& one, const intent& other) noexcept;

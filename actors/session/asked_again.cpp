@@ -51,6 +51,8 @@ void speak_of_whole(venues::order_report& order, const orders::intent& whole) {
     return;
   order.amount = whole.amount;
   order.filled = whole.filled;
+  if (const auto& latest = whole.latest(); order.state == venues::order_state::filled) // its last fills may follow
+    order.filled += std::max(base::numeric{}, latest.report.filled - latest.traded);
   tell_whole_history(order, whole);
 }
 

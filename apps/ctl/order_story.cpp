@@ -55,6 +55,8 @@ std::string reason_text(const value& order, const value& attempt) {
   const auto follows_it = [&](const value& edit) { return attempt_before(order, edit) == &attempt; };
   if (is_cancelled_by_node(order, attempt) && std::ranges::any_of(list_at(order, "/edits"), follows_it))
     return ": the node cancelled it, to place it with new terms";
+  if (is_cancelled_by_node(order, attempt) && text_at(order, "/trigger_price") != "-")
+    return ": the node cancelled it, for an edit or to prove that it was gone";
   if (is_cancelled_by_node(order, attempt))
     return list_at(order, "/edits").empty()
                ? ": the node cancelled its label, since the exchange's queries had denied the order"

@@ -326,6 +326,9 @@ inline constexpr std::array stop_mutants{
     driver::mutant{"halt_holds_stops_marker", "actors/session/gate/marker_sender.cpp",
                    "leaves a lost protective stop in doubt during a halt", "stop_missing"}
         .on("binance"),
+    driver::mutant{"unfilled_stop_ends", "actors/orders/stop_rules.cpp",
+                   "gives up the rest of a market stop that the book could not fill", "stop_missing"}
+        .on("bybit"),
     driver::mutant{"protective_stop_ruled", "actors/risk/order_check.cpp",
                    "cancels a protective stop at a halt or the end of a lease", "stop_missing"},
     driver::mutant{"flatten_unchecked", "actors/pool/state/pool_state_orders.cpp",

@@ -176,12 +176,21 @@ bool stop_load::begin() {
   return true;
 }
 
-void stop_load::move_price(std::int64_t to) {
+void stop_load::move_price(std::int64_t to, std::int64_t offered) {
   price_ = to;
   history_.may_reach_loss |= entry_price - price_ + costs_max > allowed_fall;
-  const auto liquidity = market_of(plan_.world).amount_of(base::numeric::whole(10'000));
+  const auto liquidity = market_of(plan_.world).amount_of(base::numeric::whole(offered));
   note_(fmt::format("PRICE {}", price_));
   world_.desk().set_price(instrument_, std::to_string(price_), liquidity.to_string());
+}
+
+/// At times the book is too thin for a stop, for a moment.
+void stop_load::jump(base::rng& chance) {
+  const auto to = std::clamp<std::int64_t>(price_ + chance.between(-130, 130), 59'700, 60'300);
+  if (!chance.chance(1, 5))
+    return move_price(to);
+  move_price(to, 10);
+  world_.time().agenda().at(world_.time().now() + 400ms, [this] { move_price(price_); });
 }
 
 base::numeric stop_load::trigger_at(bool is_above, base::rng& chance) const {
@@ -256,7 +265,7 @@ void stop_load::take(const stop_step& step) {
   const auto node = static_cast<std::size_t>(chance.next() % world_.computers().size());
   const auto which = static_cast<std::size_t>(chance.next() % std::max<std::size_t>(1, history_.stops.size()));
   if (step.act == move_price)
-    return this->move_price(std::clamp<std::int64_t>(price_ + chance.between(-130, 130), 59'700, 60'300));
+    return jump(chance);
   if (step.act == halt) {
     note_("HALT");
     change(node, risk::command::halt{std::string{risk::all_scope}});

@@ -40,7 +40,8 @@ private:
   void place(base::rng chance, bool wants_partner, const std::string& partner);
   void edit(std::size_t which, base::numeric trigger);
   void flatten_twice(std::size_t node, base::rng& chance);
-  void move_price(std::int64_t to);
+  void move_price(std::int64_t to, std::int64_t offered = 10'000);
+  void jump(base::rng& chance);
   [[nodiscard]] base::numeric trigger_at(bool is_above, base::rng& chance) const;
   [[nodiscard]] base::numeric position_of(const std::string& key, computer& at) const;
 

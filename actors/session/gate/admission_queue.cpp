@@ -45,6 +45,11 @@ std::int64_t users_deadline_ms(const gate_core& core, std::int64_t asked_ms) {
   return core.context.exchange.ms(now + base::duration{valid_for - std::min(waited, valid_for / 2)});
 }
 
+order_outcome refusal_of_replacement(refusal_reason reason) {
+  return refusal_of(reason, "the exchange has not confirmed the cancel that this edit needs: the order keeps its old "
+                            "terms. If the cancel still takes effect, the order is away until it is placed again");
+}
+
 /// Completes the record of a stop, or of one of a pair. Its partner may have ended while it waited.
 std::optional<order_outcome> add_conditions(const gate_core& core, const place_order& wanted,
                                             orders::command::place& what) {
@@ -349,9 +354,7 @@ void admission_queue::expire_edit(std::uint64_t intent) {
       one != nullptr && orders::wants_again(*one) && core_.context.can_write(orders::features::amendments);
   auto edit = *edits_.take(intent);
   if (!is_lost && edit.replaces_order)
-    return edit.answer(refusal_of(refusal_reason::order_in_doubt,
-                                  "the exchange has not confirmed the cancel that this "
-                                  "edit needs: the order keeps its old terms, and is placed again if it is gone"));
+    return edit.answer(refusal_of_replacement(refusal_reason::order_in_doubt));
   if (!is_lost || why_outdated(*one, edit)) {
     constexpr auto* in_doubt =
         "what this order is now is being found out: nothing was sent; try again once it is known";
@@ -499,10 +502,9 @@ void admission_queue::send(std::uint64_t intent, risk_check::preview& seen) {
   auto wrong = why_outdated(one, edit); // it has traded or fired while the edit waited
   if (!wrong && one.trigger() && !core_.context.config.traits.edits_stops) {
     core_.policy.unsent(core_.now().steady);
-    if (!replace(intent, edit))
-      edit.answer(refusal_of(refusal_reason::exchange_refused,
-                             "this exchange changes a stop by cancel and place, and has not "
-                             "confirmed the cancel: the stop keeps its old terms"));
+    if (const bool was_tried = edit.replaces_order; !replace(intent, edit))
+      edit.answer(was_tried ? refusal_of_replacement(refusal_reason::exchange_refused)
+                            : refusal_for(gate_verdict::over_rate));
     return;
   }
   // An attempt that this node has only found may be its successor's, who does not reckon with edits from here.

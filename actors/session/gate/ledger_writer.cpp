@@ -4,6 +4,7 @@
 #include "actors/orders/legs.hpp"
 #include "actors/orders/rollback.hpp"
 #include "actors/orders/rollback_mark.hpp"
+#include "actors/orders/stop_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/order_owner.hpp"
 #include "actors/session/position_news.hpp"
@@ -175,7 +176,8 @@ void warn_if_unprotected(const gate_core& core, std::uint64_t intent, const venu
       report.state == venues::order_state::cancelled || report.state == venues::order_state::rejected;
   const auto one = has_failed && report.reduce_only ? core.book().peek(intent) : nullptr;
   if (one && one->asked.is_protective && one->is_wanted && !orders::may_live(*one) &&
-      report.cause() != venues::cancel_cause::connection_lost && report.cause() != venues::cancel_cause::reduce_only)
+      !orders::needs_more_liquidity(*one) && report.cause() != venues::cancel_cause::connection_lost &&
+      report.cause() != venues::cancel_cause::reduce_only)
     core.raise_as_owner({report.label, report.order_id}, "a protective stop has ended unasked (" +
                                                              report.cancel_reason + "): its position may be unguarded");
 }

@@ -163,6 +163,10 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
     core_.policy.unsent(at.steady);
     return refuse_restore(task, *cleared.refusal, std::move(edit));
   }
+  const auto* cause = edit.replaces_order ? "an edit replaces it"
+                      : lost != nullptr && orders::needs_more_liquidity(*lost)
+                          ? "the book could not fill this stop"
+                          : "a loss had taken it from the exchange";
   const auto overdue_ms = core_.overdue_ms(lost != nullptr && lost->trigger());
   const auto taken =
       core_.apply(orders::command::place_again{intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at) + overdue_ms,
@@ -176,8 +180,7 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
     return core_.care.answered(task, {}, core_.book(), at);
   }
   const auto& which = one->latest();
-  core_.context.notify(fact::order_again{taken.label, task.what.label, which.number, which.report.amount}, at,
-                       edit.replaces_order ? "an edit replaces it" : "a loss had taken it from the exchange");
+  core_.context.notify(fact::order_again{taken.label, task.what.label, which.number, which.report.amount}, at, cause);
   auto done = [this, task = std::move(task), label = taken.label, edit = std::move(edit)](order_outcome said) mutable {
     on_placed_again(task, label, std::move(said), edit);
   };

@@ -53,7 +53,8 @@ std::optional<order_outcome> check_stop_edit(const session_context& context, con
     return bad_request("this exchange changes a stop by cancel and place, which needs after_loss restore");
   if (one.trigger() && !context.config.traits.edits_stops &&
       one.attempts.size() + orders::stop_attempts_reserved >= orders::label_shape::attempts_max)
-    return bad_request("this stop takes no more edits; place a new stop, and then cancel this one");
+    return refusal_of(refusal_reason::too_many_orders,
+                      "this stop takes no more edits: place a new stop, and then cancel this one");
   return wanted.trigger_price ? check_trigger(context, one.asked.instrument, *wanted.trigger_price) : std::nullopt;
 }
 

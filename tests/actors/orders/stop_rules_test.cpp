@@ -130,6 +130,15 @@ TEST_CASE_FIXTURE(stop_fixture, "a smaller exit ends its partner if the exchange
   CHECK(at("s").is_wanted == is_edited);
 }
 
+TEST_CASE_FIXTURE(stop_fixture, "a protective stop that no book fills is given up in the end") {
+  for (std::size_t tries = 0; tries < stop_refusals_max; ++tries) {
+    auto end = report(tries == 0 ? label : place_again().label, state::cancelled, 0, 2, std::to_string(tries));
+    end.cancel_reason = "not_filled";
+    book.apply(command::reported{end});
+  }
+  CHECK(is_settled(at("s")));
+}
+
 TEST_CASE_FIXTURE(stop_fixture, "a new stop on the wrong side is refused, and does not fire") {
   book.apply(command::refused{place(stop_terms(), "late"), std::string{trigger_passed_note}});
   CHECK(view_of(at("late"), book.labels(), "alpha").reason == "trigger_passed");
