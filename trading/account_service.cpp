@@ -39,6 +39,17 @@ void add_liquidation_prices(std::vector<risk::scope_view>& scopes, const risk::e
           row.liquidation_price = each.liquidation_price;
 }
 
+/// A report lacks the futures that the account does not hold. Where a pool still counts one, that has to show.
+void add_closed_positions(risk::exchange_account& account, const risk::holdings& held) {
+  auto& stated = account.report.positions;
+  for (const auto& pool : held.pools)
+    for (const auto& [instrument, listed] : pool.listed)
+      if (account.report.at_ms != 0 && pool.account == account.name && listed.kind == "future" && !listed.is_spread &&
+          !pool.size_of(instrument).is_zero() &&
+          std::ranges::count(stated, instrument, &venues::position_report::instrument) == 0)
+        stated.emplace_back().instrument = instrument;
+}
+
 /// Any node of a cluster may have to flatten, and a new subscription takes up to a second.
 void keep_marks_ready(const risk::holdings& held, const risk::mark_source& marks) {
   for (const auto& pool : held.pools)
@@ -192,6 +203,7 @@ risk::account_view account_service::view(const risk::account_query& query) {
     const auto report = inputs_.risk->accounts().report_of(each.name, now.steady);
     is_loading = is_loading || !report;
     each.report = report.value_or(risk::account_report{});
+    add_closed_positions(each, held);
     add_liquidation_prices(made.keys, each);
     add_liquidation_prices(made.pools, each);
   }

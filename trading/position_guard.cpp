@@ -1,5 +1,6 @@
 #include "trading/position_guard.hpp"
 
+#include "actors/risk/account_board.hpp"
 #include "actors/risk/flatten_run.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
@@ -244,10 +245,25 @@ private:
         send_order(each, rule.number, fmt::format("flatten-{}-{:x}-{}", rule.number, now_ms, ++orders_sent_));
     for (const auto& [pool, name] : step.cancels)
       inputs_.orders->cancel(pool, {name}, guard_request_max, [](const session::order_outcome&) {});
+    for (const auto& account : step.readings)
+      pass_reading(one.decisions, account, at);
     if (step.is_over) {
       one.rests_until = at.steady + guard_request_max;
       write(risk::command::flatten_progress{rule.number, now_ms, true, one.left});
     }
+  }
+
+  void pass_reading(risk::flatten_run& to, const std::string& account, base::moment at) const {
+    auto& board = inputs_.strategies->board()->accounts();
+    board.hurry(account);
+    const auto report = board.report_of(account, at.steady);
+    if (!report || report->at_ms == 0)
+      return;
+    risk::rule_book::by_name<base::numeric> sizes;
+    for (const auto& each : report->positions)
+      sizes[each.instrument] += each.size;
+    to.stated(account, std::move(sizes),
+              at.steady - std::chrono::milliseconds{base::to_unix_ms(at.wall) - report->at_ms});
   }
 
   void send_order(const risk::closing_order& wanted, std::uint64_t number, const std::string& id) {

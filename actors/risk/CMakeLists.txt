@@ -4,10 +4,10 @@ cafnode_module(risk
     limit_cache.hpp mark_board.hpp order_check.hpp rate_meters.hpp risk_board.hpp rule_book.hpp rule_codec.hpp
     rule_command.hpp rule_fields.hpp position_book.hpp position_rules.hpp cancel_counts.hpp ../old_formats/risk.hpp
     reserve.hpp reserve_rules.hpp account_board.hpp account_view.hpp profit_book.hpp
-    flatten_run.hpp funding_shares.hpp holdings.hpp profit_rules.hpp valuation.hpp
+    flatten_run.hpp funding_shares.hpp holdings.hpp profit_rules.hpp valuation.hpp contradictions.hpp
   SOURCES lease_timers.cpp mark_board.cpp rate_meters.cpp risk_board.cpp rule_codec.cpp
     position_book.cpp position_rules.cpp ../old_formats/risk.cpp account_board.cpp
-    flatten_run.cpp funding_shares.cpp holdings.cpp profit_rules.cpp valuation.cpp
+    flatten_run.cpp funding_shares.cpp holdings.cpp profit_rules.cpp valuation.cpp contradictions.cpp
   POINTS order_check.cpp reserve_rules.cpp rule_book.cpp
   DEPS cafnode::base cafnode::orders cafnode::venues
   PRIVATE_DEPS fmt::fmt)

@@ -30,6 +30,11 @@ std::optional<account_report> account_board::report_of(const std::string& accoun
   return known.report;
 }
 
+void account_board::hurry(const std::string& account) {
+  const std::lock_guard guard{mutex_};
+  rows_[account].is_hurried = true;
+}
+
 bool account_board::is_watched(const std::string& account, base::time_point now) const {
   const std::lock_guard guard{mutex_};
   const auto known = rows_.find(account);
@@ -56,8 +61,10 @@ std::vector<account_board::due_read> account_board::take_due(base::time_point no
   const std::lock_guard guard{mutex_};
   std::vector<due_read> due;
   for (auto& [account, known] : rows_) {
-    if (now < known.wanted_until && now >= known.report_due) {
-      known.report_due = now + report_every;
+    const auto every = known.is_hurried ? hurried_every : report_every;
+    if (now < known.wanted_until && (!known.report_asked || now - *known.report_asked >= every)) {
+      known.report_asked = now;
+      known.is_hurried = false;
       due.push_back({account});
     }
     if (known.funding_due_ms)

@@ -15,6 +15,7 @@ namespace cafnode::risk {
 class account_board {
 public:
   static constexpr std::chrono::seconds report_every{5};
+  static constexpr std::chrono::seconds hurried_every{2};
   static constexpr std::chrono::seconds wanted_for{90};
   static constexpr std::chrono::seconds first_within{3};
   static constexpr std::size_t payments_max = 1'024; // of an account, that wait; the others are read again
@@ -34,6 +35,8 @@ public:
 
   /// Also keeps it wanted. None: it was first asked for a moment ago.
   [[nodiscard]] std::optional<account_report> report_of(const std::string& account, base::time_point now);
+  /// Something waits for the next report.
+  void hurry(const std::string& account);
   [[nodiscard]] bool is_watched(const std::string& account, base::time_point now) const;
   /// The payments since then are to be read, unless they were within `every`.
   void want_funding(const std::string& account, std::int64_t since_ms, base::duration every, base::time_point now);
@@ -54,7 +57,8 @@ private:
     account_report report{};
     base::time_point wanted_from{};
     base::time_point wanted_until{};
-    base::time_point report_due{};
+    std::optional<base::time_point> report_asked{};
+    bool is_hurried = false;
     std::optional<base::time_point> funding_asked{};
     std::optional<std::int64_t> funding_due_ms{};
     std::int64_t funding_read_ms = 0; // all payments before it were read

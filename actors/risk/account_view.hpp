@@ -43,6 +43,7 @@ struct position_view {
   bool is_cost_known = true;      // see profit_row
   bool is_exact = true;           // likewise
   profit_figures profit{};
+  base::numeric forced_share{}; // what the exchange has closed of `size`, as a change
 };
 
 /// A key or a pool.

@@ -13,6 +13,10 @@ namespace {
 
 using base::numeric;
 
+constexpr int share_places = 12; // shares of a liquidation are rounded
+constexpr auto closed_by_exchange =
+    "that is its share of what the exchange has closed: correct it with `cafctl position set`";
+
 bool is_of_holder(const held_order& order, const std::string& instrument, std::string_view key) {
   return order.instrument == instrument && (key.empty() || order.key == key);
 }
@@ -32,6 +36,38 @@ numeric forced_share(const pool_holdings& pool, const holder_name& holder) {
   return row == pool.profits.rows.end() ? numeric{} : row->second.forced.share;
 }
 
+/// The position without what the exchange has closed of it.
+numeric still_held(const pool_holdings& pool, const holder_name& holder) {
+  return (pool.size_of(holder.first, holder.second) + forced_share(pool, holder)).rounded(share_places);
+}
+
+numeric least_order(const venues::instrument_rules& listed) {
+  return std::max({listed.amount_min, listed.amount_step, numeric::from_units(1)});
+}
+
+/// What was taken off this position by hand, while the pool still counts it for a key, or the keys for their pool.
+numeric disputed(const holdings& held, const pool_holdings& pool, const holder_name& holder) {
+  const auto& [instrument, key] = holder;
+  auto keyless = still_held(pool, {instrument, {}});
+  for (const auto& [each, size] : pool.sizes)
+    if (each.first == instrument && !each.second.empty())
+      keyless += -still_held(pool, each);
+  const auto removed =
+      -held.rules->positions().correction(key.empty() ? pool_scope(pool.name) : key_scope(key), pool.name, instrument);
+  return std::clamp((key.empty() ? -keyless : keyless).rounded(share_places - 2), std::min(numeric{}, removed),
+                    std::max(numeric{}, removed));
+}
+
+/// Whether a loss limit or the end of a lease has asked for it. An operator's flatten is unattended too once its node
+/// is lost, but nobody has allowed that one to follow the market.
+bool is_automatic(const rule_book& rules, const std::string& scope, const flatten_rule& rule) {
+  const auto key = rules.keys().find(key_in(scope));
+  const auto limits = rules.limits().find(scope);
+  return !rule.is_attended && ((key != rules.keys().end() && key->second.flatten_slippage == rule.slippage) ||
+                               (limits != rules.limits().end() && limits->second.loss &&
+                                limits->second.loss->flatten_slippage == rule.slippage));
+}
+
 /// How much of a key's position orders without a key may have closed. Closing that again would take it from others.
 numeric closed_without_key(const holdings& held, const pool_holdings& pool, const closing_order& order) {
   const auto& instrument = order.place.second;
@@ -47,22 +83,21 @@ numeric closed_without_key(const holdings& held, const pool_holdings& pool, cons
   for (const auto& each : held.pools)
     if (each.account == pool.account && each.name != pool.name)
       of_others += on_side(each.size_of(instrument));
-  constexpr int places = 12; // shares are rounded
-  return of_others.is_zero() ? numeric{} : std::max(numeric{}, lacking.rounded(places));
+  return of_others.is_zero() ? numeric{} : std::max(numeric{}, lacking.rounded(share_places));
 }
 
-numeric account_room(const holdings& held, const std::string& account, const closing_order& order) {
-  auto size = account_size(held, account, order.place.second);
+numeric held_by_pools(const holdings& held, const std::string& account, const std::string& instrument) {
+  auto size = account_size(held, account, instrument);
   for (const auto& each : held.pools)
-    size += each.account == account ? forced_share(each, {order.place.second, {}}) : numeric{};
-  return closable(size, order.side);
+    size += each.account == account ? forced_share(each, {instrument, {}}) : numeric{};
+  return size.rounded(share_places);
 }
 
 /// Takes out of a key's order what may be closed already. Gives the reason if less than `least` remains.
 std::string spare_others(closing_order& order, const holdings& held, const pool_holdings& pool, numeric least) {
   order.amount += std::min(numeric{}, closable(forced_share(pool, {order.place.second, order.key}), order.side));
   if (order.amount < least)
-    return "that is its share of what the exchange has closed: correct it with `cafctl position set`";
+    return closed_by_exchange;
   order.amount += -closed_without_key(held, pool, order);
   return order.amount >= least
              ? ""
@@ -78,18 +113,34 @@ numeric worst_price(const venues::instrument_rules& listed, numeric mark, numeri
                           side == venues::side::sell ? base::rounding::away_from_zero : base::rounding::toward_zero);
 }
 
-/// A pool's position is closed key by key, so that each key is flat too.
-void give_to_key(closing_order& order, const pool_holdings& pool, const venues::instrument_rules& listed) {
+/// Likewise for a pool's order. Its share is rounded up, or the pools of an account could each leave a part of a step.
+std::string spare_other_pools(closing_order& order, const pool_holdings& pool, const venues::instrument_rules& listed) {
+  const auto own = closable(still_held(pool, {listed.name, {}}), order.side);
+  if (own <= numeric{})
+    return closed_by_exchange;
+  order.amount = std::min(
+      order.amount, std::max(least_order(listed), own.rounded_to(listed.amount_step, base::rounding::away_from_zero)));
+  return {};
+}
+
+/// A pool's position is closed key by key, so that each key is flat too. The account may hold less than the keys count,
+/// so those come first that surely hold theirs, and last those that a liquidation has left less than an order.
+void give_to_key(closing_order& order, const holdings& held, const pool_holdings& pool,
+                 const venues::instrument_rules& listed) {
+  const auto least = least_order(listed);
+  std::multimap<std::pair<bool, bool>, std::pair<std::string, numeric>> ranked;
   for (const auto& [holder, size] : pool.sizes)
-    if (holder.first == listed.name && !holder.second.empty() && !size.is_zero() &&
-        closable(size, order.side) >= std::max(listed.amount_min, listed.amount_step)) {
-      order.key = holder.second;
-      if (const auto room = room_of(pool, listed.name, order.key, order.side); room > numeric{}) {
-        order.amount = std::min(order.amount, room);
-        return;
-      }
+    if (holder.first == listed.name && !holder.second.empty() && closable(size, order.side) >= least)
+      if (const auto own = closable(still_held(pool, holder), order.side); own > numeric{})
+        ranked.emplace(std::pair{own < least, !is_certain(held, pool, holder)},
+                       std::pair{holder.second, std::max(own, least)});
+  for (const auto& [rank, each] : ranked)
+    if (const auto room = room_of(pool, listed.name, each.first, order.side); room > numeric{}) {
+      order.key = each.first;
+      order.amount = std::min({order.amount, room, each.second});
+      return;
     }
-  if (!order.key.empty())
+  if (!ranked.empty())
     order.amount = {};
 }
 
@@ -111,6 +162,12 @@ struct flatten_run::turn {
       step.left.push_back(std::move(what));
   }
 };
+
+void flatten_run::anchor::follow(numeric mark, venues::side side, base::time_point now) {
+  const auto worse = side == venues::side::sell ? std::min(first, mark) : std::max(first, mark);
+  if (worse != price && now - taken_at >= follow_every && follows < follows_max)
+    *this = {first, worse, now, follows + 1};
+}
 
 flatten_step flatten_run::next(const flatten_rule& rule, const holdings& held, const mark_source& marks,
                                const std::set<position_place>& busy, base::time_point now) {
@@ -162,6 +219,13 @@ void flatten_run::look_at(turn& now, const pool_holdings& pool, const std::strin
     auto [why, text] = close(now, pool, instrument, known);
     return now.leave({pool.name, instrument, size, std::move(text)}, why);
   }
+  const auto* listed = pool.rules_of(instrument);
+  const holder_name holder{instrument, key};
+  if (const auto hidden = still_held(pool, holder); listed != nullptr && hidden.magnitude() >= least_order(*listed))
+    return now.leave(
+        {pool.name, instrument, hidden,
+         "it counts as 0, but has traded what the exchange had closed: correct it with `cafctl position set`"},
+        obstacle::market);
   std::vector<const held_order*> orders;
   for (const auto& each : pool.orders)
     if (is_of_holder(each, instrument, key))
@@ -170,13 +234,8 @@ void flatten_run::look_at(turn& now, const pool_holdings& pool, const std::strin
     return;
   // Any other order could still open a position that needs its stop.
   const auto other = std::ranges::find(orders, false, &held_order::is_stop);
-  const auto rest = held_beside(now.held, pool, instrument);
-  const auto guards_rest = [rest](const held_order* each) { return closable(rest, each->side) > numeric{}; };
-  const bool were_for_key = !key.empty() && known.mark; // whose position this flatten has closed
-  if (other == orders.end() && !were_for_key && std::ranges::any_of(orders, guards_rest))
-    return now.leave({pool.name, instrument, rest,
-                      "it is from before these nodes or from others, so it stays, with its protective stops"},
-                     obstacle::lasting);
+  if (other == orders.end() && keeps_stops(now, pool, orders, known))
+    return;
   if (other == orders.end() && knows_all_of(pool) && now.at >= known.due) {
     known.due = now.at + pause_max;
     for (const auto* each : orders)
@@ -184,6 +243,43 @@ void flatten_run::look_at(turn& now, const pool_holdings& pool, const std::strin
   }
   const auto& name = (other == orders.end() ? orders.front() : *other)->name;
   now.leave({pool.name, instrument, {}, fmt::format("the order {} may still be open", name)}, obstacle::own_orders);
+}
+
+bool flatten_run::keeps_stops(turn& now, const pool_holdings& pool, const std::vector<const held_order*>& stops,
+                              position& known) const {
+  const auto key = key_in(scope_);
+  const auto& instrument = stops.front()->instrument;
+  const auto guard = [&stops](numeric rest) {
+    return std::ranges::any_of(stops,
+                               [rest](const held_order* each) { return closable(rest, each->side) > numeric{}; });
+  };
+  const auto keep = [&](numeric rest, const char* text, obstacle why) {
+    now.leave({pool.name, instrument, rest, text}, why);
+    return true;
+  };
+  const auto in_dispute = disputed(now.held, pool, holder_name{instrument, key});
+  const bool may_guard_more = guard(in_dispute) || guard(held_beside(now.held, pool, instrument)) ||
+                              std::ranges::any_of(stops, [](const held_order* each) { return each->key.empty(); });
+  if (known.mark && (!key.empty() || !may_guard_more)) // they were for the keys whose positions it has closed
+    return false;
+  if (!key.empty() && guard(in_dispute))
+    return keep(in_dispute,
+                "the key was set lower, but its pool still counts this, so its protective stops stay: "
+                "correct that with `cafctl position set`",
+                obstacle::lasting);
+  // The last comparison may be a minute old, and a stop is often placed right after a trade by hand.
+  now.step.readings.insert(pool.account);
+  known.reads_from = known.reads_from.value_or(now.at);
+  const auto read = readings_.find(pool.account);
+  if (read == readings_.end() || read->second.at < *known.reads_from)
+    return keep({}, "the exchange has not said what the account holds, so its protective stops stay", obstacle::market);
+  const auto size = read->second.sizes.find(instrument);
+  const auto rest =
+      (size == read->second.sizes.end() ? numeric{} : size->second) - held_by_pools(now.held, pool.account, instrument);
+  // It reads on, since the exchange's list may lag behind a fill.
+  return guard(rest) &&
+         keep(rest, "the account holds it beyond what these nodes count, so it stays, with its protective stops",
+              obstacle::market);
 }
 
 std::pair<flatten_run::obstacle, std::string> flatten_run::close(turn& now, const pool_holdings& pool,
@@ -194,15 +290,18 @@ std::pair<flatten_run::obstacle, std::string> flatten_run::close(turn& now, cons
   if (!listed->enforces_reduce_only())
     return {obstacle::lasting,
             "spot pairs and combinations have no reduce-only orders: resume, and close it with an order"};
-  const auto least = std::max({listed->amount_min, listed->amount_step, numeric::from_units(1)});
+  const auto least = least_order(*listed);
   if (known.size.magnitude() < least)
     return {obstacle::lasting, "it is less than the smallest order"};
-  if (known.mark <= numeric{})
-    known.mark = now.marks(pool.exchange, instrument);
-  const auto mark = known.mark.value_or(numeric{});
-  if (mark <= numeric{})
-    return {obstacle::market, "there is no fresh mark price to measure the slippage from, so nothing was sent"};
   const auto side = known.size > numeric{} ? venues::side::sell : venues::side::buy;
+  const auto fresh = now.marks(pool.exchange, instrument).value_or(numeric{});
+  if (fresh > numeric{} && !known.mark)
+    known.mark = anchor{fresh, fresh, now.at};
+  if (!known.mark)
+    return {obstacle::market, "there is no fresh mark price to measure the slippage from, so nothing was sent"};
+  if (fresh > numeric{} && is_automatic(*now.held.rules, scope_, now.rule))
+    known.mark->follow(fresh, side, now.at);
+  const auto mark = known.mark->price;
   closing_order order{{pool.name, instrument},
                       std::string{key_in(scope_)},
                       side,
@@ -210,17 +309,19 @@ std::pair<flatten_run::obstacle, std::string> flatten_run::close(turn& now, cons
                       worst_price(*listed, mark, now.rule.slippage, side)};
   if (known.narrowed > 1) { // the band moves with the market
     const auto percent = quotient(now.rule.slippage, numeric::whole(known.narrowed), base::rounding::toward_zero);
-    const auto inside = worst_price(*listed, now.marks(pool.exchange, instrument).value_or(mark), percent, side);
+    const auto inside = worst_price(*listed, fresh > numeric{} ? fresh : mark, percent, side);
     order.price = side == venues::side::sell ? std::max(order.price, inside) : std::min(order.price, inside);
   }
   if (order.key.empty())
-    give_to_key(order, pool, *listed);
+    give_to_key(order, now.held, pool, *listed);
   if (order.amount < least || !knows_all_of(pool))
     return {obstacle::own_orders, "an order that could close it may still be open"};
-  if (auto why = key_in(scope_).empty() ? "" : spare_others(order, now.held, pool, least); !why.empty())
+  if (auto why =
+          key_in(scope_).empty() ? spare_other_pools(order, pool, *listed) : spare_others(order, now.held, pool, least);
+      !why.empty())
     return {obstacle::market, std::move(why)};
   // Some exchanges refuse all of an order that is larger than the account's position.
-  const auto of_account = account_room(now.held, pool.account, order);
+  const auto of_account = closable(held_by_pools(now.held, pool.account, instrument), side);
   for (const auto most : {of_account, listed->amount_max})
     order.amount = most >= least ? std::min(order.amount, most) : order.amount;
   order.amount = order.amount.rounded_to(listed->amount_step, base::rounding::toward_zero);
@@ -258,6 +359,10 @@ void flatten_run::narrow(const position_place& place) {
   }
 }
 
+void flatten_run::stated(const std::string& account, rule_book::by_name<numeric> sizes, base::time_point at) {
+  readings_[account] = {std::move(sizes), at};
+}
+
 bool reaches(const std::string& scope, std::string_view pool) {
   return !scope.starts_with(pool_prefix) || scope == pool_scope(pool);
 }
@@ -273,9 +378,9 @@ std::vector<std::string> flatten_warnings(const std::string& scope, const holdin
                                size.to_string(), position_name(holder.first, pool.name)));
     for (const auto& [instrument, size] : pool.beside)
       if (const auto rest = held_beside(held, pool, instrument); !rest.is_zero())
-        all.insert(
-            fmt::format("{} also holds {} {} from before these nodes or from others, which a flatten leaves alone",
-                        pool.account, rest.to_string(), instrument));
+        all.insert(fmt::format("at its last comparison, {} also held {} {} from before these nodes or from others, "
+                               "which a flatten leaves alone",
+                               pool.account, rest.to_string(), instrument));
   }
   return {all.begin(), all.end()};
 }

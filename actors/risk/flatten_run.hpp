@@ -20,6 +20,7 @@ struct flatten_step {
   std::vector<closing_order> orders{};
   std::vector<std::pair<std::string, std::string>> cancels{}; // pools, and the names of protective stops there
   std::vector<position_left> left{};
+  std::set<std::string> readings{}; // the accounts whose positions it needs from the exchange
   bool is_over = false;
 };
 
@@ -33,6 +34,9 @@ public:
   static constexpr std::chrono::milliseconds pause_min{100}; // after an order that has closed nothing; it doubles
   static constexpr std::chrono::milliseconds pause_max{2'000};
   static constexpr std::size_t left_max = 100; // that are named
+  /// An automatic flatten takes a new mark price at most so often, and so many times for a position.
+  static constexpr std::chrono::seconds follow_every{1};
+  static constexpr int follows_max = 60;
 
   flatten_run(std::string scope, base::time_point now) : scope_{std::move(scope)}, progressed_{now} {}
 
@@ -44,16 +48,34 @@ public:
   void answered(const position_place& place, std::string failure, bool is_outage, base::time_point now);
   /// Before that: the price was outside the exchange's band. The next order goes half as far from the mark price.
   void narrow(const position_place& place);
+  /// What the exchange has said at that time of an account's positions, by instrument.
+  void stated(const std::string& account, rule_book::by_name<base::numeric> sizes, base::time_point at);
 
 private:
+  struct reading {
+    rule_book::by_name<base::numeric> sizes{};
+    base::time_point at{};
+  };
+
+  /// The mark price that the slippage is measured from.
+  struct anchor {
+    base::numeric first{}; // the slippage must not add up over several orders
+    base::numeric price{};
+    base::time_point taken_at{};
+    int follows = 0;
+
+    void follow(base::numeric mark, venues::side side, base::time_point now);
+  };
+
   struct position {
     base::numeric size{};
-    std::optional<base::numeric> mark{}; // its first: the slippage must not add up over several orders
-    std::int64_t narrowed = 1;           // divides the slippage
+    std::optional<anchor> mark{};
+    std::int64_t narrowed = 1; // divides the slippage
     base::time_point due{};
     base::duration pause = pause_min;
     std::string failure{};
     bool is_outage = false;
+    std::optional<base::time_point> reads_from{}; // an earlier reading says nothing of what is left
   };
 
   enum class obstacle : std::uint8_t { lasting, market, own_orders };
@@ -64,6 +86,9 @@ private:
   }
 
   void look_at(turn& now, const pool_holdings& pool, const std::string& instrument);
+  /// Of a position that counts as closed. True: they may still guard something, which it has named as left.
+  bool keeps_stops(turn& now, const pool_holdings& pool, const std::vector<const held_order*>& stops,
+                   position& known) const;
   /// Gives why the position is still there.
   std::pair<obstacle, std::string> close(turn& now, const pool_holdings& pool, const std::string& instrument,
                                          position& known) const;
@@ -72,6 +97,7 @@ private:
   base::time_point progressed_;
   std::uint64_t halt_entry_ = UINT64_MAX; // the log had the halt by this entry
   std::map<position_place, position> positions_;
+  std::map<std::string, reading> readings_; // by account
 };
 
 /// Whether the scope has positions in this pool.

@@ -105,8 +105,12 @@ public:
     const auto& [instrument, key] = holder;
     position_view made{key, pool.name, pool.exchange, pool.account, instrument, pool.sizes.at(holder)};
     made.is_certain = is_certain(held_, pool, holder);
-    made.protected_size = protected_size(held_, pool, holder, made.size);
     made.profit = unknown_profit;
+    if (const auto row = pool.profits.rows.find(holder); row != pool.profits.rows.end())
+      made.forced_share = row->second.forced.share.rounded(figure_places);
+    made.protected_size = protected_size(
+        held_, pool, holder,
+        std::clamp(made.size + made.forced_share, std::min(numeric{}, made.size), std::max(numeric{}, made.size)));
     const auto* listed = pool.rules_of(instrument);
     if (listed == nullptr || profit_currency(*listed).empty())
       missing_.insert(fmt::format("the contract of {} at {}", instrument, pool.exchange));
@@ -219,6 +223,9 @@ void add_position(account_view& view, valuer& values, const pool_holdings& pool,
     auto& coin = row_named(view.exposure, one.coin, &coin_exposure::coin);
     coin = {one.coin, plus(coin.size, one.coins), plus(coin.value, one.value), coin.is_certain && one.is_certain};
   }
+  if (is_summed && listed != nullptr && !has_coins(listed) && !one.size.is_zero())
+    view.missing.push_back(
+        fmt::format("the delta of {}, which the exposure leaves out", position_name(one.instrument, pool.name)));
   if (!one.is_cost_known)
     view.missing.push_back(fmt::format("the cost of {}{}{}, which came without a fill",
                                        position_name(one.instrument, pool.name), one.key.empty() ? "" : " for the key ",
@@ -260,32 +267,34 @@ rate_table::rate_table(const instrument_tables& tables) {
   }
 }
 
-const rate_table::source* rate_table::find(const std::string& from, const std::string& to,
-                                           const std::string& exchange) const {
-  const auto found = sources_.find({from, to});
+figure rate_table::convert_once(figure amount, const std::pair<std::string, std::string>& currencies,
+                                const std::string& exchange, const mark_source& marks) const {
+  constexpr std::size_t tries_max = 4; // each is a subscription
+  const auto found = sources_.find(currencies);
   if (found == sources_.end())
-    return nullptr;
-  const auto own = std::ranges::find(found->second, exchange, &source::exchange);
-  return own != found->second.end() ? &*own : &found->second.front();
+    return std::nullopt;
+  std::set<std::string_view> tried;
+  for (const bool is_own : {true, false})
+    for (const auto& by : found->second) {
+      if ((by.exchange == exchange) != is_own || tried.size() >= tries_max || !tried.insert(by.exchange).second)
+        continue;
+      const auto mark = marks(by.exchange, by.instrument).value_or(numeric{});
+      if (mark <= numeric{})
+        continue;
+      if (!amount)
+        return std::nullopt;
+      return by.divides ? quotient(*amount, mark, to_nearest) : product(*amount, mark, to_nearest);
+    }
+  return std::nullopt;
 }
 
 figure rate_table::convert(numeric amount, const std::string& from, const std::string& to, const std::string& exchange,
                            const mark_source& marks) const {
-  const auto through = [&marks](figure value, const source& by) -> figure {
-    const auto mark = marks(by.exchange, by.instrument);
-    if (!value || !mark || *mark <= numeric{})
-      return std::nullopt;
-    return by.divides ? quotient(*value, *mark, to_nearest) : product(*value, *mark, to_nearest);
-  };
-  if (const auto* direct = find(from, to, exchange))
-    return through(amount, *direct);
-  for (const std::string between : {"BTC", "USDT", "USDC", "USD"}) {
-    const auto* first = find(from, between, exchange);
-    const auto* second = find(between, to, exchange);
-    if (first != nullptr && second != nullptr)
-      return through(through(amount, *first), *second);
-  }
-  return std::nullopt;
+  auto made = convert_once(amount, {from, to}, exchange, marks);
+  for (const std::string between : {"BTC", "USDT", "USDC", "USD"})
+    if (!made && sources_.contains({from, between}) && sources_.contains({between, to}))
+      made = convert_once(convert_once(amount, {from, between}, exchange, marks), {between, to}, exchange, marks);
+  return made;
 }
 
 day_loss loss_of(const holdings& held, const std::string& scope, const std::string& currency, const rate_table& rates,

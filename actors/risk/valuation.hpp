@@ -11,8 +11,8 @@ class rate_table {
 public:
   explicit rate_table(const instrument_tables& tables);
 
-  /// By one instrument, or by two that meet in a third currency. Those of `exchange` come first. No two currencies
-  /// count as equal.
+  /// By one instrument, or by two that meet in a third currency. Those of `exchange` come first, and others stand in
+  /// for one without a price. No two currencies count as equal.
   [[nodiscard]] figure convert(base::numeric amount, const std::string& from, const std::string& to,
                                const std::string& exchange, const mark_source& marks) const;
 
@@ -23,7 +23,9 @@ private:
     bool divides = false;
   };
 
-  [[nodiscard]] const source* find(const std::string& from, const std::string& to, const std::string& exchange) const;
+  /// By one instrument. It asks for its price also without an amount, so that both prices of a cross are on their way.
+  [[nodiscard]] figure convert_once(figure amount, const std::pair<std::string, std::string>& currencies,
+                                    const std::string& exchange, const mark_source& marks) const;
 
   std::map<std::pair<std::string, std::string>, std::vector<source>> sources_; // from and to
 };

@@ -1,5 +1,6 @@
 #include "control/orders/key_exits.hpp"
 
+#include "actors/risk/account_board.hpp"
 #include "actors/risk/holdings.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/orders/order_finder.hpp"
@@ -12,17 +13,49 @@ namespace cafnode::control {
 
 namespace {
 
+std::string pool_behind(const node_views& views, const std::string& target) {
+  const auto holders = order_holders(views);
+  const auto named = std::ranges::find(holders, target, &order_holder::connection);
+  return named == holders.end() || named->pool.empty() ? target : named->pool;
+}
+
 /// Of the target's whole pool.
 risk::holder_sizes sizes_behind(const node_views& views, const std::string& target) {
   risk::holder_sizes sizes;
-  const auto holders = order_holders(views);
-  const auto named = std::ranges::find(holders, target, &order_holder::connection);
-  const auto& pool = named == holders.end() || named->pool.empty() ? target : named->pool;
-  for (const auto& each : holders)
+  const auto pool = pool_behind(views, target);
+  for (const auto& each : order_holders(views))
     if (each.orders && each.is_called(pool))
       each.orders->read([&sizes](const orders::ledger& book) { risk::add_sizes(sizes, book); });
   risk::add_sizes(sizes, *views.risk->rules(), pool);
   return sizes;
+}
+
+/// What the exchange has closed of a key's position that still counts it, as a change.
+base::numeric liquidated_of(const node_views& views, const std::string& pool, const risk::holder_name& holder) {
+  const auto rules = views.risk->rules();
+  const auto* entry = rules->positions().find(risk::key_scope(holder.second), pool, holder.first);
+  if (entry == nullptr || entry->is_certain)
+    return {};
+  const auto view = views.risk->accounts().view({holder.second, {pool}});
+  for (const auto& key : view.keys)
+    for (const auto& row : key.positions)
+      if (row.instrument == holder.first)
+        return row.forced_share;
+  return {};
+}
+
+std::optional<api_fault> why_beyond_key(const node_views& views, const std::string& target,
+                                        const risk::holder_name& holder, venues::side side, base::numeric amount) {
+  const auto closed = liquidated_of(views, pool_behind(views, target), holder);
+  const auto size = sizes_behind(views, target)[holder] + closed;
+  if (amount <= risk::closable(size, side))
+    return std::nullopt;
+  return api_fault{409, "conflict",
+                   fmt::format("the key {} holds {} {}{}, and this order would not just close that: nothing was sent",
+                               holder.second, size.to_string(), risk::position_name(holder.first, target),
+                               closed.is_zero() ? "" : " after its share of what the exchange has closed"),
+                   closed.is_zero() ? "`cafctl account show` shows the positions"
+                                    : "say what it holds with `cafctl position set`"};
 }
 
 } // namespace
@@ -38,14 +71,21 @@ std::optional<api_fault> assign_to_key(const node_views& views, const std::strin
   order.id = orders::keyed_id(order.id.empty() ? "operator-" + net::random_hex(id_bytes) : order.id, key);
   if (!order.partner.empty() && !orders::is_keyed_id(order.partner))
     order.partner = orders::keyed_id(order.partner, key);
-  const auto size = sizes_behind(views, target)[{order.instrument, key}];
+  const auto fault = why_beyond_key(views, target, {order.instrument, key}, order.side, order.amount);
   // A request that is repeated may have closed the position itself.
-  if (order.amount <= risk::closable(size, order.side) || find_order(views, {}, order.id))
+  return fault && !find_order(views, {}, order.id) ? fault : std::nullopt;
+}
+
+std::optional<api_fault> why_not_raised(const node_views& views, const std::string& target, const std::string& name,
+                                        base::numeric amount) {
+  const auto found = find_order(views, target, name);
+  if (!found || !views.risk)
     return std::nullopt;
-  return api_fault{409, "conflict",
-                   fmt::format("the key {} holds {} {}, and this order would not just close that: nothing was sent",
-                               key, size.to_string(), risk::position_name(order.instrument, target)),
-                   "`cafctl account show` shows the positions"};
+  const auto& [holder, one] = found.value();
+  if (one.origin.key.empty() || !one.asked.trigger || !one.asked.reduce_only || amount <= one.amount)
+    return std::nullopt;
+  return why_beyond_key(views, pool_behind(views, holder.connection), {one.asked.instrument, one.origin.key},
+                        one.asked.side, amount - one.filled);
 }
 
 std::string keyless_warning(const node_views& views, const std::string& target, const session::place_order& order) {

@@ -11,6 +11,10 @@ namespace cafnode::control {
 [[nodiscard]] std::optional<api_fault> assign_to_key(const node_views& views, const std::string& target,
                                                      session::place_order& order);
 
+/// A fault: this new amount would raise a key's reduce-only stop beyond its position. `target` may be empty.
+[[nodiscard]] std::optional<api_fault> why_not_raised(const node_views& views, const std::string& target,
+                                                      const std::string& name, base::numeric amount);
+
 /// For an order without a key. Empty: no key holds what it would close.
 [[nodiscard]] std::string keyless_warning(const node_views& views, const std::string& target,
                                           const session::place_order& order);

@@ -104,6 +104,9 @@ void patch_orders(api_call& call) {
       return call.fail(order_refusal(found.fault()));
     asked.connection = found.value();
   }
+  if (const auto fault =
+          asked.amount ? why_not_raised(call.views, asked.connection, asked.name, *asked.amount) : std::nullopt)
+    return call.fail(order_refusal(*fault));
   forward(call, &trading::order_service::edit, asked.connection,
           session::edit_order{.name = asked.name,
                               .amount = asked.amount,

@@ -171,7 +171,10 @@ std::vector<std::string> risk_troubles(const node_views& views) {
     return scope;
   };
   for (const auto& [scope, flatten] : rules->flattens())
-    if (!flatten.left.empty())
+    if (!flatten.is_over)
+      all.push_back(
+          fmt::format("the flatten of {} is running: `cafctl account show` shows what is left", in_words(scope)));
+    else if (!flatten.left.empty())
       all.push_back(fmt::format("the flatten of {} has failed: {}", in_words(scope), risk::left_text(flatten.left)));
   for (const auto& [scope, missing] : views.risk->accounts().unknown_losses())
     all.push_back(fmt::format("the loss limit of {} cannot be checked without {}", in_words(scope), missing));

@@ -1,6 +1,7 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/order_records.hpp"
 #include "actors/risk/account_board.hpp"
+#include "actors/risk/contradictions.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/accounts/account_json.hpp"
 #include "control/api_call.hpp"
@@ -214,7 +215,7 @@ std::optional<api_fault> why_no_position(const node_views& views, risk::command:
 
 /// Sizes that look like a slip of the unit or the sign. Only the operator knows, so none is refused.
 std::vector<std::string> position_warnings(const node_views& views, const risk::command::set_position& what) {
-  std::vector<std::string> all;
+  auto all = risk::contradictions(views.risk->accounts().view(), what);
   const auto size = what.size.to_string();
   const auto rules = views.risk->rules();
   if (const auto limits = rules->limits().find(what.scope); limits != rules->limits().end())

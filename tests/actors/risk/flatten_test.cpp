@@ -16,6 +16,12 @@ struct flatten_rig : holdings_rig {
 
   flatten_step step(base::duration later = 200ms) { return run.next(rule, held, marks(), busy, now += later); }
 
+  void change_rules(const command::any& what) {
+    auto rules = *held.rules;
+    accept(rules, what);
+    held.rules = std::make_shared<rule_book>(rules);
+  }
+
   base::time_point now{};
   flatten_run run{"key:a", now};
   flatten_rule rule{1, dec("1"), "node", true};
@@ -49,10 +55,22 @@ TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps to its first price, and cancels 
 
 TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps the stop of a holding that it leaves open") {
   trade("LINEAR", "-5", "129");
+  run.stated("x/main", {}, now); // too early to tell
+  const auto first = step();
+  CHECK((first.cancels.empty() && first.readings.contains("x/main")));
+  run.stated("x/main", {{"LINEAR", dec("5")}}, now);
+  const auto last = step(flatten_run::attended_patience);
+  CHECK((last.cancels.empty() && last.is_over));
+  CHECK(last.left.at(0).size == dec("5"));
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "a new reading decides on a stop, and not the last comparison") {
+  trade("LINEAR", "-5", "129");
+  trade("LINEAR", "2", "129", "b");
   pool().beside["LINEAR"] = dec("5");
-  const auto only = step();
-  CHECK((only.cancels.empty() && only.is_over));
-  CHECK(only.left.at(0).size == dec("5"));
+  CHECK(step().cancels.empty());
+  run.stated("x/main", {{"LINEAR", dec("2")}}, now);
+  CHECK(step().cancels.size() == 1);
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "a flatten leaves to other orders what they may close") {
@@ -184,6 +202,89 @@ TEST_CASE_FIXTURE(flatten_rig, "a pool's flatten asks for no more than a liquida
   run = {"pool:p", now};
   liquidate("-2", "60");
   CHECK(step().orders.at(0).amount == dec("3"));
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "an automatic flatten follows the market once a second, and not for ever") {
+  change_rules(command::create_key{{.name = "a", .flatten_slippage = rule.slippage}});
+  rule.is_attended = false;
+  CHECK(step().orders.at(0).price == dec("129"));
+  prices["LINEAR"] = "100";
+  CHECK(step().orders.at(0).price == dec("129"));
+  CHECK(step(1s).orders.at(0).price == dec("99"));
+  prices["LINEAR"] = "200";
+  CHECK(step(1s).orders.at(0).price == dec("129"));
+  for (int left = flatten_run::follows_max - 2; left > 0; --left) {
+    trade("LINEAR", "1", "100");
+    prices["LINEAR"] = std::to_string(49 + left);
+    step(1s);
+  }
+  prices["LINEAR"] = "10";
+  CHECK(step(1s).orders.at(0).price == dec("49.5"));
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "an operator's flatten does not follow the market") {
+  SUBCASE("for a key that has automatic ones") {
+    change_rules(command::create_key{{.name = "a", .flatten_slippage = rule.slippage}});
+  }
+  SUBCASE("at the successor of its node") {
+    rule.is_attended = false;
+  }
+  step();
+  prices["LINEAR"] = "100";
+  CHECK(step(2s).orders.at(0).price == dec("129"));
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "a pool's flatten closes nothing for a key or a pool that was liquidated") {
+  run = {"pool:p", now};
+  liquidate("-5", "60");
+  trade("LINEAR", "2", "100", "b");
+  const auto order = step().orders.at(0);
+  CHECK((order.key == "b" && order.amount == dec("2")));
+  trade("LINEAR", "-2", "129", "b");
+  held.pools.push_back({"q", "x", "x/main", {{{"LINEAR", ""}, dec("3")}}});
+  CHECK(step().orders.empty());
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "a pool's flatten closes all that is left when shares are no whole steps") {
+  run = {"pool:p", now};
+  trade("LINEAR", "5", "100", "b");
+  liquidate("-5", "60");
+  trade("LINEAR", "1", "100", "c");
+  for (const std::string wanted : {"c1", "a2", "b2", "a1"}) {
+    const auto order = step().orders.at(0);
+    CHECK(order.key + order.amount.to_string() == wanted);
+    trade("LINEAR", (-order.amount).to_string(), "129", order.key);
+  }
+  CHECK(step().orders.empty());
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "a key that has sold what was liquidated is not flat") {
+  liquidate("-5", "60");
+  trade("LINEAR", "-5", "100");
+  const auto only = step();
+  CHECK((only.cancels.empty() && only.left.at(0).size == dec("-5")));
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps the stops of a position that was set to nothing by mistake") {
+  change_rules(command::create_key{{.name = "a"}});
+  std::array<std::string, 2> scopes{"pool:p", "key:a"};
+  SUBCASE("the pool first") {}
+  SUBCASE("the key first") {
+    std::swap(scopes[0], scopes[1]);
+  }
+  const auto step_after_setting = [&](const std::string& scope, const char* at_exchange) {
+    command::set_position what{scope, "p", "LINEAR"};
+    what.was = what.filled = dec("5");
+    change_rules(what);
+    set(std::string{key_in(scope)}, "0");
+    run = {scopes[0], now};
+    CHECK(step().cancels.empty());
+    run.stated("x/main", {{"LINEAR", dec(at_exchange)}}, now);
+    return step();
+  };
+  const auto first = step_after_setting(scopes[0], "5");
+  CHECK((first.cancels.empty() && first.left.at(0).size == dec("5")));
+  CHECK(step_after_setting(scopes[1], "0").cancels.size() == 1);
 }
 
 } // namespace cafnode::risk

@@ -1,3 +1,4 @@
+#include "actors/risk/contradictions.hpp"
 #include "actors/risk/funding_shares.hpp"
 #include "tests/actors/risk/holdings_rig.hpp"
 
@@ -195,6 +196,50 @@ TEST_CASE_FIXTURE(holdings_rig, "an older holding that one pool has taken over i
   accept(rules, command::set_position{"pool:q", "q", "LINEAR", dec("5")});
   held.rules = std::make_shared<rule_book>(rules);
   CHECK(held_beside(held, pool(), "LINEAR").is_zero());
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a rate comes from another exchange only while the position's own has no price") {
+  held.tables["w"] = held.tables["x"];
+  std::map<std::string, figure> at{{"w", dec("101")}, {"x", dec("100")}};
+  const auto converted = [&] {
+    return rate_table{held.tables}.convert(
+        dec("2"), "BTC", "USD", "x", [&at](const std::string& exchange, const std::string&) { return at[exchange]; });
+  };
+  CHECK(converted() == dec("200"));
+  at.erase("x");
+  CHECK(converted() == dec("202"));
+  at.clear();
+  CHECK(!converted());
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "the exposure says that it leaves an option out") {
+  pool().listed["LINEAR"].kind = "option";
+  prices["LINEAR"] = "100";
+  trade("LINEAR", "1", "100");
+  CHECK(view().missing == std::vector<std::string>{"the delta of LINEAR in p, which the exposure leaves out"});
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a position that is set away from its pool, its keys or the exchange is contradicted") {
+  trade("LINEAR", "2", "100");
+  auto seen = view();
+  const auto count = [&seen](const char* scope, const char* size) {
+    return contradictions(seen, {scope, "p", "LINEAR", dec(size)}).size();
+  };
+  CHECK((count("key:a", "-2") == 1 && count("key:a", "0") == 1 && count("pool:p", "0") == 1));
+  auto& stated = seen.accounts.at(0).report.positions.emplace_back();
+  stated.instrument = "LINEAR";
+  stated.size = dec("2");
+  CHECK((count("pool:p", "0") == 2 && count("pool:p", "2") == 0 && count("key:a", "2") == 0));
+  liquidate("-2", "60");
+  seen = view();
+  CHECK((count("key:a", "0") == 0 && count("pool:p", "0") == 0));
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a stop does not protect what was liquidated") {
+  trade("LINEAR", "5", "100");
+  pool().orders = {{"a", "LINEAR", venues::side::sell, dec("5"), "stop", true, true}};
+  liquidate("-3", "60");
+  CHECK(view().keys.at(0).positions.at(0).protected_size == dec("2"));
 }
 
 } // namespace cafnode::risk
