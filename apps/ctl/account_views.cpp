@@ -5,7 +5,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
 #include <map>
+#include <set>
 
 namespace cafnode::ctl {
 
@@ -24,6 +27,11 @@ cell figure_at(const value& from, std::string_view pointer, const char* unknown 
               .to_string()};
 }
 
+base::numeric decimal_at(const value& from, std::string_view pointer) {
+  const auto read = base::numeric::parse(text_at(from, pointer));
+  return read ? read.value() : base::numeric{};
+}
+
 column figure_column(const char* title, int importance = essential) {
   return {title, align::right, importance};
 }
@@ -31,7 +39,7 @@ column figure_column(const char* title, int importance = essential) {
 void add_holding(table& to, const std::string& whose, const value& row) {
   const auto size = text_at(row, "/size");
   const auto covered = text_at(row, "/protected");
-  const bool is_covered = size == covered || size == "-" + covered;
+  const bool is_covered = covered != "0" && (size == covered || size == "-" + covered);
   to.add({{whose, tint::bold},
           {text_at(row, "/pool")},
           {text_at(row, "/instrument")},
@@ -45,7 +53,9 @@ void add_holding(table& to, const std::string& whose, const value& row) {
 
 void add_profit(table& to, const std::string& whose, const value& of) {
   const auto limit = loss_limit_text(of);
-  to.add({{whose, tint::bold},
+  const bool is_exact =
+      std::ranges::all_of(list_at(of, "/positions"), [](const value& row) { return is_so(row, "/exact"); });
+  to.add({{is_exact ? whose : whose + " (inexact)", tint::bold},
           figure_at(of, "/profit/day"),
           figure_at(of, "/profit/net"),
           figure_at(of, "/profit/realised"),
@@ -87,19 +97,15 @@ std::string margins_text(const value& accounts, const look& how) {
 
 /// The positions that an exchange states, and that the pools do not count.
 std::string uncounted_text(const value& accounts, const look& how) {
-  const auto size_of = [](const value& row) {
-    const auto read = base::numeric::parse(text_at(row, "/size"));
-    return read ? read.value() : base::numeric{};
-  };
   std::map<std::pair<std::string, std::string>, base::numeric> counted;
   for (const auto& pool : list_at(accounts, "/pools"))
     for (const auto& row : list_at(pool, "/positions"))
-      counted[{text_at(row, "/account"), text_at(row, "/instrument")}] += size_of(row);
+      counted[{text_at(row, "/account"), text_at(row, "/instrument")}] += decimal_at(row, "/size");
   std::string out;
   for (const auto& account : list_at(accounts, "/accounts"))
     for (const auto& row : list_at(account, "/positions")) {
       const auto name = text_at(account, "/name"), instrument = text_at(row, "/instrument");
-      if (const auto ours = counted[{name, instrument}]; ours != size_of(row))
+      if (const auto ours = counted[{name, instrument}]; ours != decimal_at(row, "/size"))
         out += tinted(fmt::format("{} held {} {} at its last reading, and these nodes count {}", name,
                                   text_at(row, "/size"), instrument, ours.to_string()),
                       tint::warn, how) +
@@ -108,7 +114,82 @@ std::string uncounted_text(const value& accounts, const look& how) {
   return out;
 }
 
+using counted_sizes = std::map<std::array<std::string, 3>, base::numeric>; // by pool, instrument and key or "-"
+
+counted_sizes sizes_in(const value& accounts) {
+  counted_sizes sizes;
+  for (const auto* list : {"/keys", "/pools"})
+    for (const auto& each : list_at(accounts, list))
+      for (const auto& row : list_at(each, "/positions"))
+        sizes[{text_at(row, "/pool"), text_at(row, "/instrument"), text_at(row, "/key")}] = decimal_at(row, "/size");
+  return sizes;
+}
+
+/// Where keys count what their pool does not hold.
+std::string overcounted_text(const value& accounts, const look& how) {
+  auto sizes = sizes_in(accounts);
+  counted_sizes of_keys;
+  for (const auto& [place, size] : sizes)
+    if (place[2] != "-")
+      of_keys[{place[0], place[1], "-"}] += size;
+  std::string out;
+  for (const auto& [place, sum] : of_keys)
+    if (const auto own = sizes[place]; sum < std::min(base::numeric{}, own) || sum > std::max(base::numeric{}, own))
+      out += tinted(fmt::format("the keys of {} count {} {} together, and the pool counts {}", place[0],
+                                sum.to_string(), place[1], own.to_string()),
+                    tint::warn, how) +
+             "\n";
+  return out;
+}
+
 } // namespace
+
+std::string oversized_text(const value& accounts, const value& orders, const look& how) {
+  std::set<std::string> pools;
+  for (const auto& account : list_at(accounts, "/accounts"))
+    for (const auto& each : list_at(account, "/pools"))
+      pools.insert(text_at(each, ""));
+  std::map<std::array<std::string, 5>, base::numeric> sums;
+  for (const auto& each : list_at(orders, "/orders")) {
+    const auto connection = text_at(each, "/connection"), trigger = text_at(each, "/trigger");
+    const auto pool = pools.contains(connection) ? connection : connection.substr(0, connection.rfind('-'));
+    if (trigger != "-" && is_so(each, "/reduce_only") && is_so(each, "/wanted") && !is_so(each, "/fired") &&
+        pools.contains(pool))
+      sums[{pool, text_at(each, "/instrument"), text_at(each, "/key"), text_at(each, "/side"), trigger}] +=
+          decimal_at(each, "/remainder");
+  }
+  auto sizes = sizes_in(accounts);
+  std::string out;
+  for (const auto& [whose, sum] : sums) {
+    const auto& [pool, instrument, key, side, trigger] = whose;
+    const auto size = sizes[{pool, instrument, key}];
+    if (const auto room = side == "sell" ? size : -size; sum > room)
+      out += tinted(fmt::format("{} counts {} {} in {}, and its {} {} {}: {}", key == "-" ? "the pool" : "key " + key,
+                                size.to_string(), instrument, pool,
+                                trigger == "stop_loss" ? "stop-losses" : "take-profits", side, sum.to_string(),
+                                room > base::numeric{} ? "the rest can close another's position"
+                                                       : "they guard no position of its own"),
+                    tint::warn, how) +
+             "\n";
+  }
+  if (orders.is_null() || text_at(orders, "/next") != "-")
+    out += "not all orders were read, so stops may exceed their positions\n";
+  return out;
+}
+
+std::string uncertain_lines(const value& strategies, const look& how) {
+  std::string out;
+  for (const auto& [list, word] : {std::pair{"/keys", "key"}, std::pair{"/pools", "pool"}})
+    for (const auto& each : list_at(strategies, list))
+      for (const auto& row : list_at(each, "/usage"))
+        if (text_at(row, "/certain") == "no" && text_at(row, "/max_position") == "-")
+          out += tinted(fmt::format("uncertain    {} {}: {} {} in {}, until `cafctl position set`", word,
+                                    text_at(each, "/name"), text_at(row, "/position"), text_at(row, "/instrument"),
+                                    text_at(row, "/pool")),
+                        tint::warn, how) +
+                 "\n";
+  return out;
+}
 
 std::string loss_limit_text(const value& limited) {
   const auto amount = text_at(limited, "/loss_limit/max_loss");
@@ -119,7 +200,7 @@ std::string loss_limit_text(const value& limited) {
                                      is_so(limited, "/loss_limit/reached") ? " (reached)" : "");
 }
 
-std::string accounts_text(const value& accounts, const look& how, bool is_whole) {
+std::string accounts_text(const value& accounts, const value& orders, const look& how, bool is_whole) {
   const auto currency = text_at(accounts, "/currency");
   table held{{{"FOR"},
               {"POOL", align::left, 40},
@@ -143,7 +224,7 @@ std::string accounts_text(const value& accounts, const look& how, bool is_whole)
     for (const auto& each : list_at(accounts, list)) {
       add_profit(profits, word + text_at(each, "/name"), each);
       for (const auto& row : list_at(each, "/positions"))
-        if (text_at(row, "/size") != "0") {
+        if (text_at(row, "/size") != "0" || !is_so(row, "/certain")) {
           add_holding(held, word + text_at(each, "/name"), row);
           holds_any = true;
         }
@@ -151,8 +232,9 @@ std::string accounts_text(const value& accounts, const look& how, bool is_whole)
   for (const auto& each : list_at(accounts, "/accounts"))
     add_profit(profits, text_at(each, "/name"), each);
   add_profit(profits, "all", accounts);
-  const auto uncounted = is_whole ? uncounted_text(accounts, how) : "";
-  auto out = (holds_any ? held.text(how) : "these nodes count no open position\n") + uncounted;
+  const auto uncounted = is_whole ? uncounted_text(accounts, how) + overcounted_text(accounts, how) : "";
+  auto out = (holds_any ? held.text(how) : "these nodes count no open position\n") + uncounted +
+             oversized_text(accounts, orders, how);
   for (const auto& each : list_at(accounts, "/exposure"))
     out += fmt::format("exposure: {} {}, worth {} {}{}\n", figure_at(each, "/size").text, text_at(each, "/coin"),
                        figure_at(each, "/value").text, currency, is_so(each, "/certain") ? "" : " (uncertain)");
@@ -164,7 +246,8 @@ std::string accounts_text(const value& accounts, const look& how, bool is_whole)
 
 std::string flatten_text(const value& result, const std::string& whose, const look& how) {
   if (is_so(result, "/flat"))
-    return fmt::format("{} is flat, and halted until `cafctl resume`\n", whose);
+    return fmt::format("{} is flat, and halted until `cafctl resume --{}`\n", whose,
+                       whose.starts_with("all") ? "all" : whose);
   auto out = fmt::format("{} is halted, but not flat{}:\n", whose,
                          is_so(result, "/running") ? " yet; the flatten goes on" : "");
   for (const auto& each : list_at(result, "/left"))

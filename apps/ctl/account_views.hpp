@@ -4,9 +4,15 @@
 
 namespace cafnode::ctl {
 
-/// Of `GET /accounts`.
+/// Of `GET /accounts`, and of `GET /orders` for the live orders, which may be null.
 /// `is_whole`: it has all pools, so they can be compared with the exchanges' positions.
-[[nodiscard]] std::string accounts_text(const value& accounts, const look& how, bool is_whole);
+[[nodiscard]] std::string accounts_text(const value& accounts, const value& orders, const look& how, bool is_whole);
+
+/// Of the same two: the stops that exceed their position. The exchange holds them only to the account's.
+[[nodiscard]] std::string oversized_text(const value& accounts, const value& orders, const look& how);
+
+/// Of `GET /strategies`: a line for each uncertain position that no limit restricts.
+[[nodiscard]] std::string uncertain_lines(const value& strategies, const look& how);
 
 /// Of `POST /flatten`. `whose` is "key maker".
 [[nodiscard]] std::string flatten_text(const value& result, const std::string& whose, const look& how);

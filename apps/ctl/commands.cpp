@@ -1,5 +1,6 @@
 #include "apps/ctl/commands.hpp"
 
+#include "apps/ctl/account_views.hpp"
 #include "apps/ctl/all_nodes.hpp"
 #include "apps/ctl/master_views.hpp"
 #include "apps/ctl/node_views.hpp"
@@ -7,7 +8,6 @@
 #include "apps/ctl/pool_views.hpp"
 #include "apps/ctl/show.hpp"
 #include "apps/ctl/tree.hpp"
-#include "apps/ctl/views.hpp"
 #include "runtime/base/json_text.hpp"
 #include "runtime/base/standard_output.hpp"
 
@@ -106,6 +106,9 @@ exit_code show_status(const options& chosen) {
       if (const answer master = node.get("/api/v1/master"))
         text += "\n" + master_text(master.value(), how);
     }
+    if (const answer strategies = node.get("/api/v1/strategies"))
+      if (const auto lines = uncertain_lines(strategies.value(), how); !lines.empty())
+        text += "\n" + lines;
     return sight{std::move(text), code};
   });
 }

@@ -105,6 +105,19 @@ exit_code show_route(const options& chosen, const std::string& target, std::stri
       chosen, [&target](const client& node) { return node.get(target); }, text);
 }
 
+/// Without a key: all. Null: they could not be read.
+value live_orders_of(const options& chosen, const std::string& key) {
+  auto said = client{chosen.where, chosen.timeout}.get("/api/v1/orders?state=live&limit=10000" +
+                                                       (key.empty() ? "" : "&key=" + percent_encoded(key)));
+  return said ? std::move(said).value() : value{};
+}
+
+/// Setting a position changes none of its stops.
+std::string stops_beyond(const options& chosen, const std::string& key, const std::string& pool) {
+  const auto accounts = client{chosen.where, chosen.timeout}.get("/api/v1/accounts?pool=" + percent_encoded(pool));
+  return accounts ? oversized_text(accounts.value(), live_orders_of(chosen, key), chosen.how) : "";
+}
+
 } // namespace
 
 std::optional<std::chrono::milliseconds> parse_span_or_off(const std::string& text) {
@@ -209,10 +222,11 @@ exit_code set_position(const options& chosen, const position_options& wanted) {
     return fail(chosen, said.fault());
   const auto& done = said.value();
   const auto others = halt_lines(done, chosen.how);
+  const auto stops = chosen.as_json ? "" : stops_beyond(chosen, wanted.key, text_at(done, "/pool"));
   return tell_change(chosen, said,
-                     fmt::format("{} has {} {} in {}, and had {}\n{}{}", scope_name({wanted.key, wanted.pool}),
+                     fmt::format("{} has {} {} in {}, and had {}\n{}{}{}", scope_name({wanted.key, wanted.pool}),
                                  text_at(done, "/size"), text_at(done, "/instrument"), text_at(done, "/pool"),
-                                 text_at(done, "/was"), others.empty() ? "" : "still in force:\n", others));
+                                 text_at(done, "/was"), stops, others.empty() ? "" : "still in force:\n", others));
 }
 
 exit_code flatten_positions(const options& chosen, const flatten_options& wanted) {
@@ -249,8 +263,8 @@ exit_code show_accounts(const options& chosen, const account_options& wanted) {
       std::this_thread::sleep_for(pause);
     }
   };
-  return show_document(chosen, get_loaded, [&wanted](const value& accounts, const look& how) {
-    return accounts_text(accounts, how, wanted.key.empty() && wanted.pool.empty());
+  return show_document(chosen, get_loaded, [&](const value& accounts, const look& how) {
+    return accounts_text(accounts, live_orders_of(chosen, wanted.key), how, wanted.key.empty() && wanted.pool.empty());
   });
 }
 

@@ -376,14 +376,77 @@ def close_for_key(binaries: Path, is_cluster: bool) -> None:
         expect("belongs to no key" in said, f"nobody is warned: {said}")
         wait_for("it has traded", lambda: holding(rig)["size"] == "0.02")
         expect("another's position" in refusal(rig, "flatten --key maker"), "the cause is not named")
-        rig.ctl("position set BTCUSDT 0 --key maker --reason closed")  # beside its stop
-        rig.ctl("flatten --key maker")
+        said = rig.ctl("position set BTCUSDT 0 --key maker --reason closed")
+        expect("guard no position" in said, f"its stop is not named: {said}")
+        expect("`cafctl resume --key maker`" in rig.ctl("flatten --key maker"), "the way on is not named")
         expect(lots_held(rig) == 20 and stops_at(rig) == 1, "the other key has lost its position or its stop")
 
 
 def an_operator_closes_for_a_key(binaries: Path, _: object) -> None:
     close_for_key(binaries, False)
     close_for_key(binaries, True)
+
+
+def an_automatic_flatten_follows_the_market(binaries: Path, _: object) -> None:
+    with trading(binaries, BYBIT) as (rig, market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10, f"--lease 1s --flatten-on-lease-end {INSIDE_SPREAD}")
+        wait_for("it tries to close", lambda: "60000" in rig.ctl("order export --csv").partition("flatten-")[2])
+        expect("the flatten of key maker is running" in refusal(rig, "status"), "the status hides it")
+        prices = itertools.count(50_000)
+
+        def is_done_as_market_rises() -> bool:
+            move(rig, next(prices))
+            return bool(rig.events("flatten_done"))
+        wait_for("it has closed far below its first mark price", is_done_as_market_rises)
+        expect(lots_held(rig) == 0 and not market.ask("/orders"), "something is left")
+
+
+def spare_the_next_key(binaries: Path, is_cluster: bool) -> None:
+    with trading(binaries, BYBIT, is_cluster=is_cluster) as (rig, market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "early", 10)
+        market.fault("liquidate")
+        wait_for("the status names it", lambda: "uncertain    key early: 0.01 " in rig.ask(TOKYO, "status")[1])
+        wait_for("the account is empty", lambda: "held 0 BTCUSDT" in rig.ctl("account show"))
+        buy_with_stop(rig, "late", 10)
+        said = refusal(rig, "order place orders sell 0.001 BTCUSDT --market --reduce-only --key early")
+        expect("what the exchange has closed" in said, said)
+        expect("holds 0.01 " in refusal(rig, "order edit stop@late --amount 0.02"), "the stop may grow")
+        expect("stop-losses" not in rig.ctl("account show --key late"), "a stop that fits is named")
+        rig.ctl("order place orders sell 0.004 BTCUSDT --market --reduce-only --key late")
+        wait_for("the stop is too large", lambda: "stop-losses sell 0.01: the rest" in rig.ctl("account show"))
+        expect("position set" in refusal(rig, "flatten --all"), "the liquidated position is not named")
+        expect(lots_held(rig) == 0 and holding(rig, "late")["size"] == "0", "the fills are another key's")
+        expect("guard no position" in rig.ctl("account show"), "the stop that is left is not named")
+        expect("its sign" in rig.ctl("position set BTCUSDT 1 --key late --reason slip"), "a slip has no warning")
+        expect("the keys of orders count 1.01 " in rig.ctl("account show"), "the slip does not show")
+
+
+def a_liquidated_key_takes_nothing_from_the_next(binaries: Path, _: object) -> None:
+    spare_the_next_key(binaries, False)
+    spare_the_next_key(binaries, True)
+
+
+def keep_uncounted_stop(binaries: Path, row: str) -> None:
+    venue = VENUES[row]
+    with trading(binaries, venue, is_cluster=row == "okx-swap") as (rig, _market):
+        move(rig, 60_000)
+        rig.place("entry", 60_100, 10)
+        rig.wait_for_order("entry", "filled", 10)
+        rig.ctl(f"order place orders sell {10 * venue.lot} {venue.instrument} --trigger-price 50000 --protective")
+        setting = f"position set {venue.instrument} %s --pool orders --reason slip"
+        wait_for("it is set", lambda: rig.ask(TOKYO, *(setting % 0).split())[0] == 0)
+        said = refusal(rig, "flatten --all")
+        expect("beyond what these nodes count" in said and stops_at(rig) == 1, f"{row}: {said}")
+        rig.ctl(setting % (10 * venue.lot))
+        rig.ctl("flatten --all")
+        expect(lots_held(rig) == 0 and stops_at(rig) == 0, f"{row} is not flat")
+
+
+def a_flatten_asks_the_exchange_before_it_cancels_a_stop(binaries: Path, _: object) -> None:
+    for row in ("deribit", "bybit-linear", "okx-swap", "binance"):
+        keep_uncounted_stop(binaries, row)
 
 
 def the_history_of_a_stop_has_its_triggers(binaries: Path, _: object) -> None:
@@ -406,4 +469,6 @@ if __name__ == "__main__":
                      a_flatten_outlives_its_node, a_position_that_was_set_has_no_cost,
                      a_direct_pool_is_flattened_at_its_loss_limit, a_liquidation_counts_at_its_price,
                      a_liquidation_before_the_first_start_is_not_told, an_operator_closes_for_a_key,
-                     the_history_of_a_stop_has_its_triggers], at_once=2)
+                     the_history_of_a_stop_has_its_triggers, an_automatic_flatten_follows_the_market,
+                     a_liquidated_key_takes_nothing_from_the_next,
+                     a_flatten_asks_the_exchange_before_it_cancels_a_stop], at_once=2)
