@@ -2,6 +2,17 @@ foreach(part IN ITEMS backup pools chaos egress telemetry)
   include(${part}.cmake OPTIONAL)
 endforeach()
 
+# Written while configuring, so that the linters find the headers without a build.
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+file(GLOB_RECURSE api_tables CONFIGURE_DEPENDS api_tables/*.py)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${api_tables})
+set(generated "${CMAKE_CURRENT_BINARY_DIR}/include/control/generated")
+execute_process(COMMAND ${Python3_EXECUTABLE} -B -m api_tables ${PROJECT_VERSION} "${generated}"
+  WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}" COMMAND_ERROR_IS_FATAL ANY)
+add_library(cafnode_api_structs INTERFACE)
+add_library(cafnode::api_structs ALIAS cafnode_api_structs)
+target_include_directories(cafnode_api_structs INTERFACE "${CMAKE_CURRENT_BINARY_DIR}/include")
+
 cafnode_module(control PRECOMPILED caf
   HEADERS access.hpp api_call.hpp api_fault.hpp body_fields.hpp chaos/chaos_json.hpp cluster/relay.hpp
           cluster/cluster_metrics.hpp cluster/member_event.hpp control_actions.hpp
@@ -23,7 +34,8 @@ cafnode_module(control PRECOMPILED caf
           dashboard/dashboard_source.hpp dashboard/node_meter.hpp dashboard/page_logins.hpp dashboard/route_reader.hpp
           dashboard/stream_client.hpp dashboard/view_poller.hpp dashboard/watched_view.hpp stream/state_table.hpp
           stream/subscription_hub.hpp dashboard/dashboard_inputs.hpp dashboard/json_access.hpp
-          strategies/rule_requests.hpp strategies/strategy_json.hpp accounts/account_json.hpp ${control_headers}
+          strategies/rule_requests.hpp strategies/strategy_json.hpp accounts/account_json.hpp
+          api_received.hpp api_request.hpp api_value.hpp ${control_headers}
   SOURCES access.cpp api_fault.cpp body_fields.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
           cluster/cluster_metrics.cpp cluster/member_event.cpp cluster/relay.cpp connection_routes.cpp
           cluster/config_routes.cpp
@@ -50,20 +62,14 @@ cafnode_module(control PRECOMPILED caf
           dashboard/dashboard_source.cpp dashboard/node_meter.cpp dashboard/page_logins.cpp dashboard/route_reader.cpp
           dashboard/stream_client.cpp dashboard/view_poller.cpp dashboard/watched_view.cpp stream/state_table.cpp
           stream/subscription_hub.cpp dashboard/page_routes.cpp
-          accounts/account_json.cpp
+          accounts/account_json.cpp api_value.cpp
           strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp ${control_sources}
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
     cafnode::pool_plan cafnode::pool_topology cafnode::pool cafnode::egress_core cafnode::trading
-  PRIVATE_DEPS fmt::fmt)
+  PRIVATE_DEPS cafnode::api_structs fmt::fmt)
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
-file(GLOB_RECURSE api_tables CONFIGURE_DEPENDS api_tables/*.py)
-add_custom_command(OUTPUT routes.cpp
-  COMMAND ${Python3_EXECUTABLE} -B -m api_tables ${PROJECT_VERSION} "${CMAKE_CURRENT_BINARY_DIR}/routes.cpp"
-  DEPENDS ${api_tables} WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
-  COMMENT "Writing the control API's routes")
-target_sources(cafnode_control PRIVATE routes.cpp)
+target_sources(cafnode_control PRIVATE "${generated}/routes.cpp" "${generated}/writers.cpp")
 
 add_subdirectory(rollout)

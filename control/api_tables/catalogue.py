@@ -7,9 +7,9 @@ from .common import ERROR
 from .event_kinds import EVENT_GROUPS
 from .model import Area, Body, Either, Field, ListOf, MapOf, Object, OrNull
 
-AREAS: tuple[Area, ...] = tuple(each.AREA for each in (
-    node, connections, tree, orders, instruments, strategies, accounts, pools, cluster, config, egress, events, backup,
-    chaos, dashboard))
+MODULES = (node, connections, tree, orders, instruments, strategies, accounts, pools, cluster, config, egress, events,
+           backup, chaos, dashboard)
+AREAS: tuple[Area, ...] = tuple(each.AREA for each in MODULES)
 ROUTES = tuple(route for area in AREAS for route in area.routes)
 EVENTS = tuple(event for group in EVENT_GROUPS.values() for event in group)
 
@@ -53,6 +53,29 @@ def all_objects() -> list[Object]:
     """By name; those of requests too."""
     of_requests = [each for route in ROUTES for each in objects_in(route.body)]
     return sorted({*response_objects(), *of_requests}, key=lambda each: each.name)
+
+
+def written_objects() -> dict[str, list[Object]]:
+    """By the name of an area's file. An object belongs to the first area that uses it."""
+    areas: dict[str, list[Object]] = {}
+    seen: set[Object] = set()
+    for module, area in zip(MODULES, AREAS):
+        bodies = [body for route in area.routes for status in route.responses for body in route.bodies_of(status)]
+        used = dict.fromkeys(each for body in (*bodies, *area.also_writes) for each in objects_in(body))
+        areas[module.__name__.rpartition(".")[2]] = [each for each in used if each not in seen]
+        seen.update(used)
+    return areas
+
+
+def read_objects() -> list[Object]:
+    bodies = [route.body for route in ROUTES if isinstance(route.body, Object)]
+    return list(dict.fromkeys((*bodies, *(each for area in AREAS for each in area.also_reads))))
+
+
+def received_objects() -> list[Object]:
+    """Each object follows those that it uses."""
+    used = [each for area in AREAS for response in area.receives for each in objects_in(response)]
+    return list(dict.fromkeys(reversed(used)))
 
 
 require_unique("the route", (route.request for route in ROUTES))

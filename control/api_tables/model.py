@@ -117,3 +117,8 @@ class Event:
 class Area:
     title: str
     routes: Sequence[Route] = ()
+    # Objects that are no route's body, such as a WebSocket's messages. They get only their C++ structs.
+    also_writes: Sequence[Object] = ()
+    also_reads: Sequence[Object] = ()
+    # Responses of other routes or nodes that the handlers take apart.
+    receives: Sequence[Object] = ()

@@ -5,4 +5,4 @@ cafnode_module(rollout PRECOMPILED caf
   SOURCES context.cpp json.cpp log_copy.cpp member_checks.cpp queries.cpp service.cpp status_table.cpp
   POINTS follower.cpp push_request.cpp rules.cpp
   DEPS cafnode::control cafnode::agent
-  PRIVATE_DEPS fmt::fmt)
+  PRIVATE_DEPS cafnode::api_structs fmt::fmt)

@@ -117,6 +117,7 @@ EDGES = {
 # The old formats share one folder, and each of its files is a part of the module whose records it reads.
 PARTS = {"actors/old_formats/codec.": ORDERS, "actors/old_formats/orders.": ORDERS, "actors/old_formats/risk.": RISK,
          "actors/old_formats/pool.": POOL, "actors/old_formats/requests.": TRADING}
+GENERATED = "control/generated/"  # in the build folder, for sources only: a header has to compile without a build
 ANYTHING = "tests"
 ALONE = {EXAMPLES}  # projects of their own: they include their own headers as they lie beside each other
 
@@ -195,7 +196,7 @@ def edge_faults(graph, path, folder):
         target = folder_of(name)
         if folder in ALONE and (graph.root / folder / name).is_file():
             continue
-        if not (graph.root / name).is_file():
+        if not (graph.root / name).is_file() and not (name.startswith(GENERATED) and path.endswith(".cpp")):
             yield f"{path}:{line}: \"{name}\" is not a path from the project root"
         elif target == ANYTHING:
             yield f"{path}:{line}: includes \"{name}\": nothing but tests may use tests"

@@ -1,11 +1,12 @@
 """What feeds the dashboard, and its logins."""
 from ..common import IGNORED_TIMEOUT
-from ..model import (BOOLEAN, DECIMAL, INTEGER, NUMBER, TEXT, TIME, Area, Field, ListOf, Media, Object, OrNull, Route,
-                     Words, optional)
-from .cluster import BACKEND, CLUSTER_MEMBER, ETCD_STATUS, MEMBER_HEALTH, NODE_LINK, NODE_LIST, ROLE, SUFFRAGE
+from ..model import (ANY, BOOLEAN, DECIMAL, INTEGER, NUMBER, TEXT, TIME, Area, Either, Field, ListOf, MapOf, Media,
+                     Object, OrNull, Route, Words, optional)
+from .cluster import (BACKEND, CLUSTER_MEMBER, ETCD_STATUS, MASTER_STATUS, MEMBER_HEALTH, NODE_LINK, NODE_LIST, ROLE,
+                      SUFFRAGE)
 from .egress import PROXY
 from .node import ALARM_TALLY, NODE_HEALTH, PROXY_COUNTS, VERDICT
-from .pools import CONNECTION_STATE, POOL, POOL_CONNECTION_DETAIL, POOL_FORECAST
+from .pools import CONNECTION_STATE, POOL, POOL_CONNECTION_DETAIL, POOL_FORECAST, POOL_LIST
 
 VENUE = Words("deribit", "bybit", "okx", "binance")
 
@@ -44,7 +45,7 @@ NODE_SUMMARY_EXCHANGE = Object(
     "node_summary_exchange", "An exchange of a node's configuration.",
     Field("name", TEXT),
     Field("venue", VENUE),
-    Field("location", PLACE, "by default the venue's site"),
+    Field("location", OrNull(PLACE), "by default the venue's site; null if no site is known"),
     Field("connections", INTEGER, "the node's connections to the exchange"),
     Field("live", INTEGER, "how many of them are live"),
     optional("egress", LINK_PROXIES, "absent without proxies"),
@@ -196,6 +197,26 @@ LOGIN_SESSION = Object(
     "login_session", "The session of a browser.",
     Field("token", TEXT, "a bearer token with the link's scopes, for 12 hours"))
 
+# The stream. The socket puts `seq` before the fields of each message that it sends.
+
+STREAM_REQUEST = Object(
+    "stream_request", "A client's message.",
+    Field("type", Words("subscribe", "unsubscribe")), Field("id", Either(TEXT, INTEGER)), optional("view", TEXT),
+    optional("node", TEXT), optional("query", MapOf(Either(TEXT, INTEGER))))
+STREAM_MESSAGES = (
+    Object("stream_hello", "The first message.",
+           Field("type", Words("hello")), Field("node", TEXT), Field("version", TEXT), Field("started", TIME),
+           Field("scopes", SCOPES)),
+    Object("stream_tick", "A sign of life.",
+           Field("type", Words("tick")), Field("at_ms", INTEGER), Field("uptime_ms", INTEGER)),
+    Object("stream_rows", "The rows of a view, or their changes.",
+           Field("type", Words("snapshot", "delta")), Field("id", TEXT), Field("rows", MapOf(ANY)),
+           optional("removed", ListOf(TEXT), "in a delta")),
+    Object("stream_refusal", "A client's message was refused.",
+           Field("type", Words("error")), Field("id", TEXT),
+           Field("error", Object("stream_error", "The cause of a refusal.",
+                                 Field("code", TEXT), Field("message", TEXT), Field("hint", TEXT)))))
+
 SAME_ORIGIN = "A request whose `Origin` differs from its `Host` gets 403 `wrong_origin`."
 
 AREA = Area("Dashboard", (
@@ -223,4 +244,5 @@ AREA = Area("Dashboard", (
           {200: LOGIN_LINK}, query=(IGNORED_TIMEOUT,), body=LOGIN_LINK_REQUEST,
           notes="It needs the unix socket or any configured token; a session's token gets 403. The body may be empty. "
                 f"The node keeps the latest 64 unused links. {SAME_ORIGIN}"),
-))
+), also_writes=STREAM_MESSAGES, also_reads=(STREAM_REQUEST,),
+    receives=(NODE_LIST, MASTER_STATUS, POOL_LIST, NODE_SUMMARY))

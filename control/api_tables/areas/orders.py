@@ -270,6 +270,13 @@ WITH_PROTECTIVE = optional("protective", BOOLEAN, "protective stops too, which a
 OUTCOMES = {200: ORDER_OUTCOME, 202: ORDER_OUTCOME}
 AS_FOR_PLACING = "The statuses are those of [POST /orders](#post-orders)."
 
+REFUSAL_DETAILS = Object(
+    "refusal_details", "The `details` of the error that refuses an order request.",
+    Field("reason", TEXT),
+    Field("sent", Words("no", "maybe", "yes")),
+    Field("exchange_code", OrNull(INTEGER)),
+    optional("order", Object("refused_order", "The order that a refusal is about.", USERS_ID, base=ORDER_REPORT)))
+
 AREA = Area("Orders", (
     Route("GET /api/v1/orders", "read", "get_orders", "Lists the orders.", {200: ORDER_PAGE},
           query=(ONLY_CONNECTION,
@@ -335,4 +342,4 @@ AREA = Area("Orders", (
           {200: Object("position_list", "The positions of the accounts.", Field("positions", ListOf(POSITION)))},
           notes="These are the rows of `cafctl position ls`. The exchange is not asked: its numbers are from the last "
                 "[comparison](../concepts/orders.md#positions)."),
-))
+), also_writes=(REFUSAL_DETAILS,))

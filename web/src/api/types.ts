@@ -1126,7 +1126,7 @@ export interface NodeSummary {
 export interface NodeSummaryExchange {
   name: string;
   venue: "deribit" | "bybit" | "okx" | "binance";
-  location: Place;
+  location: Place | null;
   connections: number;
   live: number;
   egress?: LinkProxies;
