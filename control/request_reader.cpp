@@ -1,6 +1,6 @@
 #include "control/request_reader.hpp"
 
-#include "control/body_fields.hpp"
+#include "control/generated/requests.hpp"
 
 #include <fmt/format.h>
 
@@ -32,67 +32,65 @@ std::string_view why_no_id(std::string_view id) noexcept {
   return !id.empty() && id.find_first_not_of("._-:") == std::string_view::npos ? "needs a letter or a digit" : "";
 }
 
-void read_conditions(body_fields& fields, session::place_order& order) {
+void read_conditions(api::place_order_request& fields, session::place_order& order) {
   using venues::price_source;
   using venues::stop_kind;
-  if (fields.may_have("pair_with"))
-    order.partner = fields.text("pair_with", text_kind::order_id);
-  order.is_protective = fields.flag("protective");
-  if (fields.may_have("trigger_price")) {
+  order.partner = fields.pair_with.text_or_empty(text_kind::order_id);
+  order.is_protective = fields.protective.flag();
+  if (fields.trigger_price.is_given()) {
     order.trigger = {
-        fields.amount("trigger_price"),
-        fields.word<stop_kind>("trigger",
-                               {{"stop_loss", stop_kind::stop_loss}, {"take_profit", stop_kind::take_profit}},
-                               stop_kind::stop_loss),
-        fields.word<price_source>("trigger_by", {{"mark", price_source::mark}, {"last", price_source::last}},
-                                  price_source::mark)};
+        fields.trigger_price.amount(),
+        fields.trigger.word<stop_kind>({.stop_loss = stop_kind::stop_loss, .take_profit = stop_kind::take_profit},
+                                       stop_kind::stop_loss),
+        fields.trigger_by.word<price_source>({.mark = price_source::mark, .last = price_source::last},
+                                             price_source::mark)};
     return;
   }
   constexpr std::string_view needs_trigger = "is for a stop: give trigger_price too";
-  for (const auto* name : {"trigger", "trigger_by"})
-    if (fields.may_have(name))
-      fields.forbid(name, needs_trigger);
+  if (fields.trigger.is_given())
+    fields.trigger.forbid(needs_trigger);
+  if (fields.trigger_by.is_given())
+    fields.trigger_by.forbid(needs_trigger);
   if (order.is_protective)
-    fields.forbid("protective", needs_trigger);
+    fields.protective.forbid(needs_trigger);
 }
 
 /// The order parts that `place` has beyond its numbers.
-void read_manner(body_fields& fields, session::place_order& order) {
+void read_manner(api::place_order_request& fields, session::place_order& order) {
   using venues::order_kind;
   using venues::side;
   using venues::time_in_force;
-  order.side = fields.word<side>("side", {{"buy", side::buy}, {"sell", side::sell}});
-  order.kind = fields.word<order_kind>("type", {{"limit", order_kind::limit}, {"market", order_kind::market}},
-                                       order.trigger && !fields.has("price") ? order_kind::market : order_kind::limit);
-  order.tif = fields.word<time_in_force>("tif",
-                                         {{"good_til_cancelled", time_in_force::good_til_cancelled},
-                                          {"good_til_day", time_in_force::good_til_day},
-                                          {"fill_or_kill", time_in_force::fill_or_kill},
-                                          {"immediate_or_cancel", time_in_force::immediate_or_cancel}},
-                                         time_in_force::good_til_cancelled);
+  order.side = fields.side.word<side>({.buy = side::buy, .sell = side::sell});
+  order.kind = fields.type.word<order_kind>({.limit = order_kind::limit, .market = order_kind::market},
+                                            order.trigger && !fields.price.is_present() ? order_kind::market
+                                                                                        : order_kind::limit);
+  order.tif = fields.tif.word<time_in_force>({.good_til_cancelled = time_in_force::good_til_cancelled,
+                                              .good_til_day = time_in_force::good_til_day,
+                                              .fill_or_kill = time_in_force::fill_or_kill,
+                                              .immediate_or_cancel = time_in_force::immediate_or_cancel},
+                                             time_in_force::good_til_cancelled);
   if (order.kind == order_kind::market) // it trades at once, and is sent without a time in force
     order.tif = time_in_force::good_til_cancelled;
-  order.post_only = fields.flag("post_only");
+  order.post_only = fields.post_only.flag();
   if (order.kind == order_kind::market && order.post_only)
-    fields.forbid("post_only", "cannot be on a market order, which trades at once: leave it out");
-  order.reduce_only = fields.flag("reduce_only") || order.is_protective || !order.partner.empty();
+    fields.post_only.forbid("cannot be on a market order, which trades at once: leave it out");
+  order.reduce_only = fields.reduce_only.flag() || order.is_protective || !order.partner.empty();
   using after_loss = std::optional<orders::after_loss>;
-  order.after_loss = fields.word<after_loss>("after_loss",
-                                             {{"restore", orders::after_loss::restore},
-                                              {"leave", orders::after_loss::leave},
-                                              {"cancel", orders::after_loss::cancel}},
-                                             after_loss{});
+  order.after_loss = fields.after_loss.word<after_loss>({.restore = orders::after_loss::restore,
+                                                         .leave = orders::after_loss::leave,
+                                                         .cancel = orders::after_loss::cancel},
+                                                        after_loss{});
 }
 
-void read_key_of(body_fields& fields, session::place_order& order) {
-  order.origin.key = fields.text("key", text_kind::connection);
+void read_key_of(api::place_order_request& fields, session::place_order& order) {
+  order.origin.key = fields.key.text(text_kind::connection);
   order.origin.is_by_operator = true;
   if (!order.reduce_only)
-    fields.forbid("key", "is only for an order that closes the key's position: make it reduce-only or protective");
+    fields.key.forbid("is only for an order that closes the key's position: make it reduce-only or protective");
 }
 
 template<class Value>
-reading<Value> finished(body_fields& fields, Value value) {
+reading<Value> finished(api::request_body& fields, Value value) {
   if (auto fault = fields.finish())
     return failure{std::move(*fault)};
   return value;
@@ -133,59 +131,56 @@ bool has_flag(const net::http_request& request, std::string_view name) {
 }
 
 reading<kill_request> read_kill(std::string_view body) {
-  body_fields fields{body};
+  api::tree_kill_request fields{body};
   kill_request wanted;
-  wanted.path = fields.text("path", text_kind::path);
-  wanted.how = fields.word<kill_how>("how", {{"kill", kill_how::brutal}, {"stop", kill_how::asked}}, kill_how::brutal);
+  wanted.path = fields.path.text(text_kind::path);
+  wanted.how = fields.how.word<kill_how>({.kill = kill_how::brutal, .stop = kill_how::asked}, kill_how::brutal);
   return finished(fields, std::move(wanted));
 }
 
 reading<restart_request> read_restart(std::string_view body) {
   using how = std::optional<supervision::replacement>;
-  body_fields fields{body};
+  api::tree_restart_request fields{body};
   restart_request asked;
-  asked.path = fields.text("path", text_kind::path);
-  asked.how = fields.word<how>("how",
-                               {{"default", std::nullopt},
-                                {"stop_first", supervision::replacement::stop_first},
-                                {"make_before_break", supervision::replacement::make_before_break}},
-                               how{});
+  asked.path = fields.path.text(text_kind::path);
+  asked.how = fields.how.word<how>({.default_ = std::nullopt,
+                                    .stop_first = supervision::replacement::stop_first,
+                                    .make_before_break = supervision::replacement::make_before_break},
+                                   how{});
   return finished(fields, std::move(asked));
 }
 
 reading<addressed<session::place_order>> read_place(std::string_view body) {
-  body_fields fields{body};
+  api::place_order_request fields{body};
   addressed<session::place_order> asked;
-  asked.connection = fields.text("connection", text_kind::connection);
-  if (fields.may_have("id"))
-    asked.order.id = fields.text("id", text_kind::order_id);
+  asked.connection = fields.connection.text(text_kind::connection);
+  asked.order.id = fields.id.text_or_empty(text_kind::order_id);
   if (const auto wrong = why_no_id(asked.order.id); !wrong.empty())
-    fields.forbid("id", wrong);
-  asked.order.instrument = fields.text("instrument", text_kind::instrument);
+    fields.id.forbid(wrong);
+  asked.order.instrument = fields.instrument.text(text_kind::instrument);
   read_conditions(fields, asked.order);
   read_manner(fields, asked.order);
-  if (fields.may_have("key"))
+  if (fields.key.is_given())
     read_key_of(fields, asked.order);
-  asked.order.amount = fields.amount("amount");
+  asked.order.amount = fields.amount.amount();
   if (asked.order.kind == venues::order_kind::limit)
-    asked.order.price = fields.price("price");
+    asked.order.price = fields.price.price();
   else
-    fields.forbid("price", "cannot be on a market order, which takes any price: leave it out");
+    fields.price.forbid("cannot be on a market order, which takes any price: leave it out");
   return finished(fields, std::move(asked));
 }
 
 reading<edit_wish> read_edit(std::string_view body) {
-  body_fields fields{body};
+  api::edit_order_request fields{body};
   edit_wish asked;
-  if (fields.may_have("connection"))
-    asked.connection = fields.text("connection", text_kind::connection);
-  asked.name = fields.text(fields.has("label") ? "label" : "id", text_kind::order_id);
-  if (fields.may_have("amount"))
-    asked.amount = fields.amount("amount");
-  if (fields.may_have("price"))
-    asked.price = fields.price("price");
-  if (fields.may_have("trigger_price"))
-    asked.trigger_price = fields.amount("trigger_price");
+  asked.connection = fields.connection.text_or_empty(text_kind::connection);
+  asked.name = (fields.label.is_present() ? fields.label : fields.id).text(text_kind::order_id);
+  if (fields.amount.is_given())
+    asked.amount = fields.amount.amount();
+  if (fields.price.is_given())
+    asked.price = fields.price.price();
+  if (fields.trigger_price.is_given())
+    asked.trigger_price = fields.trigger_price.amount();
   auto read = finished(fields, std::move(asked));
   if (read && !read.value().amount && !read.value().price && !read.value().trigger_price)
     return failure{
