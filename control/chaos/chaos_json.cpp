@@ -1,7 +1,7 @@
 #include "control/chaos/chaos_json.hpp"
 
-#include "control/body_fields.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/chaos.hpp"
+#include "control/generated/requests.hpp"
 
 #include <algorithm>
 
@@ -15,50 +15,36 @@ std::int64_t milliseconds_between(base::time_point from, base::time_point to) {
   return std::max<std::int64_t>(0, std::chrono::duration_cast<std::chrono::milliseconds>(to - from).count());
 }
 
-void write_paths(json_writer& out, const std::vector<std::string>& paths) {
-  out.key("targets").open_array();
-  for (const auto& path : paths)
-    out.value(path);
-  out.close_array();
-}
-
-void write_fault(json_writer& out, const faults::fault_view& fault, base::moment now) {
-  out.open_object().field("id", fault.id).field("run", fault.run).field("type", fault.type);
-  out.field("target", fault.target);
-  write_paths(out, fault.targets);
-  out.field("state", faults::to_string(fault.state)).field("at", fault.began.wall);
-  out.field("left_ms", fault.until == base::time_point::max()
-                           ? std::nullopt
-                           : std::optional{milliseconds_between(now.steady, fault.until)});
-  out.field("text", fault.text).close_object();
+api::chaos_fault describe_fault(const faults::fault_view& fault, base::moment now) {
+  const bool is_endless = fault.until == base::time_point::max();
+  return {.id = fault.id,
+          .run = fault.run,
+          .type = fault.type,
+          .target = fault.target,
+          .targets = fault.targets,
+          .state = faults::to_string(fault.state),
+          .at = fault.began.wall,
+          .left_ms = is_endless ? std::nullopt : std::optional{milliseconds_between(now.steady, fault.until)},
+          .text = fault.text};
 }
 
 } // namespace
 
 std::string chaos_json(const faults::desk_view& view, base::moment now) {
-  json_writer out;
-  out.open_object().field("allowed", true).key("held_by");
+  std::optional<api::chaos_holder> holder;
   if (view.held_by && view.held_by->until > now.steady)
-    out.open_object()
-        .field("run", view.held_by->run)
-        .field("left_ms", milliseconds_between(now.steady, view.held_by->until))
-        .close_object();
-  else
-    out.null();
-  out.key("faults").open_array();
-  for (const auto& fault : view.faults)
-    write_fault(out, fault, now);
-  out.close_array().close_object();
-  return std::move(out).take();
+    holder =
+        api::chaos_holder{.run = view.held_by->run, .left_ms = milliseconds_between(now.steady, view.held_by->until)};
+  return api::to_json(
+      api::chaos_state{.allowed = true, .held_by = holder, .faults = api::list_of(view.faults, describe_fault, now)});
 }
 
 std::string begun_json(const faults::fault_begun& begun) {
-  json_writer out;
-  out.open_object().field("id", begun.id);
-  write_paths(out, begun.targets);
-  out.field("at", begun.at.wall);
-  out.field("steady_ns", std::chrono::nanoseconds{begun.at.steady.time_since_epoch()}.count()).close_object();
-  return std::move(out).take();
+  return api::to_json(
+      api::chaos_fault_result{.id = begun.id,
+                              .targets = begun.targets,
+                              .at = begun.at.wall,
+                              .steady_ns = std::chrono::nanoseconds{begun.at.steady.time_since_epoch()}.count()});
 }
 
 api_fault chaos_not_allowed() {
@@ -89,19 +75,18 @@ api_fault to_fault(const faults::refusal& refused) {
 }
 
 base::result<faults::fault_wish, api_fault> read_fault(std::string_view body) {
-  body_fields fields{body};
+  api::chaos_fault_request fields{body};
   faults::fault_wish wish;
-  wish.run = fields.text("run", text_kind::path);
-  wish.type = fields.text("type", text_kind::word);
-  if (fields.may_have("target"))
-    wish.target = fields.text("target", text_kind::path);
-  wish.params = fields.words("params");
-  const auto read_ms = [&fields](std::string_view name, std::chrono::milliseconds otherwise) {
-    const auto count = fields.count(name, static_cast<std::uint64_t>(otherwise.count()), span_ms_max);
+  wish.run = fields.run.text(text_kind::path);
+  wish.type = fields.type.text(text_kind::word);
+  wish.target = fields.target.text_or_empty(text_kind::path);
+  wish.params = fields.params.words();
+  const auto read_ms = [](api::integer_field& field, std::chrono::milliseconds otherwise) {
+    const auto count = field.count(static_cast<std::uint64_t>(otherwise.count()), span_ms_max);
     return std::chrono::milliseconds{static_cast<std::int64_t>(count)};
   };
-  wish.lasts = read_ms("for_ms", wish.lasts);
-  wish.lease = read_ms("lease_ms", wish.lease);
+  wish.lasts = read_ms(fields.for_ms, wish.lasts);
+  wish.lease = read_ms(fields.lease_ms, wish.lease);
   if (auto fault = fields.finish())
     return base::failure{std::move(*fault)};
   return wish;

@@ -1,7 +1,7 @@
 #include "control/api_call.hpp"
-#include "control/body_fields.hpp"
 #include "control/chaos/chaos_json.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/chaos.hpp"
+#include "control/generated/requests.hpp"
 #include "control/request_reader.hpp"
 
 #include <fmt/format.h>
@@ -20,9 +20,7 @@ faults::fault_desk* desk_of(const api_call& call) {
 }
 
 void answer_healed(const api_call& call, std::size_t count) {
-  json_writer out;
-  out.open_object().field("healed", count).close_object();
-  call.answer(std::move(out).take());
+  call.answer(api::to_json(api::chaos_heal_result{.healed = count}));
 }
 
 } // namespace
@@ -49,30 +47,30 @@ void post_chaos_hold(api_call& call) {
   auto* desk = desk_of(call);
   if (desk == nullptr)
     return;
-  body_fields fields{call.request.body};
+  api::chaos_hold_request fields{call.request.body};
   faults::fault_wish wish;
-  wish.run = fields.text("run", text_kind::path);
-  wish.lease = std::chrono::milliseconds{fields.count("lease_ms", static_cast<std::uint64_t>(wish.lease.count()),
-                                                      std::numeric_limits<std::int32_t>::max())};
+  wish.run = fields.run.text(text_kind::path);
+  wish.lease = std::chrono::milliseconds{
+      fields.lease_ms.count(static_cast<std::uint64_t>(wish.lease.count()), std::numeric_limits<std::int32_t>::max())};
   if (const auto fault = fields.finish())
     return call.fail(*fault);
   if (const auto held = desk->hold(wish); !held)
     return call.fail(to_fault(held.fault()));
-  call.answer(R"({"held":true})");
+  call.answer(api::to_json(api::chaos_hold_result{.held = true}));
 }
 
 void post_chaos_renew(api_call& call) {
   auto* desk = desk_of(call);
   if (desk == nullptr)
     return;
-  body_fields fields{call.request.body};
-  const auto run = fields.text("run", text_kind::path);
+  api::chaos_renew_request fields{call.request.body};
+  const auto run = fields.run.text(text_kind::path);
   if (const auto fault = fields.finish())
     return call.fail(*fault);
   if (!desk->renew(run))
     return call.fail({409, "lease_over", fmt::format("the run '{}' does not hold this node", run),
                       "its faults were healed: it was not heard of for longer than its lease_ms"});
-  call.answer(R"({"renewed":true})");
+  call.answer(api::to_json(api::chaos_renew_result{.renewed = true}));
 }
 
 void delete_chaos_faults(api_call& call) {

@@ -1,7 +1,7 @@
-#include "control/body_fields.hpp"
 #include "control/chaos/chaos_json.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/chaos.hpp"
+#include "control/generated/requests.hpp"
 #include "control/request_reader.hpp"
 
 #include <utility>
@@ -14,30 +14,29 @@ constexpr std::size_t id_digits = 12;
 constexpr std::uint64_t number_max = 1'000'000'000'000;
 
 base::result<run_report, api_fault> read_report(std::string_view body) {
-  body_fields fields{body};
+  api::chaos_run_request fields{body};
   run_report out;
-  out.id = fields.text("id", text_kind::word);
-  out.run = fields.text("run", text_kind::path);
-  out.script = fields.text("script", text_kind::path);
-  out.who = fields.text("who", text_kind::path);
-  out.via = fields.text("via", text_kind::path);
-  out.sequence = fields.count("sequence", 0, number_max);
-  out.elapsed_ms = fields.count("elapsed_ms", 0, number_max);
-  out.state = fields.word<const char*>("state", {{"running", "running"},
-                                                 {"passed", "passed"},
-                                                 {"failed", "failed"},
-                                                 {"aborted", "aborted"},
-                                                 {"not_started", "not_started"}});
-  if (fields.may_have("why"))
-    out.why = fields.text("why", text_kind::path);
-  out.steps_total = fields.count("steps_total", 0, number_max);
-  out.steps_done = fields.count("steps_done", 0, number_max);
-  out.first_step = fields.count("first_step", 0, number_max);
-  out.steps = fields.texts("steps", text_kind::path, run_report::steps_max);
-  out.step_states = fields.texts("step_states", text_kind::word, run_report::steps_max);
-  out.faults = fields.texts("faults", text_kind::path, run_report::faults_max);
-  out.has_orders = fields.flag("has_orders");
-  out.has_drained = fields.flag("has_drained");
+  out.id = fields.id.text(text_kind::word);
+  out.run = fields.run.text(text_kind::path);
+  out.script = fields.script.text(text_kind::path);
+  out.who = fields.who.text(text_kind::path);
+  out.via = fields.via.text(text_kind::path);
+  out.sequence = fields.sequence.count(0, number_max);
+  out.elapsed_ms = fields.elapsed_ms.count(0, number_max);
+  out.state = fields.state.word<const char*>({.running = "running",
+                                              .passed = "passed",
+                                              .failed = "failed",
+                                              .aborted = "aborted",
+                                              .not_started = "not_started"});
+  out.why = fields.why.text_or_empty(text_kind::path);
+  out.steps_total = fields.steps_total.count(0, number_max);
+  out.steps_done = fields.steps_done.count(0, number_max);
+  out.first_step = fields.first_step.count(0, number_max);
+  out.steps = fields.steps.texts(text_kind::path, run_report::steps_max);
+  out.step_states = fields.step_states.texts(text_kind::word, run_report::steps_max);
+  out.faults = fields.faults.texts(text_kind::path, run_report::faults_max);
+  out.has_orders = fields.has_orders.flag();
+  out.has_drained = fields.has_drained.flag();
   if (auto fault = fields.finish())
     return base::failure{std::move(*fault)};
   if (out.id.size() != id_digits || out.id.find_first_not_of("0123456789abcdef") != std::string::npos)
@@ -47,21 +46,26 @@ base::result<run_report, api_fault> read_report(std::string_view body) {
   return out;
 }
 
-void write_run(json_writer& out, const known_run& run) {
+api::chaos_run describe_run(const known_run& run) {
   const auto& report = run.report;
-  out.open_object().field("id", report.id).field("run", report.run).field("script", report.script);
-  out.field("who", report.who).field("via", report.via).field("sequence", report.sequence);
-  out.field("began", run.began).field("elapsed_ms", report.elapsed_ms);
-  out.field("state", report.state).field("why", report.why);
-  out.field("steps_total", report.steps_total).field("steps_done", report.steps_done).key("steps").open_array();
-  for (std::size_t at = 0; at < report.steps.size(); ++at) {
-    out.open_object().field("number", report.first_step + at + 1).field("text", report.steps[at]);
-    out.field("state", report.step_states[at]).close_object();
-  }
-  out.close_array().key("faults").open_array();
-  for (const auto& each : report.faults)
-    out.value(each);
-  out.close_array().close_object();
+  api::list<api::chaos_run_step> steps;
+  for (std::size_t at = 0; at < report.steps.size(); ++at)
+    steps.add(api::chaos_run_step{
+        .number = report.first_step + at + 1, .text = report.steps[at], .state = report.step_states[at]});
+  return {.id = report.id,
+          .run = report.run,
+          .script = report.script,
+          .who = report.who,
+          .via = report.via,
+          .began = run.began,
+          .state = report.state,
+          .sequence = report.sequence,
+          .elapsed_ms = report.elapsed_ms,
+          .why = report.why,
+          .steps_total = report.steps_total,
+          .steps_done = report.steps_done,
+          .faults = report.faults,
+          .steps = steps};
 }
 
 } // namespace
@@ -71,14 +75,13 @@ void get_chaos_runs(api_call& call) {
   if (!limit)
     return call.fail(limit.fault());
   const auto now = call.views.clock->now().steady;
-  json_writer out;
-  out.open_object().field("allowed", call.views.chaos != nullptr);
-  out.field("steady_ns", std::chrono::nanoseconds{now.time_since_epoch()}.count()).key("runs").open_array();
   const auto& runs = call.dashboard->service->chaos_runs().runs();
+  api::list<api::chaos_run> rows;
   for (std::size_t at = 0; at < runs.size() && at < limit.value(); ++at)
-    write_run(out, runs[at]);
-  out.close_array().close_object();
-  call.answer(std::move(out).take());
+    rows.add(describe_run(runs[at]));
+  call.answer(api::to_json(api::chaos_run_list{.allowed = call.views.chaos != nullptr,
+                                               .steady_ns = std::chrono::nanoseconds{now.time_since_epoch()}.count(),
+                                               .runs = std::move(rows)}));
 }
 
 void post_chaos_run(api_call& call) {
@@ -88,7 +91,7 @@ void post_chaos_run(api_call& call) {
   if (!report)
     return call.fail(report.fault());
   call.dashboard->service->chaos_runs().accept(std::move(report).value(), call.views.clock->now());
-  call.answer(R"({"recorded":true})");
+  call.answer(api::to_json(api::chaos_run_result{.recorded = true}));
 }
 
 } // namespace cafnode::control
