@@ -1,6 +1,6 @@
 #include "control/api_call.hpp"
-#include "control/body_fields.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/cluster.hpp"
+#include "control/generated/requests.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
 
@@ -22,10 +22,9 @@ void pass_on(api_call& call, consensus::wish wanted) {
       return reply->send(to_response(answer.was == fate::refused       ? api_fault{409, "conflict", answer.text, {}}
                                      : answer.was == fate::unavailable ? api_fault{503, "unavailable", answer.text, {}}
                                                                        : api_fault{504, "timed_out", answer.text, {}}));
-    json_writer out;
-    out.open_object().field("epoch", answer.epoch).field("revision", answer.revision).field("value", answer.bytes);
-    out.field("text", answer.text).close_object();
-    reply->send({200, "application/json", std::move(out).take()});
+    const api::log_result result{
+        .epoch = answer.epoch, .revision = answer.revision, .value = answer.bytes, .text = answer.text};
+    reply->send({200, "application/json", api::to_json(result)});
   });
 }
 
@@ -49,16 +48,14 @@ std::optional<consensus::command> read_command(api_call& call) {
 
 /// What the pools say to each other, many times a second, is only for who asks for it by its prefix.
 std::string changes_json(const consensus::changes& page, bool with_queues) {
-  json_writer out;
-  out.open_object().key("changes").open_array();
-  for (const auto& each : page.values) {
-    if (!with_queues && each.key.starts_with(consensus::queues))
-      continue;
-    out.open_object().field("revision", each.revision).field("key", each.key).field("removed", !each.bytes);
-    out.field("value", each.key.starts_with(users_prefix) ? each.bytes : std::nullopt).close_object();
-  }
-  out.close_array().field("resume", page.resume).field("gap", page.has_gap).close_object();
-  return std::move(out).take();
+  api::list<api::log_change> changes;
+  for (const auto& each : page.values)
+    if (with_queues || !each.key.starts_with(consensus::queues))
+      changes.add(api::log_change{.revision = each.revision,
+                                  .key = each.key,
+                                  .removed = !each.bytes,
+                                  .value = each.key.starts_with(users_prefix) ? each.bytes : std::nullopt});
+  return api::to_json(api::log_changes{.changes = std::move(changes), .resume = page.resume, .gap = page.has_gap});
 }
 
 } // namespace
@@ -77,8 +74,8 @@ void post_node_demote(api_call& call) {
 }
 
 void post_log_recover(api_call& call) {
-  body_fields body{call.request.body};
-  const bool is_meant = body.flag("accept_loss");
+  api::log_recovery_request body{call.request.body};
+  const bool is_meant = body.accept_loss.flag();
   const auto wrong = body.finish();
   wrong ? call.fail(*wrong) : pass_on(call, {is_meant ? act::recover : act::weigh_recovery});
 }
@@ -89,8 +86,8 @@ void get_log_value(api_call& call) {
 }
 
 void post_log_value(api_call& call) {
-  body_fields body{call.request.body};
-  auto bytes = body.any_text("value");
+  api::log_value_request body{call.request.body};
+  auto bytes = body.value.any_text();
   if (const auto wrong = body.finish())
     return call.fail(*wrong);
   if (auto what = read_command(call)) {

@@ -2,7 +2,8 @@
 #include "control/cluster/member_event.hpp"
 #include "control/cluster/placement_price.hpp"
 #include "control/cluster/role_event.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/cluster.hpp"
+#include "control/generated/node.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 
 namespace cafnode::control {
@@ -15,10 +16,6 @@ std::int64_t whole_us(base::duration span) {
   return span / std::chrono::microseconds{1};
 }
 
-std::optional<std::string> unless_empty(const std::string& text) {
-  return text.empty() ? std::nullopt : std::optional{text};
-}
-
 std::optional<std::string_view> vote_of(consensus::member_id voter, const log_status& log) {
   constexpr std::array<std::string_view, 5> objections{"old_term", "has_leader", "has_voted", "newer_log", "refused"};
   if (!log.won || log.etcd)
@@ -29,61 +26,82 @@ std::optional<std::string_view> vote_of(consensus::member_id voter, const log_st
   return std::ranges::count(log.won->granted, voter) != 0 ? "granted" : "none";
 }
 
-void write_seat(json_writer& out, const consensus::seat_status& one, const log_status& log) {
+api::log_seat describe_seat(const consensus::seat_status& one, const log_status& log) {
   const auto& fit = one.fit;
-  out.open_object()
-      .field("node", one.sits.node)
-      .field("region", one.sits.region)
-      .field("id", incarnation_text(one.sits.id));
-  out.field("suffrage", word_of(one.sits.has)).field("role", word_of(one.role)).field("heard", one.is_heard);
-  out.field("rank", one.rank).field("vote", vote_of(one.sits.id, log));
-  out.field("last_term", one.last.term).field("last_index", one.last.index).field("durable", one.match);
-  out.field("lag", log.commit - std::min(log.commit, one.match.value_or(one.last.index)));
-  out.field("lagging", one.is_lagging).field("installing", one.is_installing).key("fitness").open_object();
-  out.field("preferred", fit.is_preferred).field("draining", fit.is_draining).field("cut_off", fit.is_cut_off);
-  out.field("quorum_trip_us", fit.quorum_trip_us).field("lateness_us", fit.lateness_us);
-  out.field("cpu_permille", fit.cpu_permille).field("failed", fit.failed).field("cost_us", fit.cost_us());
-  out.close_object().close_object();
+  return {.node = one.sits.node,
+          .region = one.sits.region,
+          .id = incarnation_text(one.sits.id),
+          .suffrage = word_of(one.sits.has),
+          .role = word_of(one.role),
+          .heard = one.is_heard,
+          .rank = one.rank,
+          .vote = vote_of(one.sits.id, log),
+          .last_term = one.last.term,
+          .last_index = one.last.index,
+          .durable = one.match,
+          .lag = log.commit - std::min(log.commit, one.match.value_or(one.last.index)),
+          .lagging = one.is_lagging,
+          .installing = one.is_installing,
+          .fitness = api::master_fitness{.preferred = fit.is_preferred,
+                                         .draining = fit.is_draining,
+                                         .cut_off = fit.is_cut_off,
+                                         .quorum_trip_us = fit.quorum_trip_us,
+                                         .lateness_us = fit.lateness_us,
+                                         .cpu_permille = fit.cpu_permille,
+                                         .failed = fit.failed,
+                                         .cost_us = fit.cost_us()}};
 }
 
-void write_placement(json_writer& out, bool is_metro, const log_status& log, const cluster::cluster_view& view) {
+api::voter_placement describe_placement(bool is_metro, const log_status& log, const cluster::cluster_view& view) {
   const auto members = roster_for(is_metro, log);
-  out.open_object().field("name", is_metro ? "metro" : "spread").field("in_use", is_metro != log.wanted.metro.empty());
-  if (const auto price = members ? price_of(*members, log, view) : std::nullopt) {
-    out.field("commit_us", whole_us(price->commit)).field("survives_region", price->survives_region);
-    out.field("takeover_us", price->takeover ? std::optional{whole_us(*price->takeover)} : std::nullopt);
-    out.key("voters").open_array();
-    for (const auto& each : price->voters)
-      out.value(each);
-    out.close_array();
-  } else {
-    out.field("why_not", members    ? "not all round trips between its voters are known"
+  const auto price = members ? price_of(*members, log, view) : std::nullopt;
+  const auto* obstacle = members    ? "not all round trips between its voters are known"
                          : is_metro ? "no region has three nodes"
-                                    : "there are less than three nodes");
-  }
-  out.close_object();
+                                    : "there are less than three nodes";
+  return {.name = is_metro ? "metro" : "spread",
+          .in_use = is_metro != log.wanted.metro.empty(),
+          .commit_us = price ? std::optional{whole_us(price->commit)} : std::nullopt,
+          .survives_region = price ? std::optional{price->survives_region} : std::nullopt,
+          .takeover_us = price ? std::make_optional(api::if_any(price->takeover, whole_us)) : std::nullopt,
+          .voters = price ? std::optional{price->voters} : std::nullopt,
+          .why_not = api::only_if(!price, obstacle)};
 }
 
 /// A takeover on etcd is the lease and two commits, once the master is missed.
-void write_backend(json_writer& out, const log_status& log) {
-  out.field("backend", log.etcd ? "etcd" : "embedded");
+std::optional<api::etcd_status> describe_etcd(const log_status& log) {
   if (!log.etcd)
-    return;
+    return std::nullopt;
   const auto commit = log.master.empty() ? base::duration{} : log.write_took; // else it is the age of an outage
   const auto takeover = log.lease + log.lease / consensus::drift_part + 2 * commit;
-  out.key("etcd").open_object().field("endpoint", log.etcd->endpoint).field("prefix", log.etcd->prefix);
-  out.field("revision", log.etcd->revision);
-  out.field("takeover_us", whole_us(std::chrono::ceil<std::chrono::duration<std::int64_t, std::centi>>(takeover)))
-      .close_object();
+  const auto rounded = std::chrono::ceil<std::chrono::duration<std::int64_t, std::centi>>(takeover);
+  return api::etcd_status{.endpoint = log.etcd->endpoint,
+                          .prefix = log.etcd->prefix,
+                          .revision = log.etcd->revision,
+                          .takeover_us = whole_us(rounded)};
 }
 
-void write_log(json_writer& out, const log_status& log, const std::string& folder) {
-  out.key("log").open_object().field("id", log.owner.log.id == 0 ? std::nullopt
-                                                                 : std::optional{incarnation_text(log.owner.log.id)});
-  out.field("recoveries", log.owner.log.recoveries).field("folder", unless_empty(folder));
-  out.field("snapshot_index", log.base.index).field("commit", log.commit).field("durable", log.durable);
-  out.field("last_term", log.last.term).field("last_index", log.last.index).field("write_us", whole_us(log.write_took));
-  out.field("keys", log.keys).field("bytes", log.bytes).close_object();
+api::log_status describe_log(const log_status& log, const std::string& folder) {
+  return {.id = api::only_if(log.owner.log.id != 0, incarnation_text(log.owner.log.id)),
+          .recoveries = log.owner.log.recoveries,
+          .folder = api::unless_empty(folder),
+          .snapshot_index = log.base.index,
+          .commit = log.commit,
+          .durable = log.durable,
+          .last_term = log.last.term,
+          .last_index = log.last.index,
+          .write_us = whole_us(log.write_took),
+          .keys = log.keys,
+          .bytes = log.bytes};
+}
+
+std::optional<api::master_takeover> describe_takeover(const log_status& log, base::time_point now) {
+  if (!log.won || log.role != consensus::node_role::master)
+    return std::nullopt;
+  api::list<api::takeover_step> steps;
+  for (const auto& [name, us] : steps_of(log.won->steps))
+    steps.add(api::takeover_step{.name = name, .at_us = us});
+  return api::master_takeover{
+      .cause = cause_of(*log.won), .age_us = whole_us(now - log.won->steps.acting), .steps = steps};
 }
 
 } // namespace
@@ -93,30 +111,27 @@ void get_master(api_call& call) {
     return call.fail(in_no_cluster());
   const auto& board = *call.views.master;
   const auto log = board.latest();
-  json_writer out;
-  out.open_object().field("node", log.owner.node).field("role", word_of(log.role)).field("epoch", log.term);
-  out.field("master", unless_empty(log.master)).field("why_not", unless_empty(log.why_not));
-  out.field("trouble", unless_empty(log.trouble)).field("lease_us", whole_us(log.lease));
-  out.field("lease_left_us", whole_us(board.lease.left().span)).field("lease_lapses", board.lapses.load());
-  out.field("wanted", log.etcd ? "on etcd" : log.wanted.text()).field("by_hand", log.is_by_hand);
-  if (log.won && log.role == consensus::node_role::master) {
-    out.key("takeover").open_object().field("cause", cause_of(*log.won));
-    out.field("age_us", whole_us(board.lease.now() - log.won->steps.acting)).key("steps").open_array();
-    for (const auto& [name, us] : steps_of(log.won->steps))
-      out.open_object().field("name", name).field("at_us", us).close_object();
-    out.close_array().close_object();
-  }
-  write_backend(out, log);
-  write_log(out, log, board.folder);
-  out.key("seats").open_array();
-  for (const auto& each : log.seats)
-    write_seat(out, each, log);
-  out.close_array().key("placements").open_array();
+  api::list<api::voter_placement> placements;
   for (const bool is_metro : {false, true})
     if (!log.etcd)
-      write_placement(out, is_metro, log, *call.views.cluster->latest());
-  out.close_array().close_object();
-  call.answer(std::move(out).take());
+      placements.add(describe_placement(is_metro, log, *call.views.cluster->latest()));
+  call.answer(api::to_json(api::master_status{.node = log.owner.node,
+                                              .role = word_of(log.role),
+                                              .epoch = log.term,
+                                              .master = api::unless_empty(log.master),
+                                              .why_not = api::unless_empty(log.why_not),
+                                              .trouble = api::unless_empty(log.trouble),
+                                              .lease_us = whole_us(log.lease),
+                                              .lease_left_us = whole_us(board.lease.left().span),
+                                              .lease_lapses = board.lapses.load(),
+                                              .wanted = log.etcd ? "on etcd" : log.wanted.text(),
+                                              .by_hand = log.is_by_hand,
+                                              .takeover = describe_takeover(log, board.lease.now()),
+                                              .backend = log.etcd ? "etcd" : "embedded",
+                                              .etcd = describe_etcd(log),
+                                              .log = describe_log(log, board.folder),
+                                              .seats = api::list_of(log.seats, describe_seat, log),
+                                              .placements = placements}));
 }
 
 /// For a load balancer: 200 where orders belong. A node that is in no cluster is its own master.
@@ -125,9 +140,8 @@ void get_role(api_call& call) {
   log.role = consensus::node_role::master;
   if (call.views.master)
     log = call.views.master->latest();
-  json_writer out;
-  out.open_object().field("role", word_of(log.role)).field("epoch", log.term).close_object();
-  call.answer(std::move(out).take(), log.role == consensus::node_role::master ? 200 : 503);
+  call.answer(api::to_json(api::role_check{.role = word_of(log.role), .epoch = log.term}),
+              log.role == consensus::node_role::master ? 200 : 503);
 }
 
 } // namespace cafnode::control
