@@ -1,16 +1,20 @@
 #pragma once
 
-#include "control/json_writer.hpp"
 #include "control/record_shelf.hpp"
 #include "control/tree/tree_row.hpp"
 
 /// The supervisor tree as the API writes it.
 namespace cafnode::control {
 
+namespace api {
+struct restart_record;
+struct tree_row;
+} // namespace api
+
 /// One row of /api/v1/tree.
-void write_tree_row(json_writer& out, const tree_row& row, base::moment now);
+[[nodiscard]] api::tree_row describe_tree_row(const tree_row& row, base::moment now);
 
 /// A restart record, as text and in fields.
-void write_record(json_writer& out, const kept_record& kept);
+[[nodiscard]] api::restart_record describe_record(const kept_record& kept);
 
 } // namespace cafnode::control

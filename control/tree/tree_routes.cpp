@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/generated/tree.hpp"
 #include "control/request_reader.hpp"
 #include "control/tree/tree_history.hpp"
 #include "control/tree/tree_json.hpp"
@@ -35,33 +36,20 @@ api_fault nothing_runs(const tree_row& row) {
 }
 
 std::string page_json(const tree_page& page, const tree_counts& counted, base::moment now) {
-  json_writer out;
-  out.open_object().key("rows").open_array();
-  for (const tree_row& row : page.rows)
-    write_tree_row(out, row, now);
-  out.close_array();
-  out.field("next", page.next.empty() ? std::nullopt : std::optional{page.next});
-  out.field("dropped", counted.dropped).close_object();
-  return std::move(out).take();
+  return api::to_json(api::tree_page{.rows = api::list_of(page.rows, describe_tree_row, now),
+                                     .next = api::unless_empty(page.next),
+                                     .dropped = counted.dropped});
 }
 
 std::string show_json(const node_views& views, const tree_row& row, std::size_t events_max, base::moment now) {
-  json_writer out;
-  out.open_object().key("row");
-  write_tree_row(out, row, now);
-  out.key("supervisor");
-  if (const auto above = views.tree->find(row.supervisor, now.steady); above && !row.supervisor.empty())
-    write_tree_row(out, *above, now);
-  else
-    out.null();
-  out.key("records").open_array();
-  for (const auto& each : records_about(*views.tree, row))
-    write_record(out, each);
-  out.close_array().key("events").open_array();
+  const auto above = row.supervisor.empty() ? std::nullopt : views.tree->find(row.supervisor, now.steady);
+  api::list<api::node_event> events;
   for (const auto& each : history_of(*views.events, row, events_max))
-    out.raw(observe::to_json(*each));
-  out.close_array().close_object();
-  return std::move(out).take();
+    events.add(api::verbatim{observe::to_json(*each)});
+  return api::to_json(api::tree_detail{.row = describe_tree_row(row, now),
+                                       .supervisor = api::if_any(above, describe_tree_row, now),
+                                       .records = api::list_of(records_about(*views.tree, row), describe_record),
+                                       .events = std::move(events)});
 }
 
 /// Marks what is under a fault.
@@ -84,12 +72,12 @@ std::optional<api_fault> why_not_restarted(const tree_row& row, std::optional<su
 net::http_response restarted(const std::string& path, const restart_done& done, const tree_view& tree,
                              base::moment begun, base::moment now) {
   const auto row = tree.find(path, now.steady);
-  json_writer out;
-  out.open_object().field("path", path).field("outcome", supervision::to_string(done.code));
-  out.field("incarnation", row ? std::optional{row->incarnation} : std::nullopt);
-  out.field("took_ms", std::chrono::duration_cast<std::chrono::milliseconds>(now.steady - begun.steady).count());
-  out.field("at", begun.wall).close_object();
-  return {200, "application/json", std::move(out).take()};
+  const api::tree_restart_result result{.path = path,
+                                        .outcome = supervision::to_string(done.code),
+                                        .incarnation = row ? std::optional{row->incarnation} : std::nullopt,
+                                        .took_ms = (now.steady - begun.steady) / std::chrono::milliseconds{1},
+                                        .at = begun.wall};
+  return {200, "application/json", api::to_json(result)};
 }
 
 } // namespace
@@ -163,9 +151,7 @@ void post_tree_kill(api_call& call) {
     const auto row = call.views.tree->find(path, call.views.clock->now().steady);
     return call.fail(row ? nothing_runs(*row) : no_such_path(path));
   }
-  json_writer out;
-  out.open_object().field("path", path).field("at", at).close_object();
-  call.answer(std::move(out).take(), 202);
+  call.answer(api::to_json(api::tree_kill_result{.path = path, .at = at}), 202);
 }
 
 } // namespace cafnode::control
