@@ -1,5 +1,7 @@
 #include "control/pools/forecast_summary.hpp"
 
+#include "control/generated/pools.hpp"
+
 #include <array>
 
 namespace cafnode::control {
@@ -31,19 +33,23 @@ std::vector<std::string> due_forecasts(const pool::pool_tables& tables, const po
   return all;
 }
 
-void write_forecasts(json_writer& out, const pool::lookout& seen, const pool::node_selector::candidate& node,
-                     const pool::pool_spec& pool) {
-  out.field("evacuated", node.is_evacuated).key("forecasts").open_array();
+api::list<api::pool_forecast> describe_forecasts(const pool::lookout& seen, const pool::node_selector::candidate& node,
+                                                 const pool::pool_spec& pool) {
+  api::list<api::pool_forecast> all;
   for (const auto& each : node.row.said.outlook.forecasts) {
     if (!is_current(seen, node.node, node.row) || !each.concerns(pool.exchange))
       continue;
     const auto action = seen.evacuations.action_on(node.node, pool.name, each);
-    out.open_object().field("trend", word_of(each.kind)).field("exchange", each.exchange);
-    out.field("value", each.value).field("limit", limit_of(each.kind)).field("unit", unit_of(each.kind));
-    out.field("seconds_left", each.seconds_left).field("action", word_of(action));
-    out.field("text", text_of(each).append(remark_on(action))).close_object();
+    all.add(api::pool_forecast{.trend = word_of(each.kind),
+                               .exchange = each.exchange,
+                               .value = each.value,
+                               .limit = limit_of(each.kind),
+                               .unit = unit_of(each.kind),
+                               .seconds_left = each.seconds_left,
+                               .action = word_of(action),
+                               .text = text_of(each).append(remark_on(action))});
   }
-  out.close_array();
+  return all;
 }
 
 } // namespace cafnode::control

@@ -4,6 +4,7 @@
 #include "actors/pool/plan/hedge_plan.hpp"
 #include "actors/pool/state/hedge_book.hpp"
 #include "conf/hedge_size.hpp"
+#include "control/generated/pools.hpp"
 
 #include <fmt/format.h>
 
@@ -41,20 +42,30 @@ base::numeric open_amount_of(const pool::hedge_row& row) {
   return sum;
 }
 
-void write_hedges(json_writer& out, const pool::pool_picture& picture, const pool::pool_spec& pool) {
-  out.key("hedges").open_array();
+api::list<api::pool_hedge> describe_hedges(const pool::pool_picture& picture, const pool::pool_spec& pool) {
+  api::list<api::pool_hedge> all;
   for (const auto& row : picture.tables().hedges.rows) {
     if (row.pool != pool.name)
       continue;
     const auto& rule = row.rule;
-    out.open_object().field("instrument", rule.instrument).field("to_pool", rule.to_pool);
-    out.field("to_instrument", rule.to_instrument).field("size", conf::write_hedge_size(rule.size));
-    out.field("order_max", rule.order_max.is_zero() ? "" : rule.order_max.to_string()).field("removed", row.is_retired);
-    out.field("fills", row.fills).field("orders", row.orders).field("hedged", row.hedged.to_string());
-    out.field("open", open_amount_of(row).to_string()).field("owed", row.owed.to_string());
-    out.field("waits_for", hedge_obstacle(picture, row)).field("stuck", !row.alarm.empty()).close_object();
+    api::pool_hedge hedge{.instrument = rule.instrument,
+                          .to_pool = rule.to_pool,
+                          .to_instrument = rule.to_instrument,
+                          .size = conf::write_hedge_size(rule.size),
+                          .order_max = rule.order_max,
+                          .removed = row.is_retired,
+                          .fills = row.fills,
+                          .orders = row.orders,
+                          .hedged = row.hedged,
+                          .open = open_amount_of(row),
+                          .owed = row.owed,
+                          .waits_for = hedge_obstacle(picture, row),
+                          .stuck = !row.alarm.empty()};
+    if (rule.order_max.is_zero())
+      hedge.order_max = "";
+    all.add(hedge);
   }
-  out.close_array();
+  return all;
 }
 
 std::vector<std::string> hedge_troubles(const pool::pool_picture& picture, const pool::pool_spec& pool) {

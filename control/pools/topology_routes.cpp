@@ -1,6 +1,6 @@
 #include "actors/pool/topology/topology_plan.hpp"
 #include "control/api_call.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/pools.hpp"
 #include "control/pools/topology_survey.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 
@@ -17,53 +17,59 @@ std::string_view topology_role(const pool::topology_problem& problem, std::size_
   return voters[node] ? "voter" : "learner";
 }
 
-void write_topology_nodes(json_writer& out, const topology_survey& survey, const pool::topology_plan& plan) {
+api::list<api::topology_node> describe_topology_nodes(const topology_survey& survey, const pool::topology_plan& plan) {
   const auto& problem = survey.problem;
   auto planned = pool::connection_layout::present(problem);
   for (const auto& each : plan.moves)
     planned.apply(each);
   const auto latencies_now = pool::order_latencies(problem, problem.master, problem.voters);
   const auto latencies = pool::order_latencies(problem, plan.master, plan.voters);
-  out.key("nodes").open_array();
+  api::list<api::topology_node> nodes;
   for (std::size_t node = 0; node < survey.nodes.size(); ++node) {
-    out.open_object().field("name", survey.nodes[node]).field("region", survey.regions[node]);
-    out.field("role", topology_role(problem, node, problem.master, problem.voters));
-    out.field("planned_role", topology_role(problem, node, plan.master, plan.voters)).key("pools").open_array();
-    for (std::size_t pool = 0; pool < survey.pools.size(); ++pool) {
-      const auto& site = problem.pools[pool].sites[node];
-      if (site.latency_us == 0)
-        continue;
-      out.open_object().field("name", survey.pools[pool]).field("exchange_us", site.latency_us);
-      out.field("connections", site.now).field("planned_connections", planned.count(pool, node));
-      out.field("pinned", site.pinned).field("order_us", latencies_now[pool][node]);
-      out.field("planned_order_us", latencies[pool][node]).close_object();
-    }
-    out.close_array().close_object();
+    api::list<api::topology_site> sites;
+    for (std::size_t pool = 0; pool < survey.pools.size(); ++pool)
+      if (const auto& site = problem.pools[pool].sites[node]; site.latency_us != 0)
+        sites.add(api::topology_site{.name = survey.pools[pool],
+                                     .exchange_us = site.latency_us,
+                                     .connections = site.now,
+                                     .planned_connections = planned.count(pool, node),
+                                     .pinned = site.pinned,
+                                     .order_us = latencies_now[pool][node],
+                                     .planned_order_us = latencies[pool][node]});
+    nodes.add(api::topology_node{.name = survey.nodes[node],
+                                 .region = survey.regions[node],
+                                 .role = topology_role(problem, node, problem.master, problem.voters),
+                                 .planned_role = topology_role(problem, node, plan.master, plan.voters),
+                                 .pools = sites});
   }
-  out.close_array();
+  return nodes;
 }
 
 /// A vote is given before one is taken, and the master hands over before it loses its own.
-void write_topology_steps(json_writer& out, topology_survey survey, const pool::topology_plan& plan) {
+api::list<api::topology_step> describe_topology_steps(topology_survey survey, const pool::topology_plan& plan) {
   const auto& problem = survey.problem;
+  api::list<api::topology_step> steps;
+  const auto change_role = [&](std::string_view action, std::size_t node) {
+    steps.add(api::topology_step{
+        .action = action, .node = survey.nodes[node], .connection = std::nullopt, .from = std::nullopt});
+  };
   const auto write_votes = [&](std::string_view action, bool votes) {
     for (std::size_t node = 0; node < survey.nodes.size(); ++node)
       if (plan.voters[node] == votes && problem.voters[node] != votes)
-        out.open_object().field("action", action).field("node", survey.nodes[node]).close_object();
+        change_role(action, node);
   };
-  out.key("steps").open_array();
   write_votes("promote", true);
   if (plan.master != problem.master)
-    out.open_object().field("action", "transfer").field("node", survey.nodes[plan.master]).close_object();
+    change_role("transfer", plan.master);
   write_votes("demote", false);
   for (const auto& each : plan.moves) {
     auto& names = survey.movable[each.pool][each.from];
-    out.open_object().field("action", "move").field("node", survey.nodes[each.to]);
-    out.field("connection", names.back()).field("from", survey.nodes[each.from]).close_object();
+    steps.add(api::topology_step{
+        .action = "move", .node = survey.nodes[each.to], .connection = names.back(), .from = survey.nodes[each.from]});
     survey.movable[each.pool][each.to].push_back(names.back()); // it may only have stepped aside
     names.pop_back();
   }
-  out.close_array();
+  return steps;
 }
 
 } // namespace
@@ -79,17 +85,14 @@ void get_topology(api_call& call) {
     return call.fail(api_fault{409, "conflict", "no plan is made while " + survey.fault(),
                                "see `cafctl status`, and ask again when the cluster is at rest"});
   const auto plan = pool::plan_topology(survey.value().problem);
-  json_writer out;
-  out.open_object().field("order_us", plan.now_us).field("planned_order_us", plan.planned_us);
-  write_topology_nodes(out, survey.value(), plan);
-  write_topology_steps(out, survey.value(), plan);
-  out.key("notes").open_array();
-  for (const auto& each : survey.value().notes)
-    out.value(each);
+  auto notes = survey.value().notes;
   if (!plan.moves.empty())
-    out.value("On Deribit, the orders of a moved connection are no longer under cancel-on-disconnect.");
-  out.close_array().close_object();
-  call.answer(std::move(out).take());
+    notes.emplace_back("On Deribit, the orders of a moved connection are no longer under cancel-on-disconnect.");
+  call.answer(api::to_json(api::topology_plan{.order_us = plan.now_us,
+                                              .planned_order_us = plan.planned_us,
+                                              .nodes = describe_topology_nodes(survey.value(), plan),
+                                              .steps = describe_topology_steps(survey.value(), plan),
+                                              .notes = notes}));
 }
 
 } // namespace cafnode::control
