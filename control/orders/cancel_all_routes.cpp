@@ -3,7 +3,7 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/name_distance.hpp"
 #include "actors/risk/risk_board.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/orders.hpp"
 #include "control/orders/order_refusal.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "runtime/base/spelling.hpp"
@@ -104,17 +104,15 @@ std::string typo_warning(const node_views& views, const std::string& instrument)
 }
 
 std::string report_json(const cancel_all_report& report) {
-  json_writer out;
-  out.open_object().field("complete", report.is_complete()).field("matched", report.matched);
-  out.field("protective_left", report.protective);
-  out.field("left", report.left).field("durable", report.is_durable).key("left_orders").open_array();
-  for (const auto& each : report.named)
-    out.open_object().field("connection", each.connection).field("id", each.name).close_object();
-  out.close_array().key("warnings").open_array();
-  for (const auto& each : report.warnings)
-    out.open_object().field("message", each).close_object();
-  out.close_array().close_object();
-  return std::move(out).take();
+  const auto order = [](const auto& each) { return api::order_left{.connection = each.connection, .id = each.name}; };
+  const auto warning = [](const std::string& each) { return api::cancel_warning{.message = each}; };
+  return api::to_json(api::cancel_all_report{.complete = report.is_complete(),
+                                             .matched = report.matched,
+                                             .left = report.left,
+                                             .protective_left = report.protective,
+                                             .durable = report.is_durable,
+                                             .left_orders = api::list_of(report.named, order),
+                                             .warnings = api::list_of(report.warnings, warning)});
 }
 
 void ask_cancel_all(api_call& call, bool only_waits) {

@@ -1,6 +1,6 @@
 #include "actors/orders/order_records.hpp"
 #include "control/api_call.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/orders.hpp"
 #include "control/orders/order_json.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/pools/pool_summary.hpp"
@@ -23,12 +23,14 @@ std::string_view connection_of(std::string_view ledger) {
   return slash == std::string_view::npos ? ledger : ledger.substr(slash + 1);
 }
 
-void write_told(json_writer& out, const orders::told_fill& one) {
-  out.open_object().field("number", one.number).field("connection", connection_of(one.ledger)).field("id", one.id);
-  out.field("label", one.label).field("instrument", one.instrument);
-  out.field("side", one.side == venues::side::buy ? "buy" : "sell");
-  write_fill(out, one.what);
-  out.close_object();
+api::numbered_fill describe_numbered_fill(const orders::told_fill& one) {
+  return {.base = describe_fill(one.what),
+          .number = one.number,
+          .connection = connection_of(one.ledger),
+          .id = one.id,
+          .label = one.label,
+          .instrument = one.instrument,
+          .side = one.side == venues::side::buy ? "buy" : "sell"};
 }
 
 } // namespace
@@ -51,22 +53,22 @@ void get_fills(api_call& call) {
   const bool goes_on = after.value() != nowhere;
   const auto fills = goes_on ? records.fills_after(after.value(), limit.value()) : records.latest_fills(limit.value());
   const auto [first, last] = records.fill_numbers();
-  json_writer out;
-  out.open_object().key("fills").open_array();
-  for (const auto& each : fills)
-    write_told(out, each);
-  out.close_array().field("first", first).field("last", last);
+  std::optional<std::uint64_t> own_last;
   if (pooled) // those of its own connections have numbers of their own
-    out.field("own_last", call.views.records->latest_fills(1).empty() ? 0 : call.views.records->fill_numbers().second);
+    own_last = call.views.records->latest_fills(1).empty() ? 0 : call.views.records->fill_numbers().second;
   // Where no record outlives the node, each of its lives begins to count anew.
-  out.field("numbered_since_ms", pooled || records.is_durable()
-                                     ? std::nullopt
-                                     : std::optional{base::to_unix_ms(call.views.facts.started.wall)});
+  const bool counts_anew = !pooled && !records.is_durable();
   // A number that was never given comes from a life of which this node has no record.
-  out.field("missed", goes_on && after.value() > 0 && (after.value() + 1 < first || (after.value() > last && !pooled)));
+  const bool missed = goes_on && after.value() > 0 && (after.value() + 1 < first || (after.value() > last && !pooled));
   const bool has_more = goes_on && fills.size() == limit.value() && fills.back().number < last;
-  out.field("next", has_more ? std::optional{std::to_string(fills.back().number)} : std::nullopt).close_object();
-  call.answer(std::move(out).take());
+  call.answer(api::to_json(
+      api::fill_page{.fills = api::list_of(fills, describe_numbered_fill),
+                     .first = first,
+                     .last = last,
+                     .own_last = own_last,
+                     .numbered_since_ms = api::only_if(counts_anew, base::to_unix_ms(call.views.facts.started.wall)),
+                     .missed = missed,
+                     .next = has_more ? std::optional{std::to_string(fills.back().number)} : std::nullopt}));
 }
 
 } // namespace cafnode::control

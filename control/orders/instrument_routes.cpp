@@ -1,6 +1,6 @@
 #include "actors/orders/instrument_book.hpp"
 #include "control/api_call.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/instruments.hpp"
 #include "control/request_reader.hpp"
 #include "control/request_text.hpp"
 
@@ -58,22 +58,33 @@ std::string_view word_of(venues::instrument_state state) noexcept {
                                                      : "over";
 }
 
-/// Leaves the object open.
-void write_instrument(json_writer& out, std::string_view exchange, const venues::instrument_rules& each) {
-  out.open_object().field("exchange", exchange).field("name", each.name).field("kind", each.kind);
-  out.field("state", word_of(each.state)).field("currency", each.currency).field("tick", each.tick.to_string());
-  out.field("base_currency", each.base_currency).field("quote_currency", each.quote_currency);
-  out.field("settlement_currency", each.settlement_currency);
-  out.key("tick_steps").open_array();
-  for (const auto& step : each.steps)
-    out.open_object().field("above", step.above.to_string()).field("tick", step.tick.to_string()).close_object();
-  out.close_array().field("amount_min", each.amount_min.to_string());
-  out.field("amount_step", each.amount_step.to_string()).field("contract", each.contract.to_string());
-  out.field("expires_ms", each.expires_ms == 0 ? std::nullopt : std::optional{each.expires_ms});
-  out.field("value_min", each.value_min.is_zero() ? std::nullopt : std::optional{each.value_min.to_string()});
-  out.field("unit_size", each.unit_size.is_zero() ? std::nullopt : std::optional{each.unit_size.to_string()});
-  out.field("inverse", each.is_inverse);
-  out.field("unusable", each.unusable.empty() ? std::nullopt : std::optional{each.unusable});
+api::instrument describe_instrument(std::string_view exchange, const venues::instrument_rules& each) {
+  const auto step = [](const auto& one) { return api::tick_step{.above = one.above, .tick = one.tick}; };
+  return {.exchange = exchange,
+          .name = each.name,
+          .kind = each.kind,
+          .state = word_of(each.state),
+          .currency = each.currency,
+          .base_currency = each.base_currency,
+          .quote_currency = each.quote_currency,
+          .settlement_currency = each.settlement_currency,
+          .tick = each.tick,
+          .tick_steps = api::list_of(each.steps, step),
+          .amount_min = each.amount_min,
+          .amount_step = each.amount_step,
+          .contract = each.contract,
+          .expires_ms = api::unless_zero(each.expires_ms),
+          .value_min = api::unless_zero(each.value_min),
+          .unit_size = api::unless_zero(each.unit_size),
+          .inverse = each.is_inverse,
+          .unusable = api::unless_empty(each.unusable)};
+}
+
+api::instrument_source describe_source(const listed_exchange& of, base::time_point now) {
+  return {.name = of.name,
+          .read_ms_ago =
+              of.table ? std::optional{(now - of.table->read_at()) / std::chrono::milliseconds{1}} : std::nullopt,
+          .complete = of.table && of.table->complete()};
 }
 
 struct instrument_filter {
@@ -96,7 +107,7 @@ reading<instrument_filter> read_filter(const net::http_request& request) {
 }
 
 /// Writes the rows of one page; gives the last one if there are more.
-std::optional<std::string> write_page(json_writer& out, const std::vector<listed_exchange>& all,
+std::optional<std::string> write_page(api::list<api::instrument>& out, const std::vector<listed_exchange>& all,
                                       const instrument_filter& filter) {
   std::uint64_t written = 0;
   std::string last;
@@ -110,8 +121,7 @@ std::optional<std::string> write_page(json_writer& out, const std::vector<listed
         continue;
       if (written++ == filter.limit)
         return last;
-      write_instrument(out, exchange, each);
-      out.close_object();
+      out.add(describe_instrument(exchange, each));
       last = exchange + "/" + each.name;
     }
   }
@@ -129,20 +139,12 @@ void get_instruments(api_call& call) {
   if (all.empty() && !filter.value().exchange.empty())
     return call.fail({404, "not_found", fmt::format("there is no exchange '{}'", filter.value().exchange),
                       "cafctl conn ls shows the exchanges"});
-  json_writer out;
-  out.open_object().key("instruments").open_array();
-  const auto next = write_page(out, all, filter.value());
-  out.close_array().key("exchanges").open_array();
-  const auto now = call.views.clock->now().steady;
-  for (const auto& [name, table] : all) {
-    out.open_object().field("name", name);
-    const auto ago = table ? std::optional{now - table->read_at()} : std::nullopt;
-    out.field("read_ms_ago",
-              ago ? std::optional{std::chrono::duration_cast<std::chrono::milliseconds>(*ago).count()} : std::nullopt);
-    out.field("complete", table && table->complete()).close_object();
-  }
-  out.close_array().field("next", next).close_object();
-  call.answer(std::move(out).take());
+  api::list<api::instrument> rows;
+  const auto next = write_page(rows, all, filter.value());
+  call.answer(
+      api::to_json(api::instrument_page{.instruments = std::move(rows),
+                                        .exchanges = api::list_of(all, describe_source, call.views.clock->now().steady),
+                                        .next = next}));
 }
 
 void get_instrument(api_call& call) {
@@ -150,8 +152,8 @@ void get_instrument(api_call& call) {
   if (!exchange)
     return call.fail(exchange.fault());
   std::vector<std::string> near, unread;
-  json_writer out;
-  bool is_listed = false;
+  std::optional<api::instrument> first;
+  api::list<api::instrument> elsewhere;
   for (const auto& [name, table] : tables_of(call.views, exchange.value())) {
     if (!table || !table->complete())
       unread.push_back(name);
@@ -159,20 +161,17 @@ void get_instrument(api_call& call) {
       continue;
     const auto* exact = table->find(call.name);
     if (const auto* found = exact != nullptr ? exact : table->find(normalized(text_kind::instrument, call.name))) {
-      write_instrument(out, name, *found);
-      if (std::exchange(is_listed, true))
-        out.close_object();
+      if (first)
+        elsewhere.add(describe_instrument(name, *found));
       else
-        out.key("elsewhere").open_array();
+        first = describe_instrument(name, *found);
       continue;
     }
     for (const auto each : table->near(call.name.substr(0, orders::instrument_table::name_bytes_max)))
       near.emplace_back(each);
   }
-  if (is_listed) {
-    out.close_array().close_object();
-    return call.answer(std::move(out).take());
-  }
+  if (first)
+    return call.answer(api::to_json(api::instrument_detail{.base = *first, .elsewhere = elsewhere}));
   call.fail(
       {404, "not_found",
        unread.empty() ? fmt::format("no exchange lists an instrument '{}'", shown(call.name))

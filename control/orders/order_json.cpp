@@ -1,6 +1,7 @@
 #include "control/orders/order_json.hpp"
 
 #include "actors/session/asked_again.hpp"
+#include "control/generated/orders.hpp"
 #include "control/orders/order_refusal.hpp"
 
 #include <algorithm>
@@ -44,43 +45,23 @@ std::string_view word_of(venues::side side) noexcept {
   return side == venues::side::buy ? "buy" : "sell";
 }
 
-/// None where 0 means that there is no such time.
-std::optional<std::int64_t> time_if_any(std::int64_t ms) noexcept {
-  return ms == 0 ? std::nullopt : std::optional{ms};
-}
-
-void write_order(json_writer& out, const venues::order_report& order) {
-  out.field("label", order.label).field("order_id", order.order_id).field("instrument", order.instrument);
-  out.field("side", word_of(order.side));
-  out.field("type", order.kind == venues::order_kind::limit ? "limit" : "market");
-  out.field("state", control::word_of(order.state)).field("price", order.price.to_string());
-  out.field("amount", order.amount.to_string()).field("filled", order.filled.to_string());
-  out.field("average_price", order.average_price.to_string()).field("cancel_reason", order.cancel_reason);
-  out.field("created_ms", order.created_ms).field("updated_ms", order.updated_ms);
-  if (const auto& trigger = order.trigger) {
-    out.field("trigger_price", trigger->price.to_string());
-    out.field("trigger", trigger->kind == venues::stop_kind::stop_loss ? "stop_loss" : "take_profit");
-    out.field("trigger_by", trigger->by == venues::price_source::mark ? "mark" : "last");
-  }
-}
-
-void write_attempt(json_writer& out, const attempt& one) {
-  out.open_object();
-  write_order(out, one.report);
-  out.field("standing", word_in(standings, one.standing)).field("ended_by", word_in(endings, one.ending));
-  out.field("in_doubt", one.standing == orders::standing::in_doubt).field("over", one.is_over());
-  out.field("second", one.is_second).field("refusal", one.refusal).field("lacks_fills", one.lacks_trades());
-  out.field("planned_ms", time_if_any(one.planned_ms)).field("valid_until_ms", time_if_any(one.valid_until_ms));
-  out.key("edit");
-  if (one.edit)
-    out.open_object()
-        .field("amount", (one.edit->amount.is_zero() ? one.report.amount : one.edit->amount).to_string())
-        .field("price", one.edit->price.to_string())
-        .field("valid_until_ms", one.edit->valid_until_ms)
-        .close_object();
-  else
-    out.null();
-  out.close_object();
+api::attempt describe_attempt(const attempt& one) {
+  const auto pending = [&one](const auto& edit) {
+    return api::pending_edit{.amount = edit.amount.is_zero() ? one.report.amount : edit.amount,
+                             .price = edit.price,
+                             .valid_until_ms = edit.valid_until_ms};
+  };
+  return {.base = describe_report(one.report),
+          .standing = word_in(standings, one.standing),
+          .ended_by = word_in(endings, one.ending),
+          .in_doubt = one.standing == orders::standing::in_doubt,
+          .over = one.is_over(),
+          .second = one.is_second,
+          .refusal = one.refusal,
+          .lacks_fills = one.lacks_trades(),
+          .planned_ms = api::unless_zero(one.planned_ms),
+          .valid_until_ms = api::unless_zero(one.valid_until_ms),
+          .edit = api::if_any(one.edit, pending)};
 }
 
 } // namespace
@@ -118,52 +99,56 @@ std::optional<std::string_view> waits_for(const intent& one) noexcept {
 
 std::string order_outcome_json(std::string_view connection, const session::order_outcome& outcome,
                                std::string_view warning) {
-  json_writer out;
-  out.open_object()
-      .field("outcome", outcome_word(outcome.outcome))
-      .field("code", outcome.code)
-      .field("text", outcome.text)
-      .field("id", outcome.id)
-      .field("connection", outcome.executor.empty() ? connection : outcome.executor);
   const bool has_reason = outcome.outcome != session::outcome::done && outcome.reason != session::refusal_reason::none;
-  out.field("reason", has_reason ? std::optional{venues::to_string(outcome.reason)} : std::nullopt);
-  out.field("sent", control::word_of(outcome.sent));
-  if (!outcome.why_there.empty())
-    out.field("why_there", outcome.why_there);
-  if (!warning.empty())
-    out.field("warning", warning);
-  out.key("order").open_object();
-  write_order(out, outcome.order);
-  out.close_object().close_object();
-  return std::move(out).take();
+  return api::to_json(
+      api::order_outcome{.outcome = outcome_word(outcome.outcome),
+                         .code = outcome.code,
+                         .text = outcome.text,
+                         .id = outcome.id,
+                         .connection = outcome.executor.empty() ? connection : outcome.executor,
+                         .reason = has_reason ? std::optional{venues::to_string(outcome.reason)} : std::nullopt,
+                         .sent = control::word_of(outcome.sent),
+                         .why_there = api::unless_empty(outcome.why_there),
+                         .warning = api::unless_empty(warning),
+                         .order = describe_report(outcome.order)});
 }
 
-void write_report(json_writer& out, const venues::order_report& order) {
-  write_order(out, order);
+api::order_report describe_report(const venues::order_report& order) {
+  const auto price = [](const auto& trigger) { return trigger.price; };
+  const auto kind = [](const auto& trigger) {
+    return trigger.kind == venues::stop_kind::stop_loss ? "stop_loss" : "take_profit";
+  };
+  const auto source = [](const auto& trigger) { return trigger.by == venues::price_source::mark ? "mark" : "last"; };
+  return {.label = order.label,
+          .order_id = order.order_id,
+          .instrument = order.instrument,
+          .side = word_of(order.side),
+          .type = order.kind == venues::order_kind::limit ? "limit" : "market",
+          .trigger_price = api::if_any(order.trigger, price),
+          .trigger = api::if_any(order.trigger, kind),
+          .trigger_by = api::if_any(order.trigger, source),
+          .state = word_of(order.state),
+          .price = order.price,
+          .amount = order.amount,
+          .filled = order.filled,
+          .average_price = order.average_price,
+          .cancel_reason = order.cancel_reason,
+          .created_ms = order.created_ms,
+          .updated_ms = order.updated_ms};
 }
 
-void write_edits(json_writer& out, const orders::recent_edits& edits) {
-  out.field("edit_count", edits.count).key("edits").open_array();
-  for (const auto& each : edits.last) {
-    out.open_object()
-        .field("at_ms", each.at_ms)
-        .field("amount", each.amount.to_string())
-        .field("price", each.price.to_string())
-        .field("attempts", each.attempts);
-    if (!each.trigger_price.is_zero())
-      out.field("trigger_price", each.trigger_price.to_string());
-    out.close_object();
-  }
-  out.close_array();
+api::fill describe_fill(const orders::fill& one) {
+  return {.trade_id = one.trade_id,
+          .order_id = one.order_id,
+          .price = one.price,
+          .amount = one.amount,
+          .fee = one.fee,
+          .fee_currency = one.fee_currency,
+          .maker = one.maker,
+          .at_ms = one.at_ms};
 }
 
-void write_fill(json_writer& out, const orders::fill& one) {
-  out.field("trade_id", one.trade_id).field("order_id", one.order_id).field("price", one.price.to_string());
-  out.field("amount", one.amount.to_string()).field("fee", one.fee.to_string());
-  out.field("fee_currency", one.fee_currency).field("maker", one.maker).field("at_ms", one.at_ms);
-}
-
-void write_intent(json_writer& out, std::string_view connection, const intent& one, bool whole) {
+api::order describe_order(std::string_view connection, const intent& one, bool is_deserted) {
   const auto& latest = one.latest();
   auto seen = latest.report;
   seen.amount = one.amount;
@@ -174,40 +159,59 @@ void write_intent(json_writer& out, std::string_view connection, const intent& o
     session::tell_whole_history(seen, one);
   else if (seen.average_price.is_zero())
     seen.average_price = orders::average_price_of(one).value_or(seen.average_price);
-  out.field("connection", connection).field("id", one.id).field("number", one.number);
   seen.trigger = one.asked.trigger; // also once it has fired
   if (seen.trigger)
     seen.trigger->price = one.trigger_price;
-  write_order(out, seen);
-  if (seen.trigger)
-    out.field("protective", one.asked.is_protective).field("fired", one.has_fired);
-  if (!one.partner.empty())
-    out.field("pair_with", one.partner);
-  out.field("remainder", (seen.amount - seen.filled).to_string()).field("tif", word_in(times_in_force, one.asked.tif));
-  out.field("post_only", one.asked.post_only).field("reduce_only", one.asked.reduce_only);
-  out.field("after_loss", word_in(losses, one.asked.after_loss)).field("wanted", one.is_wanted);
-  out.field("in_doubt", orders::is_in_doubt(one)).field("lost", orders::wants_again(one));
   const bool rest_is_refused = seen.state != latest.report.state && seen.state == venues::order_state::cancelled;
-  out.field("waits_for", waits_for(one)).field("refusal", rest_is_refused ? latest.refusal : std::string{});
-  out.field("note", one.note).field("placed_ms", one.placed_ms);
-  if (!one.origin.key.empty())
-    out.field("key", one.origin.key).field("strategy_label", one.origin.label);
-  if (!whole)
-    return;
-  out.key("asked").open_object().field("amount", one.asked.amount.to_string());
-  if (one.asked.trigger)
-    out.field("trigger_price", one.asked.trigger->price.to_string());
-  out.field("price", one.asked.price.to_string()).close_object();
-  out.key("attempts").open_array();
-  for (const auto& each : one.attempts)
-    write_attempt(out, each);
-  out.close_array().key("fills").open_array();
-  for (const auto& each : one.fills) {
-    out.open_object();
-    write_fill(out, each);
-    out.close_object();
-  }
-  out.close_array();
+  auto report = describe_report(seen);
+  return {.connection = connection,
+          .id = one.id,
+          .number = one.number,
+          .label = std::move(report.label),
+          .order_id = std::move(report.order_id),
+          .instrument = std::move(report.instrument),
+          .side = std::move(report.side),
+          .type = std::move(report.type),
+          .trigger_price = std::move(report.trigger_price),
+          .trigger = std::move(report.trigger),
+          .trigger_by = std::move(report.trigger_by),
+          .state = std::move(report.state),
+          .price = std::move(report.price),
+          .amount = std::move(report.amount),
+          .filled = std::move(report.filled),
+          .average_price = std::move(report.average_price),
+          .cancel_reason = std::move(report.cancel_reason),
+          .created_ms = std::move(report.created_ms),
+          .updated_ms = std::move(report.updated_ms),
+          .remainder = seen.amount - seen.filled,
+          .tif = word_in(times_in_force, one.asked.tif),
+          .post_only = one.asked.post_only,
+          .reduce_only = one.asked.reduce_only,
+          .protective = api::only_if(seen.trigger.has_value(), one.asked.is_protective),
+          .fired = api::only_if(seen.trigger.has_value(), one.has_fired),
+          .pair_with = api::unless_empty(one.partner),
+          .after_loss = word_in(losses, one.asked.after_loss),
+          .wanted = one.is_wanted,
+          .in_doubt = orders::is_in_doubt(one),
+          .lost = orders::wants_again(one),
+          .waits_for = waits_for(one),
+          .refusal = rest_is_refused ? latest.refusal : std::string{},
+          .note = one.note,
+          .placed_ms = one.placed_ms,
+          .key = api::unless_empty(one.origin.key),
+          .strategy_label = api::only_if(!one.origin.key.empty(), std::string_view{one.origin.label}),
+          .deserted = is_deserted};
+}
+
+api::order_with_attempts describe_whole_order(std::string_view connection, const intent& one, bool is_deserted) {
+  const auto& asked = one.asked;
+  return {.base = describe_order(connection, one, is_deserted),
+          .asked =
+              api::first_terms{.amount = asked.amount,
+                               .price = asked.price,
+                               .trigger_price = asked.trigger ? std::optional{asked.trigger->price} : std::nullopt},
+          .attempts = api::list_of(one.attempts, describe_attempt),
+          .fills = api::list_of(one.fills, describe_fill)};
 }
 
 } // namespace cafnode::control

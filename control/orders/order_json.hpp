@@ -1,14 +1,20 @@
 #pragma once
 
-#include "actors/orders/edit_history.hpp"
+#include "actors/orders/intent.hpp"
 #include "actors/session/order_messages.hpp"
-#include "control/json_writer.hpp"
 
 #include <optional>
 #include <string>
 #include <string_view>
 
 namespace cafnode::control {
+
+namespace api {
+struct fill;
+struct order;
+struct order_report;
+struct order_with_attempts;
+} // namespace api
 
 /// What the exchange last said of an order, in a word; that it is in doubt stands apart.
 [[nodiscard]] std::string_view word_of(venues::order_state state) noexcept;
@@ -23,17 +29,16 @@ namespace cafnode::control {
 [[nodiscard]] std::string order_outcome_json(std::string_view connection, const session::order_outcome& outcome,
                                              std::string_view warning = {});
 
-/// The members of an order as its user sees it, however often it had to be placed; `whole`: with each order at the
-/// exchange and each fill, too. Within an open object.
-void write_intent(json_writer& out, std::string_view connection, const orders::intent& one, bool whole);
+/// An order as its user sees it, however often it had to be placed.
+[[nodiscard]] api::order describe_order(std::string_view connection, const orders::intent& one, bool is_deserted);
 
-/// The members of one order at the exchange.
-void write_report(json_writer& out, const venues::order_report& order);
+/// The same with each order at the exchange and each fill.
+[[nodiscard]] api::order_with_attempts describe_whole_order(std::string_view connection, const orders::intent& one,
+                                                            bool is_deserted);
 
-/// The members `edit_count` and `edits`.
-void write_edits(json_writer& out, const orders::recent_edits& edits);
+/// One order at the exchange.
+[[nodiscard]] api::order_report describe_report(const venues::order_report& order);
 
-/// The members that a fill has wherever it is told.
-void write_fill(json_writer& out, const orders::fill& one);
+[[nodiscard]] api::fill describe_fill(const orders::fill& one);
 
 } // namespace cafnode::control

@@ -1,6 +1,6 @@
 #include "actors/risk/risk_board.hpp"
 #include "control/api_call.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/orders.hpp"
 #include "control/orders/order_finder.hpp"
 #include "control/orders/order_json.hpp"
 #include "control/orders/page_place.hpp"
@@ -123,16 +123,13 @@ reading<order_filter> read_filter(const api_call& call) {
 }
 
 /// "removed" is none that a connection has while it is there.
-void write_phase(json_writer& out, const order_holder& of, base::moment now) {
-  out.field("name", of.connection);
-  if (of.is_gone()) {
-    out.field("phase", "removed");
-    return;
-  }
+api::order_connection describe_phase(const order_holder& of, base::moment now) {
+  if (of.is_gone())
+    return {.name = of.connection, .phase = "removed", .in_phase_ms = std::nullopt};
   const auto view = of.record->view();
-  out.field("phase", of.may_be_old ? "cut_off" : session::to_string(view.phase));
-  out.field("in_phase_ms",
-            std::chrono::duration_cast<std::chrono::milliseconds>(now.steady - view.since.steady).count());
+  return {.name = of.connection,
+          .phase = of.may_be_old ? "cut_off" : session::to_string(view.phase),
+          .in_phase_ms = (now.steady - view.since.steady) / std::chrono::milliseconds{1}};
 }
 
 /// Gathers one page: what is not over of all connections, then what is, as far as there is room.
@@ -152,24 +149,20 @@ public:
   /// Those in doubt stand first.
   std::string text(const std::vector<order_holder>& holders, base::moment now) {
     std::stable_partition(rows_.begin(), rows_.end(), [](const row& each) { return orders::is_in_doubt(each.order); });
-    json_writer out;
-    out.open_object().key("orders").open_array();
+    api::list<api::either<api::order, api::order_with_attempts>> listed;
     std::set<const order_holder*> shown;
-    for (const row& each : rows_) {
-      out.open_object();
-      write_intent(out, each.holder->connection, each.order, filter_.whole);
-      out.field("deserted", each.holder->is_gone()).close_object();
-      shown.insert(each.holder);
+    for (const auto& [holder, order] : rows_) {
+      if (filter_.whole)
+        listed.add(describe_whole_order(holder->connection, order, holder->is_gone()));
+      else
+        listed.add(describe_order(holder->connection, order, holder->is_gone()));
+      shown.insert(holder);
     }
-    out.close_array().key("connections").open_array();
+    api::list<api::order_connection> connections;
     for (const auto& each : holders)
-      if (shown.contains(&each) || each.may_be_old || each.connection == filter_.connection) {
-        out.open_object();
-        write_phase(out, each, now);
-        out.close_object();
-      }
-    out.close_array().field("next", next_).close_object();
-    return std::move(out).take();
+      if (shown.contains(&each) || each.may_be_old || each.connection == filter_.connection)
+        connections.add(describe_phase(each, now));
+    return api::to_json(api::order_page{.orders = std::move(listed), .connections = connections, .next = next_});
   }
 
 private:
@@ -259,29 +252,34 @@ void get_order(api_call& call) {
   if (!found)
     return call.fail(found.fault());
   const auto& holder = found.value().holder;
-  json_writer out;
-  out.open_object();
-  write_intent(out, holder.connection, found.value().order, true);
   const auto edits_of = [number = found.value().order.number](const orders::ledger& book) {
     return book.edits().of(number);
   };
   const bool is_one_order = holder.orders && holder.connection != holder.pool; // each part has edits of its own
-  write_edits(out, is_one_order ? holder.orders->read(edits_of) : orders::recent_edits{});
+  const auto edits = is_one_order ? holder.orders->read(edits_of) : orders::recent_edits{};
   // The ledger counts the node's own cancel of an order that seemed absent as a loss, and gives it the reason of one.
-  out.key("cancelled_as_absent").open_array();
+  api::list<api::text> cancelled_as_absent;
   for (const auto& each : found.value().order.attempts) {
     const auto was_cancelling = [&report = each.report](const orders::ledger& book) {
       return book.losses().was_cancelling(report.label, report.updated_ms);
     };
     if (holder.orders && each.report.cause() == venues::cancel_cause::connection_lost &&
         holder.orders->read(was_cancelling))
-      out.value(each.report.order_id);
+      cancelled_as_absent.add(each.report.order_id);
   }
-  out.close_array();
-  out.field("deserted", holder.is_gone()).key("connection_now").open_object();
-  write_phase(out, holder, call.views.clock->now());
-  out.close_object().close_object();
-  call.answer(std::move(out).take());
+  const auto edit = [](const auto& each) {
+    return api::order_edit{.at_ms = each.at_ms,
+                           .attempts = each.attempts,
+                           .trigger_price = api::unless_zero(each.trigger_price),
+                           .amount = each.amount,
+                           .price = each.price};
+  };
+  call.answer(api::to_json(
+      api::order_detail{.base = describe_whole_order(holder.connection, found.value().order, holder.is_gone()),
+                        .edit_count = edits.count,
+                        .edits = api::list_of(edits.last, edit),
+                        .cancelled_as_absent = cancelled_as_absent,
+                        .connection_now = describe_phase(holder, call.views.clock->now())}));
 }
 
 } // namespace cafnode::control

@@ -1,5 +1,6 @@
 #include "control/orders/order_refusal.hpp"
 
+#include "control/generated/orders.hpp"
 #include "control/orders/order_json.hpp"
 
 #include <fmt/format.h>
@@ -9,19 +10,16 @@ namespace cafnode::control {
 namespace {
 
 std::string refusal_details(const session::order_outcome& of) {
-  json_writer out;
   const auto reason = of.reason != session::refusal_reason::none ? of.reason
                       : of.code != 0                             ? session::refusal_reason::exchange_refused
                                                                  : session::refusal_reason::other;
-  out.open_object().field("reason", venues::to_string(reason)).field("sent", word_of(of.sent));
-  out.field("exchange_code", of.code == 0 ? std::nullopt : std::optional{of.code});
-  if (!of.order.label.empty()) {
-    out.key("order").open_object().field("id", of.id);
-    write_report(out, of.order);
-    out.close_object();
-  }
-  out.close_object();
-  return std::move(out).take();
+  api::refusal_details details{.reason = venues::to_string(reason),
+                               .sent = word_of(of.sent),
+                               .exchange_code = api::unless_zero(of.code),
+                               .order = std::nullopt};
+  if (!of.order.label.empty())
+    details.order = api::refused_order{.base = describe_report(of.order), .id = of.id};
+  return api::to_json(details);
 }
 
 } // namespace

@@ -2,7 +2,7 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/api_call.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/orders.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_orders.hpp"
 
@@ -13,10 +13,6 @@
 namespace cafnode::control {
 
 namespace {
-
-std::optional<std::int64_t> time_if_known(std::int64_t ms) noexcept {
-  return ms == 0 ? std::nullopt : std::optional{ms};
-}
 
 /// What the exchange is known to have done to the position since its last comparison; none: nothing.
 std::optional<std::string_view> outdated_by(const node_views& views, const orders::account_positions& account,
@@ -37,38 +33,37 @@ std::optional<std::string_view> outdated_by(const node_views& views, const order
   return std::nullopt;
 }
 
-void write_row(json_writer& out, const node_views& views, const orders::account_positions& account,
-               const orders::position_row& one) {
-  out.open_object().field("account", account.name()).field("instrument", one.instrument);
-  out.field("ours", one.ours.to_string());
+api::position describe_position(const node_views& views, const orders::account_positions& account,
+                                const orders::position_row& one) {
   const bool is_known = one.compared_ms != 0;
-  out.field("beside", is_known ? std::optional{one.beside.to_string()} : std::nullopt);
-  out.field("exchange", one.exchange ? std::optional{one.exchange->to_string()} : std::nullopt);
-  out.field("agree", is_known ? std::optional{one.agree_since_ms != 0} : std::nullopt);
-  out.field("agree_since_ms", time_if_known(one.agree_since_ms));
-  out.field("compared_ms", time_if_known(one.compared_ms));
   const auto age_ms = std::max<std::int64_t>(0, base::to_unix_ms(views.clock->now().wall) - one.compared_ms);
-  out.field("compared_ago_ms", is_known ? std::optional{age_ms} : std::nullopt);
-  out.field("outdated_by", outdated_by(views, account, one)).close_object();
+  return {.account = account.name(),
+          .instrument = one.instrument,
+          .ours = one.ours,
+          .beside = api::only_if(is_known, one.beside),
+          .exchange = one.exchange,
+          .agree = api::only_if(is_known, one.agree_since_ms != 0),
+          .agree_since_ms = api::unless_zero(one.agree_since_ms),
+          .compared_ms = api::unless_zero(one.compared_ms),
+          .compared_ago_ms = api::only_if(is_known, age_ms),
+          .outdated_by = outdated_by(views, account, one)};
 }
 
 } // namespace
 
 /// As the node has them; nobody is asked.
 void get_positions(api_call& call) {
-  json_writer out;
-  out.open_object().key("positions").open_array();
-  const auto write = [&out, &call](const orders::account_positions& account) {
+  api::list<api::position> rows;
+  const auto write = [&rows, &call](const orders::account_positions& account) {
     for (const auto& each : account.rows())
-      write_row(out, call.views, account, each);
+      rows.add(describe_position(call.views, account, each));
   };
   if (call.views.records)
     for (const auto* each : call.views.records->accounts())
       write(*each);
   for (const auto& each : pool_accounts(call.views))
     write(*each);
-  out.close_array().close_object();
-  call.answer(std::move(out).take());
+  call.answer(api::to_json(api::position_list{.positions = std::move(rows)}));
 }
 
 } // namespace cafnode::control
