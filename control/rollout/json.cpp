@@ -1,7 +1,7 @@
 #include "control/rollout/json.hpp"
 
 #include "control/dashboard/json_access.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/config.hpp"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
@@ -22,36 +22,39 @@ std::string_view word_for(Choice choice, const std::array<std::string_view, Coun
   return place < Count ? words.at(place) : "unknown";
 }
 
-void write_version(json_writer& json, const version& which) {
-  json.field("version", which.number)
-      .field("state",
-             word_for(which.progress, std::array<std::string_view, 4>{"rolling", "committed", "stable", "undone"}))
-      .field("at", base::wall_time{std::chrono::milliseconds{which.time_ms}})
-      .field("who", which.who)
-      .field("why", which.why)
-      .field("source", word_for(which.source, std::array<std::string_view, 3>{"pushed", "rollback", "undo"}))
-      .field("hash", which.text.hash);
-  if (!which.failure.empty())
-    json.field("undone_why", which.failure);
+std::string_view progress_word(const version& which) {
+  return word_for(which.progress, std::array<std::string_view, 4>{"rolling", "committed", "stable", "undone"});
 }
 
-void write_member(json_writer& json, const member& node) {
-  json.field("node", node.name).field("region", node.region).field("role", consensus::word_of(node.role));
+std::string_view source_word(const version& which) {
+  return word_for(which.source, std::array<std::string_view, 3>{"pushed", "rollback", "undo"});
 }
 
-void write_nodes(json_writer& json, const cluster_state& state, std::span<const member> members) {
-  json.key("nodes").open_array();
-  for (const auto& node : members) {
-    const auto report = node.report.value_or(node_report{});
-    const auto standing = standing_of(node, state);
-    write_member(json.open_object(), node);
-    json.field("state", standing)
-        .field("version", report.running)
-        .field("reason", standing == "nack" ? report.reason : "")
-        .field("after_restart", report.after_restart)
-        .close_object();
-  }
-  json.close_array();
+base::wall_time time_of(const version& which) {
+  return base::wall_time{std::chrono::milliseconds{which.time_ms}};
+}
+
+api::cluster_config_version describe_version(const version& which) {
+  return {.version = which.number,
+          .state = progress_word(which),
+          .at = time_of(which),
+          .who = which.who,
+          .why = which.why,
+          .source = source_word(which),
+          .hash = which.text.hash,
+          .undone_why = api::unless_empty(which.failure)};
+}
+
+api::rollout_node describe_node(const member& node, const cluster_state& state) {
+  const auto report = node.report.value_or(node_report{});
+  const auto standing = standing_of(node, state);
+  return {.node = node.name,
+          .region = node.region,
+          .role = consensus::word_of(node.role),
+          .state = standing,
+          .version = report.running,
+          .reason = standing == "nack" ? report.reason : "",
+          .after_restart = report.after_restart};
 }
 
 boost::json::value parse_local(std::string_view json) {
@@ -90,61 +93,55 @@ std::string_view standing_of(const member& node, const cluster_state& state) noe
 }
 
 std::string status_json(const cluster_state& state, std::span<const member> members) {
-  json_writer json;
-  if (const auto* head = head_of(state))
-    write_version(json.open_object(), *head);
-  else
-    json.open_object().field("version", 0).field("state", "none");
-  write_nodes(json, state, members);
-  return std::move(json.close_object()).take();
+  const auto* head = head_of(state);
+  const bool exists = head != nullptr;
+  return api::to_json(api::cluster_config_status{.version = exists ? head->number : 0,
+                                                 .state = exists ? progress_word(*head) : "none",
+                                                 .at = api::if_any(head, time_of),
+                                                 .who = exists ? std::optional{head->who} : std::nullopt,
+                                                 .why = exists ? std::optional{head->why} : std::nullopt,
+                                                 .source = api::if_any(head, source_word),
+                                                 .hash = exists ? std::optional{head->text.hash} : std::nullopt,
+                                                 .undone_why = exists ? api::unless_empty(head->failure) : std::nullopt,
+                                                 .nodes = api::list_of(members, describe_node, state)});
 }
 
 std::string history_json(const cluster_state& state) {
-  json_writer json;
-  json.open_object().key("versions").open_array();
-  for (const auto& each : state.versions) {
-    write_version(json.open_object(), each);
-    json.close_object();
-  }
-  return std::move(json.close_array().close_object()).take();
+  return api::to_json(api::cluster_config_history{.versions = api::list_of(state.versions, describe_version)});
 }
 
 std::string version_json(const version& which, std::string_view text) {
-  json_writer json;
-  write_version(json.open_object(), which);
-  return std::move(json.field("text", text).close_object()).take();
+  return api::to_json(api::cluster_config_version_text{.base = describe_version(which), .text = text});
 }
 
 std::string plan_json(std::uint64_t index, std::string_view hash, std::span<const trial_result> results,
                       const std::vector<conf::fault>& warnings) {
   const auto is_nack = [](const trial_result& each) { return each.answer && each.answer->verdict != verdict::ack; };
   const auto changes = [](const trial_result& each) { return each.answer && each.answer->changes; };
-  json_writer json;
-  json.open_object().field("index", index).field("hash", hash).field("ok", std::ranges::none_of(results, is_nack));
-  json.field("changes", std::ranges::any_of(results, changes));
-  json.key("warnings").raw(conf::faults_to_json(warnings)).key("nodes").open_array();
-  for (const auto& each : results) {
+  const auto node = [&is_nack](const trial_result& each) {
     const auto answer = each.answer.value_or(trial_answer{});
-    write_member(json.open_object(), each.node);
-    if (each.answer)
-      json.field("answer", is_nack(each) ? "nack" : "ack");
-    else
-      json.field("answer", "away");
-    json.field("reason", answer.reason)
-        .key("plan")
-        .raw(boost::json::serialize(parse_local(answer.plan)))
-        .close_object();
-  }
-  return std::move(json.close_array().close_object()).take();
+    const auto* word = is_nack(each) ? "nack" : "ack";
+    return api::rollout_trial_node{.node = each.node.name,
+                                   .region = each.node.region,
+                                   .role = consensus::word_of(each.node.role),
+                                   .answer = each.answer ? word : "away",
+                                   .reason = answer.reason,
+                                   .plan = api::verbatim{boost::json::serialize(parse_local(answer.plan))}};
+  };
+  return api::to_json(api::cluster_config_plan{.index = index,
+                                               .hash = hash,
+                                               .ok = std::ranges::none_of(results, is_nack),
+                                               .changes = std::ranges::any_of(results, changes),
+                                               .warnings = api::verbatim{conf::faults_to_json(warnings)},
+                                               .nodes = api::list_of(results, node)});
 }
 
 std::string report_json(std::string_view result, std::uint64_t number, std::span<const member> members,
                         const cluster_state& state, base::duration took) {
-  json_writer json;
-  json.open_object().field("result", result).field("version", number);
-  json.field("took_us", std::chrono::duration_cast<std::chrono::microseconds>(took).count());
-  write_nodes(json, state, members);
-  return std::move(json.close_object()).take();
+  return api::to_json(api::cluster_config_result{.result = result,
+                                                 .version = number,
+                                                 .took_us = took / std::chrono::microseconds{1},
+                                                 .nodes = api::list_of(members, describe_node, state)});
 }
 
 plan_summary summarize_plan(std::string_view json) {
