@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/generated/node.hpp"
 #include "control/readiness.hpp"
 #include "control/request_reader.hpp"
 #include "control/routes.hpp"
@@ -17,18 +18,11 @@ using checks = std::array<std::pair<std::string_view, std::string>, 4>;
 
 /// What is well is left out when nobody asks for all.
 std::string readiness_json(std::string_view status, const checks& all, bool verbose) {
-  json_writer out;
-  out.open_object().field("status", status).key("checks").open_array();
-  for (const auto& [name, why_not] : all) {
-    if (!verbose && why_not.empty())
-      continue;
-    out.open_object().field("name", name).field("ok", why_not.empty());
-    if (!why_not.empty())
-      out.field("why", why_not);
-    out.close_object();
-  }
-  out.close_array().close_object();
-  return std::move(out).take();
+  api::list<api::readiness_check> rows;
+  for (const auto& [name, why_not] : all)
+    if (verbose || !why_not.empty())
+      rows.add(api::readiness_check{.name = name, .ok = why_not.empty(), .why = api::unless_empty(why_not)});
+  return api::to_json(api::readiness{.status = status, .checks = rows});
 }
 
 } // namespace
@@ -43,7 +37,7 @@ void get_openapi(api_call& call) {
 
 void get_livez(api_call& call) {
   // That this thread answers is the whole of it: no exchange and no peer may make a supervisor restart the process.
-  call.answer(R"({"status":"ok"})");
+  call.answer(api::to_json(api::liveness{.status = "ok"}));
 }
 
 void get_readyz(api_call& call) {

@@ -5,6 +5,8 @@
 #include "control/egress/egress_json.hpp"
 #include "control/egress/egress_summary.hpp"
 #include "control/events/alarm_tally.hpp"
+#include "control/generated/connections.hpp"
+#include "control/generated/node.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "control/readiness.hpp"
@@ -94,7 +96,7 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
 }
 
 /// Connections of a node that is not heard are not known to be live, and others may have them by now.
-void write_cluster(json_writer& out, const node_views& views) {
+api::cluster_counts describe_cluster(const node_views& views) {
   const auto& board = *views.cluster;
   const auto log = views.master->latest();
   std::uint64_t nodes = 0, up = 0, connections = 0, live = 0;
@@ -108,10 +110,14 @@ void write_cluster(json_writer& out, const node_views& views) {
     up += cluster::is_heard(row.state) ? 1 : 0;
     live += cluster::is_heard(row.state) ? row.about.health.live : 0;
   }
-  out.key("cluster").open_object().field("nodes", nodes).field("up", up).field("connections", connections);
-  out.field("role", word_of(log.role)).field("epoch", log.term);
-  out.field("master", log.master.empty() ? std::nullopt : std::optional{log.master});
-  out.field("live", live).field("insecure", board.is_insecure()).close_object();
+  return {.nodes = nodes,
+          .up = up,
+          .connections = connections,
+          .role = word_of(log.role),
+          .epoch = log.term,
+          .master = api::unless_empty(log.master),
+          .live = live,
+          .insecure = board.is_insecure()};
 }
 
 node_health health_from(node_stage stage, bool is_well) {
@@ -122,105 +128,111 @@ node_health health_from(node_stage stage, bool is_well) {
   return is_well ? node_health::ok : node_health::degraded;
 }
 
-void write_state(json_writer& out, const node_views& views, const std::vector<std::string>& wrong) {
-  out.field("state", to_string(health_from(views.stage->load(), wrong.empty())));
-  out.key("why").open_array();
-  for (const auto& each : wrong)
-    out.value(each);
-  out.close_array();
-}
-
 std::int64_t milliseconds_between(base::time_point from, base::time_point to) {
   return std::max<std::int64_t>(0, std::chrono::duration_cast<std::chrono::milliseconds>(to - from).count());
 }
 
-void write_node(json_writer& out, const node_facts& facts, base::moment now) {
-  out.key("node").open_object();
-  out.field("name", facts.name).field("region", facts.region).field("version", facts.version).field("pid", facts.pid);
-  out.field("started", facts.started.wall).field("uptime_ms", milliseconds_between(facts.started.steady, now.steady));
-  out.close_object();
+api::node_facts describe_node(const node_facts& facts, base::moment now) {
+  return {.name = facts.name,
+          .region = facts.region,
+          .version = facts.version,
+          .pid = facts.pid,
+          .started = facts.started.wall,
+          .uptime_ms = milliseconds_between(facts.started.steady, now.steady)};
 }
 
-void write_totals(json_writer& out, const totals& sum, std::size_t deserted) {
-  out.key("connections").open_object().field("total", sum.connections).field("live", sum.live());
-  out.key("phases").open_object();
-  for (const phase each : phases)
-    out.field(session::to_string(each), sum.in_phase[static_cast<std::size_t>(each)]);
-  out.close_object().close_object();
-  out.key("heartbeats").open_object().field("asked", sum.asked).field("answered", sum.answered);
-  out.field("missed", sum.missed).field("answered_by_client", sum.by_client).close_object();
-  out.key("orders").open_object().field("sent", sum.orders_sent).field("open", sum.orders_open);
-  out.field("in_doubt", sum.orders_in_doubt).field("deserted", deserted).close_object();
+api::phase_counts describe_phases(const totals& sum) {
+  const auto count = [&sum](phase which) { return sum.in_phase[static_cast<std::size_t>(which)]; };
+  return {.idle = count(phase::idle),
+          .dialing = count(phase::dialing),
+          .authenticating = count(phase::authenticating),
+          .subscribing = count(phase::subscribing),
+          .reconciling = count(phase::reconciling),
+          .live = count(phase::live),
+          .draining = count(phase::draining),
+          .closed = count(phase::closed)};
 }
 
-void write_tree_counts(json_writer& out, const tree_counts& counted) {
-  out.key("supervision").open_object().field("supervisors", counted.supervisors).field("workers", counted.workers);
-  out.field("running", counted.running).field("waiting", counted.waiting).field("restarts", counted.restarts);
-  out.field("gave_up", counted.gave_up).field("circuits_open", counted.circuits_open);
-  out.field("zombies", counted.zombies).field("dropped", counted.dropped).close_object();
+api::supervision_counts describe_tree_counts(const tree_counts& counted) {
+  return {.supervisors = counted.supervisors,
+          .workers = counted.workers,
+          .running = counted.running,
+          .waiting = counted.waiting,
+          .restarts = counted.restarts,
+          .gave_up = counted.gave_up,
+          .circuits_open = counted.circuits_open,
+          .zombies = counted.zombies,
+          .dropped = counted.dropped};
 }
 
-void write_dead_letters(json_writer& out, const process::dead_letter_report& report) {
-  out.key("dead_letters").open_object();
+api::dead_letters describe_dead_letters(const process::dead_letter_report& report) {
+  using kind = process::dead_letter_kind;
+  static_assert(process::dead_letter_kinds == 5, "each kind needs a field in the table");
+  const auto count = [&report](kind which) { return report.counts[static_cast<std::size_t>(which)]; };
   std::uint64_t total = 0;
-  for (std::size_t kind = 0; kind < report.counts.size(); ++kind) {
-    out.field(process::to_string(static_cast<process::dead_letter_kind>(kind)), report.counts[kind]);
-    total += report.counts[kind];
-  }
-  out.field("total", total).key("samples").open_array();
+  for (const auto each : report.counts)
+    total += each;
+  api::list<api::dead_letter> samples;
   const auto first = report.samples.size() - std::min(report.samples.size(), dead_letters_shown);
   for (auto each = first; each < report.samples.size(); ++each) {
     const auto& letter = report.samples[each];
-    out.open_object().field("at", letter.at.wall).field("kind", process::to_string(letter.kind));
-    out.field("receiver", letter.receiver).field("content", letter.content).close_object();
+    samples.add(api::dead_letter{.at = letter.at.wall,
+                                 .kind = process::to_string(letter.kind),
+                                 .receiver = letter.receiver,
+                                 .content = letter.content});
   }
-  out.close_array().close_object();
+  return {.unexpected = count(kind::unexpected),
+          .error_answer = count(kind::error_answer),
+          .fenced = count(kind::fenced),
+          .overflow = count(kind::overflow),
+          .closed_mailbox = count(kind::closed_mailbox),
+          .total = total,
+          .samples = samples};
 }
 
-void write_histogram(json_writer& out, std::string_view name, const session::duration_histogram& spans) {
-  out.key(name).open_object().field("count", spans.count()).field("p50", spans.quantile_us(500));
-  out.field("p99", spans.quantile_us(990)).field("max", spans.max_us()).close_object();
+api::heartbeat_times describe_histogram(const session::duration_histogram& spans) {
+  return {.count = spans.count(), .p50 = spans.quantile_us(500), .p99 = spans.quantile_us(990), .max = spans.max_us()};
 }
 
-void write_last_close(json_writer& out, const session::last_close& closed) {
-  out.key("last_close");
-  if (closed.cause.empty()) {
-    out.null();
-    return;
-  }
-  out.open_object().field("cause", closed.cause).field("code", closed.code).field("text", closed.text);
-  out.field("at", closed.at.wall).close_object();
+std::optional<api::connection_close> describe_close(const session::last_close& closed) {
+  if (closed.cause.empty())
+    return std::nullopt;
+  return api::connection_close{.cause = closed.cause, .code = closed.code, .text = closed.text, .at = closed.at.wall};
 }
 
-void write_traffic(json_writer& out, const session::connection_counters& counted, base::moment now) {
-  const std::int64_t last_ns = counted.last_frame_ns.load(std::memory_order_relaxed);
-  const base::time_point last{std::chrono::duration_cast<base::duration>(std::chrono::nanoseconds{last_ns})};
-  out.field("opens", counted.opens.load()).field("lives", counted.lives.load());
-  out.field("frames_in", counted.frames_in.load()).field("bytes_in", counted.bytes_in.load());
-  out.field("frames_out", counted.frames_out.load()).field("protocol_faults", counted.protocol_faults.load());
-  out.key("faults").open_object();
-  for (std::size_t kind = 0; kind < venues::fault_kinds; ++kind)
-    if (const auto count = counted.faults_by_kind.at(kind).load())
-      out.field(venues::to_string(static_cast<venues::fault_kind>(kind)), count);
-  out.close_object();
-  out.field("last_frame_ago_ms", last_ns == 0 ? std::nullopt : std::optional{milliseconds_between(last, now.steady)});
+api::protocol_fault_counts describe_protocol_faults(const session::connection_counters& counted) {
+  using kind = venues::fault_kind;
+  static_assert(venues::fault_kinds == 8, "each kind needs a field in the table");
+  const auto count = [&counted](kind which) {
+    return api::unless_zero(counted.faults_by_kind.at(static_cast<std::size_t>(which)).load());
+  };
+  return {.not_json = count(kind::not_json),
+          .wrong_shape = count(kind::wrong_shape),
+          .unknown_reply = count(kind::unknown_reply),
+          .foreign_channel = count(kind::foreign_channel),
+          .bad_number = count(kind::bad_number),
+          .unsolicited_error = count(kind::unsolicited_error),
+          .unknown_message = count(kind::unknown_message),
+          .unknown_word = count(kind::unknown_word)};
 }
 
-void write_heartbeats(json_writer& out, const session::connection_counters& counted) {
-  out.key("heartbeats").open_object().field("asked", counted.heartbeats_asked.load());
-  out.field("answered", counted.heartbeats_answered.load()).field("missed", counted.heartbeats_missed.load());
-  out.field("answered_by_client", counted.heartbeats_by_client.load()).field("probes", counted.probes_sent.load());
-  write_histogram(out, "answer_us", counted.answer_time);
-  write_histogram(out, "round_trip_us", counted.round_trip);
-  out.close_object();
+api::connection_heartbeats describe_heartbeats(const session::connection_counters& counted) {
+  return {.base = api::heartbeat_counts{.asked = counted.heartbeats_asked.load(),
+                                        .answered = counted.heartbeats_answered.load(),
+                                        .missed = counted.heartbeats_missed.load(),
+                                        .answered_by_client = counted.heartbeats_by_client.load()},
+          .probes = counted.probes_sent.load(),
+          .answer_us = describe_histogram(counted.answer_time),
+          .round_trip_us = describe_histogram(counted.round_trip)};
 }
 
-void write_orders(json_writer& out, const session::connection_counters& counted) {
-  out.key("orders").open_object().field("sent", counted.orders_sent.load()).field("open", counted.orders_open.load());
-  out.field("in_doubt", counted.orders_in_doubt.load())
-      .field("restored_within_ms", counted.restore_ms.load())
-      .field("matching_left", counted.matching_left.load());
-  out.field("credits_left", counted.credits_left.load()).close_object();
+api::connection_order_counts describe_order_counts(const session::connection_counters& counted) {
+  return {.sent = counted.orders_sent.load(),
+          .open = counted.orders_open.load(),
+          .in_doubt = counted.orders_in_doubt.load(),
+          .restored_within_ms = counted.restore_ms.load(),
+          .matching_left = counted.matching_left.load(),
+          .credits_left = counted.credits_left.load()};
 }
 
 } // namespace
@@ -244,57 +256,83 @@ std::string why_no_orders(const node_views& views) {
 }
 
 node_health health_of(const node_views& views) {
-  return health_from(views.stage->load(), what_is_wrong(views, total_of(*views.board), views.tree->counts()).empty());
+  return verdict_of(views).health;
 }
 
-void write_verdict(json_writer& out, const node_views& views) {
-  write_state(out, views, what_is_wrong(views, total_of(*views.board), views.tree->counts()));
+node_verdict verdict_of(const node_views& views) {
+  auto wrong = what_is_wrong(views, total_of(*views.board), views.tree->counts());
+  const auto health = health_from(views.stage->load(), wrong.empty());
+  return {health, std::move(wrong)};
 }
 
 std::string status_json(const node_views& views) {
   const base::moment now = views.clock->now();
   const totals sum = total_of(*views.board);
   const tree_counts tree = views.tree->counts();
-  json_writer out;
-  write_state(out.open_object(), views, what_is_wrong(views, sum, tree));
-  if (const auto refusal = config_refusal(views); !refusal.empty())
-    out.field("config_refused", refusal);
-  write_node(out, views.facts, now);
-  write_totals(out, sum, deserted_orders(views));
-  write_tree_counts(out, tree);
-  write_dead_letters(out, views.dead_letters ? views.dead_letters() : process::dead_letter_report{});
-  write_halts(out, views);
-  for (const auto level : {alarm_tally::level::alarm, alarm_tally::level::warning, alarm_tally::level::rollback}) {
-    alarm_tally recent{level};
-    recent.collect(*views.events, now.steady);
-    recent.write(out);
-  }
-  write_egress_counts(out, view_of(views.egress.get()));
-  out.key("chaos").open_object().field("allowed", views.chaos != nullptr);
-  out.field("faults", views.chaos ? views.chaos->count() : 0).close_object();
-  if (views.cluster)
-    write_cluster(out, views);
-  out.key("events").open_object().field("last_seq", views.events->last_seq()).close_object();
-  out.close_object();
-  return std::move(out).take();
+  const auto wrong = what_is_wrong(views, sum, tree);
+  const auto [halts, restrictions] = describe_halts(views);
+  const auto recent = [&views, now](alarm_tally::level level) {
+    alarm_tally tally{level};
+    tally.collect(*views.events, now.steady);
+    return tally.describe();
+  };
+  const api::connection_counts connections{
+      .total = sum.connections, .live = sum.live(), .phases = describe_phases(sum)};
+  const api::heartbeat_counts heartbeats{
+      .asked = sum.asked, .answered = sum.answered, .missed = sum.missed, .answered_by_client = sum.by_client};
+  const api::node_order_counts order_counts{.sent = sum.orders_sent,
+                                            .open = sum.orders_open,
+                                            .in_doubt = sum.orders_in_doubt,
+                                            .deserted = deserted_orders(views)};
+  return api::to_json(api::node_status{
+      .state = to_string(health_from(views.stage->load(), wrong.empty())),
+      .why = wrong,
+      .config_refused = api::unless_empty(config_refusal(views)),
+      .node = describe_node(views.facts, now),
+      .connections = connections,
+      .heartbeats = heartbeats,
+      .orders = order_counts,
+      .supervision = describe_tree_counts(tree),
+      .dead_letters = describe_dead_letters(views.dead_letters ? views.dead_letters() : process::dead_letter_report{}),
+      .halts = halts,
+      .restrictions = restrictions,
+      .alarm = recent(alarm_tally::level::alarm),
+      .warning = recent(alarm_tally::level::warning),
+      .rollback = recent(alarm_tally::level::rollback),
+      .egress = describe_proxy_counts(view_of(views.egress.get())),
+      .chaos = api::chaos_counts{.allowed = views.chaos != nullptr, .faults = views.chaos ? views.chaos->count() : 0},
+      .cluster = views.cluster ? std::optional{describe_cluster(views)} : std::nullopt,
+      .events = api::event_position{.last_seq = views.events->last_seq()}});
 }
 
-void write_connection(json_writer& out, const session::connection_record& record, base::moment now,
-                      const std::map<std::string, std::string>& proxies) {
+api::connection describe_connection(const session::connection_record& record, base::moment now,
+                                    const std::map<std::string, std::string>& proxies) {
   const session::connection_view view = record.view();
   const auto& counted = record.counters;
-  out.open_object().field("name", view.name).field("exchange", view.exchange).field("path", view.path);
-  out.field("phase", session::to_string(view.phase)).field("since", view.since.wall);
-  out.field("in_phase_ms", milliseconds_between(view.since.steady, now.steady)).field("cause", view.cause);
-  out.field("incarnation", view.incarnation);
-  out.field("obstacle", view.phase == phase::live ? view.obstacle : std::string{});
   const auto proxy = proxies.find(view.name);
-  out.field("proxy", proxy == proxies.end() ? std::nullopt : std::optional{proxy->second});
-  write_last_close(out, view.closed);
-  write_traffic(out, counted, now);
-  write_heartbeats(out, counted);
-  write_orders(out, counted);
-  out.close_object();
+  const std::int64_t last_ns = counted.last_frame_ns.load(std::memory_order_relaxed);
+  const base::time_point last{std::chrono::duration_cast<base::duration>(std::chrono::nanoseconds{last_ns})};
+  return {.name = view.name,
+          .exchange = view.exchange,
+          .path = view.path,
+          .phase = session::to_string(view.phase),
+          .since = view.since.wall,
+          .in_phase_ms = milliseconds_between(view.since.steady, now.steady),
+          .cause = view.cause,
+          .incarnation = view.incarnation,
+          .obstacle = view.phase == phase::live ? view.obstacle : std::string{},
+          .proxy = proxy == proxies.end() ? std::nullopt : std::optional{proxy->second},
+          .last_close = describe_close(view.closed),
+          .opens = counted.opens.load(),
+          .lives = counted.lives.load(),
+          .frames_in = counted.frames_in.load(),
+          .bytes_in = counted.bytes_in.load(),
+          .frames_out = counted.frames_out.load(),
+          .protocol_faults = counted.protocol_faults.load(),
+          .faults = describe_protocol_faults(counted),
+          .last_frame_ago_ms = api::only_if(last_ns != 0, milliseconds_between(last, now.steady)),
+          .heartbeats = describe_heartbeats(counted),
+          .orders = describe_order_counts(counted)};
 }
 
 } // namespace cafnode::control

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "control/json_writer.hpp"
 #include "control/node_views.hpp"
 
 #include <cstdint>
@@ -8,6 +7,10 @@
 #include <string_view>
 
 namespace cafnode::control {
+
+namespace api {
+struct connection;
+} // namespace api
 
 /// What the node is like as a whole, worst first: `draining`, `starting`, `degraded` (the status says why), `ok`.
 enum class node_health : std::uint8_t { ok, degraded, starting, draining };
@@ -18,14 +21,18 @@ enum class node_health : std::uint8_t { ok, degraded, starting, draining };
 /// Why no connection takes a new order, whatever its exchange says; empty: they do.
 [[nodiscard]] std::string why_no_orders(const node_views& views);
 
-/// The members `state` and `why` of the status.
-void write_verdict(json_writer& out, const node_views& views);
+struct node_verdict {
+  node_health health;
+  std::vector<std::string> why; // what is wrong, in sentences
+};
+
+[[nodiscard]] node_verdict verdict_of(const node_views& views);
 
 /// The body of /api/v1/status.
 [[nodiscard]] std::string status_json(const node_views& views);
 
 /// One connection, as in /api/v1/connections/NAME. `proxies` has the ids of proxies by connection.
-void write_connection(json_writer& out, const session::connection_record& record, base::moment now,
-                      const std::map<std::string, std::string>& proxies = {});
+[[nodiscard]] api::connection describe_connection(const session::connection_record& record, base::moment now,
+                                                  const std::map<std::string, std::string>& proxies = {});
 
 } // namespace cafnode::control

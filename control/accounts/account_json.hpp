@@ -5,10 +5,13 @@
 
 namespace cafnode::control {
 
+namespace api {
+struct loss_limit;
+} // namespace api
+
 /// The members of `accounts`, into an open object.
 void write_accounts(json_writer& out, const risk::account_view& view);
 
-/// The member `loss_limit`.
-void write_loss_limit(json_writer& out, const std::optional<risk::loss_limit>& limit, bool is_reached);
+[[nodiscard]] api::loss_limit describe_loss_limit(const risk::loss_limit& limit, bool is_reached);
 
 } // namespace cafnode::control

@@ -1,13 +1,15 @@
 #include "control/dashboard/dashboard_model.hpp"
 
 #include "control/dashboard/json_access.hpp"
-#include "runtime/base/json_text.hpp"
+#include "control/generated/dashboard.hpp"
+#include "control/generated/received.hpp"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <initializer_list>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -15,185 +17,235 @@ namespace cafnode::control {
 
 namespace {
 
-boost::json::object pick(const boost::json::value& from, std::initializer_list<std::string_view> names) {
-  boost::json::object picked;
-  for (const auto name : names)
-    picked[name] = json_access::member(from, name);
-  return picked;
+using listed_node = api::received<api::cluster_member>;
+using sent_summary = api::received<api::node_summary>;
+
+std::vector<listed_node> nodes_in(const dashboard_parts& parts) {
+  return api::received<api::node_list>{parts.nodes}.nodes().get();
 }
 
-bool is_heard_node(const boost::json::value& node) {
-  const auto state = json_access::text(node, "state");
+std::vector<api::received<api::pool>> pools_in(const dashboard_parts& parts) {
+  return api::received<api::pool_list>{parts.pools}.pools().get();
+}
+
+bool is_heard_node(listed_node node) {
+  const auto state = node.state().get();
   return state == "up" || state == "draining";
 }
 
-const node_summary& summary_of(const dashboard_parts& parts, const boost::json::value& node) {
+const node_summary& summary_of(const dashboard_parts& parts, listed_node node) {
   static const node_summary none;
-  const auto found = parts.summaries.find(json_access::text(node, "name"));
+  const auto found = parts.summaries.find(std::string{node.name().get()});
   return found != parts.summaries.end() ? found->second : none;
 }
 
 /// Null if the node has not answered lately.
-const boost::json::value& current_summary(const dashboard_parts& parts, const boost::json::value& node) {
-  static const boost::json::value none;
+sent_summary current_summary(const dashboard_parts& parts, listed_node node) {
   const auto& summary = summary_of(parts, node);
-  return summary.is_current && is_heard_node(node) ? summary.body : none;
+  return summary.is_current && is_heard_node(node) ? sent_summary{summary.body} : sent_summary{};
 }
 
 /// A node that has never answered, being dead or of an older release, is placed by its region's name.
-boost::json::value node_location(const dashboard_parts& parts, const boost::json::value& node) {
-  if (const auto& summary = summary_of(parts, node).body; summary.is_object())
-    return json_access::member(summary, "location");
+api::member<api::or_null<api::place>> node_location(const dashboard_parts& parts, listed_node node) {
+  if (const sent_summary summary{summary_of(parts, node).body}; summary.is_object())
+    return summary.location();
   conf::node_config by_region;
-  by_region.region = json_access::text(node, "region");
-  return boost::json::parse(location_json(conf::location_of(by_region)));
+  by_region.region = node.region().get();
+  return api::if_any(conf::location_of(by_region), describe_place);
 }
 
-boost::json::value node_health_of(const dashboard_parts& parts, const boost::json::value& node) {
+std::optional<api::cluster_node_health> node_health_of(const dashboard_parts& parts, listed_node node) {
   if (!is_heard_node(node))
-    return nullptr;
-  auto health =
-      pick(json_access::member(node, "health"), {"cpu_permille", "memory_permille", "disk_permille", "connections",
-                                                 "live", "failed", "lateness_us", "clock_error_us"});
-  const auto& summary = current_summary(parts, node);
+    return std::nullopt;
+  const auto gossip = node.health();
+  api::cluster_node_health health{.cpu_permille = gossip.cpu_permille(),
+                                  .memory_permille = gossip.memory_permille(),
+                                  .disk_permille = gossip.disk_permille(),
+                                  .connections = gossip.connections(),
+                                  .live = gossip.live(),
+                                  .failed = gossip.failed(),
+                                  .lateness_us = gossip.lateness_us(),
+                                  .clock_error_us = gossip.clock_error_us()};
+  const auto summary = current_summary(parts, node);
   if (!summary.is_object())
     return health;
   std::int64_t connections = 0, live = 0;
-  for (const auto& exchange : json_access::list(summary, "exchanges")) {
-    connections += json_access::number(exchange, "connections");
-    live += json_access::number(exchange, "live");
+  for (const auto exchange : summary.exchanges().get()) {
+    connections += exchange.connections().get();
+    live += exchange.live().get();
   }
-  health["connections"] = connections;
-  health["live"] = live;
-  if (parts.master.is_null()) // no gossip measures it
-    for (const auto* name : {"cpu_permille", "memory_permille"})
-      health[name] = json_access::member(summary, name);
+  health.connections = connections;
+  health.live = live;
+  if (parts.master.is_null()) { // no gossip measures it
+    health.cpu_permille = summary.cpu_permille();
+    health.memory_permille = summary.memory_permille();
+  }
   return health;
 }
 
 /// In pools the log knows a node's orders, also while that node does not answer.
-boost::json::object node_orders(const dashboard_parts& parts, const boost::json::value& node) {
-  const auto& own = json_access::member(current_summary(parts, node), "orders");
-  auto open = json_access::number(own, "own_open");
-  auto in_doubt = json_access::number(own, "own_in_doubt");
-  for (const auto& pool : json_access::list(parts.pools, "pools"))
-    for (const auto& connection : json_access::list(pool, "connections"))
-      if (json_access::member(connection, "node") == json_access::member(node, "name")) {
-        open += json_access::number(connection, "open");
-        in_doubt += json_access::number(connection, "in_doubt");
+api::cluster_node_orders node_orders(const dashboard_parts& parts, listed_node node) {
+  const auto own = current_summary(parts, node).orders();
+  auto open = own.own_open().get();
+  auto in_doubt = own.own_in_doubt().get();
+  for (const auto pool : pools_in(parts))
+    for (const auto connection : pool.connections().get())
+      if (connection.node().get() == node.name().get()) {
+        open += connection.open().get();
+        in_doubt += connection.in_doubt().get();
       }
-  auto orders = pick(own, {"sent", "fills", "own_fills", "pool_fills", "deserted"});
-  orders["open"] = own.is_object() ? boost::json::value(open) : nullptr;
-  orders["in_doubt"] = own.is_object() ? boost::json::value(in_doubt) : nullptr;
-  orders["known_open"] = open;
-  orders["known_in_doubt"] = in_doubt;
-  return orders;
+  return {.sent = own.sent(),
+          .fills = own.fills(),
+          .own_fills = own.own_fills(),
+          .pool_fills = own.pool_fills(),
+          .deserted = own.deserted(),
+          .open = api::only_if(own.is_object(), open),
+          .in_doubt = api::only_if(own.is_object(), in_doubt),
+          .known_open = open,
+          .known_in_doubt = in_doubt};
 }
 
 /// Each trend once, whichever pools it concerns.
-boost::json::array node_forecasts(const dashboard_parts& parts, const boost::json::value& node) {
-  boost::json::array all;
-  const auto add = [&all](const boost::json::value& one) {
-    const auto has_its_trend = [&one](const boost::json::value& each) {
-      return pick(each, {"trend", "exchange"}) == pick(one, {"trend", "exchange"});
-    };
-    if (std::ranges::none_of(all, has_its_trend))
-      all.push_back(pick(one, {"trend", "exchange", "seconds_left", "action", "text"}));
+api::list<api::forecast> node_forecasts(const dashboard_parts& parts, listed_node node) {
+  api::list<api::forecast> all;
+  std::set<std::pair<std::string_view, std::string_view>> trends;
+  const auto add = [&all, &trends](api::received<api::pool_forecast> one) {
+    if (trends.emplace(one.trend().get(), one.exchange().get()).second)
+      all.add(api::forecast{.trend = one.trend(),
+                            .exchange = one.exchange(),
+                            .seconds_left = one.seconds_left(),
+                            .action = one.action(),
+                            .text = one.text()});
   };
-  for (const auto& pool : json_access::list(parts.pools, "pools"))
-    for (const auto& each : json_access::list(pool, "nodes"))
-      if (json_access::member(each, "name") == json_access::member(node, "name"))
-        std::ranges::for_each(json_access::list(each, "forecasts"), add);
+  for (const auto pool : pools_in(parts))
+    for (const auto each : pool.nodes().get())
+      if (each.name().get() == node.name().get())
+        std::ranges::for_each(each.forecasts().get(), add);
   return all;
 }
 
-boost::json::object node_entry(const dashboard_parts& parts, const boost::json::value& node) {
-  const auto& summary = current_summary(parts, node);
-  auto entry = pick(node, {"name", "region", "address", "version", "state", "self", "incarnation", "role", "suffrage"});
+api::cluster_node node_entry(listed_node node, const dashboard_parts& parts) {
+  const auto summary = current_summary(parts, node);
+  api::cluster_node entry{.name = node.name(),
+                          .region = node.region(),
+                          .address = node.address(),
+                          .version = node.version(),
+                          .state = node.state(),
+                          .self = node.self(),
+                          .incarnation = node.incarnation(),
+                          .role = node.role(),
+                          .suffrage = node.suffrage(),
+                          .location = node_location(parts, node),
+                          .answers = summary.is_object(),
+                          .status = summary.state(),
+                          .why = summary.why().get(),
+                          .alarm = summary.alarm(),
+                          .started = summary.started(),
+                          .chaos_allowed = summary.chaos_allowed().get(),
+                          .clock_ahead_us = node.link().clock_ahead_us(),
+                          .egress = api::only_if(summary.egress().is_object(), summary.egress()),
+                          .health = node_health_of(parts, node),
+                          .orders = node_orders(parts, node),
+                          .forecasts = node_forecasts(parts, node),
+                          .links = (is_heard_node(node) ? node : listed_node{}).sees().get()};
   if (parts.master.is_null())
-    entry["role"] = "MASTER";
-  entry["location"] = node_location(parts, node);
-  entry["answers"] = summary.is_object();
-  entry["status"] = json_access::member(summary, "state");
-  entry["why"] = json_access::list(summary, "why");
-  entry["alarm"] = json_access::member(summary, "alarm");
-  entry["started"] = json_access::member(summary, "started");
-  entry["chaos_allowed"] = json_access::member(summary, "chaos_allowed") == true;
-  entry["clock_ahead_us"] = json_access::member(json_access::member(node, "link"), "clock_ahead_us");
-  if (const auto& egress = json_access::member(summary, "egress"); egress.is_object())
-    entry["egress"] = egress;
-  entry["health"] = node_health_of(parts, node);
-  entry["orders"] = node_orders(parts, node);
-  entry["forecasts"] = node_forecasts(parts, node);
-  entry["links"] = is_heard_node(node) ? json_access::list(node, "sees") : boost::json::array{};
+    entry.role = "MASTER";
   return entry;
 }
 
-boost::json::array exchange_entries(const dashboard_parts& parts) {
-  std::map<std::string, boost::json::object> by_name;
-  for (const auto& node : json_access::list(parts.nodes, "nodes")) {
+api::list<api::exchange> exchange_entries(const dashboard_parts& parts) {
+  struct gathered {
+    api::received<api::text> venue;
+    api::received<api::place> location;
+    api::list<api::exchange_link> links;
+  };
+
+  std::map<std::string_view, gathered> by_name;
+  for (const auto node : nodes_in(parts)) {
     const bool is_current = current_summary(parts, node).is_object();
-    const auto& summary = summary_of(parts, node).body;
-    const bool is_by_gossip = !summary.is_object() && is_heard_node(node);
-    for (const auto& seen :
-         json_access::list(is_by_gossip ? json_access::member(node, "health") : summary, "exchanges")) {
-      auto& entry = by_name[json_access::text(seen, "name")];
-      for (const auto* name : {"name", "venue", "location"})
-        if (entry[name].is_null())
-          entry[name] = json_access::member(seen, name);
-      auto link = pick(is_current || is_by_gossip ? seen : nullptr, {"connections", "live", "round_trip_us"});
-      link["node"] = json_access::member(node, "name");
-      if (const auto& egress = json_access::member(seen, "egress"); is_current && egress.is_object())
-        link["egress"] = egress;
-      auto& links = entry["links"];
-      (links.is_array() ? links.get_array() : links.emplace_array()).push_back(std::move(link));
+    const sent_summary summary{summary_of(parts, node).body};
+    if (!summary.is_object() && is_heard_node(node))
+      for (const auto gossip : node.health().exchanges().get())
+        by_name[gossip.name().get()].links.add(api::exchange_link{.node = node.name(),
+                                                                  .connections = std::nullopt,
+                                                                  .live = std::nullopt,
+                                                                  .round_trip_us = gossip.round_trip_us(),
+                                                                  .egress = std::nullopt});
+    for (const auto seen : summary.exchanges().get()) {
+      auto& entry = by_name[seen.name().get()];
+      if (entry.venue.is_null())
+        entry.venue = seen.venue();
+      if (entry.location.is_null())
+        entry.location = seen.location();
+      const auto now = is_current ? seen : api::received<api::node_summary_exchange>{};
+      entry.links.add(api::exchange_link{.node = node.name(),
+                                         .connections = now.connections(),
+                                         .live = now.live(),
+                                         .round_trip_us = now.round_trip_us(),
+                                         .egress = api::only_if(now.egress().is_object(), now.egress())});
     }
   }
-  boost::json::array entries;
-  for (auto& [name, entry] : by_name)
-    entries.push_back(std::move(entry));
+  api::list<api::exchange> entries;
+  for (const auto& [name, entry] : by_name)
+    entries.add(api::exchange{.name = name, .venue = entry.venue, .location = entry.location, .links = entry.links});
   return entries;
 }
 
-boost::json::object pool_entry(const boost::json::value& pool) {
-  auto entry =
-      pick(pool, {"name", "state", "account", "home", "total_connections", "healthy_connections", "open", "in_doubt"});
-  boost::json::array connections; // apart, since each look-up in `entry` may move its members
-  for (const auto& each : json_access::list(pool, "connections"))
-    connections.push_back(pick(each, {"name", "state", "node", "open", "in_doubt", "to_place_again"}));
-  if (entry["state"] == "unknown") { // this node is cut off from the log, so its copy may be old
-    entry["healthy_connections"] = nullptr;
-    for (auto& each : connections)
-      each.get_object()["state"] = "unknown";
-  }
-  entry["connections"] = std::move(connections);
-  return entry;
+api::pool_summary pool_entry(api::received<api::pool> pool) {
+  const bool is_known = pool.state().get() != "unknown"; // else this node is cut off, and its copy may be old
+  const auto connection = [is_known](api::received<api::pool_connection_detail> each) {
+    return api::pool_connection{.name = each.name(),
+                                .state = is_known ? each.state().get() : "unknown",
+                                .node = each.node(),
+                                .open = each.open(),
+                                .in_doubt = each.in_doubt(),
+                                .to_place_again = each.to_place_again()};
+  };
+  return {.name = pool.name(),
+          .state = pool.state(),
+          .account = pool.account(),
+          .home = pool.home(),
+          .total_connections = pool.total_connections(),
+          .healthy_connections = api::only_if(is_known, pool.healthy_connections()),
+          .open = pool.open(),
+          .in_doubt = pool.in_doubt(),
+          .connections = api::list_of(pool.connections().get(), connection)};
 }
 
-boost::json::object cluster_entry(const dashboard_parts& parts) {
-  auto entry = pick(parts.master, {"master", "epoch", "why_not", "backend", "etcd"});
-  for (const auto* name : {"clustered", "insecure", "trouble"})
-    entry[name] = json_access::member(parts.nodes, name);
-  for (const auto& node : json_access::list(parts.nodes, "nodes"))
-    if (json_access::member(node, "self") == true)
-      entry["node"] = json_access::member(node, "name");
-  if (parts.master.is_null())
-    entry["master"] = json_access::text(entry, "node");
+api::cluster cluster_entry(const dashboard_parts& parts) {
+  const api::received<api::master_status> log{parts.master};
+  const api::received<api::node_list> members{parts.nodes};
+  std::string_view self;
+  for (const auto node : nodes_in(parts))
+    if (node.self().get())
+      self = node.name().get();
+  api::cluster entry{.node = self,
+                     .master = log.master(),
+                     .epoch = log.epoch(),
+                     .why_not = log.why_not(),
+                     .backend = log.backend(),
+                     .etcd = log.etcd(),
+                     .clustered = members.clustered(),
+                     .insecure = members.insecure(),
+                     .trouble = members.trouble()};
+  if (log.is_null())
+    entry.master = self;
   return entry;
 }
 
 } // namespace
 
 boost::json::object build_dashboard(const dashboard_parts& parts) {
-  boost::json::array nodes, pools;
-  for (const auto& node : json_access::list(parts.nodes, "nodes"))
-    nodes.push_back(node_entry(parts, node));
-  for (const auto& pool : json_access::list(parts.pools, "pools"))
-    pools.push_back(pool_entry(pool));
-  return {{"cluster", cluster_entry(parts)},
-          {"nodes", std::move(nodes)},
-          {"exchanges", exchange_entries(parts)},
-          {"pools", std::move(pools)}};
+  const api::dashboard whole{.cluster = cluster_entry(parts),
+                             .nodes = api::list_of(nodes_in(parts), node_entry, parts),
+                             .exchanges = exchange_entries(parts),
+                             .pools = api::list_of(pools_in(parts), pool_entry),
+                             .at_ms = parts.at_ms};
+  boost::system::error_code fault;
+  auto parsed = boost::json::parse(api::to_json(whole), fault);
+  if (fault && !parts.summaries.empty()) // another node's summary is nested too deeply, or has an infinite number
+    return build_dashboard({parts.nodes, parts.master, parts.pools, {}, parts.at_ms});
+  return std::move(parsed.as_object());
 }
 
 state_table::rows dashboard_rows(const boost::json::object& dashboard) {
@@ -204,12 +256,10 @@ state_table::rows dashboard_rows(const boost::json::object& dashboard) {
   return rows;
 }
 
-std::string location_json(const std::optional<conf::location>& where) {
-  if (!where)
-    return "null";
-  return fmt::format(R"({{"name":{},"latitude":{:.3f},"longitude":{:.3f}}})",
-                     where->name.empty() ? "null" : base::json_string(where->name), where->latitude_millideg / 1000.0,
-                     where->longitude_millideg / 1000.0);
+api::place describe_place(const conf::location& where) {
+  return {.name = api::unless_empty(where.name),
+          .latitude = api::thousandths{where.latitude_millideg},
+          .longitude = api::thousandths{where.longitude_millideg}};
 }
 
 } // namespace cafnode::control

@@ -13,6 +13,10 @@
 /// The cluster as one document, put together from the responses of other routes. Pure.
 namespace cafnode::control {
 
+namespace api {
+struct place;
+} // namespace api
+
 /// What a node last said at /api/v1/dashboard/node.
 struct node_summary {
   boost::json::value body;
@@ -24,6 +28,7 @@ struct dashboard_parts {
   boost::json::value master; // /api/v1/master; null outside a cluster
   boost::json::value pools;  // /api/v1/pools; likewise
   std::map<std::string, node_summary> summaries;
+  std::int64_t at_ms = 0; // Unix time of the snapshot
 };
 
 /// The body of /api/v1/dashboard. What is not known now is null, never its last value.
@@ -32,7 +37,6 @@ struct dashboard_parts {
 /// The same as the rows `cluster`, `nodes/NAME`, `exchanges/NAME` and `pools/NAME`.
 [[nodiscard]] state_table::rows dashboard_rows(const boost::json::object& dashboard);
 
-/// `{"name", "latitude", "longitude"}` in degrees, or `null`.
-[[nodiscard]] std::string location_json(const std::optional<conf::location>& where);
+[[nodiscard]] api::place describe_place(const conf::location& where);
 
 } // namespace cafnode::control

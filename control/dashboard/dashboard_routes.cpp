@@ -1,8 +1,8 @@
 #include "control/dashboard/dashboard_routes.hpp"
 
-#include "control/body_fields.hpp"
 #include "control/dashboard/stream_client.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/dashboard.hpp"
+#include "control/generated/requests.hpp"
 #include "control/request_reader.hpp"
 #include "control/telemetry/trading_metrics.hpp"
 #include "runtime/net/ws_request.hpp"
@@ -36,11 +36,11 @@ std::vector<scope> scopes_of_caller(const api_call& call) {
   return granted;
 }
 
-void write_scopes(json_writer& out, const std::vector<scope>& scopes) {
-  out.key("scopes").open_array();
+api::list<api::text> scope_words(const std::vector<scope>& scopes) {
+  api::list<api::text> words;
   for (const auto each : scopes)
-    out.value(to_string(each));
-  out.close_array();
+    words.add(to_string(each));
+  return words;
 }
 
 /// What is no hex becomes a token that nobody has.
@@ -83,11 +83,13 @@ void get_stream(api_call& call) {
   if (auto refusal = net::why_no_websocket(call.request))
     return call.reply->send(std::move(*refusal));
   const auto& facts = call.views.facts;
-  json_writer hello;
-  hello.open_object().field("type", "hello").field("node", facts.name).field("version", facts.version);
-  write_scopes(hello.field("started", facts.started.wall), scopes_of_caller(call));
+  const api::stream_hello hello{.type = "hello",
+                                .node = facts.name,
+                                .version = facts.version,
+                                .started = facts.started.wall,
+                                .scopes = scope_words(scopes_of_caller(call))};
   net::ws_upgrade upgrade;
-  upgrade.handler = make_stream_client(call.dashboard->service, std::move(hello.close_object()).take());
+  upgrade.handler = make_stream_client(call.dashboard->service, api::to_json(hello));
   upgrade.key = call.request.header("sec-websocket-key");
   if (std::ranges::count(net::header_entries(call.request.header("sec-websocket-protocol")), stream_protocol_name) != 0)
     upgrade.protocol = stream_protocol_name;
@@ -95,9 +97,7 @@ void get_stream(api_call& call) {
 }
 
 void get_ui_session(api_call& call) {
-  json_writer out;
-  write_scopes(out.open_object(), scopes_of_caller(call));
-  call.answer(std::move(out.close_object()).take());
+  call.answer(api::to_json(api::caller_scopes{.scopes = scope_words(scopes_of_caller(call))}));
 }
 
 void post_ui_link(api_call& call) {
@@ -108,33 +108,32 @@ void post_ui_link(api_call& call) {
       (call.request.origin == net::http_origin::tcp && call.request.authorization.empty()))
     return call.fail({403, "forbidden", "it takes the unix socket or a configured token to make a login link",
                       "run `cafctl ui` as the node's user, or with --token-file"});
-  body_fields fields{call.request.body.empty() ? "{}" : std::string_view{call.request.body}};
-  const bool is_read_only = fields.flag("read_only");
-  const auto valid_ms = fields.count("valid_ms", link_ms_default, link_ms_max);
+  api::login_link_request fields{call.request.body.empty() ? "{}" : std::string_view{call.request.body}};
+  const bool is_read_only = fields.read_only.flag();
+  const auto valid_ms = fields.valid_ms.count(link_ms_default, link_ms_max);
   if (const auto fault = fields.finish())
     return call.fail(*fault);
   const auto scopes = is_read_only ? std::vector{scope::read} : scopes_of_caller(call);
   const auto code =
       call.dashboard->logins.create_link(scopes, call.views.clock->now().steady + std::chrono::milliseconds{valid_ms});
-  json_writer out;
-  out.open_object().field("url", call.dashboard->service->inputs().page_url + "#login=" + code).field("code", code);
-  write_scopes(out.field("valid_ms", valid_ms), scopes);
-  call.answer(std::move(out.close_object()).take());
+  call.answer(api::to_json(api::login_link{.url = call.dashboard->service->inputs().page_url + "#login=" + code,
+                                           .code = code,
+                                           .valid_ms = valid_ms,
+                                           .scopes = scope_words(scopes)}));
 }
 
 void post_ui_session(api_call& call) {
   if (refuses_origin(call))
     return;
-  body_fields fields{call.request.body};
-  const auto code = fields.any_text("code");
+  api::login_request fields{call.request.body};
+  const auto code = fields.code.any_text();
   if (const auto fault = fields.finish())
     return call.fail(*fault);
   const auto token = call.dashboard->logins.redeem(code, call.dashboard->rules, call.views.clock->now());
   if (!token)
     return call.fail(
         {410, "link_expired", "this login link has been used or has expired", "`cafctl ui` makes another"});
-  json_writer out;
-  call.answer(std::move(out.open_object().field("token", *token).close_object()).take());
+  call.answer(api::to_json(api::login_session{.token = *token}));
 }
 
 } // namespace cafnode::control

@@ -1,6 +1,6 @@
 #include "control/dashboard/dashboard_service.hpp"
 
-#include "control/json_writer.hpp"
+#include "control/generated/dashboard.hpp"
 
 #include <boost/json/serialize.hpp>
 
@@ -25,10 +25,9 @@ public:
     if (std::exchange(sent_, *due_) == *due_)
       return std::nullopt;
     const auto now = clock_->now();
-    json_writer out;
-    out.open_object().field("type", "tick").field("at_ms", base::to_unix_ms(now.wall));
-    out.field("uptime_ms", (now.steady - started_) / std::chrono::milliseconds{1});
-    return std::move(out.close_object()).take();
+    return api::to_json(api::stream_tick{.type = "tick",
+                                         .at_ms = base::to_unix_ms(now.wall),
+                                         .uptime_ms = (now.steady - started_) / std::chrono::milliseconds{1}});
   }
 
 private:
@@ -85,9 +84,7 @@ void dashboard_service::answer_snapshot(std::shared_ptr<net::http_reply> reply) 
 void dashboard_service::answer_waiting(base::time_point now) {
   if (waiting_.empty() || (!source_.is_complete() && now < waiting_.front().until))
     return;
-  auto dashboard = source_.refresh();
-  dashboard["at_ms"] = base::to_unix_ms(views_.clock->now().wall);
-  const auto body = serialize(dashboard);
+  const auto body = serialize(source_.refresh());
   for (const auto& each : std::exchange(waiting_, {}))
     each.reply->send({200, "application/json", body});
   hub_->wake();

@@ -47,6 +47,7 @@ boost::json::object dashboard_source::refresh() {
   dashboard_parts parts{
       reader_.read_now("/api/v1/nodes"), reader_.read_now("/api/v1/master"), reader_.read_now("/api/v1/pools"), {}};
   parts.summaries = gather_summaries(parts.nodes);
+  parts.at_ms = base::to_unix_ms(views_.clock->now().wall);
   awaits_summaries_ = !is_complete();
   auto dashboard = build_dashboard(parts);
   table_->replace(dashboard_rows(dashboard));

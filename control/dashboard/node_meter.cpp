@@ -5,6 +5,8 @@
 #include "control/dashboard/dashboard_model.hpp"
 #include "control/egress/egress_json.hpp"
 #include "control/egress/egress_summary.hpp"
+#include "control/generated/dashboard.hpp"
+#include "control/generated/node.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/telemetry/board_metrics.hpp"
@@ -38,10 +40,6 @@ std::vector<orders::told_fill> new_fills(const orders::order_records* records, s
     last = fills.back().number;
   std::erase_if(fills, [started](const auto& each) { return each.what.at_ms < base::to_unix_ms(started); });
   return fills;
-}
-
-std::optional<std::uint64_t> unless_zero(std::uint64_t value) {
-  return value == 0 ? std::nullopt : std::optional{value};
 }
 
 } // namespace
@@ -128,91 +126,80 @@ std::string node_meter::summary_json() {
   count_fills();
   const auto sites = inputs_.sites.current();
   const auto latest = samples_.empty() ? sample{} : samples_.back();
-  json_writer out;
-  out.open_object().field("name", views_.facts.name).field("started", views_.facts.started.wall);
-  out.key("location").raw(location_json(sites.node));
-  out.field("chaos_allowed", views_.chaos != nullptr);
-  out.field("cpu_permille", latest.cpu_permille).field("memory_permille", latest.memory_permille);
-  write_verdict(out, views_);
-  alarms_.write(out);
-  out.key("orders")
-      .open_object()
-      .field("sent", orders_sent_)
-      .field("fills", own_fills_ + pool_fills_here_)
-      .field("own_fills", own_fills_)
-      .field("pool_fills", pool_fills_)
-      .field("deserted", deserted_orders(views_));
-  out.field("own_open", own_open_).field("own_in_doubt", own_in_doubt_).close_object();
   const auto egress = view_of(views_.egress.get());
-  write_egress_counts(out, egress);
-  out.key("exchanges").open_array();
-  for (const auto& site : sites.exchanges) {
+  const auto exchange = [&](const auto& site) {
     const auto found = exchanges_.find(site.name);
     const auto figures = found != exchanges_.end() ? found->second : exchange_figures{};
-    out.open_object().field("name", site.name).field("venue", site.venue);
-    out.key("location").raw(location_json(site.location));
-    out.field("connections", figures.connections).field("live", figures.live);
-    write_egress_counts(out, egress, site.name);
-    out.field("round_trip_us", unless_zero(figures.round_trip_us)).close_object();
-  }
-  return std::move(out.close_array().close_object()).take();
+    return api::node_summary_exchange{.name = site.name,
+                                      .venue = site.venue,
+                                      .location = api::if_any(site.location, describe_place),
+                                      .connections = figures.connections,
+                                      .live = figures.live,
+                                      .egress = describe_link_proxies(egress, site.name),
+                                      .round_trip_us = api::unless_zero(figures.round_trip_us)};
+  };
+  const auto verdict = verdict_of(views_);
+  const api::node_summary_orders counts{.sent = orders_sent_,
+                                        .fills = own_fills_ + pool_fills_here_,
+                                        .own_fills = own_fills_,
+                                        .pool_fills = pool_fills_,
+                                        .deserted = deserted_orders(views_),
+                                        .own_open = own_open_,
+                                        .own_in_doubt = own_in_doubt_};
+  return api::to_json(api::node_summary{.name = views_.facts.name,
+                                        .started = views_.facts.started.wall,
+                                        .location = api::if_any(sites.node, describe_place),
+                                        .chaos_allowed = views_.chaos != nullptr,
+                                        .cpu_permille = latest.cpu_permille,
+                                        .memory_permille = latest.memory_permille,
+                                        .state = to_string(verdict.health),
+                                        .why = verdict.why,
+                                        .alarm = alarms_.describe(),
+                                        .orders = counts,
+                                        .egress = describe_proxy_counts(egress),
+                                        .exchanges = api::list_of(sites.exchanges, exchange)});
 }
 
-void node_meter::write_exchange_history(json_writer& out) const {
-  out.key("exchanges").open_array();
-  for (const auto& site : inputs_.sites.current().exchanges) {
-    const auto column = [&](std::string_view name, auto exchange_figures::*field) {
-      out.key(name).open_array();
-      for (const auto& each : samples_) {
-        const auto found = each.exchanges.find(site.name);
-        out.value(found != each.exchanges.end() ? found->second.*field : 0);
-      }
-      out.close_array();
-    };
-    out.open_object().field("name", site.name);
-    column("round_trip_us", &exchange_figures::round_trip_us);
-    column("answers", &exchange_figures::answers);
-    column("answers_us", &exchange_figures::answers_us);
-    column("budget_permille", &exchange_figures::budget_permille);
-    out.close_object();
-  }
-  out.close_array();
-}
-
-void node_meter::write_refusal_history(json_writer& out) const {
-  out.key("refusals").open_array();
-  for (const auto& each : samples_)
-    for (const auto& [reason, count] : each.refusals)
-      out.open_object().field("at_ms", each.at_ms).field("reason", reason).field("count", count).close_object();
-  out.close_array();
+api::exchange_history node_meter::history_of(const std::string& exchange) const {
+  const auto column = [&](auto exchange_figures::*field) {
+    api::list<api::integer> values;
+    for (const auto& each : samples_) {
+      const auto found = each.exchanges.find(exchange);
+      values.add(found != each.exchanges.end() ? found->second.*field : 0);
+    }
+    return values;
+  };
+  return {.name = exchange,
+          .round_trip_us = column(&exchange_figures::round_trip_us),
+          .answers = column(&exchange_figures::answers),
+          .answers_us = column(&exchange_figures::answers_us),
+          .budget_permille = column(&exchange_figures::budget_permille)};
 }
 
 std::string node_meter::history_json() const {
-  json_writer out;
-  const auto column = [&](std::string_view name, auto sample::*field) {
-    out.key(name).open_array();
+  const auto column = [this](auto sample::*field) {
+    api::list<api::integer> values;
     for (const auto& each : samples_)
-      out.value(each.*field);
-    out.close_array();
+      values.add(each.*field);
+    return values;
   };
-  out.open_object();
-  column("at_ms", &sample::at_ms);
-  column("cpu_permille", &sample::cpu_permille);
-  column("memory_permille", &sample::memory_permille);
-  column("live", &sample::live);
-  column("round_trip_us", &sample::round_trip_us);
-  column("orders_sent", &sample::orders_sent);
-  write_exchange_history(out);
-  write_refusal_history(out);
-  out.key("day_profit").open_array();
-  for (const auto& each : inputs_.day_profit.points())
-    out.open_object()
-        .field("at_ms", each.at_ms)
-        .field("profit", each.profit)
-        .field("currency", each.currency)
-        .close_object();
-  out.close_array();
-  return std::move(out.close_object()).take();
+  api::list<api::refusal_sample> refusals;
+  for (const auto& each : samples_)
+    for (const auto& [reason, count] : each.refusals)
+      refusals.add(api::refusal_sample{.at_ms = each.at_ms, .reason = reason, .count = count});
+  const auto exchange = [this](const auto& site) { return history_of(site.name); };
+  const auto point = [](const auto& each) {
+    return api::profit_sample{.at_ms = each.at_ms, .profit = each.profit, .currency = each.currency};
+  };
+  return api::to_json(api::history{.at_ms = column(&sample::at_ms),
+                                   .cpu_permille = column(&sample::cpu_permille),
+                                   .memory_permille = column(&sample::memory_permille),
+                                   .live = column(&sample::live),
+                                   .round_trip_us = column(&sample::round_trip_us),
+                                   .orders_sent = column(&sample::orders_sent),
+                                   .exchanges = api::list_of(inputs_.sites.current().exchanges, exchange),
+                                   .refusals = refusals,
+                                   .day_profit = api::list_of(inputs_.day_profit.points(), point)});
 }
 
 } // namespace cafnode::control

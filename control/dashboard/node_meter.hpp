@@ -14,6 +14,10 @@
 
 namespace cafnode::control {
 
+namespace api {
+struct exchange_history;
+} // namespace api
+
 /// What only this node knows about itself: its execution counts, its recent latency to each exchange, and its last
 /// minutes. On the control thread.
 class node_meter {
@@ -56,8 +60,7 @@ private:
 
   void count_connections();
   void count_fills();
-  void write_exchange_history(json_writer& out) const;
-  void write_refusal_history(json_writer& out) const;
+  [[nodiscard]] api::exchange_history history_of(const std::string& exchange) const;
 
   const node_views& views_;
   const dashboard_inputs& inputs_;

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "runtime/base/numeric.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -16,7 +18,7 @@ public:
 
   struct point {
     std::int64_t at_ms = 0;
-    std::optional<std::string> profit; // a decimal; none: it was not known
+    std::optional<base::numeric> profit; // none: it was not known
     std::string currency{};
   };
 

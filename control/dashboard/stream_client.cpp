@@ -1,7 +1,7 @@
 #include "control/dashboard/stream_client.hpp"
 
-#include "control/body_fields.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/dashboard.hpp"
+#include "control/generated/requests.hpp"
 
 #include <boost/json/parse.hpp>
 #include <fmt/format.h>
@@ -56,15 +56,14 @@ struct client_message {
 };
 
 client_message read_client_message(std::string_view text) {
-  body_fields fields{text};
+  api::stream_request fields{text};
   client_message message;
-  message.is_subscribe = fields.word<bool>("type", {{"subscribe", true}, {"unsubscribe", false}});
-  message.id = fields.text("id", text_kind::order_id);
+  message.is_subscribe = fields.type.word<bool>({.subscribe = true, .unsubscribe = false});
+  message.id = fields.id.text(text_kind::order_id);
   if (message.is_subscribe) {
-    message.wanted.view = fields.text("view", text_kind::word);
-    if (fields.may_have("node"))
-      message.wanted.node = fields.text("node", text_kind::path);
-    message.wanted.query = fields.words("query");
+    message.wanted.view = fields.view.text(text_kind::word);
+    message.wanted.node = fields.node.text_or_empty(text_kind::path);
+    message.wanted.query = fields.query.words();
   }
   message.fault = fields.finish();
   if (!message.fault && message.wanted.query.size() > view_parameters_max)
@@ -122,10 +121,8 @@ private:
   }
 
   void refuse(const std::string& id, const api_fault& fault) {
-    json_writer out;
-    out.open_object().field("type", "error").field("id", id).key("error").open_object().field("code", fault.code);
-    out.field("message", fault.message).field("hint", fault.hint).close_object();
-    socket_->send(std::move(out.close_object()).take());
+    const api::stream_error error{.code = fault.code, .message = fault.message, .hint = fault.hint};
+    socket_->send(api::to_json(api::stream_refusal{.type = "error", .id = id, .error = error}));
   }
 
   std::weak_ptr<dashboard_service> service_;

@@ -1,6 +1,9 @@
 #include "control/egress/egress_json.hpp"
 
 #include "control/egress/egress_summary.hpp"
+#include "control/generated/dashboard.hpp"
+#include "control/generated/egress.hpp"
+#include "control/generated/node.hpp"
 
 #include <algorithm>
 #include <map>
@@ -9,75 +12,82 @@ namespace cafnode::control {
 
 namespace {
 
-void write_name_list(json_writer& out, std::string_view key, const std::vector<std::string>& names) {
-  out.key(key).open_array();
-  for (const auto& name : names)
-    out.value(name);
-  out.close_array();
+api::proxy describe_proxy(const egress::route_view* route) {
+  return {.id = route->id,
+          .group = route->group,
+          .exchange = route->exchange,
+          .type = conf::words_of(route->type).at(static_cast<std::size_t>(route->type)),
+          .endpoint = route->endpoint,
+          .address = route->address,
+          .role = conf::words_of(route->role).at(static_cast<std::size_t>(route->role)),
+          .residential = route->is_residential,
+          .listed = route->is_listed,
+          .state = to_string(route->state),
+          .cause = route->cause,
+          .left_ms = route->left_ms,
+          .active = !route->connections.empty(),
+          .check_due = route->is_check_due,
+          .score = api::proxy_score{.total = route->score.total,
+                                    .latency = route->score.latency,
+                                    .success = route->score.success,
+                                    .budget = route->score.budget},
+          .latency_us = route->latency_us,
+          .success_permille = route->success_permille,
+          .requests = route->requests,
+          .failures = route->failures,
+          .checks = route->checks,
+          .budget_used_permille = route->budget_used_permille,
+          .sockets = route->sockets,
+          .sockets_max = route->sockets_max,
+          .sockets_shared = route->sockets_shared,
+          .requests_per_minute_max = route->requests_per_minute_max,
+          .nodes = route->nodes,
+          .connections = route->connections,
+          .logins_accepted = route->logins_accepted,
+          .logins_refused = route->logins_refused,
+          .waiting_for_orders = route->waiting_for_orders};
 }
 
-void write_proxy(json_writer& out, const egress::route_view& route) {
-  out.open_object().field("id", route.id).field("group", route.group).field("exchange", route.exchange);
-  out.field("type", conf::words_of(route.type).at(static_cast<std::size_t>(route.type)));
-  out.field("endpoint", route.endpoint).field("address", route.address);
-  out.field("role", conf::words_of(route.role).at(static_cast<std::size_t>(route.role)));
-  out.field("residential", route.is_residential).field("listed", route.is_listed);
-  out.field("state", to_string(route.state)).field("cause", route.cause).field("left_ms", route.left_ms);
-  out.field("active", !route.connections.empty()).field("check_due", route.is_check_due);
-  out.key("score").open_object().field("total", route.score.total).field("latency", route.score.latency);
-  out.field("success", route.score.success).field("budget", route.score.budget).close_object();
-  out.field("latency_us", route.latency_us).field("success_permille", route.success_permille);
-  out.field("requests", route.requests).field("failures", route.failures).field("checks", route.checks);
-  out.field("budget_used_permille", route.budget_used_permille).field("sockets", route.sockets);
-  out.field("sockets_max", route.sockets_max).field("sockets_shared", route.sockets_shared);
-  out.field("requests_per_minute_max", route.requests_per_minute_max).field("nodes", route.nodes);
-  write_name_list(out, "connections", route.connections);
-  write_name_list(out, "logins_accepted", route.logins_accepted);
-  write_name_list(out, "logins_refused", route.logins_refused);
-  write_name_list(out, "waiting_for_orders", route.waiting_for_orders);
-  out.close_object();
+api::proxy_group describe_proxy_group(const egress::group_view& group) {
+  return {.name = group.name,
+          .exchange = group.exchange,
+          .size = group.size,
+          .proxies = group.proxies,
+          .ready = group.ready,
+          .waiting = group.waiting,
+          .rotations = group.rotations,
+          .trouble = group.trouble,
+          .list_trouble = group.list_trouble};
 }
 
-void write_proxy_group(json_writer& out, const egress::group_view& group) {
-  out.open_object().field("name", group.name).field("exchange", group.exchange).field("size", group.size);
-  out.field("proxies", group.proxies).field("ready", group.ready).field("waiting", group.waiting);
-  out.field("rotations", group.rotations).field("trouble", group.trouble).field("list_trouble", group.list_trouble);
-  out.close_object();
+api::address_ban describe_ban(const egress::ban_view& ban) {
+  return {.exchange = ban.exchange,
+          .address = ban.address,
+          .proxy = ban.proxy,
+          .status = ban.status,
+          .left_ms = ban.left_ms,
+          .until = base::wall_time{std::chrono::milliseconds{ban.until_ms}},
+          .cause = ban.cause};
 }
 
-void write_address_ban(json_writer& out, const egress::ban_view& ban) {
-  out.open_object().field("exchange", ban.exchange).field("address", ban.address).field("proxy", ban.proxy);
-  out.field("status", std::uint32_t{ban.status}).field("left_ms", ban.left_ms);
-  out.field("until", base::wall_time{std::chrono::milliseconds{ban.until_ms}}).field("cause", ban.cause).close_object();
-}
-
-void write_notable_proxies(json_writer& out, const egress::egress_view& view, std::string_view exchange) {
-  out.key("shown").open_array();
-  for (const auto* route : notable_routes(view, proxies_on_map_max, exchange)) {
-    out.open_object().field("id", route->id).field("state", to_string(route->state));
-    out.field("active", !route->connections.empty()).close_object();
-  }
-  out.close_array();
+api::shown_proxy describe_shown_proxy(const egress::route_view* route) {
+  return {.id = route->id, .state = to_string(route->state), .active = !route->connections.empty()};
 }
 
 } // namespace
 
 std::string egress_json(const egress::egress_view& view, std::size_t limit) {
-  json_writer out;
-  out.open_object().field("share_percent", view.share_percent).field("file", view.file);
-  out.field("file_trouble", view.file_trouble).key("groups").open_array();
-  for (const auto& group : view.groups)
-    write_proxy_group(out, group);
-  out.close_array().key("bans").open_array();
-  for (const auto& ban : view.bans)
-    write_address_ban(out, ban);
-  out.close_array().field("total", view.routes.size()).key("proxies").open_array();
-  for (const auto* route : notable_routes(view, limit))
-    write_proxy(out, *route);
-  return std::move(out.close_array().close_object()).take();
+  return api::to_json(api::egress_status{.share_percent = view.share_percent,
+                                         .file = view.file,
+                                         .file_trouble = view.file_trouble,
+                                         .groups = api::list_of(view.groups, describe_proxy_group),
+                                         .bans = api::list_of(view.bans, describe_ban),
+                                         .total = view.routes.size(),
+                                         .proxies = api::list_of(notable_routes(view, limit), describe_proxy)});
 }
 
-void write_egress_counts(json_writer& out, const egress::egress_view& view, std::optional<std::string_view> exchange) {
+std::optional<api::proxy_counts> describe_proxy_counts(const egress::egress_view& view,
+                                                       std::optional<std::string_view> exchange) {
   std::size_t groups = 0, waiting = 0;
   bool is_serving = true;
   for (const auto& group : view.groups)
@@ -87,7 +97,7 @@ void write_egress_counts(json_writer& out, const egress::egress_view& view, std:
       is_serving = is_serving && (group.trouble.empty() || group.exchange.empty());
     }
   if (groups == 0)
-    return;
+    return std::nullopt;
 
   struct standing {
     bool is_ready = true, is_active = false, is_failing = false;
@@ -103,14 +113,23 @@ void write_egress_counts(json_writer& out, const egress::egress_view& view, std:
     proxy.is_failing = proxy.is_failing || route->state == egress::proxy_state::ejected ||
                        (route->state == egress::proxy_state::checking && !route->cause.empty());
   }
-  out.key("egress").open_object().field("proxies", proxies.size());
-  out.field("ready", std::ranges::count_if(proxies, [](const auto& each) { return each.second.is_ready; }));
-  out.field("active", std::ranges::count_if(proxies, [](const auto& each) { return each.second.is_active; }));
-  out.field("waiting", waiting).field("serving", is_serving);
-  out.field("failing", std::ranges::count_if(proxies, [](const auto& each) { return each.second.is_failing; }));
-  if (exchange)
-    write_notable_proxies(out, view, *exchange);
-  out.close_object();
+  const auto count = [&proxies](bool standing::*flag) {
+    return std::ranges::count_if(proxies, [flag](const auto& each) { return each.second.*flag; });
+  };
+  return api::proxy_counts{.proxies = proxies.size(),
+                           .ready = count(&standing::is_ready),
+                           .active = count(&standing::is_active),
+                           .waiting = waiting,
+                           .serving = is_serving,
+                           .failing = count(&standing::is_failing)};
+}
+
+std::optional<api::link_proxies> describe_link_proxies(const egress::egress_view& view, std::string_view exchange) {
+  const auto counts = describe_proxy_counts(view, exchange);
+  if (!counts)
+    return std::nullopt;
+  return api::link_proxies{
+      .base = *counts, .shown = api::list_of(notable_routes(view, proxies_on_map_max, exchange), describe_shown_proxy)};
 }
 
 } // namespace cafnode::control

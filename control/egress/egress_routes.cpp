@@ -1,9 +1,10 @@
 #include "actors/egress/board.hpp"
 #include "conf/scalar.hpp"
 #include "control/api_call.hpp"
-#include "control/body_fields.hpp"
 #include "control/egress/egress_json.hpp"
 #include "control/egress/egress_summary.hpp"
+#include "control/generated/egress.hpp"
+#include "control/generated/requests.hpp"
 #include "control/request_reader.hpp"
 
 #include <fmt/format.h>
@@ -49,20 +50,24 @@ void narrow_to(egress::egress_view& view, const std::string& target) {
   });
 }
 
-body_fields egress_body(const api_call& call) {
-  return body_fields{call.request.body.empty() ? "{}" : std::string_view{call.request.body}};
+std::string_view egress_body(const api_call& call) {
+  return call.request.body.empty() ? "{}" : std::string_view{call.request.body};
 }
 
-std::string optional_target(body_fields& fields) {
-  return fields.may_have("target") ? fields.text("target", text_kind::path) : std::string{};
+std::string checks_json(const api::egress_result& result, std::size_t count) {
+  return api::to_json(api::egress_check{.base = result, .proxies = count});
+}
+
+std::string moves_json(const api::egress_result& result, std::size_t count) {
+  return api::to_json(api::egress_moves{.base = result, .connections = count});
 }
 
 struct egress_command {
-  std::string_view counted; // what its outcome counts
+  std::string (*response)(const api::egress_result&, std::size_t count);
   std::function<egress::board::outcome(egress::board&, const std::string&)> run;
 };
 
-void run_egress_command(const api_call& call, body_fields& fields, const std::string& wanted,
+void run_egress_command(const api_call& call, api::request_body& fields, const std::string& wanted,
                         const egress_command& command) {
   if (const auto fault = fields.finish())
     return call.fail(*fault);
@@ -75,9 +80,7 @@ void run_egress_command(const api_call& call, body_fields& fields, const std::st
     return call.fail(found ? api_fault{404, "not_found", outcome.fault().text, {}} : found.fault());
   if (!outcome)
     return call.fail({409, "refused", outcome.fault().text, {}});
-  json_writer out;
-  out.open_object().field("target", target).field(command.counted, outcome.value());
-  call.answer(std::move(out.field("at", call.views.clock->now().wall).close_object()).take());
+  call.answer(command.response({.target = target, .at = call.views.clock->now().wall}, outcome.value()));
 }
 
 } // namespace
@@ -97,18 +100,18 @@ void get_egress(api_call& call) {
 }
 
 void post_egress_check(api_call& call) {
-  auto fields = egress_body(call);
-  run_egress_command(call, fields, optional_target(fields), {"proxies", &egress::board::check});
+  api::egress_target_request fields{egress_body(call)};
+  run_egress_command(call, fields, fields.target.text_or_empty(text_kind::path), {checks_json, &egress::board::check});
 }
 
 void post_egress_rotate(api_call& call) {
-  auto fields = egress_body(call);
-  run_egress_command(call, fields, optional_target(fields), {"connections", &egress::board::rotate});
+  api::egress_target_request fields{egress_body(call)};
+  run_egress_command(call, fields, fields.target.text_or_empty(text_kind::path), {moves_json, &egress::board::rotate});
 }
 
 void post_egress_lift(api_call& call) {
-  auto fields = egress_body(call);
-  const auto target = optional_target(fields);
+  api::egress_lift_request fields{egress_body(call)};
+  const auto target = fields.target.text_or_empty(text_kind::path);
   if (const auto fault = fields.finish())
     return call.fail(*fault);
   const auto lifted = call.views.egress ? call.views.egress->lift(target) : std::size_t{0};
@@ -118,20 +121,19 @@ void post_egress_lift(api_call& call) {
                           ? "this node has no ban to lift"
                           : fmt::format("this node has no ban to lift at an exchange or proxy '{}'", shown(target)),
                       "`cafctl egress ls` shows its bans, and --node NODE asks another node"});
-  json_writer out;
-  out.open_object().field("target", target).field("lifted", lifted);
-  call.answer(std::move(out.field("at", call.views.clock->now().wall).close_object()).take());
+  const api::egress_result result{.target = target, .at = call.views.clock->now().wall};
+  call.answer(api::to_json(api::egress_lift{.base = result, .lifted = lifted}));
 }
 
 void post_egress_drain(api_call& call) {
-  auto fields = egress_body(call);
-  const auto wanted = fields.text("target", text_kind::path);
-  const bool is_undo = fields.flag("undo");
-  const bool by_force = fields.flag("force");
+  api::egress_drain_request fields{egress_body(call)};
+  const auto wanted = fields.target.text(text_kind::path);
+  const bool is_undo = fields.undo.flag();
+  const bool by_force = fields.force.flag();
   const auto drain = [is_undo, by_force](egress::board& board, const std::string& id) {
     return board.drain(id, !is_undo, by_force);
   };
-  run_egress_command(call, fields, wanted, {"connections", drain});
+  run_egress_command(call, fields, wanted, {moves_json, drain});
 }
 
 } // namespace cafnode::control

@@ -1,6 +1,7 @@
 #include "actors/pool/pool_board.hpp"
 #include "control/api_call.hpp"
 #include "control/events/alarm_tally.hpp"
+#include "control/generated/events.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/observe/log.hpp"
 
@@ -67,12 +68,10 @@ void post_alarms_acknowledge(api_call& call) {
                            {},
                            fields});
   }
-  json_writer out;
-  out.open_object().field("node", views.facts.name).field("count", taken.count).key("latest").open_array();
+  api::list<api::node_event> latest;
   for (const auto& each : taken.latest)
-    out.raw(to_json(each));
-  out.close_array().close_object();
-  call.answer(std::move(out).take());
+    latest.add(api::verbatim{to_json(each)});
+  call.answer(api::to_json(api::alarms_acknowledged{.node = views.facts.name, .count = taken.count, .latest = latest}));
 }
 
 } // namespace cafnode::control

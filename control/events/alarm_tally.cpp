@@ -1,5 +1,7 @@
 #include "control/events/alarm_tally.hpp"
 
+#include "control/generated/node.hpp"
+
 #include <variant>
 
 namespace cafnode::control {
@@ -46,10 +48,10 @@ void alarm_tally::expire(base::time_point now) {
   }
 }
 
-void alarm_tally::write(json_writer& out) const {
-  const auto* name = level_ == level::alarm ? "alarm" : level_ == level::warning ? "warning" : "rollback";
-  if (last_)
-    out.key(name).open_object().field("count", count_).key("last").raw(to_json(*last_)).close_object();
+std::optional<api::alarm_tally> alarm_tally::describe() const {
+  if (!last_)
+    return std::nullopt;
+  return api::alarm_tally{.count = count_, .last = api::verbatim{to_json(*last_)}};
 }
 
 } // namespace cafnode::control

@@ -1,12 +1,16 @@
 #pragma once
 
-#include "control/json_writer.hpp"
 #include "runtime/observe/event_log.hpp"
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 
 namespace cafnode::control {
+
+namespace api {
+struct alarm_tally;
+} // namespace api
 
 /// A person has seen this node's alarms and warnings up to the event with the number `through`.
 inline constexpr std::string_view alarm_acknowledged = "alarm_acknowledged";
@@ -34,8 +38,8 @@ public:
   /// Null: there was none lately.
   [[nodiscard]] const observe::event_ptr& last() const noexcept { return last_; }
 
-  /// The member `alarm`, `warning` or `rollback`; nothing if there was none lately.
-  void write(json_writer& out) const;
+  /// None: there was none lately.
+  [[nodiscard]] std::optional<api::alarm_tally> describe() const;
 
 private:
   void expire(base::time_point now);

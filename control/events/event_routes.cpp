@@ -1,7 +1,7 @@
 #include "control/api_call.hpp"
 #include "control/events/event_kinds.hpp"
 #include "control/events/event_pages.hpp"
-#include "control/json_writer.hpp"
+#include "control/generated/events.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/net/ws_request.hpp"
 
@@ -57,12 +57,7 @@ void get_events(api_call& call) {
 }
 
 void get_event_kinds(api_call& call) {
-  json_writer out;
-  out.open_object().key("kinds").open_array();
-  for (const std::string& each : event_kinds(*call.views.events))
-    out.value(each);
-  out.close_array().close_object();
-  call.answer(std::move(out).take());
+  call.answer(api::to_json(api::event_kind_list{.kinds = event_kinds(*call.views.events)}));
 }
 
 } // namespace cafnode::control

@@ -6,6 +6,8 @@
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/accounts/account_json.hpp"
+#include "control/generated/node.hpp"
+#include "control/generated/strategies.hpp"
 #include "control/orders/order_holders.hpp"
 
 #include <fmt/format.h>
@@ -49,90 +51,92 @@ usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
   return usage;
 }
 
-std::optional<std::string> limit_text(const std::optional<base::numeric>& limit) {
-  return limit ? std::optional{limit->to_string()} : std::nullopt;
+api::halt describe_halt(const std::string& scope, const risk::halt_rule& halt) {
+  return {.scope = scope,
+          .mode = halt.mode == risk::halt_mode::halted ? "halted" : "reduce_only",
+          .keep_orders = halt.keeps_orders,
+          .reason = halt.reason,
+          .at_ms = halt.at_ms,
+          .local = halt.is_local};
 }
 
-void write_halt(json_writer& out, const std::string& scope, const risk::halt_rule& halt) {
-  out.open_object()
-      .field("scope", scope)
-      .field("mode", halt.mode == risk::halt_mode::halted ? "halted" : "reduce_only");
-  out.field("keep_orders", halt.keeps_orders).field("reason", halt.reason).field("at_ms", halt.at_ms);
-  out.field("local", halt.is_local).close_object();
-}
-
-void write_scope(json_writer& out, const std::string& scope, const risk::rule_book& rules, const pool_usage& usage) {
+api::limited describe_scope(const std::string& scope, const risk::rule_book& rules, const pool_usage& usage) {
   const auto found = rules.limits().find(scope);
   const auto limits = found == rules.limits().end() ? risk::scope_limits{} : found->second;
-  write_loss_limit(out, limits.loss, limits.is_loss_reached);
-  out.field("max_rate", limits.rate == 0 ? std::nullopt : std::optional{limits.rate}).key("limits").open_array();
-  for (const auto& [instrument, row] : limits.instruments) {
-    out.open_object().field("instrument", instrument.empty() ? std::nullopt : std::optional{instrument});
-    out.field("max_amount", limit_text(row.amount)).field("max_value", limit_text(row.value));
-    out.field("collar_percent", limit_text(row.collar)).field("max_position", limit_text(row.position)).close_object();
-  }
-  out.close_array().key("usage").open_array();
+  api::list<api::limits> limit_rows;
+  for (const auto& [instrument, row] : limits.instruments)
+    limit_rows.add(api::limits{.instrument = api::unless_empty(instrument),
+                               .max_amount = row.amount,
+                               .max_value = row.value,
+                               .collar_percent = row.collar,
+                               .max_position = row.position});
+  api::list<api::usage> usage_rows;
   for (const auto& [where, row] : usage) {
     const auto& [instrument, pool] = where;
     const auto* entry = rules.positions().find(scope, pool, instrument);
-    const auto text = [](base::numeric value) { return value.to_string(); };
     const auto worst = std::max(row.at_worst(venues::side::buy), row.at_worst(venues::side::sell));
     const auto limit = limits.of(instrument).position;
-    out.open_object().field("instrument", instrument).field("position", text(row.position));
-    out.field("buying", text(row.buying)).field("selling", text(row.selling)).field("at_worst", text(worst));
-    out.field("max_position", limit_text(limit))
-        .field("pool", pool)
-        .field("certain", entry == nullptr || entry->is_certain);
-    out.field("used_percent", limit ? std::optional{multiply_divide(worst, base::numeric::whole(100), *limit,
-                                                                    base::rounding::toward_zero)
-                                                        .whole_part()}
-                                    : std::nullopt)
-        .close_object();
+    const auto percent_of = [worst](base::numeric most) {
+      return multiply_divide(worst, base::numeric::whole(100), most, base::rounding::toward_zero).whole_part();
+    };
+    usage_rows.add(api::usage{.instrument = instrument,
+                              .pool = pool,
+                              .position = row.position,
+                              .buying = row.buying,
+                              .selling = row.selling,
+                              .at_worst = worst,
+                              .max_position = limit,
+                              .used_percent = api::if_any(limit, percent_of),
+                              .certain = entry == nullptr || entry->is_certain});
   }
-  out.close_array().key("halt");
-  if (const auto halt = rules.halts().find(scope); halt != rules.halts().end())
-    write_halt(out, scope, halt->second);
-  else
-    out.null();
+  const auto halt = rules.halts().find(scope);
+  return {.name = scope.substr(scope.find(':') + 1),
+          .max_rate = api::unless_zero(limits.rate),
+          .limits = limit_rows,
+          .loss_limit = api::if_any(limits.loss, describe_loss_limit, limits.is_loss_reached),
+          .usage = usage_rows,
+          .halt = halt != rules.halts().end() ? std::optional{describe_halt(scope, halt->second)} : std::nullopt};
 }
 
-void write_names(json_writer& out, std::string_view name, const std::vector<std::string>& names) {
-  out.key(name).open_array();
-  for (const auto& each : names)
-    out.value(each);
-  out.close_array();
-}
-
-void write_key(json_writer& out, const risk::strategy_key& key, const risk::rule_book& rules) {
-  out.field("name", key.name).field("may_trade", key.may_trade).field("revoked", key.is_revoked);
-  write_names(out, "pools", key.pools);
-  out.field("lease_ms", key.lease_ms).field("restore_within_ms", key.restore_within_ms);
-  out.field("may_set_leverage", key.may_set_leverage);
-  out.field("flatten_on_lease_end_percent", limit_text(key.flatten_slippage));
-  out.field("label_is_id", key.label_is_id).field("created_ms", key.created_ms).key("sessions").open_array();
+api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_book& rules, const pool_usage& usage,
+                               std::size_t open_orders) {
+  api::list<api::strategy_session> sessions;
   for (const auto& [number, lease] : rules.leases())
-    if (lease.key == key.name) {
-      out.open_object().field("name", lease.session).field("lease", number).field("timeout_ms", lease.timeout_ms);
-      write_names(out.field("node_lost", lease.is_orphan), "nodes", lease.holders);
-      out.close_object();
-    }
-  out.close_array();
+    if (lease.key == key.name)
+      sessions.add(api::strategy_session{.name = lease.session,
+                                         .lease = number,
+                                         .timeout_ms = lease.timeout_ms,
+                                         .node_lost = lease.is_orphan,
+                                         .nodes = lease.holders});
+  return {.base = describe_scope(risk::key_scope(key.name), rules, usage),
+          .may_trade = key.may_trade,
+          .revoked = key.is_revoked,
+          .pools = key.pools,
+          .lease_ms = key.lease_ms,
+          .restore_within_ms = key.restore_within_ms,
+          .label_is_id = key.label_is_id,
+          .may_set_leverage = key.may_set_leverage,
+          .flatten_on_lease_end_percent = key.flatten_slippage,
+          .created_ms = key.created_ms,
+          .sessions = sessions,
+          .open_orders = open_orders};
 }
 
 } // namespace
 
-void write_halts(json_writer& out, const node_views& views) {
+halt_lists describe_halts(const node_views& views) {
   const auto rules = views.risk ? views.risk->rules() : std::make_shared<const risk::rule_book>();
-  out.key("halts").open_array();
+  halt_lists lists;
   for (const auto& [scope, halt] : rules->halts())
-    write_halt(out, scope, halt);
-  out.close_array().key("restrictions").open_array();
-  for (const auto* row : risk::restrictions(*rules)) {
-    out.open_object().field("scope", row->scope).field("pool", row->pool).field("instrument", row->instrument);
-    out.field("cause", to_string(row->cause)).field("change", row->change.to_string());
-    out.field("at_ms", row->at_ms).close_object();
-  }
-  out.close_array();
+    lists.halts.add(describe_halt(scope, halt));
+  for (const auto* row : risk::restrictions(*rules))
+    lists.restrictions.add(api::restriction{.scope = row->scope,
+                                            .pool = row->pool,
+                                            .instrument = row->instrument,
+                                            .cause = to_string(row->cause),
+                                            .change = row->change,
+                                            .at_ms = row->at_ms});
+  return lists;
 }
 
 std::string strategies_json(const node_views& views) {
@@ -143,22 +147,15 @@ std::string strategies_json(const node_views& views) {
     for (const auto& each : stream->snapshot({}).orders)
       ++open_orders[each.key];
 
-  json_writer out;
-  out.open_object().key("keys").open_array();
-  for (const auto& [name, key] : rules->keys()) {
-    write_key(out.open_object(), key, *rules);
-    write_scope(out.field("open_orders", open_orders[name]), risk::key_scope(name), *rules,
-                usage[risk::key_scope(name)]);
-    out.close_object();
-  }
-  out.close_array().key("pools").open_array();
+  api::list<api::strategy_key> keys;
+  for (const auto& [name, key] : rules->keys())
+    keys.add(describe_key(key, *rules, usage[risk::key_scope(name)], open_orders[name]));
+  api::list<api::limited> pools;
   for (const auto& [scope, rows] : usage)
-    if (scope.starts_with(risk::pool_prefix)) {
-      write_scope(out.open_object().field("name", scope.substr(risk::pool_prefix.size())), scope, *rules, rows);
-      out.close_object();
-    }
-  write_halts(out.close_array(), views);
-  return std::move(out.close_object()).take();
+    if (scope.starts_with(risk::pool_prefix))
+      pools.add(describe_scope(scope, *rules, rows));
+  const auto [halts, restrictions] = describe_halts(views);
+  return api::to_json(api::strategies{.keys = keys, .pools = pools, .halts = halts, .restrictions = restrictions});
 }
 
 std::vector<std::string> risk_troubles(const node_views& views) {

@@ -6,6 +6,8 @@
 #include "control/accounts/account_json.hpp"
 #include "control/api_call.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
+#include "control/generated/accounts.hpp"
+#include "control/generated/strategies.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/strategies/rule_requests.hpp"
@@ -119,18 +121,20 @@ std::optional<api_fault> why_not_listed(const node_views& views, const risk::com
   return fault;
 }
 
-/// `fields` are the first members of the response; the halts follow them.
-void change_rules(const api_call& call, risk::command::any what, json_writer fields = json_writer{}.open_object()) {
+/// `respond` adds a route's own fields to the response, once the change is made.
+void change_rules(const api_call& call, risk::command::any what,
+                  std::function<std::string(const api::rule_change&)> respond = api::to_json<api::rule_change>) {
   const auto deadline = read_deadline(call.request);
   if (!deadline)
     return call.fail(deadline.fault());
   const auto& views = call.views;
-  fields.field("durable", views.pools || (views.records && views.records->is_durable()));
+  const bool is_durable = views.pools || (views.records && views.records->is_durable());
   node_views shown_views;
   shown_views.risk = views.risk;
   call.actions.strategies->change(
       std::move(what), deadline.value(),
-      [reply = call.reply, fields, shown_views](const session::order_outcome& outcome) mutable {
+      [reply = call.reply, respond = std::move(respond), is_durable,
+       shown_views](const session::order_outcome& outcome) {
         if (!outcome.is_done() && outcome.is_answered())
           return reply->send(to_response({409, "conflict", outcome.text, {}}));
         if (!outcome.is_done()) {
@@ -139,8 +143,9 @@ void change_rules(const api_call& call, risk::command::any what, json_writer fie
             fault.hint = "`cafctl node ls` shows the nodes and the master";
           return reply->send(to_response(fault));
         }
-        write_halts(fields, shown_views);
-        reply->send({200, "application/json", std::move(fields.close_object()).take()});
+        const auto [halts, restrictions] = describe_halts(shown_views);
+        reply->send(
+            {200, "application/json", respond({.durable = is_durable, .halts = halts, .restrictions = restrictions})});
       });
 }
 
@@ -266,23 +271,16 @@ std::optional<risk::scope_view> limited_scope(const node_views& views, const std
   return found.empty() || !found.front().limit ? std::nullopt : std::optional{std::move(found.front())};
 }
 
-void write_warnings(json_writer& out, const std::vector<std::string>& warnings) {
-  out.key("warnings").open_array();
-  for (const auto& each : warnings)
-    out.value(each);
-  out.close_array();
-}
-
 std::string flatten_json(const risk::command::flatten& wanted, const trading::flatten_report& report) {
-  json_writer out;
-  out.open_object().field("scope", wanted.scope).field("flat", report.is_flat()).field("running", report.is_running);
-  out.field("slippage_percent", wanted.slippage.to_string()).key("left").open_array();
-  for (const auto& each : report.left) {
-    out.open_object().field("pool", each.pool).field("instrument", each.instrument);
-    out.field("size", each.size.to_string()).field("why", each.why).close_object();
-  }
-  write_warnings(out.close_array(), report.warnings);
-  return std::move(out.close_object()).take();
+  const auto position = [](const auto& each) {
+    return api::position_left{.pool = each.pool, .instrument = each.instrument, .size = each.size, .why = each.why};
+  };
+  return api::to_json(api::flatten_result{.scope = wanted.scope,
+                                          .flat = report.is_flat(),
+                                          .running = report.is_running,
+                                          .slippage_percent = wanted.slippage,
+                                          .left = api::list_of(report.left, position),
+                                          .warnings = report.warnings});
 }
 
 } // namespace
@@ -305,14 +303,15 @@ void post_key(api_call& call) {
     return call.fail(*fault);
   key.secret = base::secret{net::random_hex(secret_bytes)};
   key.created_ms = base::to_unix_ms(call.views.clock->now().wall);
-  const auto& url = call.views.gateway_url;
-  json_writer fields;
-  fields.open_object()
-      .field("key", key.name)
-      .field("secret", key.secret.reveal())
-      .field("url", url.empty() ? std::nullopt : std::optional{url});
-  write_warnings(fields, limit_warnings(read.value().limits, {}));
-  change_rules(call, std::move(read).value(), std::move(fields));
+  const auto warnings = limit_warnings(read.value().limits, {});
+  const auto respond = [key, url = call.views.gateway_url, warnings](const api::rule_change& change) {
+    return api::to_json(api::new_key{.base = change,
+                                     .key = key.name,
+                                     .secret = key.secret.reveal(),
+                                     .url = api::unless_empty(url),
+                                     .warnings = warnings});
+  };
+  change_rules(call, std::move(read).value(), respond);
 }
 
 void delete_key(api_call& call) {
@@ -332,9 +331,11 @@ void post_limits(api_call& call) {
   if (wanted->loss && wanted->scope.starts_with(risk::pool_prefix)) // a cluster counts profit only in pools
     if (const auto fault = why_no_pool(call.views, wanted->scope.substr(risk::pool_prefix.size()), true))
       return call.fail(*fault);
-  json_writer fields;
-  write_warnings(fields.open_object(), limit_warnings(*wanted, why_idle(call.views, wanted->scope)));
-  change_rules(call, std::move(*wanted), std::move(fields));
+  const auto warnings = limit_warnings(*wanted, why_idle(call.views, wanted->scope));
+  const auto respond = [warnings](const api::rule_change& change) {
+    return api::to_json(api::limit_change{.base = change, .warnings = warnings});
+  };
+  change_rules(call, std::move(*wanted), respond);
 }
 
 void post_halt(api_call& call) {
@@ -362,10 +363,11 @@ void post_resume(api_call& call) {
   std::vector<std::string> warnings;
   if (limited && !limited->loss)
     warnings.emplace_back("its loss is not known now: the halt returns if that is beyond its limit");
-  json_writer fields;
-  fields.open_object().field("was_halted", call.views.risk->rules()->halts().contains(wanted->scope));
-  write_warnings(fields, warnings);
-  change_rules(call, std::move(*wanted), std::move(fields));
+  const bool was_halted = call.views.risk->rules()->halts().contains(wanted->scope);
+  const auto respond = [was_halted, warnings](const api::rule_change& change) {
+    return api::to_json(api::resume_result{.base = change, .was_halted = was_halted, .warnings = warnings});
+  };
+  change_rules(call, std::move(*wanted), respond);
 }
 
 void post_position(api_call& call) {
@@ -379,11 +381,17 @@ void post_position(api_call& call) {
     what.was = counted_position(call.views, what);
   what.by += call.request.origin == net::http_origin::tcp ? " (with a token)" : " (at the node's socket)";
   what.at_ms = base::to_unix_ms(call.views.clock->now().wall);
-  json_writer fields;
-  fields.open_object().field("scope", what.scope).field("pool", what.pool).field("instrument", what.instrument);
-  fields.field("was", what.was.to_string()).field("size", what.size.to_string());
-  write_warnings(fields, position_warnings(call.views, what));
-  change_rules(call, std::move(what), std::move(fields));
+  const auto warnings = position_warnings(call.views, what);
+  const auto respond = [what, warnings](const api::rule_change& change) {
+    return api::to_json(api::position_change{.base = change,
+                                             .scope = what.scope,
+                                             .pool = what.pool,
+                                             .instrument = what.instrument,
+                                             .was = what.was,
+                                             .size = what.size,
+                                             .warnings = warnings});
+  };
+  change_rules(call, std::move(what), respond);
 }
 
 void get_accounts(api_call& call) {

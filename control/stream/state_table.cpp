@@ -1,6 +1,6 @@
 #include "control/stream/state_table.hpp"
 
-#include "control/json_writer.hpp"
+#include "control/generated/dashboard.hpp"
 
 namespace cafnode::control {
 
@@ -49,20 +49,18 @@ void state_table::replace(rows wanted) {
 
 std::string state_table::message_since(std::uint64_t seen, std::string_view id) const {
   const bool is_snapshot = seen < deltas_from_;
-  json_writer out;
-  out.open_object().field("type", is_snapshot ? "snapshot" : "delta").field("id", id).key("rows").open_object();
+  api::map<api::any> changed;
   for (const auto& [key, each] : rows_)
     if (is_snapshot || each.version > seen)
-      out.key(key).raw(each.json);
-  out.close_object();
-  if (!is_snapshot) {
-    out.key("removed").open_array();
-    for (const auto& [version, key] : removals_)
-      if (version > seen && !rows_.contains(key))
-        out.value(key);
-    out.close_array();
-  }
-  return std::move(out.close_object()).take();
+      changed.add(key, api::verbatim{each.json});
+  api::list<api::text> removed;
+  for (const auto& [version, key] : removals_)
+    if (!is_snapshot && version > seen && !rows_.contains(key))
+      removed.add(key);
+  return api::to_json(api::stream_rows{.type = is_snapshot ? "snapshot" : "delta",
+                                       .id = id,
+                                       .rows = changed,
+                                       .removed = api::only_if(!is_snapshot, std::move(removed))});
 }
 
 std::unique_ptr<feed> follow_table(std::shared_ptr<const state_table> table, std::string id) {

@@ -102,10 +102,8 @@ bool is_profit_due(const node_views& views) {
 }
 
 void keep_profit(const node_views& views, const risk::account_view& all) {
-  const auto& day = all.profit.day;
   if (!all.is_loading && is_profit_due(views))
-    views.dashboard->day_profit.add({base::to_unix_ms(views.clock->now().wall),
-                                     day ? std::optional{day->to_string()} : std::nullopt, all.currency});
+    views.dashboard->day_profit.add({base::to_unix_ms(views.clock->now().wall), all.profit.day, all.currency});
 }
 
 void renew_trading_metrics(observe::registry& to, const node_views& views) {

@@ -208,14 +208,20 @@ TEST_CASE("the curve of profit spans the whole day with a bounded number of poin
   control::profit_curve curve;
   for (std::int64_t at = 0; at < midnight; at += 2'000)
     if (curve.is_due(at))
-      curve.add({at, std::to_string(at)});
+      curve.add({at, base::numeric::whole(at)});
   CHECK(curve.points().size() <= control::profit_curve::points_max);
-  CHECK(curve.points().front().profit == "0");
+  CHECK(curve.points().front().profit == base::numeric{});
   CHECK(curve.points().back().at_ms > midnight - 600'000);
   REQUIRE(curve.is_due(1'000)); // the clock was set back
   curve.add({1'000, std::nullopt});
   CHECK(curve.points().size() == 2);
-  curve.add({midnight, "0"});
+  curve.add({midnight, base::numeric{}});
   CHECK(curve.points().size() == 1);
   CHECK(curve.is_due(midnight + control::profit_curve::first_step_ms));
+}
+
+TEST_CASE("a summary that is nested too deeply does not break the snapshot") {
+  control::dashboard_parts parts{boost::json::parse(R"({"nodes":[{"name":"n","state":"up"}]})"), {}, {}, {}};
+  parts.summaries["n"] = {boost::json::parse(R"({"alarm":)" + std::string(31, '[') + std::string(31, ']') + "}"), true};
+  CHECK_FALSE(control::build_dashboard(parts).at("nodes").at(0).at("answers").as_bool());
 }

@@ -2,6 +2,8 @@
 #include "control/egress/egress_json.hpp"
 #include "control/egress/egress_metrics.hpp"
 #include "control/egress/egress_summary.hpp"
+#include "control/generated/dashboard.hpp"
+#include "control/generated/node.hpp"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
@@ -30,9 +32,11 @@ egress::egress_view ready_proxies(std::size_t count) {
 }
 
 std::string counts_json(const egress::egress_view& view, std::optional<std::string_view> exchange) {
-  control::json_writer out;
-  control::write_egress_counts(out.open_object(), view, exchange);
-  return std::move(out.close_object()).take();
+  const auto wrapped = [](const auto& counts) {
+    return counts ? R"({"egress":)" + control::api::to_json(*counts) + "}" : "{}";
+  };
+  return exchange ? wrapped(control::describe_link_proxies(view, *exchange))
+                  : wrapped(control::describe_proxy_counts(view));
 }
 
 std::string scrape_of(observe::registry& metrics, const egress::egress_view& view) {
