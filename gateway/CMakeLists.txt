@@ -38,4 +38,4 @@ cafnode_module(gateway PRECOMPILED caf
   POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/position_notices.cpp
     native/status_reader.cpp
   DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::trading cafnode::session Boost::json
-  PRIVATE_DEPS fmt::fmt)
+  PRIVATE_DEPS cafnode::api_structs fmt::fmt)

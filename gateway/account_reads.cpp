@@ -1,7 +1,8 @@
 #include "gateway/account_reads.hpp"
 
 #include "actors/risk/account_board.hpp"
-#include "control/body_fields.hpp"
+#include "control/generated/accounts.hpp"
+#include "control/generated/requests.hpp"
 
 namespace cafnode::gateway {
 
@@ -68,10 +69,10 @@ void read_accounts(gateway_context& context) {
 
 void answer_leverage(gateway_context& context, const net::http_request& request,
                      const std::shared_ptr<net::http_reply>& reply) {
-  control::body_fields fields{request.body};
-  const auto name = fields.text("pool", control::text_kind::connection);
-  const auto instrument = fields.text("instrument", control::text_kind::instrument);
-  const auto leverage = fields.amount("leverage");
+  control::api::leverage_request fields{request.body};
+  const auto name = fields.pool.text(control::text_kind::connection);
+  const auto instrument = fields.instrument.text(control::text_kind::instrument);
+  const auto leverage = fields.leverage.amount();
   if (const auto fault = fields.finish())
     return reply->send(control::to_response(*fault));
   const auto pool = context.names.find_pool({}, name);
@@ -81,9 +82,8 @@ void answer_leverage(gateway_context& context, const net::http_request& request,
       "#operator", pool.value(), instrument, leverage, [reply, name, instrument, leverage](const read_result& said) {
         if (said.reason != venues::refusal_reason::none)
           return reply->send(control::to_response(leverage_fault(said)));
-        control::json_writer out;
-        out.open_object().field("pool", name).field("instrument", instrument).field("leverage", leverage.to_string());
-        reply->send({200, "application/json", std::move(out.close_object()).take()});
+        const control::api::leverage result{.pool = name, .instrument = instrument, .leverage = leverage};
+        reply->send({200, "application/json", to_json(result)});
       });
 }
 

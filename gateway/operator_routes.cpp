@@ -2,6 +2,7 @@
 
 #include "control/api_fault.hpp"
 #include "control/cluster/relay.hpp"
+#include "control/generated/strategies.hpp"
 #include "control/request_reader.hpp"
 #include "gateway/account_reads.hpp"
 #include "gateway/market/market_json.hpp"
@@ -91,16 +92,22 @@ void answer_operator(gateway_context& context, const std::string& url, const net
     return answer_market(context, request, reply);
   if (request.path == "/api/v1/leverage")
     return answer_leverage(context, request, reply);
-  json_writer out;
-  out.open_object().field("url", url);
+  namespace api = control::api;
+  json_writer rows;
   if (request.path == relay_route) {
-    context.status.describe_quotas(out.key("quotas"));
-    return send_object(*reply, out.field("token", context.relay_token));
+    context.status.describe_quotas(rows);
+    const api::gateway_relay relay{
+        .url = url, .quotas = api::verbatim{std::move(rows).take()}, .token = context.relay_token};
+    return reply->send({200, "application/json", api::to_json(relay)});
   }
-  out.field("sockets", context.sockets.size()).field("sockets_max", context.inputs.config.sockets_max);
-  out.field("unread_bytes", context.backlogs.bytes()).field("unread_dropped", context.backlogs.dropped());
-  context.market.describe(out.key("markets"));
-  send_object(*reply, out);
+  context.market.describe(rows);
+  const api::gateway_status status{.url = url,
+                                   .sockets = context.sockets.size(),
+                                   .sockets_max = context.inputs.config.sockets_max,
+                                   .unread_bytes = context.backlogs.bytes(),
+                                   .unread_dropped = context.backlogs.dropped(),
+                                   .markets = api::verbatim{std::move(rows).take()}};
+  reply->send({200, "application/json", api::to_json(status)});
 }
 
 relay_finder make_relay_finder(const gateway_inputs& inputs) {

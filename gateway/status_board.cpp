@@ -3,6 +3,7 @@
 #include "actors/session/board.hpp"
 #include "actors/session/rate_budget.hpp"
 #include "control/cluster/relay.hpp"
+#include "control/generated/strategies.hpp"
 #include "control/pools/pool_summary.hpp"
 
 #include <algorithm>
@@ -115,8 +116,8 @@ void status_board::describe_quotas(json_writer& out) {
   out.open_array();
   for (const auto& each : inputs_.names.pools_of({})) {
     const auto left = own_quota(each);
-    out.open_object().field("pool", each.name).field("orders_left", left.orders).field("edits_left", left.edits);
-    out.close_object();
+    out.raw(
+        to_json(control::api::gateway_quota{.pool = each.name, .orders_left = left.orders, .edits_left = left.edits}));
   }
   out.close_array();
 }

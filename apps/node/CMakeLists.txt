@@ -21,7 +21,8 @@ cafnode_module(daemon PRECOMPILED caf
   DEPS cafnode::node cafnode::assembly cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host
        cafnode::net
        cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway
-       cafnode::rollout cafnode::etcd_access fmt::fmt ${daemon_deps})
+       cafnode::rollout cafnode::etcd_access fmt::fmt ${daemon_deps}
+  PRIVATE_DEPS cafnode::api_structs)
 target_compile_definitions(cafnode_daemon PRIVATE CAFNODE_VERSION="${PROJECT_VERSION}")
 
 cafnode_program(caf-node INSTALL node SOURCES main.cpp ${caf_node_sources} DEPS cafnode::daemon)

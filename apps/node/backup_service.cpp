@@ -1,6 +1,7 @@
 #include "apps/node/backup_service.hpp"
 
 #include "control/api_fault.hpp"
+#include "control/generated/backup.hpp"
 #include "runtime/consensus/log/bytes.hpp"
 #include "runtime/observe/log.hpp"
 
@@ -114,7 +115,7 @@ private:
       return reply->send(control::to_response({409, "no_backup", "no backup can be taken: " + taken.fault(), {}}));
     backup_log.info("a backup was taken", {observe::kv("log_values", taken.value().log_values.size())});
     download_ = std::make_unique<backup_download>(std::move(taken).value());
-    reply->send({200, "application/json", fmt::format(R"({{"id":{}}})", ++id_)});
+    reply->send({200, "application/json", to_json(control::api::backup_taken{.id = ++id_})});
   }
 
   const backup_source source_;

@@ -1,6 +1,7 @@
 #include "gateway/market/exchange_market.hpp"
 
 #include "actors/session/from_config.hpp"
+#include "control/generated/strategies.hpp"
 
 #include <utility>
 
@@ -108,13 +109,12 @@ void exchange_market::describe(json_writer& out) const {
                                           : "dialing";
   const auto trouble =
       direct_.trouble() + (relay.empty() && is_cut_off() && !relay_trouble_.empty() ? "; " + relay_trouble_ : "");
-  out.open_object()
-      .field("exchange", topics_.exchange())
-      .field("state", state)
-      .field("channels", topics_.size())
-      .field("stale", stale);
-  out.field("relayed_by", relay.empty() ? std::nullopt : std::optional{relay});
-  out.field("trouble", trouble.empty() ? std::nullopt : std::optional{trouble}).close_object();
+  out.raw(to_json(control::api::gateway_market{.exchange = topics_.exchange(),
+                                               .state = state,
+                                               .channels = topics_.size(),
+                                               .stale = stale,
+                                               .relayed_by = control::api::unless_empty(relay),
+                                               .trouble = control::api::unless_empty(trouble)}));
 }
 
 } // namespace cafnode::gateway
