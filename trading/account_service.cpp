@@ -22,6 +22,16 @@ void add_tables(risk::instrument_tables& to, const Books& books) {
       to.emplace(exchange, std::move(table));
 }
 
+/// Only a node with a connection of an account compares its positions. Any other node's comparison grows old.
+bool compares(const pool::pool_board& pools, const std::string& node, const std::string& account) {
+  return pools.read([&](const pool::pool_picture& picture) {
+    const auto& tables = picture.tables();
+    return std::ranges::any_of(tables.connections, [&](const auto& each) {
+      return each.second.node == node && tables.spec_of(each.second).account == account;
+    });
+  });
+}
+
 void add_beside(risk::holdings& to, const orders::order_records& records) {
   for (const auto* account : records.accounts())
     for (const auto& row : account->rows())
@@ -96,6 +106,9 @@ risk::holdings account_service::read(risk::which_orders which) {
     read_own(held, which);
   if (const auto all = records())
     add_beside(held, *all);
+  for (auto& each : held.pools)
+    if (inputs_.pools && !each.beside.empty() && !compares(*inputs_.pools, inputs_.node, each.account))
+      each.beside.clear();
   add_contracts(held);
   return held;
 }
