@@ -72,7 +72,7 @@ std::string margins_text(const value& accounts, const look& how) {
               figure_column("AVAILABLE", 50),
               figure_column("INITIAL MARGIN", 60),
               figure_column("MAINTENANCE")}};
-  std::string troubles;
+  std::string leverages, troubles;
   for (const auto& account : list_at(accounts, "/accounts")) {
     const auto name = text_at(account, "/name");
     const auto add_balance = [&](const value& of, const char* before) {
@@ -88,11 +88,14 @@ std::string margins_text(const value& accounts, const look& how) {
     for (const auto& each : list_at(account, "/balances"))
       if (text_at(each, "/equity") != "0")
         add_balance(each, "");
+    for (const auto& each : list_at(account, "/positions"))
+      if (const auto leverage = text_at(each, "/leverage"); leverage != "-")
+        leverages += fmt::format("leverage: {}x for {} in {}\n", leverage, text_at(each, "/instrument"), name);
     if (const auto why = text_at(account, "/trouble"); why != "-" || count_at(account, "/read_ms") == 0)
       troubles += fmt::format("{} could not be read: {}\n", name,
                               why == "-" ? "no answer has come through the node's gateway" : why);
   }
-  return rows.text(how) + troubles;
+  return rows.text(how) + leverages + troubles;
 }
 
 /// The positions that an exchange states, and that the pools do not count.

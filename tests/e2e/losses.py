@@ -139,6 +139,7 @@ def an_operator_has_stops_and_leverage(binaries: Path, _: object) -> None:
         book = market.ask("/books")[0]
         shown = wait_for("the liquidation price", lambda: holding(rig)["liquidation_price"])
         expect(Decimal(book["leverage"]) == 7 and abs(Decimal(shown) - Decimal(book["liquidation_price"])) < 1, book)
+        wait_for("the leverage is shown", lambda: "leverage: 7x for BTCUSDT" in rig.ctl("account show"))
         rig.ctl("halt --all")
         expect("1 protective stop stays" in rig.ctl("order cancel --all"), "cancel-all does not tell of the stop")
         expect(stops_at(rig) == 1 and holding(rig)["protected"] == "0.004", "the stop is gone")
