@@ -16,7 +16,6 @@
 #include "trading/position_guard.hpp"
 #include "trading/strategy_service.hpp"
 
-#include <fmt/format.h>
 #include <fmt/ranges.h>
 
 namespace cafnode::control {
