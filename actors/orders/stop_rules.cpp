@@ -59,8 +59,11 @@ std::size_t refusals_in_a_row(const intent& one) noexcept {
 }
 
 bool needs_more_liquidity(const intent& one) noexcept {
-  const auto is_unfilled = [](const attempt& each) {
-    return each.ending == ending::told && each.report.cause() == venues::cancel_cause::not_filled;
+  const auto is_unfilled = [&one](const attempt& each) {
+    const auto& end = each.report;
+    const bool lacks_reason = one.asked.kind == venues::order_kind::market && !end.trigger && // as at Deribit
+                              end.state == venues::order_state::cancelled && end.cancel_reason.empty();
+    return each.ending == ending::told && (end.cause() == venues::cancel_cause::not_filled || lacks_reason);
   };
   return one.asked.is_protective && one.has_fired && one.asked.after_loss == after_loss::restore &&
          is_unfilled(one.latest()) &&

@@ -80,6 +80,7 @@ run_plan draw_stop_plan(std::uint64_t seed, conf::venue venue) {
     fail_replacement(plan, steps, chance);
   if (chance.chance(1, 2))
     steps.push_back({-stop_load::lead, stop_act::limit_loss, chance.next()});
+  world.has_makers = chance.chance(2, 3);
   plan.stops = std::move(steps);
   return plan;
 }

@@ -38,7 +38,7 @@ sim::virtual_options exchange_options_of(const world_plan& plan) {
     options.front.settings[name] = value;
   options.front.logs_requests = plan.cluster.has_value(); // for the rules on leases
   options.venue = conf::word_of(plan.venue);
-  options.own.levels = market_levels;
+  options.own.levels = plan.has_makers ? market_levels : 0;
   options.own.market_tick_ms = market_tick_ms;
   options.own.closed_orders_max = plan.exchange_remembers;
   options.own.labels_max = plan.exchange_remembers;

@@ -325,6 +325,8 @@ void stop_load::note_healed() {
 }
 
 void stop_load::clear_up() {
+  if (!plan_.world.has_makers) // other traders have taken what was offered
+    move_price(price_);
   // Other orders may stay in doubt under a halt, but a protective stop has to come back.
   if (world_.age_us() > history_.healed_us + stop_gap_after_fault_us + history_.proof_us)
     change(0, risk::command::resume{std::string{risk::all_scope}});
