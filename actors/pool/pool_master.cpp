@@ -103,6 +103,7 @@ void pool_master::saw(const batch& entry) {
   if (const auto base = at_.queue.base(); std::exchange(base_, base) != base) {
     trimmed_ = std::max(trimmed_, base - std::min<std::uint64_t>(base, consensus::value_table::keys_max));
     trim_from_ = at_.now() + trimmed_after;
+    pieces_ = (checkpoint_.bytes.size() + at_.inputs.piece_bytes - 1) / at_.inputs.piece_bytes;
     checkpoint_ = {};
   }
 }
@@ -124,7 +125,9 @@ bool pool_master::make_room(bool is_due) {
 
 void pool_master::go_on_with_checkpoint() {
   const auto applied = at_.tables().applied;
-  const auto entries_max = at_.inputs.checkpoint_entries;
+  // A checkpoint's pieces are entries too. Those of a large one must not make the next one due by themselves.
+  const auto usual = at_.inputs.checkpoint_entries;
+  const auto entries_max = std::max<std::uint64_t>(usual, pieces_ + usual / 4);
   const auto copied = at_.copies.base();
   const bool is_due =
       applied - base_ >= entries_max || at_.queue.weight() >= entries_max * commands_of_entry || copied > base_;

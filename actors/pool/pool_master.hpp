@@ -34,6 +34,7 @@ private:
 
   command::checkpoint checkpoint_; // that is being written, all of it
   std::uint64_t base_ = 0;         // of the last whole one that it has heard of
+  std::uint64_t pieces_ = 0;       // of the last checkpoint, if this master wrote it
   std::uint64_t trimmed_ = 0;
   std::uint64_t emptied_ = 0; // the last abandoned piece
   base::time_point trim_from_{};

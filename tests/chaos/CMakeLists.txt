@@ -100,6 +100,10 @@ foreach(run IN ITEMS binance-232)
   add_test(NAME stop_run_${run} COMMAND caf-chaos stops --seeds 1 --venue ${options})
   set_tests_properties(stop_run_${run} PROPERTIES LABELS chaos TIMEOUT 600)
 endforeach()
+# A checkpoint has more pieces than there are entries between two. Endless checkpoints would leave the far node behind.
+add_test(NAME large_checkpoint_ends COMMAND caf-chaos stops --venue binance --replay 51 --shrink 0)
+set_tests_properties(large_checkpoint_ends
+  PROPERTIES LABELS chaos TIMEOUT 600 FAIL_REGULAR_EXPRESSION "node-2 has begun anew")
 add_test(NAME stop_mutants COMMAND caf-chaos stops --mutants)
 set_tests_properties(stop_mutants PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 
