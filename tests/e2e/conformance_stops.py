@@ -205,5 +205,8 @@ def an_unanswered_cancel_of_an_edit_raises_no_alarm(binaries, venue):
         stop(rig, "loss")
         market.fault("unknown_outcome", count=1)
         market.fault("lose_events", count=1)
-        rig.edit("loss", trigger_price=FAR)
-        wait_for_stops(market, FAR)
+        # A look-up that lags still shows the stop. The edit is refused then, and the old stop comes back.
+        status, answer = rig.insist("PATCH", "/orders", {"id": "loss", "trigger_price": str(FAR)})
+        expect(status == 200 or "keeps its old terms" in str(answer), f"the edit has no outcome: {answer}")
+        wait_for("the stop is placed again", lambda: len(market.log("stop_placed")) == 2)
+        wait_for_stops(market, FAR if status == 200 else TRIGGER)
