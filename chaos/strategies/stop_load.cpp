@@ -148,6 +148,8 @@ bool stop_load::buy(const std::string& key, std::int64_t planned) {
       return each->node()->member()->pools().tables().rules.find_key(key) != nullptr;
     });
   });
+  if (!plan_.world.has_makers) // other traders must not take all of it first
+    move_price(price_, 1'000'000);
   log_in(key);
   call("order.place", {{"id", "entry"},
                        {"instrument", instrument_},
