@@ -58,16 +58,6 @@ numeric disputed(const holdings& held, const pool_holdings& pool, const holder_n
                     std::max(numeric{}, removed));
 }
 
-/// Whether a loss limit or the end of a lease has asked for it. An operator's flatten is unattended too once its node
-/// is lost, but nobody has allowed that one to follow the market.
-bool is_automatic(const rule_book& rules, const std::string& scope, const flatten_rule& rule) {
-  const auto key = rules.keys().find(key_in(scope));
-  const auto limits = rules.limits().find(scope);
-  return !rule.is_attended && ((key != rules.keys().end() && key->second.flatten_slippage == rule.slippage) ||
-                               (limits != rules.limits().end() && limits->second.loss &&
-                                limits->second.loss->flatten_slippage == rule.slippage));
-}
-
 /// How much of a key's position orders without a key may have closed. Closing that again would take it from others.
 numeric closed_without_key(const holdings& held, const pool_holdings& pool, const closing_order& order) {
   const auto& instrument = order.place.second;
@@ -299,7 +289,7 @@ std::pair<flatten_run::obstacle, std::string> flatten_run::close(turn& now, cons
     known.mark = anchor{fresh, fresh, now.at};
   if (!known.mark)
     return {obstacle::market, "there is no fresh mark price to measure the slippage from, so nothing was sent"};
-  if (fresh > numeric{} && is_automatic(*now.held.rules, scope_, now.rule))
+  if (fresh > numeric{} && now.rule.is_automatic)
     known.mark->follow(fresh, side, now.at);
   const auto mark = known.mark->price;
   closing_order order{{pool.name, instrument},

@@ -95,6 +95,11 @@ read_version read_version_of(const command::any& what) {
       what);
 }
 
+void make_automatic(flatten_rule& rule) {
+  rule.is_attended = false;
+  rule.is_automatic = true;
+}
+
 } // namespace
 
 std::string crossed_text(std::string_view scope) {
@@ -463,7 +468,7 @@ rule_result rule_book::editor::take(const command::loss_reached& what) {
   if (!result.refusal.empty())
     return result;
   if (limit->flatten_slippage)
-    book_.flattens_.at(what.scope).is_attended = false;
+    make_automatic(book_.flattens_.at(what.scope));
   found->second.is_loss_reached = true;
   result.news.insert(result.news.begin(), {happened::loss_limit_reached, what.scope, text});
   return result;
@@ -485,7 +490,7 @@ void rule_book::editor::flatten_deserted(const std::string& key, rule_result& re
   const auto begun = take(command::flatten{scope, *slippage, "its lease has ended"});
   if (!begun.refusal.empty())
     return result.news.push_back({happened::flatten_failed, scope, begun.refusal});
-  book_.flattens_.at(scope).is_attended = false;
+  make_automatic(book_.flattens_.at(scope));
   book_.flattens_.at(scope).lifts_halt = !was_halted;
   result.news.push_back(begun.news.back());
 }

@@ -72,6 +72,7 @@ struct flatten_rule {
   bool lifts_halt = false;  // once all is closed: nothing but the end of a lease has halted the scope
   bool is_over = false;
   std::vector<position_left> left{};
+  bool is_automatic = false; // a loss limit or the end of a lease has asked for it, so it follows the market
   base::unknown_fields unknown{};
 };
 

@@ -86,7 +86,7 @@ void fields(Archive& all, position_left& of) {
 
 template<class Archive>
 void fields(Archive& all, flatten_rule& of) {
-  all(of.unknown, of.number, of.slippage, of.node, of.is_attended, of.lifts_halt, of.is_over, of.left);
+  all(of.unknown, of.number, of.slippage, of.node, of.is_attended, of.lifts_halt, of.is_over, of.left, of.is_automatic);
 }
 
 template<class Archive>

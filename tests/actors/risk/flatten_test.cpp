@@ -148,11 +148,20 @@ TEST_CASE("a key that asks for it is flattened when its last lease ends, however
   CHECK(rules.halts().empty());
 }
 
+TEST_CASE("an operator's flatten does not become automatic when its node is lost") {
+  auto rules = book_with_flattening_key();
+  accept(rules, command::flatten{"key:maker", rules.keys().at("maker").flatten_slippage.value(), "by hand"});
+  rules.lose_node("a", "b");
+  const auto& rule = rules.flattens().at("key:maker");
+  CHECK((rule.node == "b" && !rule.is_attended && !rule.is_automatic));
+}
+
 TEST_CASE("a flatten goes to the successor of its node, and its halt stays if a person wants it or something is left") {
   auto rules = book_with_flattening_key();
   accept(rules, command::release_lease{1});
   rules.lose_node("a", "b");
   CHECK(rules.flattens().at("key:maker").node == "b");
+  CHECK(rules.flattens().at("key:maker").is_automatic);
   command::flatten_progress end{1, 7, true};
   SUBCASE("halted") {
     accept(rules, command::halt{"key:maker", {halt_mode::reduce_only}});
@@ -205,8 +214,8 @@ TEST_CASE_FIXTURE(flatten_rig, "a pool's flatten asks for no more than a liquida
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "an automatic flatten follows the market once a second, and not for ever") {
-  change_rules(command::create_key{{.name = "a", .flatten_slippage = rule.slippage}});
   rule.is_attended = false;
+  rule.is_automatic = true;
   CHECK(step().orders.at(0).price == dec("129"));
   prices["LINEAR"] = "100";
   CHECK(step().orders.at(0).price == dec("129"));
@@ -223,12 +232,8 @@ TEST_CASE_FIXTURE(flatten_rig, "an automatic flatten follows the market once a s
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "an operator's flatten does not follow the market") {
-  SUBCASE("for a key that has automatic ones") {
-    change_rules(command::create_key{{.name = "a", .flatten_slippage = rule.slippage}});
-  }
-  SUBCASE("at the successor of its node") {
-    rule.is_attended = false;
-  }
+  change_rules(command::create_key{{.name = "a", .flatten_slippage = rule.slippage}});
+  rule.is_attended = false; // as at the successor of its node
   step();
   prices["LINEAR"] = "100";
   CHECK(step(2s).orders.at(0).price == dec("129"));
