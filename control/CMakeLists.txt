@@ -2,16 +2,7 @@ foreach(part IN ITEMS backup pools chaos egress telemetry)
   include(${part}.cmake OPTIONAL)
 endforeach()
 
-# Written while configuring, so that the linters find the headers without a build.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
-file(GLOB_RECURSE api_tables CONFIGURE_DEPENDS api_tables/*.py)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${api_tables})
-set(generated "${CMAKE_CURRENT_BINARY_DIR}/include/control/generated")
-execute_process(COMMAND ${Python3_EXECUTABLE} -B -m api_tables ${PROJECT_VERSION} "${generated}"
-  WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}" COMMAND_ERROR_IS_FATAL ANY)
-add_library(cafnode_api_structs INTERFACE)
-add_library(cafnode::api_structs ALIAS cafnode_api_structs)
-target_include_directories(cafnode_api_structs INTERFACE "${CMAKE_CURRENT_BINARY_DIR}/include")
+set(generated "${CAFNODE_GENERATED}/control/generated")
 
 cafnode_module(control PRECOMPILED caf
   HEADERS access.hpp api_call.hpp api_fault.hpp body_fields.hpp chaos/chaos_json.hpp cluster/relay.hpp

@@ -1,6 +1,7 @@
 #include "control/api_call.hpp"
 #include "control/egress/egress_summary.hpp"
 #include "control/generated/connections.hpp"
+#include "control/generated/queries.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
 #include "control/view_json.hpp"
@@ -8,10 +9,10 @@
 namespace cafnode::control {
 
 void get_connections(api_call& call) {
-  const auto limit = read_count(call.request, "limit", page_rows_default, 1, page_rows_max);
+  const auto limit = read_count(call.request, api::get_connections::limit, page_rows_default, 1, page_rows_max);
   if (!limit)
     return call.fail(limit.fault());
-  const auto asked_after = read_text(call.request, "after", text_kind::connection);
+  const auto asked_after = read_text(call.request, api::get_connections::after, text_kind::connection);
   if (!asked_after)
     return call.fail(asked_after.fault());
   const std::string& after = asked_after.value();

@@ -1,5 +1,6 @@
 #include "control/api_call.hpp"
 #include "control/generated/node.hpp"
+#include "control/generated/queries.hpp"
 #include "control/readiness.hpp"
 #include "control/request_reader.hpp"
 #include "control/routes.hpp"
@@ -41,10 +42,10 @@ void get_livez(api_call& call) {
 }
 
 void get_readyz(api_call& call) {
-  const auto pool = read_text(call.request, "pool", text_kind::word);
+  const auto pool = read_text(call.request, api::get_readyz::pool, text_kind::word);
   if (!pool)
     return call.fail(pool.fault());
-  const auto only = call.request.query_value("only");
+  const auto only = call.request.query_value(api::get_readyz::only.name);
   if (!only.empty() && only != "stage")
     return call.fail(bad_request("only is not 'stage'", "leave it out for all checks"));
   auto found = readiness_of(call.views, pool.value());
@@ -54,7 +55,8 @@ void get_readyz(api_call& call) {
   // The journal decides nothing by itself: pools do not need it, and it is among the obstacles of other connections.
   const checks all{std::pair{"stage", found.stage}, std::pair{"journal", why_no_orders(call.views)},
                    std::pair{"trading", found.trading}, std::pair{"gateway", found.gateway}};
-  call.answer(readiness_json(status, all, has_flag(call.request, "verbose")), found.is_ready() ? 200 : 503);
+  call.answer(readiness_json(status, all, has_flag(call.request, api::get_readyz::verbose)),
+              found.is_ready() ? 200 : 503);
 }
 
 void get_metrics(api_call& call) {

@@ -98,14 +98,14 @@ reading<Value> finished(api::request_body& fields, Value value) {
 
 } // namespace
 
-reading<std::uint64_t> read_count(const net::http_request& request, std::string_view name, std::uint64_t otherwise,
-                                  std::uint64_t low, std::uint64_t high) {
-  const std::string_view text = request.query_value(name);
+reading<std::uint64_t> read_count(const net::http_request& request, api::parameter<api::integer> which,
+                                  std::uint64_t otherwise, std::uint64_t low, std::uint64_t high) {
+  const std::string_view text = request.query_value(which.name);
   if (text.empty())
     return otherwise;
   const auto number = parse_count(text);
   if (!number || *number < low || *number > high)
-    return failure{bad_request(fmt::format("{} is not a whole number from {} to {}", name, low, high))};
+    return failure{bad_request(fmt::format("{} is not a whole number from {} to {}", which.name, low, high))};
   return *number;
 }
 
@@ -116,15 +116,15 @@ reading<std::chrono::milliseconds> read_deadline(const net::http_request& reques
   return std::chrono::milliseconds{static_cast<std::int64_t>(count.value())};
 }
 
-reading<std::string> read_text(const net::http_request& request, std::string_view name, text_kind kind) {
-  const std::string_view text = request.query_value(name);
+reading<std::string> read_text(const net::http_request& request, api::parameter<api::text> which, text_kind kind) {
+  const std::string_view text = request.query_value(which.name);
   if (const auto wrong = why_not(kind, text))
-    return failure{bad_request(fmt::format("{} {}", name, *wrong))};
+    return failure{bad_request(fmt::format("{} {}", which.name, *wrong))};
   return normalized(kind, text);
 }
 
-bool has_flag(const net::http_request& request, std::string_view name) {
-  return std::any_of(request.query.begin(), request.query.end(), [name](const auto& given) {
+bool has_flag(const net::http_request& request, api::parameter<api::boolean> which) {
+  return std::any_of(request.query.begin(), request.query.end(), [name = which.name](const auto& given) {
     return given.first == name &&
            (given.second.empty() || given.second == "1" || base::equal_ignoring_case(given.second, "true"));
   });

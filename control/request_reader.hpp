@@ -15,6 +15,24 @@
 /// Reads what a request asks for. Every input may be hostile: a fault names the field and what it may be.
 namespace cafnode::control {
 
+namespace api {
+
+struct text;
+struct integer;
+struct boolean;
+
+/// The name of a parameter of a query, with its type. control/generated/queries.hpp has those of each handler.
+template<class Type>
+struct parameter {
+  constexpr parameter(const char* word) : name{word} {}
+
+  constexpr parameter(std::string_view word) : name{word} {}
+
+  std::string_view name;
+};
+
+} // namespace api
+
 template<class Value>
 using reading = base::result<Value, api_fault>;
 
@@ -23,17 +41,18 @@ inline constexpr std::uint64_t page_rows_default = 1'000;
 inline constexpr std::uint64_t page_rows_max = 10'000;
 
 /// A whole number of the query within [low, high]; `otherwise` when it is absent.
-[[nodiscard]] reading<std::uint64_t> read_count(const net::http_request& request, std::string_view name,
+[[nodiscard]] reading<std::uint64_t> read_count(const net::http_request& request, api::parameter<api::integer> which,
                                                 std::uint64_t otherwise, std::uint64_t low, std::uint64_t high);
 
 /// `timeout_ms` of the query, 1 to 60,000; 5,000 when it is absent.
 [[nodiscard]] reading<std::chrono::milliseconds> read_deadline(const net::http_request& request);
 
 /// A text of the query that can name such a thing; empty when it is absent.
-[[nodiscard]] reading<std::string> read_text(const net::http_request& request, std::string_view name, text_kind kind);
+[[nodiscard]] reading<std::string> read_text(const net::http_request& request, api::parameter<api::text> which,
+                                             text_kind kind);
 
 /// Whether a flag of the query is set: `follow`, `follow=1` or `follow=true`. What is no flag at all was refused.
-[[nodiscard]] bool has_flag(const net::http_request& request, std::string_view name);
+[[nodiscard]] bool has_flag(const net::http_request& request, api::parameter<api::boolean> which);
 
 struct kill_request {
   std::string path;

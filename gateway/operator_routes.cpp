@@ -2,6 +2,7 @@
 
 #include "control/api_fault.hpp"
 #include "control/cluster/relay.hpp"
+#include "control/generated/queries.hpp"
 #include "control/generated/strategies.hpp"
 #include "control/request_reader.hpp"
 #include "gateway/account_reads.hpp"
@@ -24,9 +25,11 @@ void send_object(net::http_reply& reply, json_writer& out) {
 
 void answer_market(gateway_context& context, const net::http_request& request,
                    const std::shared_ptr<net::http_reply>& reply) {
-  const auto exchange = control::read_text(request, "exchange", control::text_kind::connection);
-  const auto instrument = control::read_text(request, "instrument", control::text_kind::instrument);
-  const auto depth = control::read_count(request, "depth", 10, 1, 1'000);
+  const auto exchange =
+      control::read_text(request, control::api::get_from_gateway::exchange, control::text_kind::connection);
+  const auto instrument =
+      control::read_text(request, control::api::get_from_gateway::instrument, control::text_kind::instrument);
+  const auto depth = control::read_count(request, control::api::get_from_gateway::depth, 10, 1, 1'000);
   if (!exchange || !instrument || !depth)
     return reply->send(to_response(!exchange ? exchange.fault() : !instrument ? instrument.fault() : depth.fault()));
   if (instrument.value().empty())

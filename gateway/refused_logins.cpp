@@ -2,6 +2,7 @@
 
 #include "control/events/event_kinds.hpp"
 #include "runtime/base/spelling.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <utility>
 
@@ -39,7 +40,7 @@ std::optional<observe::event> refused_logins::add(const risk::rule_book& rules, 
                         key != nullptr ? risk::key_scope(key->name) : std::string{"gateway"},
                         cause_of(key, fault),
                         {},
-                        {observe::kv("count", count)}};
+                        event_fields::login_refused{.count = count}};
 }
 
 } // namespace cafnode::gateway

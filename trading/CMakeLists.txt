@@ -8,4 +8,4 @@ cafnode_module(trading PRECOMPILED caf
   SOURCES cancel_all_job.cpp cancel_all_tally.cpp held_orders.cpp order_dispatcher.cpp order_service.cpp own_rules.cpp
     request_counts.cpp strategy_service.cpp account_service.cpp own_profits.cpp position_guard.cpp
   DEPS cafnode::agent cafnode::observe cafnode::pool cafnode::session
-  PRIVATE_DEPS fmt::fmt)
+  PRIVATE_DEPS cafnode::api_structs fmt::fmt)

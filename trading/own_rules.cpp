@@ -7,6 +7,7 @@
 #include "actors/risk/position_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "actors/session/messages.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/process/tell.hpp"
 #include "trading/held_orders.hpp"
@@ -158,7 +159,7 @@ risk::rule_result own_rules::apply(risk::command::any what) {
                     each.subject,
                     each.cause,
                     {},
-                    {observe::kv("orders_cancelled", counts.of(each))}});
+                    event_fields::halted{.orders_cancelled = counts.of(each)}});
   return result;
 }
 

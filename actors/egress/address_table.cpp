@@ -1,6 +1,7 @@
 #include "actors/egress/address_table.hpp"
 
 #include "runtime/base/points.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
 
@@ -75,10 +76,7 @@ std::string address_text(const outgoing_address& from) {
 }
 
 void tell_of(event_queue& events, std::string_view kind, const outgoing_address& from, std::string cause,
-             observe::field_list more = {}) {
-  observe::field_list fields{observe::kv("proxy", from.proxy), observe::kv("exchange", from.exchange),
-                             observe::kv("address", from.address)};
-  fields.insert(fields.end(), more.begin(), more.end());
+             observe::field_list fields) {
   events.add(kind, from.proxy.empty() ? "direct" : from.proxy, std::move(cause), std::move(fields), true);
 }
 
@@ -309,7 +307,8 @@ void address_table::end_first_try(const outgoing_address& from, bool has_passed,
       bans_.set_tried(name, has_passed ? first_try::passed : first_try::due, now);
     }
   if (has_passed && is_news)
-    tell_of(events_, happened::recovered, from, fmt::format("{} serves {} again", from.exchange, address_text(from)));
+    tell_of(events_, happened::recovered, from, fmt::format("{} serves {} again", from.exchange, address_text(from)),
+            event_fields::egress_recovered{.proxy = from.proxy, .exchange = from.exchange, .address = from.address});
 }
 
 void address_table::banned(const outgoing_address& from, base::duration retry_after, base::moment now,
@@ -319,7 +318,11 @@ void address_table::banned(const outgoing_address& from, base::duration retry_af
     bans_.add(name, status, retry_after, now, from.rules);
   if (auto running = view(from, now.steady); running && is_new)
     tell_of(events_, happened::banned, from, std::move(running->cause),
-            {observe::kv("status", running->status), observe::kv("retry_in_ms", running->left_ms)});
+            event_fields::egress_banned{.proxy = from.proxy,
+                                        .exchange = from.exchange,
+                                        .address = from.address,
+                                        .status = running->status,
+                                        .retry_in_ms = running->left_ms});
 }
 
 bool address_table::lift(const outgoing_address& from, base::moment now) {
@@ -329,8 +332,8 @@ bool address_table::lift(const outgoing_address& from, base::moment now) {
   if (was_banned)
     events_.add(happened::changed, from.proxy.empty() ? "direct" : from.proxy,
                 fmt::format("an operator has lifted the ban of {}", address_text(from)),
-                {observe::kv("proxy", from.proxy), observe::kv("exchange", from.exchange),
-                 observe::kv("from", "banned"), observe::kv("to", "checking")});
+                event_fields::egress_changed{
+                    .proxy = from.proxy, .exchange = from.exchange, .from = "banned", .to = "checking"});
   return was_banned;
 }
 

@@ -3,6 +3,7 @@
 #include "conf/egress_source.hpp"
 #include "conf/fingerprint.hpp"
 #include "runtime/base/points.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
 
@@ -74,8 +75,8 @@ bool can_log_in(const route& on, const std::vector<due_check>& begun, base::time
 
 void tell_refusal(event_queue& events, const route& on, std::string cause) {
   events.add(happened::banned, on.id(), std::move(cause),
-             {observe::kv("proxy", on.id()), observe::kv("exchange", on.exchange),
-              observe::kv("address", conf::outgoing_address(on.proxy->config))},
+             event_fields::egress_banned{
+                 .proxy = on.id(), .exchange = on.exchange, .address = conf::outgoing_address(on.proxy->config)},
              true);
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/egress/rotation.hpp"
 #include "runtime/base/points.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
 
@@ -178,8 +179,10 @@ void hold_table::remember(memory& known, const hold& held, const std::string& wh
   if (held.on->set != nullptr)
     ++held.on->set->rotations;
   events_.add(happened::rotated, held.request.group, why,
-              {observe::kv("connection", held.request.connection), observe::kv("exchange", held.request.exchange),
-               observe::kv("from", before), observe::kv("to", known.last_id)});
+              event_fields::egress_rotated{.connection = held.request.connection,
+                                           .exchange = held.request.exchange,
+                                           .from = before,
+                                           .to = known.last_id});
 }
 
 hold_table::number hold_table::begin_check(route_ptr on, purpose use, base::time_point now) {

@@ -3,6 +3,7 @@
 #include "actors/egress/egress_state.hpp"
 #include "actors/egress/proxy_dial.hpp"
 #include "conf/egress_check.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -122,10 +123,10 @@ void proxy_supplier::publish() {
     for (const auto& [name, list] : plan_.lists)
       if (list.trouble.empty() && !before.lists[name].trouble.empty())
         state.events.add(happened::recovered, name, "the list of the group " + name + " is of use again",
-                         {observe::kv("group", name)}, true);
+                         event_fields::egress_recovered{.group = name}, true);
       else if (!list.trouble.empty() && list.trouble != before.lists[name].trouble)
         state.events.add(happened::list_failed, name, "the group " + name + ": " + list.trouble,
-                         {observe::kv("group", name)}, true);
+                         event_fields::egress_list_failed{.group = name}, true);
     state.routes.use(plan_, at.steady);
   });
 }

@@ -2,6 +2,7 @@
 
 #include "actors/egress/outgoing_address.hpp"
 #include "conf/egress_source.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
 
@@ -11,8 +12,6 @@
 namespace cafnode::egress {
 
 namespace {
-
-using observe::kv;
 
 constexpr std::chrono::seconds first_checks_max{10}; // before a group that has never served is called exhausted
 constexpr std::chrono::seconds outage_min{1};
@@ -142,17 +141,18 @@ void route_table::tick(base::time_point now) {
 }
 
 void route_table::watch_outage(const set_key& key, const route_set& set, base::time_point now) {
-  const observe::field_list fields{kv("group", key.first), kv("exchange", key.second)};
   if (set.has_ready()) {
     if (const auto over = outages_.extract(key); over && over.mapped().is_told)
-      events_.add(happened::recovered, key.first, "the group has a working proxy again", fields, true);
+      events_.add(happened::recovered, key.first, "the group has a working proxy again",
+                  event_fields::egress_recovered{.group = key.first, .exchange = key.second}, true);
     return;
   }
   auto& known = outages_.try_emplace(key, outage{now}).first->second;
   const bool has_served =
       std::ranges::any_of(set.routes(), [](const auto& each) { return each.second->health.has_passed(); });
   if (now - known.since >= (has_served ? outage_min : first_checks_max) && !std::exchange(known.is_told, true))
-    events_.add(happened::exhausted, key.first, set.why_none({}), fields, true);
+    events_.add(happened::exhausted, key.first, set.why_none({}),
+                event_fields::egress_exhausted{.group = key.first, .exchange = key.second}, true);
 }
 
 void route_table::tell_state(const route& one, proxy_state before) {
@@ -161,8 +161,8 @@ void route_table::tell_state(const route& one, proxy_state before) {
                    ? fmt::format("a round trip takes {} ms", one.health.latency_us() / 1000)
                    : fmt::format("the proxy is {}", to_string(one.state));
   events_.add(happened::changed, one.id(), std::move(cause),
-              {kv("proxy", one.id()), kv("exchange", one.exchange), kv("from", to_string(before)),
-               kv("to", to_string(one.state))});
+              event_fields::egress_changed{
+                  .proxy = one.id(), .exchange = one.exchange, .from = to_string(before), .to = to_string(one.state)});
 }
 
 void route_table::passed(route& one, base::duration round_trip, base::time_point now) {
@@ -193,8 +193,11 @@ void route_table::banned(route& one, std::uint16_t status, base::duration retry_
   events_.add(happened::banned, one.id(),
               fmt::format("{} {} the address {} with status {}: its connections wait {} s, and take no other address",
                           one.exchange, known.is_refusal() ? "refuses" : "has banned", address, status, seconds),
-              {kv("proxy", one.id()), kv("exchange", one.exchange), kv("address", address), kv("status", status),
-               kv("retry_in_ms", seconds * 1000)},
+              event_fields::egress_banned{.proxy = one.id(),
+                                          .exchange = one.exchange,
+                                          .address = address,
+                                          .status = status,
+                                          .retry_in_ms = seconds * 1000},
               true);
 }
 

@@ -45,4 +45,4 @@ cafnode_module(session PRECOMPILED caf
     gate/early_news.cpp gate/risk_check.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
        cafnode::host cafnode::observe cafnode::risk cafnode::egress cafnode::machine_runner
-  PRIVATE_DEPS fmt::fmt)
+  PRIVATE_DEPS cafnode::api_structs fmt::fmt)

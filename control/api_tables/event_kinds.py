@@ -1,7 +1,7 @@
 """Each kind of event, and its `fields`."""
 from typing import Mapping, Sequence
 
-from .model import BOOLEAN, DECIMAL, INTEGER, TEXT, TIME, Either, Event, Field, Words, optional
+from .model import BOOLEAN, DECIMAL, INTEGER, TEXT, TIME, Either, Event, Field, Object, Words, optional
 
 PHASE = Words("idle", "dialing", "authenticating", "subscribing", "reconciling", "live", "draining", "closed")
 CLOSE_CAUSE = Words(
@@ -57,8 +57,8 @@ CONNECTIONS = (
 LABEL = Field("label", TEXT, "the order's label at the exchange")
 POSITION = (
     Field("instrument", TEXT),
-    Field("exchange", DECIMAL, "the position that the exchange has"),
-    Field("trades", TEXT, "the IDs of the first trades that are not the node's, separated by spaces"))
+    Field("exchange", DECIMAL, "the position that the exchange has"))
+TRADES = Field("trades", TEXT, "the IDs of the first trades that are not the node's, separated by spaces")
 
 ORDERS = (
     Event({"order_changed": "The node has learned something new about an order. `cause` is the exchange's reason for "
@@ -69,7 +69,9 @@ ORDERS = (
           Field("filled", DECIMAL, "the amount that has traded"),
           Field("source", Words("answer", "answer to an earlier gate", "stream", "query", "proof"),
                 "where the news has come from")),
-    Event({"order_in_doubt": "The node does not know what has become of an order. `cause` says why."}, LABEL),
+    Event({"order_in_doubt": "The node does not know what has become of an order. `cause` says why."},
+          optional("label", TEXT, "the order's label at the exchange"),
+          optional("order_id", TEXT, "the exchange's ID of the order")),
     Event({"order_alarm": "A person has to [look at an order](../guides/monitoring.md#alarms). `cause` says why.",
            "order_dropped": "An order has ended for an everyday reason, and is "
                             "[not placed again](../concepts/orders.md#after-a-loss)."},
@@ -96,14 +98,15 @@ ORDERS = (
           Field("number", INTEGER, "rises with each fill; a fill that is published again after a crash keeps it"),
           Field("trade_id", TEXT, "the exchange's ID of the trade"),
           LABEL,
-          optional("id", TEXT, "the user's ID of the order, if it has one"),
           Field("price", Either(DECIMAL, Words("unreadable"))),
-          Field("amount", DECIMAL)),
+          Field("amount", DECIMAL),
+          optional("id", TEXT, "the user's ID of the order, if it has one")),
     Event({"position_differs": "The known trades do not explain the position that the exchange has. A person has to "
                                "look at the account."},
           *POSITION,
-          Field("expected", DECIMAL, "the position by all known trades")),
-    Event({"others_traded": "Trades of others have changed the account's position."}, *POSITION),
+          Field("expected", DECIMAL, "the position by all known trades"),
+          TRADES),
+    Event({"others_traded": "Trades of others have changed the account's position."}, *POSITION, TRADES),
 )
 
 REPLAYED = optional("replayed", BOOLEAN, "true if the node has read the event from the cluster's log after a start; "
@@ -237,7 +240,7 @@ HASH = Field("hash", TEXT, "of the new configuration")
 CONFIGURATION = (
     Event({"config_planned": "A change of the node's configuration was planned. As in the next three kinds, `subject` "
                              "is the node's region, and `corr` is `config-` and a version's number."},
-          BY, HASH),
+          HASH, BY),
     Event({"config_applied": "A new version of the node's configuration is in force. `cause` is the reason that was "
                              "given for it."},
           BY, HASH,
@@ -285,26 +288,28 @@ PROXIES = (
     Event({"egress_recovered": "The trouble of an `egress_banned`, `egress_exhausted` or `egress_list_failed` is over. "
                                "`subject` is the same as in that event."},
           optional("proxy", TEXT, "after a ban: the proxy's ID, or empty for the node's own address"),
-          optional("address", TEXT, "after a ban: the outgoing address"),
           optional("group", TEXT, "after the trouble of a group or of its list"),
-          optional("exchange", TEXT, "absent after the trouble of a list")),
+          optional("exchange", TEXT, "absent after the trouble of a list"),
+          optional("address", TEXT, "after a ban: the outgoing address")),
 )
 
-SUPERVISOR = (
+SUPERVISOR = Object(
+    "supervisor_fields", "What each event of a supervisor has.",
     Field("supervisor", TEXT, "the supervisor's path"),
     Field("strategy", Words("one_for_one", "one_for_all", "rest_for_one", "simple_one_for_one")),
     Field("children", INTEGER, "how many children the supervisor has"),
     Field("restarts_in_window", INTEGER, "the restarts that count against `restarts_allowed`"),
     Field("restarts_allowed", INTEGER, "the most restarts within `window_ms`"),
     Field("window_ms", INTEGER))
-CHILD = (
-    *SUPERVISOR,
+CHILD = Object(
+    "child_fields", "What each event about a child has.",
     Field("child", TEXT, "the child's ID"),
     Field("type", Words("worker", "supervisor")),
     Field("state", Words("starting", "running", "stopping", "waiting", "stopped", "gone"), "the child's state now"),
     Field("incarnation", INTEGER, "which run of the child the event is about, from 1; 0: it has never run"),
     Field("restarts", INTEGER, "all restarts of the child"),
-    optional("circuit", Words("closed", "open", "half_open"), "absent: closed"))
+    optional("circuit", Words("closed", "open", "half_open"), "absent: closed"),
+    base=SUPERVISOR)
 REASON = Words("normal", "shutdown", "killed", "crashed", "start_failed", "peer_unavailable", "stuck", "refused")
 
 SUPERVISION = (
@@ -314,8 +319,8 @@ SUPERVISION = (
            "supervisor_stopped": "A supervisor has ended.",
            "change_applied": "A [hot change](../internals/supervision.md#hot-change) of its children is complete.",
            "change_undone": "A hot change was taken back. `cause` names the child that did not start."},
-          *SUPERVISOR,
-          optional("reason", REASON, "only in `supervisor_stopped` and `change_undone`")),
+          optional("reason", REASON, "only in `supervisor_stopped` and `change_undone`"),
+          base=SUPERVISOR),
     Event({"child_added": "A supervisor has a new child. As in the following kinds, `subject` is the child's path.",
            "child_changed": "A hot change has changed a child without a restart.",
            "child_deleted": "A child was removed from its supervisor.",
@@ -326,8 +331,8 @@ SUPERVISION = (
            "child_stopping": "A supervisor has asked a child to stop.",
            "circuit_half_open": "A child with an open circuit is started for one attempt.",
            "circuit_closed": "A child has been healthy for long enough, and its circuit is closed."},
-          *CHILD,
-          optional("ready", BOOLEAN, "only in `child_started`: the child has said that it is ready, or need not")),
+          optional("ready", BOOLEAN, "only in `child_started`: the child has said that it is ready, or need not"),
+          base=CHILD),
     Event({"child_start_failed": "A child did not come up.",
            "child_ended": "A child has ended without being asked to.",
            "child_stopped": "A child's stop is complete. Stopping a child that waits for a restart publishes it, too.",
@@ -340,18 +345,18 @@ SUPERVISION = (
            "circuit_opened": "A child's circuit is open, and the child waits for one attempt.",
            "intensity_exceeded": "A supervisor gives up after too many restarts. `subject` is the supervisor's path, "
                                  "and `child` is the child that has failed last."},
-          *CHILD,
           Field("reason", REASON, "why the child has ended or is ended; `cause` may have the details"),
-          optional("delay_ms", INTEGER, "only in `restart_scheduled` and `circuit_opened`: the wait until the start")),
+          optional("delay_ms", INTEGER, "only in `restart_scheduled` and `circuit_opened`: the wait until the start"),
+          base=CHILD),
     Event({"restart_completed": "All that a child's failure took down is up again. `cause` tells the whole course."},
-          *CHILD,
           Field("reason", REASON, "why the child had ended"),
           Field("failed_incarnation", INTEGER, "the incarnation that had failed"),
           Field("failed_at", TIME),
           Field("restarted", INTEGER, "how many children were restarted"),
           Field("attempts", INTEGER, "how many restarts it took"),
           Field("joined", INTEGER, "the failures of siblings in the meantime"),
-          Field("away_ms", INTEGER, "from the failure until all were up again")),
+          Field("away_ms", INTEGER, "from the failure until all were up again"),
+          base=CHILD),
 )
 
 FAULTS = (

@@ -106,11 +106,12 @@ class Route:
         return found if isinstance(found, Sequence) else (found,)
 
 
-class Event:
+class Event(Object):
     """Kinds of events that have the same `fields`. `kinds` says what each means."""
 
-    def __init__(self, kinds: Mapping[str, str], *fields: Field) -> None:
-        self.kinds, self.fields = kinds, fields
+    def __init__(self, kinds: Mapping[str, str], *fields: Field, base: Object | None = None) -> None:
+        super().__init__(next(iter(kinds)), "", *fields, base=base)
+        self.kinds = kinds
 
 
 @dataclasses.dataclass(frozen=True)

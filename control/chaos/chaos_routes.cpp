@@ -1,6 +1,7 @@
 #include "control/api_call.hpp"
 #include "control/chaos/chaos_json.hpp"
 #include "control/generated/chaos.hpp"
+#include "control/generated/queries.hpp"
 #include "control/generated/requests.hpp"
 #include "control/request_reader.hpp"
 
@@ -77,8 +78,9 @@ void delete_chaos_faults(api_call& call) {
   auto* desk = desk_of(call);
   if (desk == nullptr)
     return;
-  const auto run = read_text(call.request, "run", text_kind::path);
-  const auto id = read_count(call.request, "id", 0, 1, std::numeric_limits<std::uint64_t>::max());
+  const auto run = read_text(call.request, api::delete_chaos_faults::run, text_kind::path);
+  const auto id =
+      read_count(call.request, api::delete_chaos_faults::id, 0, 1, std::numeric_limits<std::uint64_t>::max());
   if (!run || !id)
     return call.fail(run ? id.fault() : run.fault());
   if (id.value() == 0)

@@ -1,6 +1,7 @@
 #include "control/chaos/chaos_json.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
 #include "control/generated/chaos.hpp"
+#include "control/generated/queries.hpp"
 #include "control/generated/requests.hpp"
 #include "control/request_reader.hpp"
 
@@ -71,7 +72,7 @@ api::chaos_run describe_run(const known_run& run) {
 } // namespace
 
 void get_chaos_runs(api_call& call) {
-  const auto limit = read_count(call.request, "limit", run_registry::runs_max, 1, page_rows_max);
+  const auto limit = read_count(call.request, api::get_chaos_runs::limit, run_registry::runs_max, 1, page_rows_max);
   if (!limit)
     return call.fail(limit.fault());
   const auto now = call.views.clock->now().steady;

@@ -1,5 +1,6 @@
 #include "control/push/config_routes.hpp"
 
+#include "control/generated/queries.hpp"
 #include "control/request_reader.hpp"
 
 #include <algorithm>
@@ -20,7 +21,7 @@ void ask_cluster_config(api_call& call) {
   constexpr std::uint64_t wait_ms_max = 60'000;
   if (!call.actions.cluster_config)
     return call.fail(in_no_cluster());
-  const auto wait = read_count(call.request, "wait_ms", wait_ms_max, 0, wait_ms_max);
+  const auto wait = read_count(call.request, api::ask_cluster_config::wait_ms, wait_ms_max, 0, wait_ms_max);
   if (!wait)
     return call.fail(wait.fault());
   control_actions of_cluster;

@@ -1,5 +1,6 @@
 #include "control/api_call.hpp"
 #include "control/generated/cluster.hpp"
+#include "control/generated/queries.hpp"
 #include "control/generated/requests.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
@@ -30,9 +31,9 @@ void pass_on(api_call& call, consensus::wish wanted) {
 
 /// None: the call is answered.
 std::optional<consensus::command> read_command(api_call& call) {
-  const auto key = read_text(call.request, "key", text_kind::path);
-  const auto epoch = read_count(call.request, "epoch", 0, 1, revision_max);
-  const auto revision = read_count(call.request, "if_revision", revision_max, 0, revision_max - 1);
+  const auto key = read_text(call.request, api::get_log_value::key, text_kind::path);
+  const auto epoch = read_count(call.request, api::post_log_value::epoch, 0, 1, revision_max);
+  const auto revision = read_count(call.request, api::post_log_value::if_revision, revision_max, 0, revision_max - 1);
   if (!key || !epoch || !revision)
     call.fail(!key ? key.fault() : !epoch ? epoch.fault() : revision.fault());
   else if (!key.value().starts_with(users_prefix))
@@ -61,7 +62,7 @@ std::string changes_json(const consensus::changes& page, bool with_queues) {
 } // namespace
 
 void post_master_transfer(api_call& call) {
-  const auto to = read_text(call.request, "to", text_kind::path);
+  const auto to = read_text(call.request, api::post_master_transfer::to, text_kind::path);
   to ? pass_on(call, {act::transfer, to.value()}) : call.fail(to.fault());
 }
 
@@ -102,9 +103,9 @@ void delete_log_value(api_call& call) {
 }
 
 void get_log_changes(api_call& call) {
-  const auto prefix = read_text(call.request, "prefix", text_kind::path);
-  const auto after = read_count(call.request, "after", 0, 0, revision_max);
-  const auto wait = read_count(call.request, "wait_ms", 0, 0, 30'000);
+  const auto prefix = read_text(call.request, api::get_log_changes::prefix, text_kind::path);
+  const auto after = read_count(call.request, api::get_log_changes::after, 0, 0, revision_max);
+  const auto wait = read_count(call.request, api::get_log_changes::wait_ms, 0, 0, 30'000);
   if (!prefix || !after || !wait)
     return call.fail(!prefix ? prefix.fault() : !after ? after.fault() : wait.fault());
   if (!call.actions.watch_log)

@@ -1,6 +1,7 @@
 #include "control/cluster/member_event.hpp"
 
 #include "control/telemetry/telemetry.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
 
@@ -27,9 +28,10 @@ observe::event to_event(const cluster::member_row& row, std::optional<cluster::m
   happened.cause = sentences[static_cast<std::size_t>(row.state)];
   if (!before && row.state == cluster::member_state::unreachable)
     happened.cause = "a new run of it is known, and not linked yet";
-  happened.fields = {observe::kv("region", row.about.region),
-                     observe::kv("from", before ? word_of(*before) : "unknown"), observe::kv("to", word_of(row.state)),
-                     observe::kv("incarnation", incarnation_text(row.about.life.id))};
+  happened.fields = event_fields::node_changed{.region = row.about.region,
+                                               .from = before ? word_of(*before) : "unknown",
+                                               .to = word_of(row.state),
+                                               .incarnation = incarnation_text(row.about.life.id)};
   return happened;
 }
 

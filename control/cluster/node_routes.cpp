@@ -3,6 +3,7 @@
 #include "control/cluster/member_event.hpp"
 #include "control/cluster/relay.hpp"
 #include "control/generated/cluster.hpp"
+#include "control/generated/queries.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/base/spelling.hpp"
@@ -146,7 +147,8 @@ void get_nodes(api_call& call) {
 }
 
 void post_node_drain(api_call& call) {
-  if (const auto fault = has_flag(call.request, "force") ? std::nullopt : why_not_drained(call.views, call.name))
+  if (const auto fault =
+          has_flag(call.request, api::post_node_drain::force) ? std::nullopt : why_not_drained(call.views, call.name))
     return call.fail(*fault);
   change_member(call, cluster::member_act::drain);
 }

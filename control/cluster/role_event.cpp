@@ -1,6 +1,7 @@
 #include "control/cluster/role_event.hpp"
 
 #include "control/telemetry/telemetry.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 namespace cafnode::control {
 
@@ -28,13 +29,23 @@ observe::event to_event(const consensus::log_status& now, consensus::node_role b
   happened.kind = telemetry::role_changed;
   happened.subject = now.owner.node;
   happened.cause = now.master.empty() ? now.why_not : now.master + " is master";
-  happened.fields = {observe::kv("from", word_of(before)), observe::kv("to", word_of(now.role)),
-                     observe::kv("epoch", now.term), observe::kv("master", now.master.empty() ? "none" : now.master)};
+  event_fields::role_changed fields{.from = word_of(before),
+                                    .to = word_of(now.role),
+                                    .epoch = now.term,
+                                    .master = now.master.empty() ? "none" : now.master};
   if (now.role == consensus::node_role::master)
     happened.cause = is_takeover ? cause_of(*now.won) : "its lease holds again";
-  if (is_takeover)
-    for (const auto& [name, us] : steps_of(now.won->steps))
-      happened.fields.push_back(observe::kv(std::string{name} + "_ms", (us + 500) / 1000));
+  if (is_takeover) {
+    const auto [suspected, asked, voted, committed, barrier, acting] = steps_of(now.won->steps);
+    const auto ms = [](const auto& step) { return (step.second + 500) / 1000; };
+    fields.suspected_ms = ms(suspected);
+    fields.asked_ms = ms(asked);
+    fields.voted_ms = ms(voted);
+    fields.committed_ms = ms(committed);
+    fields.barrier_ms = ms(barrier);
+    fields.acting_ms = ms(acting);
+  }
+  happened.fields = std::move(fields);
   return happened;
 }
 
@@ -45,7 +56,7 @@ observe::event to_event(const consensus::log_alarm& alarm, base::moment at) {
   happened.subject = alarm.node;
   happened.cause = alarm.text;
   const std::string_view what = alarm.what == consensus::log_alarm::kind::split ? "split" : "voter_lags";
-  happened.fields = {observe::kv("what", what), observe::kv("raised", alarm.is_raised)};
+  happened.fields = event_fields::cluster_alarm{.what = what, .raised = alarm.is_raised};
   return happened;
 }
 

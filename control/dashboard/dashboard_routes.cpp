@@ -2,6 +2,7 @@
 
 #include "control/dashboard/stream_client.hpp"
 #include "control/generated/dashboard.hpp"
+#include "control/generated/queries.hpp"
 #include "control/generated/requests.hpp"
 #include "control/request_reader.hpp"
 #include "control/telemetry/trading_metrics.hpp"
@@ -72,7 +73,7 @@ void get_dashboard_node(api_call& call) {
 }
 
 void get_dashboard_history(api_call& call) {
-  if (has_flag(call.request, "sample_profit"))
+  if (has_flag(call.request, api::get_dashboard_history::sample_profit))
     sample_day_profit(call.views);
   call.answer(call.dashboard->service->meter().history_json());
 }

@@ -4,6 +4,7 @@
 #include "control/egress/egress_json.hpp"
 #include "control/egress/egress_summary.hpp"
 #include "control/generated/egress.hpp"
+#include "control/generated/queries.hpp"
 #include "control/generated/requests.hpp"
 #include "control/request_reader.hpp"
 
@@ -86,7 +87,7 @@ void run_egress_command(const api_call& call, api::request_body& fields, const s
 } // namespace
 
 void get_egress(api_call& call) {
-  const auto limit = read_count(call.request, "limit", proxy_rows_max, 1, proxy_rows_max);
+  const auto limit = read_count(call.request, api::get_egress::limit, proxy_rows_max, 1, proxy_rows_max);
   if (!limit)
     return call.fail(limit.fault());
   auto view = view_of(call.views.egress.get());

@@ -2,7 +2,9 @@
 #include "control/api_call.hpp"
 #include "control/events/alarm_tally.hpp"
 #include "control/generated/events.hpp"
+#include "control/generated/queries.hpp"
 #include "control/request_reader.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 #include "runtime/observe/log.hpp"
 
 #include <fmt/format.h>
@@ -49,16 +51,16 @@ standing_alarms take_alarms(const node_views& views) {
 } // namespace
 
 void post_alarms_acknowledge(api_call& call) {
-  const auto name = read_text(call.request, "who", text_kind::word);
-  const auto why = read_text(call.request, "why", text_kind::path);
+  const auto name = read_text(call.request, api::post_alarms_acknowledge::who, text_kind::word);
+  const auto why = read_text(call.request, api::post_alarms_acknowledge::why, text_kind::path);
   if (!name || !why)
     return call.fail(name ? why.fault() : name.fault());
   const auto& views = call.views;
   const auto who = name.value().empty() ? std::string{"somebody"} : name.value();
   const auto taken = take_alarms(views);
   if (taken.count != 0) {
-    const observe::field_list fields{observe::kv("who", who), observe::kv("why", why.value()),
-                                     observe::kv("count", taken.count), observe::kv("through", taken.through)};
+    const observe::field_list fields = event_fields::alarm_acknowledged{
+        .who = who, .why = why.value(), .count = taken.count, .through = taken.through};
     alarm_log.write(observe::level::info, alarm_acknowledged, fields);
     views.events->publish({0,
                            views.clock->now(),

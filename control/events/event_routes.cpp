@@ -2,6 +2,7 @@
 #include "control/events/event_kinds.hpp"
 #include "control/events/event_pages.hpp"
 #include "control/generated/events.hpp"
+#include "control/generated/queries.hpp"
 #include "control/request_reader.hpp"
 #include "runtime/net/ws_request.hpp"
 
@@ -20,16 +21,17 @@ constexpr std::size_t kind_shown_max = 40; // bytes of one that is not there
 
 reading<event_filter> read_filter(const net::http_request& request) {
   event_filter filter;
-  const auto limit = read_count(request, "limit", events_default, 1, events_max);
+  const auto limit = read_count(request, api::get_events::limit, events_default, 1, events_max);
   if (!limit)
     return base::failure{limit.fault()};
-  const auto since = read_count(request, "since", 0, 0, std::numeric_limits<std::uint64_t>::max());
+  const auto since = read_count(request, api::get_events::since, 0, 0, std::numeric_limits<std::uint64_t>::max());
   if (!since)
     return base::failure{since.fault()};
   filter.limit = limit.value();
   filter.since = since.value();
-  filter.kept = request.query_value("since").empty() ? event_filter::end::newest : event_filter::end::oldest;
-  filter.kind = request.query_value("kind");
+  filter.kept =
+      request.query_value(api::get_events::since.name).empty() ? event_filter::end::newest : event_filter::end::oldest;
+  filter.kind = request.query_value(api::get_events::kind.name);
   if (net::header_entries(filter.kind).size() > kinds_max)
     return base::failure{bad_request(fmt::format("kind lists more than {} kinds", kinds_max))};
   for (const auto kind : net::header_entries(filter.kind))
@@ -49,7 +51,7 @@ void get_events(api_call& call) {
     if (!is_event_kind(*call.views.events, kind))
       return call.fail(bad_request(fmt::format("there is no kind of event '{}'", kind.substr(0, kind_shown_max)),
                                    fmt::format("the kinds are {}", fmt::join(event_kinds(*call.views.events), ", "))));
-  if (!has_flag(call.request, "follow"))
+  if (!has_flag(call.request, api::get_events::follow))
     return answer_in_turns(call.views.post, call.reply, events_matching(*call.views.events, filter.value()),
                            filter.value().since == 0);
   if (!call.followers.add(call.reply, filter.value()))

@@ -4,6 +4,7 @@
 #include "actors/orders/name_distance.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/generated/orders.hpp"
+#include "control/generated/queries.hpp"
 #include "control/orders/order_refusal.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "runtime/base/spelling.hpp"
@@ -21,19 +22,21 @@ using trading::cancel_all_report;
 using trading::cancel_all_request;
 
 reading<cancel_all_request> read_cancel_all(const api_call& call) {
-  const auto pool = read_text(call.request, "pool", text_kind::connection);
-  const auto connection = read_text(call.request, "connection", text_kind::connection);
-  const auto instrument = read_text(call.request, "instrument", text_kind::instrument);
-  const auto key = read_text(call.request, "key", text_kind::connection);
+  const auto pool = read_text(call.request, api::delete_orders::pool, text_kind::connection);
+  const auto connection = read_text(call.request, api::delete_orders::connection, text_kind::connection);
+  const auto instrument = read_text(call.request, api::delete_orders::instrument, text_kind::instrument);
+  const auto key = read_text(call.request, api::delete_orders::key, text_kind::connection);
   for (const auto* each : {&pool, &connection, &instrument, &key})
     if (!*each)
       return base::failure{each->fault()};
   cancel_all_request wanted{
-      pool.value(), connection.value(), {instrument.value(), {}, key.value(), has_flag(call.request, "protective")}};
+      pool.value(),
+      connection.value(),
+      {instrument.value(), {}, key.value(), has_flag(call.request, api::delete_orders::protective)}};
   if (!key.value().empty() && !(call.views.risk && call.views.risk->rules()->keys().contains(key.value())))
     return base::failure{api_fault{404, "not_found", "no key has the name " + key.value(),
                                    "nothing was cancelled; cafctl key ls shows the names"}};
-  const auto side = base::to_lower(call.request.query_value("side"));
+  const auto side = base::to_lower(call.request.query_value(api::delete_orders::side.name));
   if (side == "buy" || side == "sell")
     wanted.filter.side = side == "buy" ? venues::side::buy : venues::side::sell;
   else if (!side.empty())

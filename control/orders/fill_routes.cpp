@@ -1,6 +1,7 @@
 #include "actors/orders/order_records.hpp"
 #include "control/api_call.hpp"
 #include "control/generated/orders.hpp"
+#include "control/generated/queries.hpp"
 #include "control/orders/order_json.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/pools/pool_summary.hpp"
@@ -39,14 +40,14 @@ api::numbered_fill describe_numbered_fill(const orders::told_fill& one) {
 void get_fills(api_call& call) {
   constexpr std::uint64_t number_max = std::numeric_limits<std::int64_t>::max();
   constexpr std::uint64_t nowhere = number_max + 1;
-  const auto after = read_count(call.request, "after", nowhere, 0, number_max);
-  const auto limit = read_count(call.request, "limit", page_rows_default, 1, page_rows_max);
+  const auto after = read_count(call.request, api::get_fills::after, nowhere, 0, number_max);
+  const auto limit = read_count(call.request, api::get_fills::limit, page_rows_default, 1, page_rows_max);
   if (!after || !limit)
     return call.fail(after ? limit.fault() : after.fault());
   if (!call.views.records)
     return call.fail(
         {503, "unavailable", "this node keeps no record of fills", "cafctl order show has those of an order"});
-  const auto pooled = has_flag(call.request, "own") ? nullptr : pool_records(call.views);
+  const auto pooled = has_flag(call.request, api::get_fills::own) ? nullptr : pool_records(call.views);
   if (auto behind = pooled ? why_behind(*call.views.pools) : ""; !behind.empty())
     return call.fail({503, "unavailable", std::move(behind), "ask another node: the numbers are the same there"});
   const auto& records = pooled ? *pooled : *call.views.records;

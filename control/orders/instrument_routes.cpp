@@ -1,6 +1,7 @@
 #include "actors/orders/instrument_book.hpp"
 #include "control/api_call.hpp"
 #include "control/generated/instruments.hpp"
+#include "control/generated/queries.hpp"
 #include "control/request_reader.hpp"
 #include "control/request_text.hpp"
 
@@ -93,13 +94,13 @@ struct instrument_filter {
 };
 
 reading<instrument_filter> read_filter(const net::http_request& request) {
-  auto exchange = read_text(request, "exchange", text_kind::connection);
-  auto name = read_text(request, "name", text_kind::path);
-  auto after = read_text(request, "after", text_kind::path);
+  auto exchange = read_text(request, api::get_instruments::exchange, text_kind::connection);
+  auto name = read_text(request, api::get_instruments::name, text_kind::path);
+  auto after = read_text(request, api::get_instruments::after, text_kind::path);
   for (const auto* each : {&exchange, &name, &after})
     if (!*each)
       return base::failure{each->fault()};
-  const auto limit = read_count(request, "limit", page_rows_default, 1, page_rows_max);
+  const auto limit = read_count(request, api::get_instruments::limit, page_rows_default, 1, page_rows_max);
   if (!limit)
     return base::failure{limit.fault()};
   return instrument_filter{std::move(exchange).value(), std::move(name).value(), std::move(after).value(),
@@ -148,7 +149,7 @@ void get_instruments(api_call& call) {
 }
 
 void get_instrument(api_call& call) {
-  const auto exchange = read_text(call.request, "exchange", text_kind::connection);
+  const auto exchange = read_text(call.request, api::get_instrument::exchange, text_kind::connection);
   if (!exchange)
     return call.fail(exchange.fault());
   std::vector<std::string> near, unread;

@@ -1,6 +1,7 @@
 #include "actors/risk/risk_board.hpp"
 #include "control/api_call.hpp"
 #include "control/generated/orders.hpp"
+#include "control/generated/queries.hpp"
 #include "control/orders/order_finder.hpp"
 #include "control/orders/order_json.hpp"
 #include "control/orders/page_place.hpp"
@@ -71,11 +72,11 @@ std::vector<std::string> split(std::string_view list) {
 }
 
 std::optional<api_fault> read_names(const api_call& call, order_filter& filter) {
-  const auto connection = read_text(call.request, "connection", text_kind::connection);
-  const auto instrument = read_text(call.request, "instrument", text_kind::instrument);
+  const auto connection = read_text(call.request, api::get_orders::connection, text_kind::connection);
+  const auto instrument = read_text(call.request, api::get_orders::instrument, text_kind::instrument);
   if (!connection || !instrument)
     return connection ? instrument.fault() : connection.fault();
-  const auto key = read_text(call.request, "key", text_kind::connection);
+  const auto key = read_text(call.request, api::get_orders::key, text_kind::connection);
   if (!key)
     return key.fault();
   if (!key.value().empty() && !(call.views.risk && call.views.risk->rules()->keys().contains(key.value())))
@@ -83,7 +84,7 @@ std::optional<api_fault> read_names(const api_call& call, order_filter& filter) 
   filter.key = key.value();
   filter.connection = connection.value();
   filter.instrument = instrument.value();
-  const auto after = call.request.query_value("after");
+  const auto after = call.request.query_value(api::get_orders::after.name);
   if (after.empty())
     return std::nullopt;
   filter.after = page_place::read(after);
@@ -99,22 +100,22 @@ reading<order_filter> read_filter(const api_call& call) {
   constexpr std::array<std::string_view, 10> states{"open",      "filled",  "rejected", "cancelled",   "untriggered",
                                                     "triggered", "unknown", live_word,  in_doubt_word, lost_word};
   order_filter filter;
-  const auto limit = read_count(call.request, "limit", page_rows_default, 1, page_rows_max);
-  const auto latest = read_count(call.request, "latest", ended_rows_max, 1, ended_rows_max);
+  const auto limit = read_count(call.request, api::get_orders::limit, page_rows_default, 1, page_rows_max);
+  const auto latest = read_count(call.request, api::get_orders::latest, ended_rows_max, 1, ended_rows_max);
   if (!limit || !latest)
     return base::failure{limit ? latest.fault() : limit.fault()};
   filter.limit = limit.value();
   filter.latest = latest.value();
   if (auto fault = read_names(call, filter))
     return base::failure{std::move(*fault)};
-  filter.states = split(base::to_lower(call.request.query_value("state")));
+  filter.states = split(base::to_lower(call.request.query_value(api::get_orders::state.name)));
   for (const std::string& each : filter.states)
     if (std::find(states.begin(), states.end(), each) == states.end())
       return base::failure{bad_request(fmt::format("there is no state '{}' of an order", shown(each)),
                                        fmt::format("one or more of {}, with commas between", fmt::join(states, ", ")))};
-  filter.whole = has_flag(call.request, "attempts");
-  filter.all = has_flag(call.request, "all");
-  const auto side = base::to_lower(call.request.query_value("side"));
+  filter.whole = has_flag(call.request, api::get_orders::attempts);
+  filter.all = has_flag(call.request, api::get_orders::all);
+  const auto side = base::to_lower(call.request.query_value(api::get_orders::side.name));
   if (side == "buy" || side == "sell")
     filter.side = side == "buy" ? venues::side::buy : venues::side::sell;
   else if (!side.empty())
@@ -230,7 +231,7 @@ void get_orders(api_call& call) {
   if (!filter)
     return call.fail(filter.fault());
   const std::string& wanted = filter.value().connection;
-  const bool only_own = has_flag(call.request, "own");
+  const bool only_own = has_flag(call.request, api::get_orders::own);
   if (const auto behind = only_own ? std::nullopt : not_read_yet(call.views, wanted))
     return call.fail(*behind);
   auto holders = order_holders(call.views);
@@ -245,7 +246,7 @@ void get_orders(api_call& call) {
 }
 
 void get_order(api_call& call) {
-  const auto connection = read_text(call.request, "connection", text_kind::connection);
+  const auto connection = read_text(call.request, api::get_order::connection, text_kind::connection);
   if (!connection)
     return call.fail(connection.fault());
   const auto found = find_order_to_show(call.views, connection.value(), ledger_name(call.views, call.name));

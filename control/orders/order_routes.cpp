@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/generated/queries.hpp"
 #include "control/orders/cancel_all_routes.hpp"
 #include "control/orders/key_exits.hpp"
 #include "control/orders/order_finder.hpp"
@@ -62,7 +63,7 @@ reading<std::string> connection_with(const node_views& views, const std::string&
 
 /// A caller who gives a key means that key's order. An operator's order may have the same ID.
 std::optional<api_fault> why_not_of_key(const api_call& call, const std::string& connection, const std::string& name) {
-  const auto key = read_text(call.request, "key", text_kind::connection);
+  const auto key = read_text(call.request, api::delete_orders::key, text_kind::connection);
   if (!key)
     return key.fault();
   if (key.value().empty())
@@ -117,14 +118,16 @@ void patch_orders(api_call& call) {
 
 void delete_orders(api_call& call) {
   const auto is_given = [&call](std::string_view name) { return !call.request.query_value(name).empty(); };
-  const bool is_all = has_flag(call.request, "all");
-  if (is_all ? is_given("id") : is_given("pool") || is_given("instrument") || is_given("side"))
+  const bool is_all = has_flag(call.request, api::delete_orders::all);
+  if (is_all ? is_given(api::delete_orders::id.name)
+             : is_given(api::delete_orders::pool.name) || is_given(api::delete_orders::instrument.name) ||
+                   is_given(api::delete_orders::side.name))
     return call.fail(order_refusal(bad_request("give either id, or all=true with pool, connection, instrument and side",
                                                "nothing was cancelled")));
   if (is_all)
     return delete_all_orders(call);
-  auto connection = read_text(call.request, "connection", text_kind::connection);
-  const auto id = read_text(call.request, "id", text_kind::order_id);
+  auto connection = read_text(call.request, api::delete_orders::connection, text_kind::connection);
+  const auto id = read_text(call.request, api::delete_orders::id, text_kind::order_id);
   if (!connection || !id)
     return call.fail(order_refusal(connection ? id.fault() : connection.fault()));
   if (id.value().empty())

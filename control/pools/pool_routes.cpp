@@ -4,6 +4,7 @@
 #include "control/api_call.hpp"
 #include "control/generated/connections.hpp"
 #include "control/generated/pools.hpp"
+#include "control/generated/queries.hpp"
 #include "control/pools/forecast_summary.hpp"
 #include "control/pools/hedge_summary.hpp"
 #include "control/pools/order_wait.hpp"
@@ -253,21 +254,21 @@ void get_pool(api_call& call) {
 }
 
 void post_connection_move(api_call& call) {
-  const auto to = read_text(call.request, "to", text_kind::connection);
+  const auto to = read_text(call.request, api::post_connection_move::to, text_kind::connection);
   const auto deadline = read_deadline(call.request);
   if (!to || !deadline)
     return call.fail(to ? deadline.fault() : to.fault());
   if (!call.actions.move_connection)
     return call.fail(in_no_cluster());
-  call.actions.move_connection(shown(call.name), to.value(), has_flag(call.request, "force"), deadline.value(),
-                               reply_with_text<api::connection_move_result>(call));
+  call.actions.move_connection(shown(call.name), to.value(), has_flag(call.request, api::post_connection_move::force),
+                               deadline.value(), reply_with_text<api::connection_move_result>(call));
 }
 
 void post_pool_rotate(api_call& call) {
   const auto deadline = read_deadline(call.request);
   if (!deadline || !call.actions.rotate_pool_key)
     return call.fail(deadline ? in_no_cluster() : deadline.fault());
-  call.actions.rotate_pool_key(shown(call.name), has_flag(call.request, "force"), deadline.value(),
+  call.actions.rotate_pool_key(shown(call.name), has_flag(call.request, api::post_pool_rotate::force), deadline.value(),
                                reply_with_text<api::key_rotation>(call));
 }
 

@@ -2,6 +2,7 @@
 
 #include "conf/diff.hpp"
 #include "control/push/config_drift.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
 
@@ -159,7 +160,7 @@ config_answer config_keeper::on_plan(const config_wish& wish) {
     return found.fault();
   found.value().plan.overridden = overridden(found.value());
   publish(config_step::planned, fmt::format("{} would be interrupted", found.value().plan.interrupted()),
-          version_.number, {observe::kv("hash", found.value().plan.hash), observe::kv("by", wish.who)});
+          version_.number, event_fields::config_planned{.hash = found.value().plan.hash, .by = wish.who});
   return {config_outcome::done, {}, {}, to_json(found.value().plan)};
 }
 

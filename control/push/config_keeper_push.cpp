@@ -1,5 +1,6 @@
 #include "actors/session/messages.hpp"
 #include "control/push/config_keeper.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 #include "runtime/process/tell.hpp"
 
 #include <fmt/format.h>
@@ -90,13 +91,13 @@ std::optional<config_answer> config_keeper::why_not_now(const config_wish& wish,
 caf::result<config_answer> config_keeper::on_apply(const config_wish& wish, version_source source) {
   auto found = consider(wish);
   if (!found) {
-    publish(config_step::refused, found.fault().text, version_.number, {observe::kv("by", wish.who)});
+    publish(config_step::refused, found.fault().text, version_.number, event_fields::config_refused{.by = wish.who});
     return found.fault();
   }
   if (unwritten_)
     write_undone();
   if (auto refused = why_not_now(wish, found.value())) {
-    publish(config_step::refused, refused->text, version_.number, {observe::kv("by", wish.who)});
+    publish(config_step::refused, refused->text, version_.number, event_fields::config_refused{.by = wish.who});
     return std::move(*refused);
   }
   if (!found.value().plan.changes()) {
@@ -351,8 +352,8 @@ void config_keeper::finish() {
     take_entry(ended.number);
     outside_.depot->forget_unwanted();
     publish(config_step::applied, ended.why, version_.number,
-            {observe::kv("by", ended.who), observe::kv("hash", version_.hash),
-             observe::kv("interrupted", ended.wanted.plan.interrupted())});
+            event_fields::config_applied{
+                .by = ended.who, .hash = version_.hash, .interrupted = ended.wanted.plan.interrupted()});
     break;
   case push_result::refused:
     if (std::ranges::any_of(ended.wanted.plan.pools, &planned_pool::checks_login))
@@ -362,7 +363,7 @@ void config_keeper::finish() {
                       ended.has_bad_login            ? "nothing was changed"
                       : ended.course.may_be_forced() ? "try again later, or --force"
                                                      : "try again later");
-    publish(config_step::refused, ended.course.why(), version_.number, {observe::kv("by", ended.who)});
+    publish(config_step::refused, ended.course.why(), version_.number, event_fields::config_refused{.by = ended.who});
     break;
   case push_result::undo_failed:
     trouble_ = ended.course.why();
@@ -375,7 +376,7 @@ void config_keeper::finish() {
     answer = not_done(config_outcome::undone, ended.course.why(),
                       torn_ ? "cafctl config status shows when it is taken back"
                             : "the configuration is as it was" + costs_of(ended.wanted.plan));
-    publish(config_step::undone, ended.course.why(), ended.number, {observe::kv("by", ended.who)});
+    publish(config_step::undone, ended.course.why(), ended.number, event_fields::config_undone{.by = ended.who});
     break;
   }
   auto report = report_of(ended);

@@ -1,6 +1,7 @@
 #include "control/push/config_routes.hpp"
 
 #include "control/config/config_version.hpp"
+#include "control/generated/queries.hpp"
 #include "control/request_reader.hpp"
 
 #include <fmt/format.h>
@@ -46,29 +47,31 @@ class wish_reader {
 public:
   explicit wish_reader(const net::http_request& request) : request_{request} {}
 
-  std::uint64_t count(std::string_view name, std::uint64_t otherwise, std::uint64_t low, std::uint64_t high) {
+  std::uint64_t count(api::parameter<api::integer> name, std::uint64_t otherwise, std::uint64_t low,
+                      std::uint64_t high) {
     return keep(read_count(request_, name, otherwise, low, high), otherwise);
   }
 
-  std::string text(std::string_view name, text_kind kind) { return keep(read_text(request_, name, kind), {}); }
+  std::string text(api::parameter<api::text> name, text_kind kind) { return keep(read_text(request_, name, kind), {}); }
 
   config_wish wish(config_question what) {
     config_wish out;
     out.what = what;
-    out.version = count("version", 0, 1, any_version);
-    out.index = count("index", 0, 1, any_version);
-    out.hash = text("hash", text_kind::word);
-    out.node = text("node", text_kind::word);
-    out.why = text("why", text_kind::path);
-    if (auto file = text("file", text_kind::path); !file.empty())
+    out.version = count(api::get_config_version::version, 0, 1, any_version);
+    out.index = count(api::post_config_apply::index, 0, 1, any_version);
+    out.hash = text(api::post_config_apply::hash, text_kind::word);
+    out.node = text(api::post_config_apply::node, text_kind::word);
+    out.why = text(api::post_config_apply::why, text_kind::path);
+    if (auto file = text(api::post_config_plan::file, text_kind::path); !file.empty())
       out.name = std::move(file);
-    const auto who = text("who", text_kind::word);
+    const auto who = text(api::post_config_plan::who, text_kind::word);
     out.by_owner = request_.origin == net::http_origin::local;
     const std::string_view how = out.by_owner ? "over the unix socket" : "over TCP";
     out.who = fmt::format("{} {}", who.empty() ? "somebody" : who, how);
-    out.limits.force = has_flag(request_, "force");
-    out.limits.healthy_within = std::chrono::milliseconds{count(
-        "healthy_within_ms", static_cast<std::uint64_t>(out.limits.healthy_within.count()), 0, healthy_within_max)};
+    out.limits.force = has_flag(request_, api::post_config_apply::force);
+    out.limits.healthy_within = std::chrono::milliseconds{
+        count(api::post_config_apply::healthy_within_ms, static_cast<std::uint64_t>(out.limits.healthy_within.count()),
+              0, healthy_within_max)};
     return out;
   }
 
@@ -143,8 +146,8 @@ void get_config_diff(api_call& call) {
   wish_reader reader{call.request};
   config_wish wish;
   wish.what = config_question::diff;
-  wish.version = reader.count("from", 0, 1, any_version);
-  wish.other = reader.count("to", 0, 1, any_version);
+  wish.version = reader.count(api::get_config_diff::from, 0, 1, any_version);
+  wish.other = reader.count(api::get_config_diff::to, 0, 1, any_version);
   if (reader.fault)
     return call.fail(*reader.fault);
   ask(call, std::move(wish));

@@ -1,5 +1,6 @@
 #include "control/rollout/context.hpp"
 
+#include "runtime/observe/generated/event_fields.hpp"
 #include "runtime/process/ask.hpp"
 #include "runtime/process/reason.hpp"
 #include "runtime/process/tell.hpp"
@@ -107,8 +108,13 @@ void service_context::ask_local(config_wish wanted, std::function<void(const con
 }
 
 void service_context::publish(std::string_view kind, std::string cause, std::uint64_t number) const {
-  given_.publish(
-      {0, now(), std::string{kind}, "cluster/config", std::move(cause), {}, {observe::kv("version", number)}});
+  given_.publish({0,
+                  now(),
+                  std::string{kind},
+                  "cluster/config",
+                  std::move(cause),
+                  {},
+                  event_fields::cluster_config_begun{.version = number}});
 }
 
 } // namespace cafnode::control::rollout

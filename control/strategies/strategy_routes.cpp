@@ -1,5 +1,4 @@
 #include "actors/orders/instrument_book.hpp"
-#include "actors/orders/order_records.hpp"
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/contradictions.hpp"
 #include "actors/risk/risk_board.hpp"
@@ -7,6 +6,7 @@
 #include "control/api_call.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
 #include "control/generated/accounts.hpp"
+#include "control/generated/queries.hpp"
 #include "control/generated/strategies.hpp"
 #include "control/orders/order_holders.hpp"
 #include "control/pools/pool_orders.hpp"
@@ -394,9 +394,9 @@ void post_position(api_call& call) {
 }
 
 void get_accounts(api_call& call) {
-  const auto key = read_text(call.request, "key", text_kind::connection);
-  const auto pool = read_text(call.request, "pool", text_kind::connection);
-  const auto currency = read_text(call.request, "currency", text_kind::instrument);
+  const auto key = read_text(call.request, api::get_accounts::key, text_kind::connection);
+  const auto pool = read_text(call.request, api::get_accounts::pool, text_kind::connection);
+  const auto currency = read_text(call.request, api::get_accounts::currency, text_kind::instrument);
   for (const auto* each : {&key, &pool, &currency})
     if (!*each)
       return call.fail(each->fault());

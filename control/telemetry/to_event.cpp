@@ -1,5 +1,7 @@
 #include "control/telemetry/to_event.hpp"
 
+#include "control/api_value.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 #include "runtime/observe/timestamp.hpp"
 #include "supervisors/restart_record.hpp"
 #include "supervisors/words.hpp"
@@ -12,10 +14,8 @@ namespace cafnode::control {
 
 namespace {
 
-using observe::kv;
 using supervision::transition;
 
-constexpr std::size_t fields_usual = 16;
 constexpr std::size_t targets_named = 16; // of a fault, which may have struck thousands
 
 bool has_reason(transition what) {
@@ -45,26 +45,48 @@ std::string subject_of(const supervision::event& happened) {
   return is_own ? happened.supervisor : happened.supervisor + "/" + happened.child;
 }
 
-void add_child_fields(observe::field_list& fields, const supervision::event& happened) {
-  fields.push_back(kv("child", happened.child));
-  fields.push_back(kv("type", to_string(happened.type)));
-  fields.push_back(kv("state", to_string(happened.state)));
-  fields.push_back(kv("incarnation", happened.incarnation));
-  fields.push_back(kv("restarts", happened.restarts_total));
-  if (happened.what == transition::child_started)
-    fields.push_back(kv("ready", happened.ready));
-  if (happened.circuit != supervision::circuit_state::closed || happened.what == transition::circuit_closed)
-    fields.push_back(kv("circuit", to_string(happened.circuit)));
+event_fields::supervisor_fields supervisor_fields_of(const supervision::event& happened) {
+  return {.supervisor = happened.supervisor,
+          .strategy = to_string(happened.strategy),
+          .children = happened.children,
+          .restarts_in_window = happened.restarts_in_window,
+          .restarts_allowed = happened.intensity,
+          .window_ms = happened.period.count()};
 }
 
-void add_record(observe::event& event, const supervision::restart_record& record) {
-  event.cause = supervision::to_text(record);
-  event.fields.push_back(kv("failed_incarnation", record.incarnation));
-  event.fields.push_back(kv("failed_at", observe::to_rfc3339(record.failed_at.wall)));
-  event.fields.push_back(kv("restarted", record.restarted_count));
-  event.fields.push_back(kv("attempts", record.attempts));
-  event.fields.push_back(kv("joined", record.joined));
-  event.fields.push_back(kv("away_ms", record.away.count()));
+event_fields::child_fields child_fields_of(const supervision::event& happened) {
+  const bool shows_circuit =
+      happened.circuit != supervision::circuit_state::closed || happened.what == transition::circuit_closed;
+  return {.base = supervisor_fields_of(happened),
+          .child = happened.child,
+          .type = to_string(happened.type),
+          .state = to_string(happened.state),
+          .incarnation = happened.incarnation,
+          .restarts = happened.restarts_total,
+          .circuit = api::only_if(shows_circuit, to_string(happened.circuit))};
+}
+
+observe::field_list fields_of(const supervision::event& happened) {
+  const auto what = happened.what;
+  const auto reason = process::to_string(happened.reason);
+  if (const auto& record = happened.record)
+    return event_fields::restart_completed{.base = child_fields_of(happened),
+                                           .reason = reason,
+                                           .failed_incarnation = record->incarnation,
+                                           .failed_at = observe::to_rfc3339(record->failed_at.wall),
+                                           .restarted = record->restarted_count,
+                                           .attempts = record->attempts,
+                                           .joined = record->joined,
+                                           .away_ms = record->away.count()};
+  if (happened.child.empty())
+    return event_fields::supervisor_started{.base = supervisor_fields_of(happened),
+                                            .reason = api::only_if(has_reason(what), reason)};
+  if (!has_reason(what))
+    return event_fields::child_started{.base = child_fields_of(happened),
+                                       .ready = api::only_if(what == transition::child_started, happened.ready)};
+  const bool waits = what == transition::restart_scheduled || what == transition::circuit_opened;
+  return event_fields::child_ended{
+      .base = child_fields_of(happened), .reason = reason, .delay_ms = api::only_if(waits, happened.delay.count())};
 }
 
 } // namespace
@@ -74,23 +96,11 @@ observe::event to_event(const supervision::event& happened) {
   event.at = happened.at;
   event.kind = to_string(happened.what);
   event.subject = subject_of(happened);
-  event.fields.reserve(fields_usual);
-  event.fields.push_back(kv("supervisor", happened.supervisor));
-  event.fields.push_back(kv("strategy", to_string(happened.strategy)));
-  event.fields.push_back(kv("children", happened.children));
-  event.fields.push_back(kv("restarts_in_window", happened.restarts_in_window));
-  event.fields.push_back(kv("restarts_allowed", happened.intensity));
-  event.fields.push_back(kv("window_ms", happened.period.count()));
-  if (!happened.child.empty())
-    add_child_fields(event.fields, happened);
-  if (has_reason(happened.what) || happened.what == transition::child_changed)
-    event.cause = happened.reason_text;
-  if (has_reason(happened.what))
-    event.fields.push_back(kv("reason", process::to_string(happened.reason)));
-  if (happened.what == transition::restart_scheduled || happened.what == transition::circuit_opened)
-    event.fields.push_back(kv("delay_ms", happened.delay.count()));
+  event.fields = fields_of(happened);
   if (happened.record)
-    add_record(event, *happened.record);
+    event.cause = supervision::to_text(*happened.record);
+  else if (has_reason(happened.what) || happened.what == transition::child_changed)
+    event.cause = happened.reason_text;
   return event;
 }
 
@@ -113,12 +123,12 @@ observe::event to_event(const faults::fault_view& fault, base::moment at) {
   event.subject = fault.targets.size() == 1 ? fault.targets.front() : fault.target;
   event.cause = fault.text;
   event.correlation = fmt::format("fault-{}", fault.id);
-  event.fields.push_back(kv("type", fault.type));
-  event.fields.push_back(kv("run", fault.run));
   const auto named = std::min(fault.targets.size(), targets_named);
-  event.fields.push_back(kv("struck", fault.targets.size()));
-  event.fields.push_back(
-      kv("targets", fmt::format("{}", fmt::join(fault.targets.data(), fault.targets.data() + named, " "))));
+  event.fields = event_fields::fault_began{
+      .type = fault.type,
+      .run = fault.run,
+      .struck = fault.targets.size(),
+      .targets = fmt::format("{}", fmt::join(fault.targets.data(), fault.targets.data() + named, " "))};
   return event;
 }
 

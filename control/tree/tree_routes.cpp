@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/generated/queries.hpp"
 #include "control/generated/tree.hpp"
 #include "control/request_reader.hpp"
 #include "control/tree/tree_history.hpp"
@@ -83,11 +84,11 @@ net::http_response restarted(const std::string& path, const restart_done& done, 
 } // namespace
 
 void get_tree(api_call& call) {
-  const auto limit = read_count(call.request, "limit", page_rows_default, 1, page_rows_max);
+  const auto limit = read_count(call.request, api::get_tree::limit, page_rows_default, 1, page_rows_max);
   if (!limit)
     return call.fail(limit.fault());
-  const auto from = read_text(call.request, "path", text_kind::path);
-  const auto after = read_text(call.request, "after", text_kind::path);
+  const auto from = read_text(call.request, api::get_tree::path, text_kind::path);
+  const auto after = read_text(call.request, api::get_tree::after, text_kind::path);
   if (!from || !after)
     return call.fail(from ? after.fault() : from.fault());
   const std::string_view path = trimmed(from.value());
@@ -101,10 +102,10 @@ void get_tree(api_call& call) {
 }
 
 void get_tree_show(api_call& call) {
-  const auto count = read_count(call.request, "events", history_default, 0, history_max);
+  const auto count = read_count(call.request, api::get_tree_show::events, history_default, 0, history_max);
   if (!count)
     return call.fail(count.fault());
-  const auto asked = read_text(call.request, "path", text_kind::path);
+  const auto asked = read_text(call.request, api::get_tree_show::path, text_kind::path);
   if (!asked)
     return call.fail(asked.fault());
   const std::string_view path = trimmed(asked.value());

@@ -1,7 +1,9 @@
 #include "control/generated/cluster.hpp"
 #include "control/generated/dashboard.hpp"
 #include "control/generated/orders.hpp"
+#include "control/generated/queries.hpp"
 #include "control/generated/requests.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <doctest/doctest.h>
 
@@ -63,4 +65,27 @@ TEST_CASE("a request's word needs a meaning for each word of the table") {
   api::tree_kill_request body{R"({"how":"STOP"})"};
   CHECK(body.how.word<int>({.kill = 1, .stop = 2}, 0) == 2);
   CHECK_FALSE(body.finish().has_value());
+}
+
+TEST_CASE("an event with a forgotten or mistyped field does not compile") {
+  using cafnode::base::numeric;
+  using cafnode::event_fields::order_again;
+  CHECK(is_made_of<order_again, std::string, std::string_view, int, numeric>);
+  CHECK_FALSE(is_made_of<order_again, std::string, std::string, int>);
+  CHECK_FALSE(is_made_of<order_again, std::string, std::string, int, double>);
+  CHECK_FALSE(is_made_of<order_again, std::string, std::string, bool, numeric>);
+  CHECK_FALSE(is_made_of<order_again, std::optional<std::string>, std::string, int, numeric>);
+}
+
+TEST_CASE("an event has its fields in the order of the table, without those that are absent") {
+  using cafnode::observe::field_list;
+  using cafnode::observe::kv;
+  const field_list fields = cafnode::event_fields::link_closed{
+      .close_cause = "reset", .code = 1006U, .status = std::optional<int>{}, .retry_after_ms = -1};
+  CHECK(fields == field_list{kv("close_cause", "reset"), kv("code", 1006U), kv("retry_after_ms", -1)});
+}
+
+TEST_CASE("a parameter is read only as the type that its route gives it") {
+  CHECK(std::convertible_to<decltype(api::get_fills::after), api::parameter<api::integer>>);
+  CHECK_FALSE(std::convertible_to<decltype(api::get_orders::after), api::parameter<api::integer>>);
 }

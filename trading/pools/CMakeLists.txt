@@ -9,4 +9,5 @@ cafnode_module(pool_orders PRECOMPILED caf
     peer_directory.cpp
   POINTS cancel_relay.cpp edit_guard.cpp order_desk.cpp order_router.cpp order_router_choice.cpp rule_writer.cpp
     fill_forwarder.cpp
-  DEPS cafnode::pool)
+  DEPS cafnode::pool
+  PRIVATE_DEPS cafnode::api_structs)

@@ -1,6 +1,7 @@
 #include "trading/pools/cancel_monitor.hpp"
 
 #include "runtime/cluster/master/master_board.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
 
@@ -54,8 +55,8 @@ void cancel_monitor::raise_alarm(const std::string& pool, const cancel_times::ov
                                 "gone: it may still trade; cancel it at the exchange",
                                 one.id.empty() ? label : one.id, ms(late.waited), ms(late.order.bound));
   observe::event alarm{0, at_.self.now(), std::string{happened::cancel_overdue}, pool, text, {}, {}};
-  alarm.fields = {observe::kv("label", label), observe::kv("connection", late.order.connection),
-                  observe::kv("bound_ms", ms(late.order.bound))};
+  alarm.fields = event_fields::cancel_overdue{
+      .label = label, .connection = late.order.connection, .bound_ms = ms(late.order.bound)};
   at_.inputs.tell(std::move(alarm), !at_.has_lease() || at_.inputs.master->lease.left().epoch != 0);
 }
 

@@ -5,6 +5,7 @@
 #include "actors/pool/state/hedge_amount.hpp"
 #include "conf/hedge_size.hpp"
 #include "runtime/base/points.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
 
@@ -106,9 +107,8 @@ std::string hedge_words(const conf::hedge_rule& rule, base::numeric amount) {
                      rule.to_instrument, rule.to_pool);
 }
 
-void hedge_book::tell(std::string_view kind, const hedge_row& row, std::string cause, observe::field_list fields) {
-  fields.push_back(observe::kv("instrument", row.rule.instrument));
-  fields.push_back(observe::kv("to_pool", row.rule.to_pool));
+void hedge_book::tell(std::string_view kind, const hedge_row& row, std::string cause, std::optional<std::string> id) {
+  event_fields::cover_held fields{.id = std::move(id), .instrument = row.rule.instrument, .to_pool = row.rule.to_pool};
   events_.push_back({0, {}, std::string{kind}, row.pool, std::move(cause), {}, std::move(fields)});
 }
 
@@ -165,7 +165,7 @@ void hedge_book::step(hedge_row& row, const hedge_command::cut& what) {
   ++row.orders;
   tell(happened::cover_held, row,
        fmt::format("{} for fills of {}", hedge_words(row.rule, what.amount), row.rule.instrument),
-       {observe::kv("id", row.open.back().id())});
+       row.open.back().id());
 }
 
 /// False: a ledger has the order.
@@ -215,7 +215,7 @@ void hedge_book::end_order(hedge_row& row, hedge_order order, base::numeric fill
   tell(happened::cover_ended, row,
        rest.is_zero() ? ""
                       : fmt::format("it is owed again to {}: {}", hedge_words(row.rule, rest), why.substr(0, text_max)),
-       {observe::kv("id", order.id())});
+       order.id());
 }
 
 void hedge_book::end_settled(hedge_row& row) {

@@ -40,7 +40,7 @@ private:
   [[nodiscard]] bool bar(const hedge_row& row, const hedge_order& order);
   void follow_votes(const std::string& pool);
   void use_rules(const std::string& pool, const std::vector<conf::hedge_rule>& rules);
-  void tell(std::string_view kind, const hedge_row& row, std::string cause, observe::field_list fields = {});
+  void tell(std::string_view kind, const hedge_row& row, std::string cause, std::optional<std::string> id = {});
 
   pool_tables& tables_;
   const pool_state& state_;

@@ -8,6 +8,7 @@
 #include "actors/pool/state/reserve_book.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/consensus/log/restore_leap.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
 
@@ -15,8 +16,6 @@
 #include <set>
 
 namespace cafnode::pool {
-
-using observe::kv;
 
 namespace {
 
@@ -124,7 +123,7 @@ void pool_state::tell(std::string_view kind, std::string subject, std::string ca
 void pool_state::set_aside(const std::string& pool, const std::string& why) {
   const auto tell_of = [&](const std::string& subject) {
     tell(happened::record_set_aside, subject, fmt::format("entry {} of the pools' log: {}", is_.applied, why),
-         {kv("entry", is_.applied), kv("node", sender_)});
+         event_fields::record_set_aside{.entry = is_.applied, .node = sender_});
   };
   if (is_.pools.contains(pool) || is_.pools.empty())
     return tell_of(pool);
@@ -285,7 +284,8 @@ void pool_state::take(const command::grade& what) {
   }
   tell(is_well ? happened::recovered : happened::degraded, what.pool,
        fmt::format("{} of {} connections are live{}", live, total, obstacle),
-       {kv("total_connections", total), kv("healthy_connections", healthy), kv("failed_connections", total - healthy)});
+       event_fields::pool_degraded{
+           .total_connections = total, .healthy_connections = healthy, .failed_connections = total - healthy});
 }
 
 // -- connections ------------------------------------------------------------------------------------------------------
@@ -303,9 +303,10 @@ void pool_state::take(const command::assign& what) {
   if (row == nullptr || row->epoch != what.epoch || (what.is_planned && row->node.empty()))
     return;
   if (row->is_starting && row->heir.empty() && (what.cause == move_cause::lost || what.cause == move_cause::failed))
-    tell(happened::replacement_failed, what.connection, what.why, {kv("node", row->node)});
+    tell(happened::replacement_failed, what.connection, what.why, event_fields::replacement_failed{.node = row->node});
   if (std::exchange(row->hindrance, what.hindrance).empty() && !what.hindrance.empty())
-    tell(happened::replacement_failed, what.connection, what.hindrance, {kv("node", "none")});
+    tell(happened::replacement_failed, what.connection, what.hindrance,
+         event_fields::replacement_failed{.node = "none"});
   row->cause = what.cause;
   row->why = what.why;
   if (what.is_planned)
@@ -327,7 +328,8 @@ void pool_state::hand_over(const std::string& name, connection_row& row, std::st
     widen(row.unswept, row.said.block);
   reserve_book{*this, row}.end(is_released);
   if (!row.node.empty() && !is_released && row.cause != move_cause::retired) {
-    tell(happened::lost, name, row.why, {kv("node", row.node), kv("orders", ledger(name)->live_count())});
+    tell(happened::lost, name, row.why,
+         event_fields::connection_lost{.node = row.node, .orders = ledger(name)->live_count()});
     cover_loss(name, row);
   }
   if (!row.node.empty())
@@ -343,7 +345,7 @@ void pool_state::hand_over(const std::string& name, connection_row& row, std::st
   change(name, orders::command::lost{});
   note_inherited(name, row);
   if (row.is_starting)
-    tell(happened::assigned, name, row.why, {kv("node", row.node), kv("epoch", row.epoch)});
+    tell(happened::assigned, name, row.why, event_fields::connection_assigned{.node = row.node, .epoch = row.epoch});
 }
 
 void pool_state::take(const command::connection_report& what) {
@@ -364,7 +366,7 @@ void pool_state::take(const command::connection_report& what) {
       cover.is_wanted = cover.is_wanted && cover.until_proven != what.connection;
   if (what.is_live && std::exchange(row->is_starting, false) && !row->before.empty())
     tell(row->was_released && row->cause != move_cause::failed ? happened::moved : happened::replaced, what.connection,
-         row->why, {kv("from", row->before), kv("to", row->node), kv("epoch", row->epoch)});
+         row->why, event_fields::replaced{.from = row->before, .to = row->node, .epoch = row->epoch});
 }
 
 // -- what is known ----------------------------------------------------------------------------------------------------

@@ -11,6 +11,7 @@
 #include "actors/risk/reserve_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "runtime/base/points.hpp"
+#include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
 
@@ -418,7 +419,7 @@ void pool_state::enforce(const risk::rule_result& changed) {
       news_.cancelled.push_back(std::move(cancelled));
   }
   for (const auto& each : changed.news)
-    tell(each.kind, each.subject, each.cause, {observe::kv("orders_cancelled", counts.of(each))});
+    tell(each.kind, each.subject, each.cause, event_fields::halted{.orders_cancelled = counts.of(each)});
 }
 
 void pool_state::take(const command::unwanted& what) {
@@ -477,7 +478,7 @@ void pool_state::give_up_orders(bool is_restored) {
                    : "the log was recovered: its orders are cancelled and not placed again, no cover is placed for "
                      "them, and fills may be missing",
                live_orders(name)),
-           {observe::kv("orders", live_orders(name))});
+           event_fields::orders_given_up{.orders = live_orders(name)});
   is_.covers.clear();
   for (auto& [name, pool] : is_.pools)
     pool.cover_remainders.clear();
@@ -514,7 +515,7 @@ void pool_state::take_rollback(connection_row& row, std::uint64_t given_up) {
          with_unknown_orders(
              "the log was put back from a copy: orders that rest are adopted, and no other is placed again or covered",
              live_orders(row.pool)),
-         {observe::kv("orders", live_orders(row.pool))});
+         event_fields::orders_given_up{.orders = live_orders(row.pool)});
   row.given_up = std::max(row.given_up, given_up);
   for (auto& [name, each] : is_.connections)
     each.given_up = std::max(each.given_up, each.planned);
@@ -642,7 +643,7 @@ void pool_state::owe(cover_row cover) {
     return tell(happened::cover_failed, cover.pool, "too much cover waits: " + text + " by hand", {});
   tell(happened::cover_held, cover.pool,
        text + (cover.until_proven.empty() ? " for a fill" : " until " + cover.until_proven + " is proven"),
-       {observe::kv("id", cover_id(++is_.last_cover, cover))});
+       event_fields::cover_held{.id = cover_id(++is_.last_cover, cover)});
   is_.covers.emplace(is_.last_cover, std::move(cover));
 }
 
@@ -656,7 +657,7 @@ void pool_state::take(const command::cover_ended& what) {
     return;
   const auto id = cover_id(what.number, *cover);
   const auto say = [&](std::string_view kind, std::string cause) {
-    tell(kind, cover->pool, std::move(cause), {observe::kv("id", id), observe::kv("node", sender_)});
+    tell(kind, cover->pool, std::move(cause), event_fields::cover_ended{.id = id, .node = sender_});
   };
   if (what.only_waits) {
     if (std::exchange(cover->alarm, what.failure.substr(0, hedge_book::text_max)).empty())

@@ -4,6 +4,7 @@ from typing import Iterable, Iterator
 
 from .. import catalogue
 from ..model import BOOLEAN, DECIMAL, INTEGER, TEXT, Either, Field, ListOf, MapOf, Object, OrNull, Scalar, Type, Words
+from .cpp_events import value_type
 
 KEYWORDS = {"default", "protected"}  # of C++, as far as the tables use them
 
@@ -100,6 +101,14 @@ def request_lines(of: Object) -> Iterator[str]:
     yield "};"
 
 
+def query_lines(handler: str) -> Iterator[str]:
+    yield f"namespace {handler} {{"
+    yield from dict.fromkeys(
+        f'inline constexpr parameter<api::{value_type(each.type)}> {identifier(each.name)}{{"{each.name}"}};'
+        for route in catalogue.ROUTES if route.handler == handler for each in route.query)
+    yield "}"
+
+
 def received_lines(of: Object) -> Iterator[str]:
     yield f"struct {of.name};\ntemplate<>\nstruct received<{of.name}> : received_json {{"
     yield "  using received_json::received_json;"
@@ -111,13 +120,15 @@ def received_lines(of: Object) -> Iterator[str]:
 
 
 def files() -> dict[str, str]:
-    """By name: a header for each area, the request bodies, the received responses, and the writers."""
+    """By name: a header for each area, the request bodies, the queries, the received responses, and the writers."""
     areas = catalogue.written_objects()
     includes = "".join(f'#include "control/generated/{name}.hpp"\n' for name in areas)
     writers = "\n\n".join(writer_of(each) for objects in areas.values() for each in objects)
+    handlers = dict.fromkeys(route.handler for route in catalogue.ROUTES if route.query)
     return {**{f"{name}.hpp": response_header(objects) for name, objects in areas.items()},
             "requests.hpp": header("control/api_request.hpp",
                                    ("\n".join(request_lines(each)) for each in catalogue.read_objects())),
+            "queries.hpp": header("control/request_reader.hpp", ("\n".join(query_lines(each)) for each in handlers)),
             "received.hpp": header("control/api_received.hpp",
                                    ("\n".join(received_lines(each)) for each in catalogue.received_objects())),
             "writers.cpp": f"// Written from control/api_tables.\n{includes}\nnamespace cafnode::control::api {{\n\n"
