@@ -54,6 +54,8 @@ caf::behavior exchange_client::behave() {
       [this](send_probe) {
         if (!resumed_)
           return;
+        if (context_->answers.waits()) // it is the same frame, and a venue may hold back a second one
+          return answer_now(false);
         runner_->call(&venues::machine::answer_heartbeat);
         settle_spending();
       },

@@ -57,6 +57,20 @@ SCENARIO("on a thread that defers work, the client still answers at the deadline
   CHECK(world.record->counters.heartbeats_by_client == 1);
 }
 
+SCENARIO("a probe that overtakes the manager's answer is that answer") {
+  test::session_world world;
+  world.go_live();
+  const auto slow = world.world.spawn_function(
+      "slow", [](process::process_base&) { return caf::behavior{[](session::test_request_seen) {}}; });
+  process::tell_anonymous(world.process("exchange_client"), session::manager_up{slow});
+  world.link().peer_sends("test_request");
+  world.world.run();
+  process::tell_anonymous(world.process("exchange_client"), session::send_probe{});
+  world.world.run();
+  CHECK(world.record->counters.heartbeats_answered == 1);
+  CHECK_FALSE(world.context->answers.waits());
+}
+
 SCENARIO("no heartbeat is lost while the heartbeat manager is being replaced") {
   test::session_world world;
   world.go_live();
