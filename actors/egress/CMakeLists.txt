@@ -17,4 +17,5 @@ cafnode_module(egress PRECOMPILED caf
   HEADERS egress_inputs.hpp egress_tree.hpp link_timers.hpp proxy_checker.hpp proxy_supplier.hpp share_agent.hpp
   SOURCES egress_tree.cpp proxy_checker.cpp proxy_supplier.cpp
   POINTS share_agent.cpp
-  DEPS cafnode::egress_core cafnode::process cafnode::supervision)
+  DEPS cafnode::egress_core cafnode::process cafnode::supervision
+  PRIVATE_DEPS cafnode::api_structs)

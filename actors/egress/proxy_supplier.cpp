@@ -36,7 +36,7 @@ proxy_supplier::proxy_supplier(caf::actor_config& config, std::shared_ptr<const 
     : process_base{config, std::string{root_name} + "/supplier"}, inputs_{std::move(inputs)} {}
 
 caf::behavior proxy_supplier::behave() {
-  plan_ = inputs_->board->with([](const egress_state& state, base::moment) { return state.routes.plan(); });
+  plan_ = inputs_->board->with([](const egress_state& board, base::moment) { return board.routes.plan(); });
   for (const auto& [name, list] : plan_.lists) {
     std::vector<conf::proxy_config> chosen;
     for (const auto& each : plan_.proxies)
@@ -50,9 +50,9 @@ caf::behavior proxy_supplier::behave() {
 
 void proxy_supplier::tick() {
   timer_ = after(supplier_tick, [this] { tick(); });
-  const bool is_new = inputs_->board->with([this](const egress_state& state, base::moment) {
-    node_ = state.wanted;
-    return std::exchange(generation_, state.generation) != state.generation;
+  const bool is_new = inputs_->board->with([this](const egress_state& board, base::moment) {
+    node_ = board.wanted;
+    return std::exchange(generation_, board.generation) != board.generation;
   });
   bool has_changed = read_section(is_new);
   has_changed = replenish() || has_changed;
@@ -88,7 +88,7 @@ bool proxy_supplier::read_section(bool is_new) {
 bool proxy_supplier::replenish() {
   if (lists_.empty() || !section_)
     return false;
-  auto verdicts = inputs_->board->with([](const egress_state& state, base::moment) { return verdicts_of(state); });
+  auto verdicts = inputs_->board->with([](const egress_state& board, base::moment) { return verdicts_of(board); });
   bool has_changed = false;
   for (auto& [name, list] : lists_) {
     has_changed = list.refresh(now().steady) || has_changed;
@@ -114,20 +114,20 @@ void proxy_supplier::publish() {
   plan_.file_trouble = file_trouble_;
   for (const auto& [name, list] : lists_)
     plan_.lists[name] = {list.group().size, list.trouble()};
-  inputs_->board->with([&](egress_state& state, base::moment at) {
+  inputs_->board->with([&](egress_state& board, base::moment at) {
     if (!file_trouble_.empty() && file_trouble_ != before.file_trouble)
-      state.events.add(happened::list_failed, "file", file_trouble_ + "; its last good content stays in force", {},
+      board.events.add(happened::list_failed, "file", file_trouble_ + "; its last good content stays in force", {},
                        true);
     if (file_trouble_.empty() && !before.file_trouble.empty())
-      state.events.add(happened::recovered, "file", "the file of proxies is in force again", {}, true);
+      board.events.add(happened::recovered, "file", "the file of proxies is in force again", {}, true);
     for (const auto& [name, list] : plan_.lists)
       if (list.trouble.empty() && !before.lists[name].trouble.empty())
-        state.events.add(happened::recovered, name, "the list of the group " + name + " is of use again",
+        board.events.add(happened::recovered, name, "the list of the group " + name + " is of use again",
                          event_fields::egress_recovered{.group = name}, true);
       else if (!list.trouble.empty() && list.trouble != before.lists[name].trouble)
-        state.events.add(happened::list_failed, name, "the group " + name + ": " + list.trouble,
+        board.events.add(happened::list_failed, name, "the group " + name + ": " + list.trouble,
                          event_fields::egress_list_failed{.group = name}, true);
-    state.routes.use(plan_, at.steady);
+    board.routes.use(plan_, at.steady);
   });
 }
 
@@ -136,8 +136,8 @@ void proxy_supplier::tell_left_out(const std::string& list, const std::string& t
     return;
   left_out_[list] = text;
   if (!text.empty())
-    inputs_->board->with([&](egress_state& state, base::moment) {
-      state.events.add(happened::list_failed, list.empty() ? "file" : list, "the rest is in force, but it has " + text,
+    inputs_->board->with([&](egress_state& board, base::moment) {
+      board.events.add(happened::list_failed, list.empty() ? "file" : list, "the rest is in force, but it has " + text,
                        {});
     });
 }
