@@ -45,7 +45,9 @@ SCENARIO("a test request goes through the heartbeat manager and is answered and 
 }
 
 SCENARIO("on a thread that defers work, the client still answers at the deadline for a manager that is stuck") {
-  test::session_world world;
+  auto config = test::session_world::standard();
+  config.heartbeat.answer_deadline = 200ms; // before the real manager probes, which would be an answer too
+  test::session_world world{config};
   world.go_live();
   const auto stuck = world.world.spawn_function(
       "stuck", [](process::process_base&) { return caf::behavior{[](session::test_request_seen) {}}; });

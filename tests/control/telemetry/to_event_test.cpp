@@ -75,7 +75,7 @@ SCENARIO("a circuit that opens says for how long, and each event that it is not 
         std::string::npos);
   happened.what = transition::child_started;
   happened.circuit = supervision::circuit_state::half_open;
-  CHECK(json_of(control::to_event(happened).fields).ends_with(R"("ready":false,"circuit":"half_open"})"));
+  CHECK(json_of(control::to_event(happened).fields).ends_with(R"("circuit":"half_open","ready":false})"));
 }
 
 SCENARIO("it is the supervisor that gives up, and the event says because of which child") {
