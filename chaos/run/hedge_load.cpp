@@ -157,6 +157,8 @@ void hedge_load::strike_target(const fault_order& fault) {
 /// One change at a time: of two that widen one scope at once, the log refuses the second.
 void hedge_load::resume() {
   const auto* picture = picture_of(world_);
+  if (picture == nullptr) // no node can take it yet, and a halt may still wait for the majority
+    world_.time().agenda().at(world_.time().now() + 1s, [this] { resume(); });
   if (picture == nullptr || !picture->tables().rules.limits().contains(risk::pool_scope(target_pool)))
     return lift_halt();
   lifted_us_ = lifted_us_.value_or(world_.age_us());
