@@ -70,7 +70,7 @@ void machine_runner::step() {
     return;
   for (;;) {
     if (!inputs_.empty())
-      handle_next();
+      step_once(); // with the link's backlog: one frame for each round of a busy loop would fall behind
     else if (armed_for_ != base::time_point::max() && tools_.now().steady >= armed_for_)
       tick();
     else

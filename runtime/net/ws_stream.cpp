@@ -17,6 +17,7 @@ namespace {
 constexpr std::size_t batch_bytes = std::size_t{16} << 10U; // what a TLS record holds
 constexpr std::size_t control_bytes_max = 1024;
 constexpr std::size_t frames_per_turn = 16;
+constexpr std::size_t client_frames_per_turn = 64; // a feed has to keep up beside many busy sockets of a server
 constexpr int leftover_blocks_max = 64;
 
 // A socket is busy after so many turns with a message, each soon after the last. A login takes fewer.
@@ -146,7 +147,7 @@ void ws_stream::call_owner() {
   if (!is_blocked_ && std::exchange(owes_drained_, false))
     owner_->on_drained();
   if (wants_input_ && !waits_to_read_) {
-    backlog_reads_left_ = frames_per_turn - 1;
+    backlog_reads_left_ = (role_ == ws_role::client ? client_frames_per_turn : frames_per_turn) - 1;
     receive();
   }
 }

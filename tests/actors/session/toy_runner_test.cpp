@@ -184,6 +184,15 @@ SCENARIO("a runner ticks its machine, and closes when that gives up") {
   CHECK(rig.ends.size() == 1);
 }
 
+SCENARIO("a runner that is stepped at once asks for its link's backlog after each frame") {
+  runner_rig rig;
+  rig.get_ready();
+  auto& news = *rig.links[toy::news];
+  news.backlog_reads = 0;
+  rig.pass(35s);
+  CHECK(news.backlog_reads >= 3); // the answers to its pings
+}
+
 SCENARIO("a runner names the lane that is lost, and drops its requests") {
   runner_rig rig;
   rig.links[toy::trade]->accept();

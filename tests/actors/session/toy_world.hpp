@@ -29,6 +29,8 @@ public:
     deliver();
   }
 
+  void read_backlog() override { ++backlog_reads; }
+
   [[nodiscard]] std::string_view frame() const noexcept override { return frame_; }
 
   bool send(std::string_view text) override {
@@ -61,6 +63,7 @@ public:
 
   bool closes_at_once = true;
   bool closing = false;
+  int backlog_reads = 0;
 
   void deliver(std::string text) {
     waiting_.push_back(std::move(text));
