@@ -162,6 +162,7 @@ TEST_CASE("a flatten goes to the successor of its node, and its halt stays if a 
   rules.lose_node("a", "b");
   CHECK(rules.flattens().at("key:maker").node == "b");
   CHECK(rules.flattens().at("key:maker").is_automatic);
+  CHECK(read_rules(written(rules)).value().flattens().at("key:maker").is_automatic);
   command::flatten_progress end{1, 7, true};
   SUBCASE("halted") {
     accept(rules, command::halt{"key:maker", {halt_mode::reduce_only}});

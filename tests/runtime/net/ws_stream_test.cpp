@@ -15,8 +15,7 @@ namespace {
 using write_list = std::vector<std::string>;
 
 struct recording_owner final : net::ws_stream_owner {
-  explicit recording_owner(net::stream_socket socket)
-      : stream{{std::move(socket), nullptr}, net::ws_role::server, {}} {}
+  recording_owner(net::stream_socket socket, net::ws_role role) : stream{{std::move(socket), nullptr}, role, {}} {}
 
   void on_message(std::string_view message, bool /*is_text*/) override {
     last = message;
@@ -38,14 +37,14 @@ struct recording_owner final : net::ws_stream_owner {
   std::optional<net::ws_ending> ending;
 };
 
-/// A server's stream on a socket that keeps its writes apart.
+/// A stream on a socket that keeps its writes apart.
 struct stream_fixture {
-  stream_fixture() {
+  explicit stream_fixture(net::ws_role role = net::ws_role::server) {
     std::array<int, 2> ends{};
     REQUIRE(::socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends.data()) == 0);
     const net::stream_socket::protocol_type local{AF_UNIX, 0};
     client.assign(local, ends[0]);
-    owner = std::make_shared<recording_owner>(net::stream_socket{io.get_executor(), local, ends[1]});
+    owner = std::make_shared<recording_owner>(net::stream_socket{io.get_executor(), local, ends[1]}, role);
     owner->stream.start(owner, "");
     owner->stream.read_next();
     run();
@@ -112,6 +111,23 @@ TEST_CASE_FIXTURE(stream_fixture, "a burst of messages is read over several turn
   CHECK(owner->messages == 16);
   run();
   CHECK(owner->messages == 100);
+}
+
+TEST_CASE("a client that has fallen behind reads 64 messages in a turn") {
+  stream_fixture rig{net::ws_role::client};
+  std::string burst;
+  for (int count = 0; count < 100; ++count)
+    burst += server_frame("x");
+  rig.client.send(boost::asio::buffer(burst));
+  const auto messages_after_turn = [&rig] {
+    rig.io.run_one();
+    for (int count = 0; count < 100; ++count)
+      rig.owner->stream.read_backlog();
+    return rig.owner->messages;
+  };
+  CHECK(messages_after_turn() == 1);
+  CHECK(messages_after_turn() == 1 + 64);
+  CHECK(messages_after_turn() == 100);
 }
 
 TEST_CASE_FIXTURE(stream_fixture, "pongs do not pile up at a full socket, and the latest goes ahead of the queue") {
