@@ -157,8 +157,9 @@ void subscribe_status(native_call& call) {
 }
 
 void discover(native_call& call) {
+  static const rpc_reply description{std::string{openrpc_document()}}; // too long to copy for each call
   if (!call.is_faulty())
-    call.respond(std::string{openrpc_document()});
+    call.respond(description);
 }
 
 constexpr std::array methods_of_sessions{
