@@ -385,6 +385,8 @@ class Repetitions(unittest.IsolatedAsyncioTestCase):
         client = await self.connect()
         with self.assertRaisesRegex(cafnode.Refused, "nothing was sent"):
             await client.place_exits("X", "buy", 1, stop_loss=5, take_profit=9)
+        with self.assertRaisesRegex(cafnode.Refused, "needs both"):
+            await client.place_exits("X", "sell", 1, stop_loss=None, take_profit=9)
         placing = asyncio.create_task(client.place_exits("X", "sell", 1, stop_loss=5, take_profit=9, id="a"))
         await self.placed(await self.node.next())
         await self.node.refuse(second := await self.node.next(), 1, "trigger_passed")

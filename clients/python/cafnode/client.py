@@ -203,6 +203,8 @@ class Client:
         Their IDs are `id` with "-sl" and "-tp", so the same `id` again is the same pair. The stop-loss is placed
         first, and stays if the take-profit fails. Raises Refused with the reason "id_taken" if either has ended.
         """
+        if None in (stop_loss, take_profit):
+            raise Refused("bad_request", "a pair of exits needs both stop_loss and take_profit: nothing was sent")
         gain = Decimal(digits_of(take_profit) or 0) - Decimal(digits_of(stop_loss) or 0)
         if not gain.is_finite() or (gain if side.lower() == "sell" else -gain) <= 0:
             raise Refused("bad_request", "exits that sell have the stop-loss below the take-profit, and exits that buy "
