@@ -53,8 +53,10 @@ void add_holding(table& to, const std::string& whose, const value& row) {
 
 void add_profit(table& to, const std::string& whose, const value& of) {
   const auto limit = loss_limit_text(of);
-  const bool is_exact =
-      std::ranges::all_of(list_at(of, "/positions"), [](const value& row) { return is_so(row, "/exact"); });
+  // An account's positions are the exchange's own, and have no such field.
+  const bool is_exact = std::ranges::all_of(list_at(of, "/positions"), [](const value& row) {
+    return text_at(row, "/exact") == "-" || is_so(row, "/exact");
+  });
   to.add({{is_exact ? whose : whose + " (inexact)", tint::bold},
           figure_at(of, "/profit/day"),
           figure_at(of, "/profit/net"),

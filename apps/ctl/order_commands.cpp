@@ -4,8 +4,10 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
 #include "runtime/base/json_text.hpp"
+#include "runtime/base/numeric.hpp"
 #include "runtime/base/standard_output.hpp"
 
+#include <boost/json/parse.hpp>
 #include <fmt/format.h>
 
 namespace cafnode::ctl {
@@ -51,13 +53,40 @@ std::string order_body(const new_order& order) {
   return body + fmt::format(R"(,"post_only":{},"reduce_only":{}}})", order.post_only, order.reduce_only);
 }
 
+/// Why a stop that was accepted may not protect. Empty if there is no such reason.
+std::string_view stop_warning(const value& outcome) {
+  const auto trigger = base::numeric::parse(text_at(outcome, "/order/trigger_price"));
+  if (!trigger)
+    return {};
+  if (const auto state = text_at(outcome, "/order/state");
+      state == "cancelled" || state == "filled" || state == "rejected")
+    return "this stop has ended, and guards nothing: a new stop needs a new id";
+  const auto limit = base::numeric::parse(text_at(outcome, "/order/price"));
+  if (!limit || text_at(outcome, "/order/type") == "market" || text_at(outcome, "/order/trigger") == "take_profit")
+    return {};
+  const bool would_rest =
+      text_at(outcome, "/order/side") == "sell" ? limit.value() > trigger.value() : limit.value() < trigger.value();
+  return would_rest ? "when this stop fires, the market has passed its --price, so its order may not trade" : "";
+}
+
+ctl_fault with_trigger_hint(ctl_fault fault) {
+  boost::json::error_code unreadable;
+  if (text_at(boost::json::parse(fault.details, unreadable), "/reason") == "trigger_passed")
+    fault.hint =
+        "trigger_passed: the market is beyond this trigger already; a take-profit is placed with --trigger take_profit";
+  return fault;
+}
+
 /// Shows what came of an order request.
 exit_code tell(const options& chosen, const value& outcome, bool is_cancel = false) {
   put(chosen.as_json ? json_line(outcome) : order_outcome_text(outcome, chosen.how));
   if (const auto warning = text_at(outcome, "/warning"); warning != "-" && !chosen.as_json)
     base::write_error(fmt::format("cafctl: warning: {}\n", warning));
-  if (text_at(outcome, "/outcome") != "in_doubt")
+  if (text_at(outcome, "/outcome") != "in_doubt") {
+    if (const auto warning = stop_warning(outcome); !warning.empty() && !is_cancel && !chosen.as_json)
+      base::write_error(fmt::format("cafctl: warning: {}\n", warning));
     return exit_code::ok;
+  }
   const std::string id = text_at(outcome, "/id");
   if (!chosen.as_json)
     base::write_error(fmt::format("cafctl: {}\n        cafctl order show {} tells what becomes of it\n",
@@ -70,7 +99,7 @@ exit_code tell(const options& chosen, const value& outcome, bool is_cancel = fal
 exit_code change_order(const options& chosen, const std::string& method, const std::string& target,
                        const std::string& body) {
   const answer done = client{chosen.where, chosen.timeout}.change(method, target, body);
-  return done ? tell(chosen, done.value(), method == "DELETE") : fail(chosen, done.fault());
+  return done ? tell(chosen, done.value(), method == "DELETE") : fail(chosen, with_trigger_hint(done.fault()));
 }
 
 } // namespace
@@ -104,7 +133,7 @@ exit_code place_order(const options& chosen, const new_order& order) {
   const answer done = client{chosen.where, chosen.timeout}.change("POST", std::string{orders_path}, order_body(order));
   if (done)
     return tell(chosen, done.value());
-  auto fault = done.fault();
+  auto fault = with_trigger_hint(done.fault());
   if (fault.code == exit_code::timed_out)
     fault.hint = order.id.empty()
                      ? "it may have been placed: cafctl order ls shows it; with --id it could be asked for again"
@@ -126,7 +155,11 @@ exit_code cancel_order(const options& chosen, const order_name& which) {
   std::string target{orders_path};
   add(target, "connection", which.connection);
   add(target, "id", which.name);
-  return change_order(chosen, "DELETE", target, {});
+  const auto code = change_order(chosen, "DELETE", target, {});
+  if (code != exit_code::ok && (which.name == "all" || which.name == "ALL") && !chosen.as_json)
+    base::write_error(fmt::format(
+        "cafctl: '{}' was taken as one order's id. To cancel every order: cafctl order cancel --all\n", which.name));
+  return code;
 }
 
 exit_code reconcile_orders(const options& chosen, const std::string& connection) {

@@ -32,8 +32,8 @@ tint tint_of(const std::string& state) {
 std::string price_text(const value& order) {
   const auto price = text_at(order, "/price");
   const auto trigger = text_at(order, "/trigger_price");
-  if (trigger == "-")
-    return text_at(order, "/price");
+  if (trigger == "-") // an exchange gives a market order the edge of its price band, or 0
+    return text_at(order, "/type") == "market" ? "market" : price;
   return fmt::format("{} {}{}", text_at(order, "/trigger") == "take_profit" ? "take" : "stop", trigger,
                      text_at(order, "/type") == "market" ? "" : ", limit " + price);
 }

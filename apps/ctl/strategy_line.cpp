@@ -37,7 +37,9 @@ void add_limit_options(CLI::App& command, limit_options& limits) {
   command.add_option("--max-value", limits.value, "Of one order, in the quote currency")->check(check_text);
   command.add_option("--collar", limits.collar, "How many percent a price may be from the mark price")
       ->check(check_text);
-  command.add_option("--max-position", limits.position, "Long or short, if all open orders of one side trade")
+  command
+      .add_option("--max-position", limits.position,
+                  "In the instrument's unit, long or short, if all open orders of one side trade")
       ->check(check_text);
   command.add_option("--max-rate", limits.rate, "Orders and edits per second, over all instruments")->check(check_rate);
   auto* loss = command

@@ -101,7 +101,7 @@ def compare_profit(binaries: Path, row: str) -> None:
         rig.start_all()
         expect_books_agree(rig)
         said = rig.ctl("account show")
-        expect("?" not in said and "could not be read" not in said, f"{row}: {said}")
+        expect("?" not in said and "could not be read" not in said and "inexact" not in said, f"{row}: {said}")
         if rig.venue.has_positions:
             rig.ctl("flatten --all --slippage 50")  # beyond the price band of each exchange
             expect(lots_held(rig) == 0, f"{row} is not flat")
@@ -145,6 +145,20 @@ def an_operator_has_stops_and_leverage(binaries: Path, _: object) -> None:
         expect(stops_at(rig) == 1 and holding(rig)["protected"] == "0.004", "the stop is gone")
         rig.ctl("order cancel --all --protective")
         expect(stops_at(rig) == 0 and holding(rig)["protected"] == "0", "the stop is left")
+
+
+def an_operator_is_told_of_a_stop_that_does_not_protect(binaries: Path, _: object) -> None:
+    with trading(binaries, VENUES["deribit"]) as (rig, _market):
+        move(rig, 60_000)
+        said = rig.ctl("order place orders buy 100 BTC-PERPETUAL --market")
+        expect(re.search(r" 100 +market ", said), f"the edge of the price band is shown as its price: {said}")
+        stop = "order place orders sell 100 BTC-PERPETUAL --protective --trigger-price"
+        expect("--trigger take_profit" in refusal(rig, f"{stop} 61000"), "a passed trigger is not explained")
+        expect("may not trade" in rig.ctl(f"{stop} 58000 --price 59000 --id a"), "swapped prices pass silently")
+        expect("warning" not in rig.ctl("order edit a --price 57000"), "a sound stop is warned of")
+        expect("cancel --all" in refusal(rig, "order cancel all"), "the option is not named")
+        expect("warning" not in rig.ctl(f"{stop} 58000 --id b") + rig.ctl("order cancel b"), "a needless warning")
+        expect("guards nothing" in rig.ctl(f"{stop} 58000 --id b"), "an ended stop passes for a new one")
 
 
 def a_loss_limit_restricts_or_flattens(binaries: Path, _: object) -> None:
@@ -471,5 +485,5 @@ if __name__ == "__main__":
                      a_direct_pool_is_flattened_at_its_loss_limit, a_liquidation_counts_at_its_price,
                      a_liquidation_before_the_first_start_is_not_told, an_operator_closes_for_a_key,
                      the_history_of_a_stop_has_its_triggers, an_automatic_flatten_follows_the_market,
-                     a_liquidated_key_takes_nothing_from_the_next,
+                     a_liquidated_key_takes_nothing_from_the_next, an_operator_is_told_of_a_stop_that_does_not_protect,
                      a_flatten_asks_the_exchange_before_it_cancels_a_stop], at_once=2)
