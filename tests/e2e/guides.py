@@ -60,7 +60,6 @@ ON_THE_DEMO = {
                "rollback 41 --cluster": ["cafctl --node frankfurt-1 config show | grep 'level: warn'"]}),
     "dashboard": Guide(),
     "losses": Guide(
-        before={"key create maker": [REVOKE_MAKER]},
         after={"--max-loss": ["cafctl account show | grep '^key maker .* 500 USDT'"],
                "cafctl flatten": ["cafctl key ls | grep -E '^maker +halted +quotes +0 '"]}),
     "monitoring": Guide(),
