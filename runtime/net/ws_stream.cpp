@@ -1,6 +1,7 @@
 #include "runtime/net/ws_stream.hpp"
 
 #include "runtime/base/deferred_work.hpp"
+#include "runtime/net/backlog_turns.hpp"
 #include "runtime/net/ws_keys.hpp"
 
 #include <boost/asio/post.hpp>
@@ -108,10 +109,14 @@ void ws_stream::end_turn_later() {
 
 void ws_stream::post_end_of_turn() {
   is_in_turn_ = true;
-  boost::asio::post(link_.get_executor(), [this, owner = weak_owner_.lock()] {
+  auto turn = [this, owner = weak_owner_.lock()] {
     if (end_turn())
       call_owner();
-  });
+  };
+  if (role_ == ws_role::server && wants_input_ && !waits_to_read_ && has_backlog(reader_, tls_))
+    boost::asio::use_service<backlog_turns>(link_.get_executor().context()).add(std::move(turn));
+  else
+    boost::asio::post(link_.get_executor(), std::move(turn));
 }
 
 /// True: there is something to tell the owner, which only a handler may do.

@@ -39,15 +39,17 @@ struct recording_owner final : net::ws_stream_owner {
 
 /// A stream on a socket that keeps its writes apart.
 struct stream_fixture {
-  explicit stream_fixture(net::ws_role role = net::ws_role::server) {
+  explicit stream_fixture(net::ws_role role = net::ws_role::server) : owner{connect(client, role)} { run(); }
+
+  std::shared_ptr<recording_owner> connect(net::stream_socket& peer, net::ws_role role) {
     std::array<int, 2> ends{};
     REQUIRE(::socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends.data()) == 0);
     const net::stream_socket::protocol_type local{AF_UNIX, 0};
-    client.assign(local, ends[0]);
-    owner = std::make_shared<recording_owner>(net::stream_socket{io.get_executor(), local, ends[1]}, role);
-    owner->stream.start(owner, "");
-    owner->stream.read_next();
-    run();
+    peer.assign(local, ends[0]);
+    auto made = std::make_shared<recording_owner>(net::stream_socket{io.get_executor(), local, ends[1]}, role);
+    made->stream.start(made, "");
+    made->stream.read_next();
+    return made;
   }
 
   void run() {
@@ -111,6 +113,35 @@ TEST_CASE_FIXTURE(stream_fixture, "a burst of messages is read over several turn
   CHECK(owner->messages == 16);
   run();
   CHECK(owner->messages == 100);
+}
+
+TEST_CASE_FIXTURE(stream_fixture, "a quiet socket does not wait for a turn of every busy one") {
+  constexpr int busy_count = 100;
+  constexpr int questions = 20;
+  base::wiped_text frames;
+  for (int count = 0; count < questions; ++count)
+    net::append_frame(frames, net::ws_opcode::text, "question", 1);
+  std::vector<net::stream_socket> clients;
+  std::vector<std::shared_ptr<recording_owner>> busy;
+  for (int count = 0; count < busy_count; ++count) {
+    busy.push_back(connect(clients.emplace_back(io.get_executor()), net::ws_role::server));
+    clients.back().send(boost::asio::buffer(frames));
+  }
+  const auto answered = [&busy] {
+    return std::accumulate(busy.begin(), busy.end(), 0, [](int sum, const auto& each) { return sum + each->messages; });
+  };
+  const auto cycle = [this] { base::deferred_work{}.around([this] { io.run_one(); }); }; // as a node's loop does
+  while (answered() < 2 * busy_count)
+    cycle();
+  for (int sent = 1; sent <= 3; ++sent) {
+    const int before = answered();
+    client_sends(net::ws_opcode::text, "x");
+    while (owner->messages < sent)
+      cycle();
+    CHECK(answered() - before <= 3 * 16);
+  }
+  run();
+  CHECK(answered() == busy_count * questions);
 }
 
 TEST_CASE("a client that has fallen behind reads 64 messages in a turn") {
