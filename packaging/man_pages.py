@@ -32,6 +32,12 @@ def add_entry(entries: list[list[str]], line: str) -> None:
         entries.append([term, description.strip()])
 
 
+def with_plain_default(line: str) -> str:
+    """Newer versions of CLI11 write `--wait TEXT [5s] ` where older ones write `--wait TEXT=5s`."""
+    found = re.match(r"( +-\S+ [A-Z]+(?: ?\S)*?) \[([^] ]+)\](?: |$)((?: \.\.\.| \(Env:\w+\))*)(.*)", line)
+    return f"{found[1]}={found[2]}{found[3]}  {found[4]}".rstrip() if found else line
+
+
 def parse_help(text: str) -> Help:
     """The forms of CLI11 and of argparse."""
     parsed = Help()
@@ -42,7 +48,7 @@ def parse_help(text: str) -> Help:
         elif head.endswith(":") and rest and rest[0].startswith(" "):
             entries = parsed.sections.setdefault(SECTIONS.get(head[:-1].lower(), head[:-1].upper()), [])
             for line in rest:
-                add_entry(entries, line)
+                add_entry(entries, with_plain_default(line))
         else:
             parsed.paragraphs.append(" ".join(block.split()))
     return parsed
