@@ -304,7 +304,11 @@ async def control_frames_pass_a_backlog(nodes, tls=None):
     await asyncio.wait([pong], timeout=PATIENCE_SECONDS)
     expect(pong.done() and not pong.exception(), "the ping among them is answered")
     await fill_socket(nodes, reader, "ETH-PERPETUAL")
-    await reader.wire.write_close_frame(websockets.frames.Close(1000, ""))
+    if hasattr(reader.wire, "write_close_frame"):
+        await reader.wire.write_close_frame(websockets.frames.Close(1000, ""))
+    else:  # from websockets 14 on
+        reader.wire.protocol.send_close(1000)
+        reader.wire.send_data()
     reader.wire.transport.resume_reading()
     expect((await reader.closed())[0] == 1000, "and so is a close frame")
 
@@ -359,7 +363,8 @@ async def forwarded(listener, to_port, hidden=()):
         server_in, server_out = await asyncio.open_connection("127.0.0.1", to_port)
         with contextlib.suppress(asyncio.CancelledError):
             await asyncio.gather(pump(client_in, server_out), pump(server_in, client_out))
-    async with await asyncio.start_server(serve, sock=listener.dup()):
+    # From Python 3.12 on, `async with` would wait for the connections, which the nodes keep open.
+    with contextlib.closing(await asyncio.start_server(serve, sock=listener.dup())):
         yield
 
 

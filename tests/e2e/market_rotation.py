@@ -83,7 +83,7 @@ async def lagging(to_port):
         server_in, server_out = await asyncio.open_connection("127.0.0.1", to_port)
         with contextlib.suppress(asyncio.CancelledError):
             await asyncio.gather(carry(client_in, server_out), carry(server_in, client_out))
-    async with await asyncio.start_server(serve, "127.0.0.1", 0) as server:
+    with contextlib.closing(await asyncio.start_server(serve, "127.0.0.1", 0)) as server:
         yield server.sockets[0].getsockname()[1]
 
 
