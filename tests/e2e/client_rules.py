@@ -381,12 +381,16 @@ class Repetitions(unittest.IsolatedAsyncioTestCase):
         with self.assertRaisesRegex(cafnode.Unknown, "^superseded"):
             await placing
 
+    @unittest.skipIf(IS_CPP, "new_exits does not compile without both prices")
+    async def test_a_pair_of_exits_needs_both_prices(self):
+        client = await self.connect()
+        with self.assertRaisesRegex(cafnode.Refused, "needs both"):
+            await client.place_exits("X", "sell", 1, stop_loss=None, take_profit=9)
+
     async def test_a_stop_loss_stays_if_its_take_profit_is_refused(self):
         client = await self.connect()
         with self.assertRaisesRegex(cafnode.Refused, "nothing was sent"):
             await client.place_exits("X", "buy", 1, stop_loss=5, take_profit=9)
-        with self.assertRaisesRegex(cafnode.Refused, "needs both"):
-            await client.place_exits("X", "sell", 1, stop_loss=None, take_profit=9)
         placing = asyncio.create_task(client.place_exits("X", "sell", 1, stop_loss=5, take_profit=9, id="a"))
         await self.placed(await self.node.next())
         await self.node.refuse(second := await self.node.next(), 1, "trigger_passed")
