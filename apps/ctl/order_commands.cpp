@@ -4,7 +4,6 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
 #include "runtime/base/json_text.hpp"
-#include "runtime/base/numeric.hpp"
 #include "runtime/base/standard_output.hpp"
 
 #include <boost/json/parse.hpp>
@@ -53,22 +52,6 @@ std::string order_body(const new_order& order) {
   return body + fmt::format(R"(,"post_only":{},"reduce_only":{}}})", order.post_only, order.reduce_only);
 }
 
-/// Why a stop that was accepted may not protect. Empty if there is no such reason.
-std::string_view stop_warning(const value& outcome) {
-  const auto trigger = base::numeric::parse(text_at(outcome, "/order/trigger_price"));
-  if (!trigger)
-    return {};
-  if (const auto state = text_at(outcome, "/order/state");
-      state == "cancelled" || state == "filled" || state == "rejected")
-    return "this stop has ended, and guards nothing: a new stop needs a new id";
-  const auto limit = base::numeric::parse(text_at(outcome, "/order/price"));
-  if (!limit || text_at(outcome, "/order/type") == "market" || text_at(outcome, "/order/trigger") == "take_profit")
-    return {};
-  const bool would_rest =
-      text_at(outcome, "/order/side") == "sell" ? limit.value() > trigger.value() : limit.value() < trigger.value();
-  return would_rest ? "when this stop fires, the market has passed its --price, so its order may not trade" : "";
-}
-
 ctl_fault with_trigger_hint(ctl_fault fault) {
   boost::json::error_code unreadable;
   if (text_at(boost::json::parse(fault.details, unreadable), "/reason") == "trigger_passed")
@@ -82,11 +65,8 @@ exit_code tell(const options& chosen, const value& outcome, bool is_cancel = fal
   put(chosen.as_json ? json_line(outcome) : order_outcome_text(outcome, chosen.how));
   if (const auto warning = text_at(outcome, "/warning"); warning != "-" && !chosen.as_json)
     base::write_error(fmt::format("cafctl: warning: {}\n", warning));
-  if (text_at(outcome, "/outcome") != "in_doubt") {
-    if (const auto warning = stop_warning(outcome); !warning.empty() && !is_cancel && !chosen.as_json)
-      base::write_error(fmt::format("cafctl: warning: {}\n", warning));
+  if (text_at(outcome, "/outcome") != "in_doubt")
     return exit_code::ok;
-  }
   const std::string id = text_at(outcome, "/id");
   if (!chosen.as_json)
     base::write_error(fmt::format("cafctl: {}\n        cafctl order show {} tells what becomes of it\n",

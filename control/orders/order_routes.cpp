@@ -29,13 +29,30 @@ int status_of(session::outcome outcome) {
   return 202;
 }
 
+/// Why a stop that was accepted may not protect. Empty if there is no such reason.
+std::string_view stop_warning(const venues::order_report& order) {
+  using enum venues::order_state;
+  if (!order.trigger)
+    return {};
+  if (order.state == cancelled || order.state == filled || order.state == rejected)
+    return "this stop has ended, and guards nothing: a new stop needs a new id";
+  if (order.kind != venues::order_kind::limit || order.trigger->kind != venues::stop_kind::stop_loss)
+    return {};
+  const bool would_rest =
+      order.side == venues::side::sell ? order.price > order.trigger->price : order.price < order.trigger->price;
+  return would_rest ? "when this stop fires, the market has passed its limit price, so its order may not trade" : "";
+}
+
 /// Sends what became of an order. What the exchange or the gate refused is an error whose text is theirs.
-session::on_outcome answer_with(std::shared_ptr<net::http_reply> reply, std::string connection, std::string warning) {
-  return [reply = std::move(reply), connection = std::move(connection),
+session::on_outcome answer_with(std::shared_ptr<net::http_reply> reply, std::string connection, std::string warning,
+                                bool is_cancel) {
+  return [reply = std::move(reply), connection = std::move(connection), is_cancel,
           warning = std::move(warning)](const session::order_outcome& result) {
     if (!result.is_answered() || result.outcome == session::outcome::refused)
       return reply->send(to_response(order_refusal(result)));
-    reply->send({status_of(result.outcome), "application/json", order_outcome_json(connection, result, warning)});
+    const auto of_stop = is_cancel || result.outcome != session::outcome::done ? "" : stop_warning(result.order);
+    const auto both = fmt::format("{}{}{}", of_stop, of_stop.empty() || warning.empty() ? "" : "; ", warning);
+    reply->send({status_of(result.outcome), "application/json", order_outcome_json(connection, result, both)});
   };
 }
 
@@ -50,7 +67,7 @@ void forward(api_call& call, Method method, const std::string& connection, Order
   if (!connection.empty() && call.views.board->find(connection) == nullptr && !is_pooled(call.views, connection))
     return call.fail(order_refusal(no_such_connection(connection)));
   std::invoke(method, *call.actions.orders, connection, std::move(order), deadline.value(),
-              answer_with(call.reply, connection, std::move(warning)));
+              answer_with(call.reply, connection, std::move(warning), std::is_same_v<Order, session::cancel_order>));
 }
 
 /// The connection that has an order. Empty: it is for the pools to say, which may know more than this node has read.

@@ -159,6 +159,7 @@ def an_operator_is_told_of_a_stop_that_does_not_protect(binaries: Path, _: objec
         expect("cancel --all" in refusal(rig, "order cancel all"), "the option is not named")
         expect("warning" not in rig.ctl(f"{stop} 58000 --id b") + rig.ctl("order cancel b"), "a needless warning")
         expect("guards nothing" in rig.ctl(f"{stop} 58000 --id b"), "an ended stop passes for a new one")
+        expect("guards nothing" in json.loads(rig.ctl(f"{stop} 58000 --id b -o json"))["warning"], "none in JSON")
 
 
 def a_loss_limit_restricts_or_flattens(binaries: Path, _: object) -> None:

@@ -168,7 +168,8 @@ ORDER_OUTCOME = Object(
           "reason is known. Treat an unknown reason as `other`"),
     Field("sent", Words("no", "maybe", "yes"), "whether this request reached the exchange"),
     optional("why_there", TEXT, "why a pool chose that connection"),
-    optional("warning", TEXT, "of a reduce-only order without a key that may close a key's position"),
+    optional("warning", TEXT, "of a stop that may not protect, or of a reduce-only order without a key that may close "
+             "a key's position"),
     Field("order", ORDER_REPORT))
 
 CANCEL_ALL_REPORT = Object(
