@@ -44,7 +44,20 @@ std::string head_text(const value& master, const look& how) {
   return out;
 }
 
-std::string price_text(const value& placement) {
+bool lacks_a_voter(const value& master, const value& placement) {
+  return std::ranges::any_of(list_at(master, "/seats"), [&placement](const value& seat) {
+    const auto is_named = [&seat](const value& voter) { return text_at(voter, "") == text_at(seat, "/node"); };
+    return !is_so(seat, "/heard") && std::ranges::any_of(list_at(placement, "/voters"), is_named);
+  });
+}
+
+std::string_view region_loss_text(const value& master, const value& placement) {
+  if (!is_so(placement, "/survives_region"))
+    return "may cost data and a person";
+  return lacks_a_voter(master, placement) ? "may stop trading while a voter is down" : "costs nothing";
+}
+
+std::string price_text(const value& master, const value& placement) {
   const std::string use = is_so(placement, "/in_use") ? "in use: " : "would be: ";
   if (const auto why = text_at(placement, "/why_not"); why != "-")
     return (is_so(placement, "/in_use") ? use : "") + why;
@@ -52,7 +65,7 @@ std::string price_text(const value& placement) {
                      span_at(placement, "/commit_us"),
                      text_at(placement, "/takeover_us") == "-" ? "no takeover"
                                                                : "takeover " + span_at(placement, "/takeover_us"),
-                     is_so(placement, "/survives_region") ? "costs nothing" : "may cost data and a person");
+                     region_loss_text(master, placement));
 }
 
 std::string waterfall_text(const value& takeover) {
@@ -122,7 +135,7 @@ std::string master_text(const value& master, const look& how) {
   auto out = head_text(master, how) + backend_text(master);
   for (const value& each : list_at(master, "/placements"))
     if (!list_at(master, "/seats").empty())
-      out += titled(text_at(each, "/name"), price_text(each));
+      out += titled(text_at(each, "/name"), price_text(master, each));
   return out;
 }
 

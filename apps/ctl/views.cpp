@@ -233,6 +233,10 @@ std::string status_text(const value& status, const value& connections, const loo
   if (const auto cluster = cluster_text(status); !cluster.empty())
     out += "cluster      " +
            tinted(cluster, alarm_if(count_at(status, "/cluster/up") < count_at(status, "/cluster/nodes")), how) + "\n";
+  if (const auto down = count_at(status, "/cluster/nodes") - count_at(status, "/cluster/up"); down > 0)
+    out += tinted(fmt::format("             {} not up, so the next loss may stop trading: cafctl node ls", down),
+                  tint::warn, how) +
+           "\n";
   out += halt_lines(status, how) + dead_letters_text(status) + chaos_text(status, how);
   return connections.is_null() ? out : out + "\n" + connection_rows(connections, how);
 }

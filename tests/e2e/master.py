@@ -79,6 +79,14 @@ def what_an_operator_does(binaries, market):
         says(one, SINGAPORE, "log put user/a 1", "revision")
 
 
+def the_status_warns_of_a_dead_voter(binaries, market):
+    with ground(binaries, market) as one:
+        start_all(one)
+        says(one, TOKYO, "status", "3 of 3 nodes up", "a lost region costs nothing")
+        end(one, SINGAPORE)
+        says(one, TOKYO, "status", "1 not up, so the next loss", "a lost region may stop trading")
+
+
 def values_and_who_watches(binaries, market):
     with ground(binaries, market) as one:
         start_all(one)
@@ -200,5 +208,5 @@ def formed_twice(binaries, market):
 
 
 if __name__ == "__main__":
-    check("master", [what_an_operator_does, values_and_who_watches, nothing_acknowledged_is_lost,
-                     folders_that_are_wrong, a_majority_lost_for_ever, formed_twice])
+    check("master", [what_an_operator_does, the_status_warns_of_a_dead_voter, values_and_who_watches,
+                     nothing_acknowledged_is_lost, folders_that_are_wrong, a_majority_lost_for_ever, formed_twice])
