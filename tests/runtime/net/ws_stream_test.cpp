@@ -91,6 +91,36 @@ struct stream_fixture {
   std::shared_ptr<recording_owner> owner;
 };
 
+/// Also many sockets whose unread requests wait for their turns.
+struct busy_fixture : stream_fixture {
+  static constexpr int busy_count = 100;
+  static constexpr int questions = 20;
+
+  busy_fixture() {
+    base::wiped_text frames;
+    for (int count = 0; count < questions; ++count)
+      net::append_frame(frames, net::ws_opcode::text, "question", 1);
+    for (int count = 0; count < busy_count; ++count) {
+      busy.push_back(connect(clients.emplace_back(io.get_executor()), net::ws_role::server));
+      clients.back().send(boost::asio::buffer(frames));
+    }
+    while (answered() < 2 * busy_count)
+      cycle();
+  }
+
+  [[nodiscard]] int answered() const {
+    return std::accumulate(busy.begin(), busy.end(), 0, [](int sum, const auto& each) { return sum + each->messages; });
+  }
+
+  /// As a node's loop does.
+  void cycle() {
+    base::deferred_work{}.around([this] { io.run_one(); });
+  }
+
+  std::vector<net::stream_socket> clients;
+  std::vector<std::shared_ptr<recording_owner>> busy;
+};
+
 } // namespace
 
 TEST_CASE_FIXTURE(stream_fixture, "the first message of a turn is written at once, and the others in one write") {
@@ -115,24 +145,7 @@ TEST_CASE_FIXTURE(stream_fixture, "a burst of messages is read over several turn
   CHECK(owner->messages == 100);
 }
 
-TEST_CASE_FIXTURE(stream_fixture, "a quiet socket does not wait for a turn of every busy one") {
-  constexpr int busy_count = 100;
-  constexpr int questions = 20;
-  base::wiped_text frames;
-  for (int count = 0; count < questions; ++count)
-    net::append_frame(frames, net::ws_opcode::text, "question", 1);
-  std::vector<net::stream_socket> clients;
-  std::vector<std::shared_ptr<recording_owner>> busy;
-  for (int count = 0; count < busy_count; ++count) {
-    busy.push_back(connect(clients.emplace_back(io.get_executor()), net::ws_role::server));
-    clients.back().send(boost::asio::buffer(frames));
-  }
-  const auto answered = [&busy] {
-    return std::accumulate(busy.begin(), busy.end(), 0, [](int sum, const auto& each) { return sum + each->messages; });
-  };
-  const auto cycle = [this] { base::deferred_work{}.around([this] { io.run_one(); }); }; // as a node's loop does
-  while (answered() < 2 * busy_count)
-    cycle();
+TEST_CASE_FIXTURE(busy_fixture, "a quiet socket does not wait for a turn of every busy one") {
   for (int sent = 1; sent <= 3; ++sent) {
     const int before = answered();
     client_sends(net::ws_opcode::text, "x");
@@ -142,6 +155,27 @@ TEST_CASE_FIXTURE(stream_fixture, "a quiet socket does not wait for a turn of ev
   }
   run();
   CHECK(answered() == busy_count * questions);
+}
+
+TEST_CASE_FIXTURE(busy_fixture, "a socket that is dropped while it waits for its turn holds up no other") {
+  const auto dropped = busy.back();
+  busy.pop_back();
+  const int before = dropped->messages;
+  REQUIRE(before < questions);
+  dropped->stream.drop();
+  run();
+  CHECK(dropped->messages == before);
+  CHECK(dropped.use_count() == 1);
+  CHECK(answered() == (busy_count - 1) * questions);
+}
+
+TEST_CASE("a loop that ends frees the sockets that wait for their turns") {
+  auto rig = std::make_unique<busy_fixture>();
+  const std::weak_ptr<recording_owner> waiting = rig->busy.back();
+  rig->busy.clear();
+  REQUIRE_FALSE(waiting.expired());
+  rig.reset();
+  CHECK(waiting.expired());
 }
 
 TEST_CASE("a client that has fallen behind reads 64 messages in a turn") {
