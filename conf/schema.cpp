@@ -164,11 +164,11 @@ constexpr std::array keys{
       [](in o) -> field { return &o.node->cluster.heartbeat_timeout; },
       "The shortest silence after which a node is suspected; at least three intervals. 0 means eight intervals. The "
       "detector raises it for jitter, and to 150ms without real-time priority. Of two nodes, the longer one counts."},
-  key{node, "alerts.command", form::text, 1, 4096, restart_node, owner, false,
+  key{node, "alerts.command", form::text, 1, 4096, live, owner, false,
       [](in o) -> field { return &o.node->alerts.command; },
       "Command run with `sh -c` for each [alert](../guides/monitoring.md#alert-hooks). "
       "`$CAF_NODE_ALERT` holds the event as JSON.", "none"},
-  key{node, "alerts.webhook", form::text, 1, 1024, restart_node, owner, false,
+  key{node, "alerts.webhook", form::text, 1, 1024, live, owner, false,
       [](in o) -> field { return &o.node->alerts.webhook; },
       "`http://` or `https://` URL that the same events are posted to. Anyone with read access sees the "
       "configuration, so for a secret URL give the absolute path of a private file that holds it.", "none"},

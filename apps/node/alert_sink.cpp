@@ -14,6 +14,7 @@
 #include <csignal>
 #include <cstring>
 #include <sys/wait.h>
+#include <utility>
 
 namespace cafnode::node {
 
@@ -69,22 +70,29 @@ std::string post_to(const std::string& webhook, const std::string& json) {
 
 } // namespace
 
-alert_sink::alert_sink(conf::alert_config where, std::function<void(observe::event)> on_failure)
-    : where_{std::move(where)}, on_failure_{std::move(on_failure)} {
-  if (!where_.webhook.empty()) {
-    if (const auto url = url_of(where_.webhook); !url) { // now, and not only with the first alert
-      alert_log.error("alerts.webhook cannot be used", {observe::kv("err", url.fault())});
-      tell_failure("alerts.webhook", url.fault());
-    }
-    open(&alert_sink::to_webhook);
-  }
-  if (!where_.command.empty())
-    open(&alert_sink::to_command);
+alert_sink::alert_sink(const conf::alert_config& where, std::function<void(observe::event)> on_failure)
+    : on_failure_{std::move(on_failure)} {
+  use(where);
 }
 
-void alert_sink::open(delivery deliver) {
-  auto& made = lanes_.emplace_back();
-  made.thread = std::thread{[this, &made, deliver] { run(made, deliver); }};
+void alert_sink::use(const conf::alert_config& where) {
+  set_hook(command_, where.command, &alert_sink::to_command);
+  if (!set_hook(webhook_, where.webhook, &alert_sink::to_webhook))
+    return;
+  if (const auto url = url_of(where.webhook); !url) { // now, and not only with the first alert
+    alert_log.error("alerts.webhook cannot be used", {observe::kv("err", url.fault())});
+    tell_failure("alerts.webhook", url.fault());
+  }
+}
+
+/// True: the lane has a new hook.
+bool alert_sink::set_hook(lane& own, const std::string& hook, delivery deliver) {
+  const std::lock_guard guard{mutex_};
+  if (hook.empty())
+    own.waiting.clear();
+  else if (!own.thread.joinable())
+    own.thread = std::thread{[this, &own, deliver] { run(own, deliver); }};
+  return std::exchange(own.hook, hook) != hook && !hook.empty();
 }
 
 alert_sink::~alert_sink() {
@@ -93,16 +101,20 @@ alert_sink::~alert_sink() {
     is_over_ = true;
   }
   bell_.notify_all();
-  for (auto& [waiting, thread] : lanes_) {
-    thread.join();
-    for (const auto& each : waiting)
+  for (lane* own : {&webhook_, &command_}) {
+    if (own->thread.joinable())
+      own->thread.join();
+    for (const auto& each : own->waiting)
       alert_log.error("an alert is dropped: the node ends", {observe::kv("alert", each)});
   }
 }
 
 void alert_sink::raise(const observe::event& happened) {
   const std::lock_guard guard{mutex_};
-  for (auto& [waiting, thread] : lanes_) {
+  for (lane* own : {&webhook_, &command_}) {
+    if (own->hook.empty())
+      continue;
+    auto& waiting = own->waiting;
     waiting.push_back(observe::to_json(happened));
     if (waiting.size() > waiting_max) {
       alert_log.error("an alert is dropped: too many wait", {observe::kv("alert", waiting.front())});
@@ -118,10 +130,10 @@ bool alert_sink::rest(std::chrono::milliseconds span) {
   return !bell_.wait_for(guard, span, [this] { return is_over_; });
 }
 
-std::string alert_sink::run_command(const std::string& json) {
+std::string alert_sink::run_command(const std::string& command, const std::string& json) {
   constexpr std::chrono::milliseconds between_looks{20};
   pid_t child = 0;
-  if (const int error = base::spawn_shell(child, where_.command, {"CAF_NODE_ALERT=" + json}))
+  if (const int error = base::spawn_shell(child, command, {"CAF_NODE_ALERT=" + json}))
     return std::strerror(error);
   int status = 0;
   for (auto looks = command_max / between_looks; ::waitpid(child, &status, WNOHANG) == 0; --looks)
@@ -142,16 +154,16 @@ void alert_sink::tell_failure(std::string_view hook, const std::string& why) con
     on_failure_(std::move(happened));
 }
 
-void alert_sink::to_command(const std::string& json) {
-  if (const auto why = run_command(json); !why.empty()) {
+void alert_sink::to_command(const std::string& command, const std::string& json) {
+  if (const auto why = run_command(command, json); !why.empty()) {
     alert_log.error("alerts.command failed", {observe::kv("err", why)});
     tell_failure("alerts.command", why);
   }
 }
 
-void alert_sink::to_webhook(const std::string& json) {
+void alert_sink::to_webhook(const std::string& webhook, const std::string& json) {
   for (int tried = 0; tried < webhook_tries && rest(std::chrono::seconds{tried}); ++tried) {
-    const auto why = post_to(where_.webhook, json);
+    const auto why = post_to(webhook, json);
     if (why.empty())
       return;
     alert_log.error("alerts.webhook did not take an alert",
@@ -169,8 +181,9 @@ void alert_sink::run(lane& own, delivery deliver) {
       return;
     const auto json = std::move(own.waiting.front());
     own.waiting.pop_front();
+    const auto hook = own.hook;
     guard.unlock();
-    (this->*deliver)(json);
+    (this->*deliver)(hook, json);
   }
 }
 

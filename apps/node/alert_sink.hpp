@@ -18,35 +18,39 @@ public:
   static constexpr std::size_t waiting_max = 64; // the oldest make room: the latest says how things are
 
   /// `on_failure` gets an `alert_failed` that lacks its time and subject, on any thread.
-  explicit alert_sink(conf::alert_config where, std::function<void(observe::event)> on_failure = {});
+  explicit alert_sink(const conf::alert_config& where, std::function<void(observe::event)> on_failure = {});
   /// What has not been handed on by then is in the log alone.
   ~alert_sink();
+
+  /// Changes the hooks, also for the alerts that wait. Any thread.
+  void use(const conf::alert_config& where);
 
   /// Any thread; does not wait.
   void raise(const observe::event& happened);
 
 private:
-  using delivery = void (alert_sink::*)(const std::string& json);
+  using delivery = void (alert_sink::*)(const std::string& hook, const std::string& json);
 
   struct lane {
+    std::string hook; // empty: none
     std::deque<std::string> waiting;
     std::thread thread;
   };
 
-  void open(delivery deliver);
+  bool set_hook(lane& own, const std::string& hook, delivery deliver);
   void run(lane& own, delivery deliver);
   void tell_failure(std::string_view hook, const std::string& why) const;
-  void to_webhook(const std::string& json);
-  void to_command(const std::string& json);
-  [[nodiscard]] std::string run_command(const std::string& json);
+  void to_webhook(const std::string& webhook, const std::string& json);
+  void to_command(const std::string& command, const std::string& json);
+  [[nodiscard]] std::string run_command(const std::string& command, const std::string& json);
   [[nodiscard]] bool rest(std::chrono::milliseconds span);
 
-  conf::alert_config where_;
   std::function<void(observe::event)> on_failure_;
   std::mutex mutex_;
   std::condition_variable bell_;
   bool is_over_ = false;
-  std::deque<lane> lanes_;
+  lane webhook_;
+  lane command_;
 };
 
 } // namespace cafnode::node

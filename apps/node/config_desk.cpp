@@ -1,6 +1,7 @@
 #include "apps/node/config_desk.hpp"
 
 #include "apps/node/actions.hpp"
+#include "apps/node/alert_sink.hpp"
 #include "apps/node/cluster_settings.hpp"
 #include "apps/node/document_file.hpp"
 #include "apps/node/own_machine.hpp"
@@ -151,11 +152,14 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
       return wrong;
     return lacks ? lacks : why_no_start(begun, wanted);
   };
-  outside.use = [set_drain = inputs.set_drain, sight](const conf::node_config& wanted) {
+  outside.use = [set_drain = inputs.set_drain, sight,
+                 alerts = std::weak_ptr{sight->alerts}](const conf::node_config& wanted) {
     control::renew_board_metrics(sight->metrics, sight->board, *sight->views.clock, wanted);
     observe::set_log_level(static_cast<observe::level>(wanted.log_level));
     sight->views.dashboard->sites.use(wanted);
     set_drain(wanted.drain_timeout);
+    if (const auto sink = alerts.lock())
+      sink->use(wanted.alerts);
   };
   outside.show = [sight, of_cluster](std::uint64_t version, bool drifts) {
     of_cluster->differs = drifts;

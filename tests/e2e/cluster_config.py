@@ -265,6 +265,24 @@ def nodes_catch_up_before_they_are_ready(nodes):
     expect("quotes" in text and not nodes.is_ready(TOKYO), "alone, a node forgets the cluster's keys, or is ready")
 
 
+@with_cluster
+def alert_hooks_need_no_restart(nodes):
+    def is_heard(name):
+        path = nodes.folder / name
+        return path.exists() and f"for-{name}" in path.read_text()
+
+    for name in ("first", "second"):
+        nodes.config("apply", nodes.document(
+            f"alerts: {{command: 'printenv CAF_NODE_ALERT >> {nodes.folder / name}'}}"))
+        nodes.wait_synced()
+        expect("restart" not in nodes.config("status"), "a hook waits for a restart")
+        expect(nodes.ask(TOKYO, "halt", "--all", "--reason", f"for-{name}")[0] == 0, "no halt")
+        wait_for(f"the {name} hook hears of it", lambda name=name: is_heard(name))
+        expect(nodes.ask(TOKYO, "resume", "--all")[0] == 0, "no resume")
+    expect("for-second" not in (nodes.folder / "first").read_text(), "a replaced hook still runs")
+
+
 if __name__ == "__main__":
     check("cluster_config", [one_push_reaches_all_nodes, refusals_change_nothing, a_failed_gate_takes_all_nodes_back,
-                             the_master_is_lost_in_the_middle, nodes_catch_up_before_they_are_ready])
+                             the_master_is_lost_in_the_middle, nodes_catch_up_before_they_are_ready,
+                             alert_hooks_need_no_restart])
