@@ -81,7 +81,7 @@ void add_keys(CLI::App& app, line& said) {
   create->add_flag("--read-only", wanted->is_read_only, "It may not trade, and sees all orders of its pools");
   create
       ->add_option("--lease", wanted->lease,
-                   "The longest silence before its orders are cancelled: 30s unless given, or `off`")
+                   "The longest lease that a strategy may ask for: 30s unless given, or `off`. Our clients ask for 5 s")
       ->check(check_lease);
   create
       ->add_option("--restore-within", wanted->restore_within,

@@ -217,8 +217,9 @@ std::string status_text(const value& status, const value& connections, const loo
       fmt::format("supervision  {} supervisors, {} workers, {} restarts", text_at(status, "/supervision/supervisors"),
                   text_at(status, "/supervision/workers"), text_at(status, "/supervision/restarts")) +
       trouble_text(status) + "\n";
-  out += fmt::format("orders       {} open, {} in doubt, {} sent\n", text_at(status, "/orders/open"),
-                     text_at(status, "/orders/in_doubt"), text_at(status, "/orders/sent"));
+  out += fmt::format("orders       {} open, {} in doubt, {} sent{}\n", text_at(status, "/orders/open"),
+                     text_at(status, "/orders/in_doubt"), text_at(status, "/orders/sent"),
+                     find(status, "/cluster") == nullptr ? "" : ", at this node; all: cafctl order ls");
   if (const auto deserted = count_at(status, "/orders/deserted"); deserted > 0)
     out += tinted(fmt::format("             {} more of connections that were removed: cafctl order ls", deserted),
                   tint::warn, how) +
@@ -234,9 +235,7 @@ std::string status_text(const value& status, const value& connections, const loo
     out += "cluster      " +
            tinted(cluster, alarm_if(count_at(status, "/cluster/up") < count_at(status, "/cluster/nodes")), how) + "\n";
   if (const auto down = count_at(status, "/cluster/nodes") - count_at(status, "/cluster/up"); down > 0)
-    out += tinted(fmt::format("             {} not up, so the next loss may stop trading: cafctl node ls", down),
-                  tint::warn, how) +
-           "\n";
+    out += tinted(fmt::format("             {} not up: cafctl node ls", down), tint::warn, how) + "\n";
   out += halt_lines(status, how) + dead_letters_text(status) + chaos_text(status, how);
   return connections.is_null() ? out : out + "\n" + connection_rows(connections, how);
 }

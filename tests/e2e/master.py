@@ -84,7 +84,7 @@ def the_status_warns_of_a_dead_voter(binaries, market):
         start_all(one)
         says(one, TOKYO, "status", "3 of 3 nodes up", "a lost region costs nothing")
         end(one, SINGAPORE)
-        says(one, TOKYO, "status", "1 not up, so the next loss", "a lost region may stop trading")
+        says(one, TOKYO, "status", "1 not up", "a lost region may stop trading")
 
 
 def values_and_who_watches(binaries, market):

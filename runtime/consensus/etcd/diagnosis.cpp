@@ -125,7 +125,7 @@ std::string diagnosis::recovery() const {
                         "better copy"};
   return source +
          ". What was committed after that is lost, though it was acknowledged. All orders of pools are given up: "
-         "cancelled where they rest, and not placed again";
+         "cancelled where they rest, and not placed again. Protective stops stay";
 }
 
 } // namespace cafnode::consensus::etcd

@@ -161,7 +161,9 @@ wish_answer participant::recover(bool is_meant) {
       "anywhere, there are two "
       "masters{}",
       options_.node, last.index, last.term, fmt::join(lost, ", "), last.index - replica_.log().commit(),
-      has_pools ? ". All orders of pools are given up: cancelled where they rest, and not placed again" : "");
+      has_pools
+          ? ". All orders of pools are given up: cancelled where they rest, and not placed again. Protective stops stay"
+          : "");
   if (is_meant) {
     out_.tell("a person recovers the log: " + loss);
     const log_name anew{owner().log.founded_ms, owner().log.id, owner().log.recoveries + 1, owner().id};
