@@ -7,6 +7,7 @@ import asyncio
 import contextlib
 import json
 import random
+import ssl
 import unittest
 from decimal import Decimal
 from unittest import mock
@@ -380,6 +381,13 @@ class Repetitions(unittest.IsolatedAsyncioTestCase):
             await self.node.refuse(unanswered, 2, "no_answer")
         with self.assertRaisesRegex(cafnode.Unknown, "^superseded"):
             await placing
+
+    @unittest.skipIf(IS_CPP, "only the Python client gives this hint")
+    async def test_a_ca_for_an_address_without_tls_is_named_if_the_handshake_fails(self):
+        async with await asyncio.start_server(lambda _, writer: writer.close(), "127.0.0.1", 0) as server:
+            address = f"127.0.0.1:{server.sockets[0].getsockname()[1]}"
+            with self.assertRaisesRegex(cafnode.LoginFailed, "begin it with wss://"):
+                await self.enterAsyncContext(Client(address, "k", "s", ca_file=ssl.get_default_verify_paths().cafile))
 
     @unittest.skipIf(IS_CPP, "new_exits does not compile without both prices")
     async def test_a_pair_of_exits_needs_both_prices(self):

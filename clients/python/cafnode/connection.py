@@ -61,7 +61,9 @@ class Connection:
                 socket = await connect(url, compression=None, open_timeout=None, ping_interval=None, max_queue=None,
                                        close_timeout=CLOSE_SECONDS, max_size=MESSAGE_BYTES_MAX, **options)
         except (OSError, EOFError, WebSocketException) as why:
-            raise Disconnected(str(why) or "no answer") from why
+            may_need_tls = tls and not options and not isinstance(why, (ConnectionRefusedError, TimeoutError))
+            hint = " (a CA is given, but this address has no TLS: begin it with wss://)" if may_need_tls else ""
+            raise Disconnected((str(why) or "no answer") + hint) from why
         return cls(socket, notify)
 
     @property
