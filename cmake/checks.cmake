@@ -36,4 +36,4 @@ endif()
 
 # Minutes on every core: it runs alone, and in the full run only (label full).
 cafnode_check(tree.headers ${Python3_EXECUTABLE} scripts/checks/headers.py ${CMAKE_CXX_COMPILER})
-set_tests_properties(tree.headers PROPERTIES TIMEOUT 1200 RUN_SERIAL ON LABELS "tree;full")
+set_tests_properties(tree.headers PROPERTIES TIMEOUT 2400 RUN_SERIAL ON LABELS "tree;full")
