@@ -2,9 +2,9 @@
 //
 //   node test/scale.mjs [MINUTES]      a measurement of that length; without it, a test of one minute
 import assert from "node:assert/strict";
-import {spawn} from "node:child_process";
+import {spawn, spawnSync} from "node:child_process";
 import {once} from "node:events";
-import {mkdtempSync, readFileSync, rmSync, writeFileSync} from "node:fs";
+import {existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from "node:fs";
 import {Agent, request} from "node:http";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
@@ -24,15 +24,19 @@ const children = [];
 const agent = new Agent({keepAlive: true});
 process.on("exit", () => children.forEach((child) => child.kill("SIGKILL")));
 
-// In a measurement the browser goes first: an operator's does not share its cores with fifteen nodes. It has a session
-// of its own, and between sessions Linux heeds only the niceness of their autogroups. Not in the test: nodes that yield
-// starve beside any other work.
-const LAUNCH = process.argv[2] ? 'echo 19 >/proc/self/autogroup; exec nice -n 10 "$@"' : 'exec "$@"';
-
 function start(program, words, stdout = "ignore") {
   const options = {env: {}, detached: true, stdio: ["ignore", stdout, "ignore"]};
-  children.push(spawn("sh", ["-c", LAUNCH, "sh", join(BIN, program), ...words], options));
+  children.push(spawn("nice", ["-n", "10", join(BIN, program), ...words], options));
   return children.at(-1);
+}
+
+// An operator's browser does not share its cores with fifteen nodes. It has a session of its own, and between sessions
+// Linux heeds only the niceness of their autogroups. The nodes yield once their orders are open, which needs the cores.
+async function yieldToBrowser() {
+  for (const path of children.map(({pid}) => `/proc/${pid}/autogroup`).filter(existsSync)) {
+    // Without root, Linux takes only ten such writes a second.
+    await eventually(`${path} is set`, () => spawnSync("sh", ["-c", `echo 19 >${path}`]).status === 0);
+  }
 }
 
 function ask(node, method, path, body) {
@@ -185,6 +189,7 @@ async function footprint(devtools) {
 const browser = await launchBrowser();
 try {
   await startCluster();
+  await yieldToBrowser();
   const {page, faults} = await openTab(browser, (await ask(0, "POST", "ui/links", {})).url);
   page.setDefaultTimeout(120_000);
   await page.getByRole("link", {name: "Orders open 20,000"}).waitFor();
