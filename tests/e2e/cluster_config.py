@@ -1,10 +1,12 @@
 """One configuration for three real nodes: plan, apply, refusals, undo, and nodes that are away."""
 import concurrent.futures
 import http.client
+import http.server
 import json
 import shutil
 import signal
 import subprocess
+import threading
 
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, free_ports, ground
 from real_processes import check, exchange, expect, wait_for
@@ -267,19 +269,40 @@ def nodes_catch_up_before_they_are_ready(nodes):
 
 @with_cluster
 def alert_hooks_need_no_restart(nodes):
-    def is_heard(name):
-        path = nodes.folder / name
-        return path.exists() and f"for-{name}" in path.read_text()
+    posted = []
 
-    for name in ("first", "second"):
-        nodes.config("apply", nodes.document(
-            f"alerts: {{command: 'printenv CAF_NODE_ALERT >> {nodes.folder / name}'}}"))
+    class Webhook(http.server.BaseHTTPRequestHandler):
+        def do_POST(self):
+            posted.append((self.path, self.rfile.read(int(self.headers["Content-Length"])).decode()))
+            self.send_response_only(204)
+            self.end_headers()
+
+    def received(name):
+        """By the command, and by the webhook."""
+        path = nodes.folder / name
+        return path.read_text() if path.exists() else "", "".join(text for to, text in posted if to == f"/{name}")
+
+    def raise_alert(name, hooks):
+        nodes.config("apply", nodes.document(hooks))
         nodes.wait_synced()
         expect("restart" not in nodes.config("status"), "a hook waits for a restart")
         expect(nodes.ask(TOKYO, "halt", "--all", "--reason", f"for-{name}")[0] == 0, "no halt")
-        wait_for(f"the {name} hook hears of it", lambda name=name: is_heard(name))
+        if hooks:
+            wait_for(f"the {name} hooks get it", lambda: all(f"for-{name}" in text for text in received(name)))
         expect(nodes.ask(TOKYO, "resume", "--all")[0] == 0, "no resume")
-    expect("for-second" not in (nodes.folder / "first").read_text(), "a replaced hook still runs")
+
+    def hooks_named(name):
+        return (f"alerts: {{command: 'printenv CAF_NODE_ALERT >> {nodes.folder / name}', "
+                f"webhook: 'http://127.0.0.1:{server.server_port}/{name}'}}")
+
+    server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Webhook)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    raise_alert("first", hooks_named("first"))
+    raise_alert("second", hooks_named("second"))
+    raise_alert("none", "")
+    raise_alert("third", hooks_named("third"))  # alerts keep their order, so the one before would have come by now
+    expect("for-second" not in "".join(received("first")), "a replaced hook still runs")
+    expect("for-none" not in "".join(received("second")), "a removed hook still runs")
 
 
 if __name__ == "__main__":
