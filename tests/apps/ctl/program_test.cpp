@@ -3,6 +3,9 @@
 
 #include <doctest/doctest.h>
 
+#include <netinet/in.h>
+#include <sys/socket.h>
+
 using cafnode::test::fake_node;
 using cafnode::test::program_run;
 using cafnode::test::run_program;
@@ -14,9 +17,16 @@ program_run cafctl(std::vector<std::string> words, const std::vector<std::string
   return run_program(words, environment);
 }
 
-/// An address where nothing listens: a port that was just given back.
+/// An address where nothing listens. The port stays bound until the tests end, so that no other test's node gets it.
 std::string dead_address() {
-  return fake_node{}.address();
+  const int held = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof address;
+  REQUIRE(::bind(held, reinterpret_cast<sockaddr*>(&address), size) == 0);
+  REQUIRE(::getsockname(held, reinterpret_cast<sockaddr*>(&address), &size) == 0);
+  return "127.0.0.1:" + std::to_string(ntohs(address.sin_port));
 }
 
 constexpr auto well = R"({"state":"ok","node":{"name":"n"}})";
