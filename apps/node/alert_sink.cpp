@@ -70,8 +70,9 @@ std::string post_to(const std::string& webhook, const std::string& json) {
 
 } // namespace
 
-alert_sink::alert_sink(const conf::alert_config& where, std::function<void(observe::event)> on_failure)
-    : on_failure_{std::move(on_failure)} {
+alert_sink::alert_sink(const conf::alert_config& where, std::function<void(observe::event)> on_failure,
+                       std::chrono::minutes first_hook_wait)
+    : on_failure_{std::move(on_failure)}, first_hook_wait_{first_hook_wait} {
   use(where);
 }
 
@@ -88,10 +89,13 @@ void alert_sink::use(const conf::alert_config& where) {
 /// True: the lane has a new hook.
 bool alert_sink::set_hook(lane& own, const std::string& hook, delivery deliver) {
   const std::lock_guard guard{mutex_};
-  if (hook.empty())
+  if (hook.empty() && own.has_had_hook())
     own.waiting.clear();
-  else if (!own.thread.joinable())
+  if (!hook.empty() && !own.has_had_hook()) {
+    const auto too_old = std::chrono::steady_clock::now() - first_hook_wait_;
+    std::erase_if(own.waiting, [too_old](const alert& each) { return each.raised <= too_old; });
     own.thread = std::thread{[this, &own, deliver] { run(own, deliver); }};
+  }
   return std::exchange(own.hook, hook) != hook && !hook.empty();
 }
 
@@ -102,22 +106,24 @@ alert_sink::~alert_sink() {
   }
   bell_.notify_all();
   for (lane* own : {&webhook_, &command_}) {
-    if (own->thread.joinable())
-      own->thread.join();
+    if (!own->has_had_hook())
+      continue;
+    own->thread.join();
     for (const auto& each : own->waiting)
-      alert_log.error("an alert is dropped: the node ends", {observe::kv("alert", each)});
+      alert_log.error("an alert is dropped: the node ends", {observe::kv("alert", each.json)});
   }
 }
 
 void alert_sink::raise(const observe::event& happened) {
   const std::lock_guard guard{mutex_};
   for (lane* own : {&webhook_, &command_}) {
-    if (own->hook.empty())
+    if (own->hook.empty() && own->has_had_hook())
       continue;
     auto& waiting = own->waiting;
-    waiting.push_back(observe::to_json(happened));
+    waiting.push_back({observe::to_json(happened), std::chrono::steady_clock::now()});
     if (waiting.size() > waiting_max) {
-      alert_log.error("an alert is dropped: too many wait", {observe::kv("alert", waiting.front())});
+      if (own->has_had_hook())
+        alert_log.error("an alert is dropped: too many wait", {observe::kv("alert", waiting.front().json)});
       waiting.pop_front();
     }
   }
@@ -179,7 +185,7 @@ void alert_sink::run(lane& own, delivery deliver) {
     bell_.wait(guard, [&] { return is_over_ || !own.waiting.empty(); });
     if (is_over_)
       return;
-    const auto json = std::move(own.waiting.front());
+    const auto json = std::move(own.waiting.front().json);
     own.waiting.pop_front();
     const auto hook = own.hook;
     guard.unlock();

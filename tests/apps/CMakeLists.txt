@@ -22,6 +22,10 @@ cafnode_test(node_tests PRECOMPILED caf
   DEPS cafnode::node cafnode_net_peer
   LABELS unit)
 
+cafnode_test(alert_sink_tests SOURCES node/alert_sink_test.cpp "${PROJECT_SOURCE_DIR}/apps/node/alert_sink.cpp"
+  DEPS cafnode::conf cafnode::control cafnode::net cafnode::observe fmt::fmt
+  LABELS unit)
+
 add_test(NAME stop_storm COMMAND ${Python3_EXECUTABLE} "${PROJECT_SOURCE_DIR}/scripts/stop_storm.py"
                                  --bin $<TARGET_FILE_DIR:caf-node> --rounds 10 --patience 4)
 add_test(NAME stop_in_time COMMAND ${Python3_EXECUTABLE} "${PROJECT_SOURCE_DIR}/scripts/stop_in_time.py"

@@ -297,12 +297,14 @@ def alert_hooks_need_no_restart(nodes):
 
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Webhook)
     threading.Thread(target=server.serve_forever, daemon=True).start()
+    raise_alert("early", "")  # as on a restored node, before it has the cluster's configuration
     raise_alert("first", hooks_named("first"))
+    wait_for("the first hooks get the earlier alert", lambda: all("for-early" in text for text in received("first")))
     raise_alert("second", hooks_named("second"))
     raise_alert("none", "")
     raise_alert("third", hooks_named("third"))  # alerts keep their order, so the one before would have come by now
     expect("for-second" not in "".join(received("first")), "a replaced hook still runs")
-    expect("for-none" not in "".join(received("second")), "a removed hook still runs")
+    expect("for-none" not in "".join(received("second") + received("third")), "a removed hook still runs")
 
 
 if __name__ == "__main__":
