@@ -26,10 +26,9 @@ set(cafnode_precompiled_libraries_net fmt::fmt Boost::headers Boost::json)
 function(cafnode_spare_optimizer target kind)
   if(kind MATCHES "_test$")
     target_compile_options(${target} PRIVATE -O0)
-  elseif(kind MATCHES "_unoptimized$") # with sanitizers, this compiles sooner than -O0
+    target_compile_definitions(${target} PRIVATE DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
+  elseif(kind MATCHES "_unoptimized$") # compiles as quickly as -O0, and runs four times as fast
     target_compile_options(${target} PRIVATE -Og)
-  elseif(kind MATCHES "_tool$")
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
   endif()
 endfunction()
 
@@ -38,7 +37,7 @@ function(cafnode_precompiled_set kind)
   if(TARGET cafnode_precompiled_${kind})
     return()
   endif()
-  string(REGEX REPLACE "_(test|unoptimized|tool)$" "" set "${kind}")
+  string(REGEX REPLACE "_(test|unoptimized)$" "" set "${kind}")
   set(headers ${cafnode_precompiled_${set}})
   set(libraries ${cafnode_precompiled_libraries_${set}})
   if(kind MATCHES "_test$")
@@ -74,8 +73,8 @@ function(cafnode_precompile target kind)
   if(CAFNODE_SANITIZE AND
      folder MATCHES "^(apps|bench|control|gateway|trading$|chaos($|/(remote|report|script|search|stage)))")
     string(APPEND kind _unoptimized)
-  elseif(folder MATCHES "^(apps/(ctl|trace)|chaos($|/(remote|report|script|search|stage)))")
-    string(APPEND kind _tool) # no part of a node, and mostly waiting: -O1 compiles a quarter sooner
+  elseif(CMAKE_BUILD_TYPE STREQUAL "Release" AND folder MATCHES "^(apps|chaos|conf|control($|/config|/rollout))")
+    string(APPEND kind _unoptimized) # no order, tick, heartbeat or commit spends its time there
   endif()
   cafnode_narrow_sanitizers(${target} ${folder})
   cafnode_precompiled_set(${kind})
