@@ -24,7 +24,7 @@ cafnode_module(control PRECOMPILED caf
           dashboard/dashboard_model.hpp dashboard/dashboard_routes.hpp dashboard/dashboard_service.hpp
           dashboard/dashboard_source.hpp dashboard/node_meter.hpp dashboard/page_logins.hpp dashboard/route_reader.hpp
           dashboard/stream_client.hpp dashboard/view_poller.hpp dashboard/watched_view.hpp stream/state_table.hpp
-          dashboard/dashboard_inputs.hpp dashboard/json_access.hpp
+          dashboard/dashboard_inputs.hpp dashboard/json_access.hpp dashboard/tree_outline.hpp
           strategies/rule_requests.hpp strategies/strategy_json.hpp accounts/account_json.hpp
           api_received.hpp api_request.hpp api_value.hpp ${control_headers}
   SOURCES access.cpp api_fault.cpp body_fields.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
@@ -52,7 +52,7 @@ cafnode_module(control PRECOMPILED caf
           dashboard/dashboard_model.cpp dashboard/dashboard_routes.cpp dashboard/dashboard_service.cpp
           dashboard/dashboard_source.cpp dashboard/node_meter.cpp dashboard/page_logins.cpp dashboard/route_reader.cpp
           dashboard/stream_client.cpp dashboard/view_poller.cpp dashboard/watched_view.cpp stream/state_table.cpp
-          dashboard/page_routes.cpp
+          dashboard/page_routes.cpp dashboard/tree_outline.cpp dashboard/tree_outline_route.cpp
           accounts/account_json.cpp api_value.cpp
           strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp ${control_sources}
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe

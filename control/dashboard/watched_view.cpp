@@ -29,6 +29,7 @@ constexpr std::array view_kinds{
     view_kind{"history", "/api/v1/dashboard/history"},
     view_kind{"master", "/api/v1/master"},
     view_kind{"tree", "/api/v1/tree", "rows", {"path"}},
+    view_kind{"tree_outline", "/api/v1/dashboard/tree", "rows", {"path"}},
     view_kind{"actor", "/api/v1/tree/show"},
     view_kind{"connections", "/api/v1/connections", "connections", {"name"}},
     view_kind{"pools", "/api/v1/pools", "pools", {"name"}},

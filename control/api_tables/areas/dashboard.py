@@ -7,6 +7,7 @@ from .cluster import (BACKEND, CLUSTER_MEMBER, ETCD_STATUS, MASTER_STATUS, MEMBE
 from .egress import PROXY
 from .node import ALARM_TALLY, NODE_HEALTH, PROXY_COUNTS, VERDICT
 from .pools import CONNECTION_STATE, POOL, POOL_CONNECTION_DETAIL, POOL_FORECAST, POOL_LIST
+from .tree import TREE_ROW
 
 VENUE = Words("deribit", "bybit", "okx", "binance")
 
@@ -219,6 +220,19 @@ STREAM_MESSAGES = (
 
 SAME_ORIGIN = "A request whose `Origin` differs from its `Host` gets 403 `wrong_origin`."
 
+TREE_FOLD = Object(
+    "tree_fold", "The children of a supervisor that an outline has no room for.",
+    Field("path", TEXT, "the supervisor's path"),
+    Field("children", INTEGER, "how many children are left out, of those that pass the filters"),
+    Field("troubled", INTEGER, "how many of these are in trouble, or have such an actor below them"))
+TREE_OUTLINE = Object(
+    "tree_outline", "The supervision tree, cut down to what a picture can show.",
+    Field("rows", ListOf(TREE_ROW), "depth first; each row's supervisors are included"),
+    Field("folds", ListOf(TREE_FOLD)),
+    Field("actors", INTEGER, "all actors at and below `path`, whatever the filters"),
+    Field("troubled", INTEGER, "how many of them are in trouble: down, under a fault, or with an open circuit"),
+    Field("partial", BOOLEAN, "the tree is too large, and only its first `actors` were read"))
+
 AREA = Area("Dashboard", (
     Route("GET /api/v1/dashboard", "read", "get_dashboard",
           "Returns the snapshot of the cluster that feeds the [dashboard](../guides/dashboard.md).", {200: DASHBOARD},
@@ -229,6 +243,16 @@ AREA = Area("Dashboard", (
           "Returns the samples for this node's plots.", {200: HISTORY},
           query=(optional("sample_profit", BOOLEAN, "add a point to `day_profit` if one is due"),),
           notes="The node takes a sample every 2 s, and keeps the last 150."),
+    Route("GET /api/v1/dashboard/tree", "read", "get_dashboard_tree",
+          "Returns an outline of this node's supervision tree.", {200: TREE_OUTLINE},
+          query=(optional("path", TEXT, "only this actor and the actors below it"),
+                 optional("match", TEXT, "only actors with this text in their path, in upper or lower case"),
+                 optional("troubled", BOOLEAN, "only actors that are in trouble or have restarted"),
+                 optional("keep", TEXT, "the path of an actor that is not to be folded away"),
+                 optional("siblings", INTEGER, "the most children of one supervisor: 16 by default, at most 500"),
+                 optional("limit", INTEGER, "the most rows: 200 by default, at most 500")),
+          notes="Where there is no room for all, actors in trouble are chosen first, then those that have restarted "
+                "most recently."),
     Route("GET /api/v1/stream", "read", "get_stream",
           "Opens the WebSocket of the dashboard's [stream](dashboard-api.md#the-stream).",
           {101: Media("", "a WebSocket of JSON text messages")},

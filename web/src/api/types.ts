@@ -1768,9 +1768,23 @@ export interface TreeDetail {
   events: NodeEvent[];
 }
 
+export interface TreeFold {
+  path: string;
+  children: number;
+  troubled: number;
+}
+
 export interface TreeKillResult {
   path: string;
   at: string;
+}
+
+export interface TreeOutline {
+  rows: TreeRow[];
+  folds: TreeFold[];
+  actors: number;
+  troubled: number;
+  partial: boolean;
 }
 
 export interface TreePage {
