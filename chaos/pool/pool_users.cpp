@@ -118,6 +118,7 @@ std::optional<pool_call> pool_users::hear(pool_call call, last_word what, const 
   constexpr std::array acts{"place", "edit", "cancel"};
   constexpr std::array words{"", "unknown", "unavailable", "refused", "no such order", "in doubt", "done"};
   auto& order = orders_[call.order];
+  order.answers.push_back({at_us, call.act, what});
   order.story +=
       fmt::format("{:10.3f} ms  user: {}: {}: {}\n", static_cast<double>(at_us) / 1000,
                   acts.at(static_cast<std::size_t>(call.act)), words.at(static_cast<std::size_t>(what)), text);

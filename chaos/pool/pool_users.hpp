@@ -14,6 +14,13 @@ namespace cafnode::chaos {
 /// What a user has heard last of one thing that he wanted.
 enum class last_word : std::uint8_t { never_asked, unknown, unavailable, refused, no_such, promised, done };
 
+/// The end of one request about an order.
+struct pool_answer {
+  std::int64_t at_us = 0;
+  user_act act = user_act::place;
+  last_word what = last_word::unknown;
+};
+
 /// An order as its user knows it. No other has either of its prices: so the judge knows it in the exchange's log, and
 /// needs no word of the cluster for that.
 struct pool_order {
@@ -33,6 +40,7 @@ struct pool_order {
   std::string story{};
   bool is_edited_back = false; // after an edit without an answer, one to the first terms was acknowledged
   bool is_post_only = false;
+  std::vector<pool_answer> answers{};
 };
 
 /// One request, to whichever node `via` counts to.

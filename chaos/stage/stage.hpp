@@ -23,6 +23,10 @@ struct run_history;
 struct seen_actor {
   std::string path;
   std::string state; // "running", "waiting", ...
+  bool is_supervisor = false;
+  bool has_instances = false; // simple_one_for_one: its children are all of one kind
+  std::size_t restarts_in_window = 0;
+  std::size_t restarts_allowed = 0;
 };
 
 struct seen_connection {
@@ -41,19 +45,21 @@ struct seen_node {
 /// What can be seen of all nodes at one moment.
 struct sight {
   std::vector<std::string> nodes; // that answer
-  std::vector<seen_actor> actors; // of the first: the others are its neighbours
+  std::vector<seen_actor> actors; // of all nodes; in a cluster, each is named "NODE:/PATH"
   std::vector<seen_connection> connections;
   std::vector<shown_member> members;
   std::size_t orders_in_doubt = 0;
   std::map<std::string, double, std::less<>> metrics; // by name, summed over their labels; where there are any
   std::size_t faults = 0;                             // that nodes and exchange say are under way
 
-  /// All nodes of a cluster that the runner has not started, the one that it talks to first. Actors and connections are
-  /// then of all nodes: a node's own are named "NODE:/PATH" and "NODE:NAME", those of pools as they are.
+  /// All nodes of a cluster of real processes, beginning with the node that the runner talks to. A node's own
+  /// connections are then named "NODE:NAME".
   std::vector<seen_node> cluster{};
 
   /// Where events take a while to arrive, this may show what they have not told yet, up to this time.
   std::int64_t read_us = INT64_MIN;
+
+  std::vector<std::string> regions{}; // of a cluster's nodes; each node has a root of that name
 };
 
 /// A fault that was carried out.
