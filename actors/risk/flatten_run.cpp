@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::risk {
 
@@ -162,6 +163,7 @@ void flatten_run::anchor::follow(numeric mark, venues::side side, base::time_poi
 flatten_step flatten_run::next(const flatten_rule& rule, const holdings& held, const mark_source& marks,
                                const std::set<position_place>& busy, base::time_point now) {
   turn made{rule, held, marks, busy, now};
+  waited_ += now - std::exchange(waits_since_, std::nullopt).value_or(now);
   halt_entry_ = std::min(halt_entry_, held.entry);
   const auto key = key_in(scope_);
   const auto* rights = held.rules->find_key(key);
@@ -183,17 +185,25 @@ flatten_step flatten_run::next(const flatten_rule& rule, const holdings& held, c
                  obstacle::own_orders);
   }
   if (!held.is_current) {
-    progressed_ = now;
+    note_progress(now);
     for (auto& each : made.step.left)
       each.why = "this node does not reach a master";
     return {.left = std::move(made.step.left)};
   }
-  const auto limit = rule.is_attended && made.slowest == obstacle::market ? attended_patience : patience;
-  if (made.slowest == obstacle::lasting || now - progressed_ >= limit) {
+  if (made.slowest == obstacle::own_orders)
+    waits_since_ = now;
+  const bool has_market_refused =
+      rule.is_attended && made.slowest == obstacle::market && now - progressed_ - waited_ >= attended_patience;
+  if (made.slowest == obstacle::lasting || has_market_refused || now - progressed_ >= patience) {
     made.step.orders.clear();
     made.step.is_over = !made.is_busy;
   }
   return std::move(made.step);
+}
+
+void flatten_run::note_progress(base::time_point now) {
+  progressed_ = now;
+  waited_ = {};
 }
 
 void flatten_run::look_at(turn& now, const pool_holdings& pool, const std::string& instrument) {
@@ -203,10 +213,13 @@ void flatten_run::look_at(turn& now, const pool_holdings& pool, const std::strin
   now.is_busy = now.is_busy || now.busy.contains({pool.name, instrument});
   if (known.size != size) {
     known = {size, known.mark, known.narrowed};
-    progressed_ = now.at;
+    note_progress(now.at);
   }
   if (!size.is_zero()) {
+    const bool was_untried = known.due == base::time_point{};
     auto [why, text] = close(now, pool, instrument, known);
+    if (was_untried && known.due != base::time_point{}) // a first order is sent, however late it became possible
+      note_progress(now.at);
     return now.leave({pool.name, instrument, size, std::move(text)}, why);
   }
   const auto* listed = pool.rules_of(instrument);

@@ -85,6 +85,7 @@ private:
     return pool.is_complete && pool.entry_read >= halt_entry_;
   }
 
+  void note_progress(base::time_point now);
   void look_at(turn& now, const pool_holdings& pool, const std::string& instrument);
   /// Of a position that counts as closed. True: they may still guard something, which it has named as left.
   bool keeps_stops(turn& now, const pool_holdings& pool, const std::vector<const held_order*>& stops,
@@ -95,6 +96,8 @@ private:
 
   std::string scope_;
   base::time_point progressed_;
+  base::duration waited_{}; // since then, for its own orders or connections; the market is not to blame for that time
+  std::optional<base::time_point> waits_since_;
   std::uint64_t halt_entry_ = UINT64_MAX; // the log had the halt by this entry
   std::map<position_place, position> positions_;
   std::map<std::string, reading> readings_; // by account

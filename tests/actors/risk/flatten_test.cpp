@@ -90,6 +90,25 @@ TEST_CASE_FIXTURE(flatten_rig, "a flatten sends nothing without a mark price, an
   CHECK(step(flatten_run::patience).is_over);
 }
 
+TEST_CASE_FIXTURE(flatten_rig, "a flatten that has waited for an order in doubt still tries the market") {
+  pool().orders.push_back({"a", "LINEAR", venues::side::sell, dec("5"), "in doubt"});
+  CHECK(step().orders.empty());
+  CHECK(!step(flatten_run::patience - 100ms).is_over);
+  pool().orders.pop_back();
+  CHECK(step().orders.size() == 1);
+  CHECK(step(flatten_run::attended_patience - 100ms).orders.size() == 1);
+  CHECK(step().is_over);
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "an outage does not use up the time that a flatten gives the market") {
+  run.answered(step().orders.at(0).place, "no connection", true, now);
+  CHECK(!step().is_over);
+  const auto after_outage = step(20s);
+  run.answered(after_outage.orders.at(0).place, "", false, now);
+  CHECK(step(1s).orders.size() == 1);
+  CHECK(step(flatten_run::attended_patience).is_over);
+}
+
 TEST_CASE_FIXTURE(flatten_rig, "a flatten rests while its node is out of touch with the log") {
   held.is_current = false;
   CHECK(step().orders.empty());
