@@ -12,6 +12,9 @@ namespace cafnode::orders {
 /// Order numbers that a rolled-back ledger leaves out, beyond the highest one that it knows of.
 inline constexpr std::uint64_t numbers_after_rollback = 1'000'000;
 
+/// Order numbers that a lost owner may have used for orders which it sent ahead of their records.
+inline constexpr std::uint64_t numbers_of_lost_block = 10'000;
+
 /// The note of a `command::unwanted` by which a connection tells its pool of a rollback. The command's number is no
 /// order's: it is the highest one that may have been given since the copy.
 inline constexpr std::string_view rollback_note = "rolled back";

@@ -30,6 +30,12 @@ bool remembers_since(const ledger& book, std::int64_t since_ms) {
   return remembers;
 }
 
+/// False for an order that the ledger has only found at the exchange.
+bool was_planned(const intent& order) {
+  const auto& first = order.attempts.front();
+  return first.planned_ms != 0 || first.valid_until_ms != 0;
+}
+
 } // namespace
 
 std::uint64_t planned_at_most(const ledger& book) {
@@ -37,7 +43,7 @@ std::uint64_t planned_at_most(const ledger& book) {
   std::uint64_t planned = 0;
   auto found = std::numeric_limits<std::uint64_t>::max();
   const auto note = [&](const intent& one) {
-    if (const auto& first = one.attempts.front(); first.planned_ms != 0 || first.valid_until_ms != 0)
+    if (was_planned(one))
       planned = std::max(planned, one.number);
     else
       found = std::min(found, one.number);
@@ -123,11 +129,21 @@ bool rollback_check::is_unknown(const ledger& book, std::string_view label, std:
   const auto parts = book.labels().read(label);
   if (!parts || parts->birth_ms != book.birth_ms() || (keeps_to_gap_ && parts->intent > gap_->up_to))
     return false;
-  if (const auto one = book.find(parts->intent))
-    return std::ranges::count(one->attempts, parts->attempt, &attempt::number) == 0;
+  if (const auto one = book.find(parts->intent)) {
+    if (std::ranges::count(one->attempts, parts->attempt, &attempt::number) == 0)
+      return true;
+    // The ledger may have it from a fill, which proved nothing. The order's own date still does.
+    return parts->epoch != 0 && parts->intent > highest_ && at_ms > facts_.ahead_until_ms && !is_rolled_back_ &&
+           !was_planned(*one);
+  }
   const bool may_be_unrecorded = parts->epoch != 0 && at_ms <= facts_.ahead_until_ms && !is_rolled_back_;
   return (parts->intent > highest_ || is_in_gap(parts->intent)) && !may_be_unrecorded &&
          !learned_.contains(parts->intent);
+}
+
+std::int64_t rollback_check::placed_ms(const ledger& book, const venues::fill_report& fill) const {
+  const auto parts = book.labels().read(fill.label);
+  return parts && parts->intent > std::max(book.last_number(), highest_ + numbers_of_lost_block) ? fill.at_ms : 0;
 }
 
 bool rollback_check::found(const std::string& instrument) {

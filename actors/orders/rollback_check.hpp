@@ -67,8 +67,12 @@ public:
 
   // -- labels ---------------------------------------------------------------------------------------------------------
 
-  /// Whether this is a label of the ledger that it never gave out. `at_ms` is when the exchange saw it.
+  /// Whether this is a label of the ledger that it never gave out. `at_ms` is when its order was placed; 0: unknown.
   [[nodiscard]] bool is_unknown(const ledger& book, std::string_view label, std::int64_t at_ms) const;
+
+  /// That time for a fill. An unlogged order may rest for long before it trades, so a fill dates only an order whose
+  /// number no lost owner can have used.
+  [[nodiscard]] std::int64_t placed_ms(const ledger& book, const venues::fill_report& fill) const;
 
   /// The exchange shows such a label on this instrument. True: it is the first.
   bool found(const std::string& instrument);

@@ -327,12 +327,11 @@ risk::verdict pool_state::check_risk(connection_row& row, std::optional<risk::ch
 
 /// The lost home may have placed orders under the next numbers, and may edit those of its block until that ends.
 void pool_state::inherit_block(const std::string& name, connection_row& row) {
-  constexpr std::uint64_t numbers_left_out = 10'000;
   const auto& block = row.said.block;
   auto& kept = shelf_->ledgers.at(name);
   if (row.unswept.keys.empty())
     row.unswept.last_logged = kept.book().last_number();
-  kept.skip_numbers(numbers_left_out);
+  kept.skip_numbers(orders::numbers_of_lost_block);
   std::vector<orders::command::edit> unknown;
   for (const auto& [number, one] : kept.book().live()) {
     const auto& latest = one.latest();

@@ -273,8 +273,9 @@ void ledger_writer::learn(const venues::fill_report& fill) {
       core_.apply(orders::command::leg_traded{fill, fill.combination_trade_id});
     return;
   }
-  const bool is_adopted = adopts_after_rollback(fill.label, fill.instrument, fill.at_ms);
   const auto& book = core_.book();
+  const bool is_adopted =
+      core_.rollback && adopts_after_rollback(fill.label, fill.instrument, core_.rollback->placed_ms(book, fill));
   if (!is_adopted && is_bygone(fill.label)) {
     if (!core_.rollback && orders::is_yet_to_find(book, fill.label)) // the search has missed it
       report_uncounted_fill(core_.context, fill);

@@ -55,6 +55,25 @@ SCENARIO("an order that the ledger has forgotten, or that left ahead of its reco
   CHECK_FALSE(check.is_unknown(one.book, one.label(6, 1, 77), 101));
 }
 
+SCENARIO("a late fill of an unlogged order proves no rollback, but a late order or a far number does") {
+  copied state;
+  const rollback_check check{state.book, {.now_ms = birth_ms, .planned = 5, .ahead_until_ms = 100}};
+  venues::fill_report fill;
+  fill.order_id = "o-6";
+  fill.trade_id = "t-6";
+  fill.instrument = "BTC-PERPETUAL";
+  fill.amount = fill.price = base::numeric::whole(10);
+  fill.at_ms = 20'000;
+  fill.label = state.label(6 + numbers_of_lost_block, 1, 77);
+  CHECK(check.is_unknown(state.book, fill.label, check.placed_ms(state.book, fill)));
+  fill.label = state.label(6, 1, 77);
+  CHECK_FALSE(check.is_unknown(state.book, fill.label, check.placed_ms(state.book, fill)));
+  state.book.apply(command::traded{fill});
+  REQUIRE(state.book.find_attempt(fill.label) != nullptr);
+  CHECK_FALSE(check.is_unknown(state.book, fill.label, 100));
+  CHECK(check.is_unknown(state.book, fill.label, 101));
+}
+
 SCENARIO("the check asks one question for each instrument, and for trades only if orders may be forgotten") {
   rollback_check fresh{ledger_desk{}.book, {birth_ms}};
   CHECK(asked_by(fresh).empty());
