@@ -1,6 +1,7 @@
 #include "apps/ctl/find.hpp"
 
 #include "apps/ctl/address_list.hpp"
+#include "apps/ctl/views.hpp"
 #include "conf/loopback.hpp"
 #include "conf/secret_source.hpp"
 #include "runtime/net/local_folders.hpp"
@@ -26,6 +27,8 @@ namespace {
 
 constexpr std::string_view ending = ".sock";
 constexpr int looked_at_max = 10'000;
+constexpr std::size_t local_nodes_max = 64;                // each is asked on a thread of its own
+constexpr std::chrono::milliseconds local_patience{1'000}; // what a frozen node adds to a command
 
 using found = base::result<node_address, ctl_fault>;
 
@@ -65,25 +68,8 @@ node_address at_socket(std::string path) {
   return where;
 }
 
-found the_only_one(const std::vector<std::string>& folders) {
-  const auto live = live_sockets(folders);
-  if (live.size() == 1)
-    return at_socket(live.front());
-  if (live.empty()) {
-    node_address usual;
-    usual.guessed = true;
-    return usual;
-  }
-  std::vector<std::string_view> names;
-  for (const auto& path : live)
-    names.push_back(name_in(path));
-  return base::failure{ctl_fault{exit_code::usage, "which_node",
-                                 fmt::format("{} nodes run here: {}", live.size(), fmt::join(names, ", ")),
-                                 "say which one with --addr NAME, or CAF_ADDR"}};
-}
-
-/// The demo links the folder of its further nodes as `demo`. Only a name finds them, so that a bare `cafctl` still has
-/// one node to choose.
+/// The demo links the folder of its further nodes as `demo`. A bare `cafctl` looks there last, so that it asks the
+/// demo's first node while that runs.
 std::vector<std::string> with_demo_folders(const std::vector<std::string>& folders) {
   auto all = folders;
   for (const auto& folder : folders)
@@ -93,8 +79,6 @@ std::vector<std::string> with_demo_folders(const std::vector<std::string>& folde
 }
 
 found where_is(const std::string& address, const std::vector<std::string>& folders) {
-  if (address.empty())
-    return the_only_one(folders);
   if (address.find_first_of("/:") == std::string::npos) {
     for (auto& path : live_sockets(with_demo_folders(folders)))
       if (name_in(path) == address)
@@ -158,6 +142,85 @@ found chosen_from(const std::shared_ptr<node_list>& list, const node_choice& how
   return where;
 }
 
+/// What the node at a socket says of its cluster.
+struct local_view {
+  using member = std::pair<std::string, std::string>; // name and link address
+  std::string socket;
+  std::optional<member> self{}; // none: it did not answer
+  std::vector<member> peers{};
+
+  /// Two clusters may use the same names, but not the same addresses. Of a silent node only the name is known.
+  [[nodiscard]] bool knows(const local_view& other) const {
+    return &other == this || std::ranges::any_of(peers, [&other](const member& peer) {
+      return other.self ? peer == *other.self : peer.first == name_in(other.socket);
+    });
+  }
+};
+
+local_view view_from(const std::string& socket, std::chrono::milliseconds timeout) {
+  local_view view{socket};
+  const auto listed = client{at_socket(socket), timeout}.get("/api/v1/nodes");
+  if (!listed)
+    return view;
+  for (const auto& row : list_at(listed.value(), "/nodes")) {
+    local_view::member named{text_at(row, "/name"), text_at(row, "/address")};
+    if (is_so(row, "/self"))
+      view.self = std::move(named);
+    else
+      view.peers.push_back(std::move(named));
+  }
+  return view;
+}
+
+/// Those that know all others come first. Empty: no node does, so they may be of several clusters.
+std::vector<node_address> as_one_cluster(const std::vector<std::string>& sockets, std::chrono::milliseconds timeout) {
+  if (sockets.size() > local_nodes_max)
+    return {};
+  std::vector<std::future<local_view>> pending;
+  pending.reserve(sockets.size());
+  for (const auto& socket : sockets)
+    pending.push_back(std::async(std::launch::async, view_from, socket, std::min(timeout, local_patience)));
+  std::vector<local_view> views;
+  views.reserve(pending.size());
+  for (auto& each : pending)
+    views.push_back(each.get());
+  std::vector<node_address> nodes, others;
+  for (const auto& view : views) {
+    const bool knows_all = std::ranges::all_of(views, [&view](const auto& other) { return view.knows(other); });
+    (knows_all ? nodes : others).push_back(at_socket(view.socket));
+  }
+  if (!nodes.empty())
+    nodes.insert(nodes.end(), others.begin(), others.end());
+  return nodes;
+}
+
+ctl_fault which_node(const std::vector<std::string>& sockets, std::string_view why) {
+  std::vector<std::string_view> names;
+  for (const auto& path : sockets)
+    names.push_back(name_in(path));
+  return {exit_code::usage, "which_node", fmt::format("{} nodes run here: {}", names.size(), fmt::join(names, ", ")),
+          fmt::format("{}: say which one with --addr NAME, or CAF_ADDR", why)};
+}
+
+found find_local(const node_wish& wish, const std::vector<std::string>& folders, const node_choice& how) {
+  auto live = live_sockets(folders);
+  if (live.empty() && !how.first_only)
+    live = live_sockets(with_demo_folders(folders));
+  if (live.size() > 1 && how.first_only)
+    return base::failure{which_node(live, "this command concerns a single node")};
+  auto nodes =
+      live.size() > 1 ? as_one_cluster(live, how.timeout) : std::vector{at_socket(live.empty() ? "" : live.front())};
+  if (nodes.empty())
+    return base::failure{which_node(live, "they do not answer as one cluster")};
+  if (auto fault = add_credentials(nodes, wish))
+    return base::failure{std::move(*fault)};
+  auto where = nodes.front();
+  where.guessed = live.empty();
+  if (nodes.size() > 1)
+    where.list = std::make_shared<node_list>(node_list{std::move(nodes), 0, how.repeats_reads, how.tell});
+  return where;
+}
+
 } // namespace
 
 std::vector<std::string> live_sockets(const std::vector<std::string>& folders) {
@@ -180,13 +243,12 @@ base::result<std::vector<std::string>, std::string> addresses_in(const std::stri
 }
 
 found find_node(const node_wish& wish, const std::vector<std::string>& folders, const node_choice& how) {
-  auto words = wish.address.empty() ? std::vector<std::string>(1) : std::vector<std::string>{};
-  if (words.empty()) {
-    auto listed = addresses_in(wish.address);
-    if (!listed)
-      return base::failure{ctl_fault{exit_code::usage, "usage", "--addr: " + listed.fault(), {}}};
-    words = std::move(listed).value();
-  }
+  if (wish.address.empty())
+    return find_local(wish, folders, how);
+  auto listed = addresses_in(wish.address);
+  if (!listed)
+    return base::failure{ctl_fault{exit_code::usage, "usage", "--addr: " + listed.fault(), {}}};
+  auto words = std::move(listed).value();
   const bool is_list = words.size() > 1;
   words.resize(how.first_only ? 1 : words.size());
   auto list = std::make_shared<node_list>(node_list{{}, 0, how.repeats_reads, how.tell});

@@ -181,6 +181,8 @@ bool changes_asked_node(const CLI::App& app, const line& said) {
 
 node_choice choice_for(const CLI::App& app, const line& said) {
   node_choice how{said.chosen.timeout, changes_asked_node(app, said), said.chosen.watch.has_value()};
+  if (said.wish.address.empty() && app.got_subcommand("sup")) // the node whose tree a bare `sup tree` shows
+    how.first_only = false;
   if (!said.chosen.as_json) // then standard error holds one JSON object at most
     how.tell = [](const std::string& why) {
       base::write_error(fmt::format("cafctl: passing over {}\n", printable(why)));
