@@ -68,7 +68,9 @@ public:
     };
     auto made = net::make_http_server(io_, options, api_.handler());
     if (!made)
-      return base::failure{control_failure{exit_code::temporary, made.fault()}};
+      return base::failure{
+          control_failure{exit_code::temporary,
+                          made.fault() + "; --control-port and --control-address say where the control API listens"}};
     server_ = std::move(made).value();
     address_ = options.address.find(':') == std::string::npos ? options.address : "[" + options.address + "]";
     address_ += ":" + std::to_string(server_->port());

@@ -25,6 +25,7 @@ node_ports::~node_ports() {
 
 base::result<std::unique_ptr<node_ports>, std::string> node_ports::open(host::actor_host& host,
                                                                         const port_options& options) {
+  constexpr const char* advice = "; --cluster-port and --cluster-address say where other nodes reach this node";
   std::unique_ptr<node_ports> made{new node_ports{host}};
   made->log_ = options.log;
   auto beats = make_beat_thread({options.address,
@@ -34,7 +35,7 @@ base::result<std::unique_ptr<node_ports>, std::string> node_ports::open(host::ac
                                  {},
                                  options.heartbeat_interval});
   if (!beats)
-    return base::failure{beats.fault()};
+    return base::failure{beats.fault() + advice};
   const auto usual_timeout = options.heartbeat_interval * static_cast<std::int64_t>(silence::beats_missed);
   beats.value()->wait_at_least(options.heartbeat_timeout.count() != 0 ? options.heartbeat_timeout : usual_timeout);
   made->beats_ = std::move(beats).value();
@@ -42,7 +43,7 @@ base::result<std::unique_ptr<node_ports>, std::string> node_ports::open(host::ac
       {options.address, options.port, options.tls, &host.clock(), &made->actors_.context(), &made->streams_.context()},
       calls_to_agent(host.system()));
   if (!desk)
-    return base::failure{desk.fault()};
+    return base::failure{desk.fault() + advice};
   made->desk_ = std::move(desk).value();
   return made;
 }

@@ -84,7 +84,7 @@ base::result<std::unique_ptr<beat_port>, std::string> beat_port::open(const std:
   const int on = 1;
   ::setsockopt(socket, SOL_SOCKET, SO_TIMESTAMPNS, &on, sizeof on);
   if (::bind(socket, reinterpret_cast<const sockaddr*>(&own->where), own->size) != 0)
-    return failed("cannot be had");
+    return failed("is not available");
   return made;
 }
 

@@ -72,7 +72,7 @@ public:
     if (!error)
       acceptor_.listen(asio::socket_base::max_listen_connections, error);
     if (error)
-      return failed("cannot be had");
+      return failed("is not available");
     accept();
     thread_ = std::thread{[this] {
       ::pthread_setname_np(::pthread_self(), "handshakes");

@@ -180,8 +180,9 @@ void membership::answered(const std::string& address, const greeting_answer& sai
     return;
   case verdict::name_taken:
     there.leads_to.clear();
-    trouble_ = "another process is " + self_.node + " in this cluster, as " + said.from.node +
-               " says: end one of the two, or give this one a certificate of its own";
+    trouble_ =
+        "another process is " + self_.node + " in this cluster, as " + said.from.node +
+        " says: end one of the two, or give this one another --name (and, if it has a certificate, one of that name)";
     return;
   case verdict::raise:
     if (!CAFNODE_MUTANT(own_past_unanswered))
