@@ -29,7 +29,8 @@ struct flag {
 };
 
 constexpr flag flags[] = {
-    {"--region", "node.region", "The region that this node stands in, for example tokyo"},
+    {"--region", "node.region",
+     "The node's region, for example tokyo. Without other settings: a node of a local trial"},
     {"--name", "node.name", "The node's name; by default the host's"},
     {"--control-address", "control.address", "Where the control API listens over TCP"},
     {"--control-port", "control.port", "Its port; 0 takes any that is free"},
@@ -72,6 +73,31 @@ int print_text(const std::string& text) {
   return static_cast<int>(exit_code::temporary);
 }
 
+/// The built-in configuration has not started, and lacks its key.
+void explain_built_in(const std::string& setting) {
+  std::fputs("caf-node: without --config, a node dials exchange-sim at 127.0.0.1:9443. For its account, export "
+             "CAF_DERIBIT_CLIENT_ID=sim-key CAF_DERIBIT_CLIENT_SECRET=sim-secret\n",
+             stderr);
+  std::fprintf(stderr, "caf-node: for a local trial that needs no key, run `caf-node --region tokyo`%s%s\n",
+               setting.empty() ? "" : " without ", setting.c_str());
+}
+
+int start(const conf::loaded& config, const node_options& options) {
+  const auto setting = ordinary_setting(options);
+  if (setting.empty() && !options.overrides.empty()) {
+    const auto wrong = why_not_reached(config.config);
+    if (!wrong)
+      return run_demo({"--trial", config.config.region});
+    std::fprintf(stderr, "caf-node: %s\n", wrong->c_str());
+    return static_cast<int>(exit_code::bad_config);
+  }
+  const auto code = run_node(config, options);
+  const bool has_key = is_set("CAF_DERIBIT_CLIENT_ID") && is_set("CAF_DERIBIT_CLIENT_SECRET");
+  if (code == exit_code::bad_config && options.config_file.empty() && !has_key)
+    explain_built_in(setting);
+  return static_cast<int>(code);
+}
+
 int run(const node_options& options) {
   if (options.what == node_options::what::print_schema)
     return print_text(conf::schema_to_markdown());
@@ -95,7 +121,7 @@ int run(const node_options& options) {
   case node_options::what::print_config:
     return print_text(conf::print_config(config, options.show_origin));
   default:
-    return static_cast<int>(run_node(config, options));
+    return start(config, options);
   }
 }
 
@@ -123,7 +149,7 @@ int parse_and_run(int argc, char** argv) {
   app.add_flag("--show-origin", options.show_origin, "With --print-config: where each value comes from");
   app.add_flag("--print-schema", schema, "Print every key of the configuration as Markdown, and end");
   app.add_flag("--allow-chaos", options.allow_chaos,
-               "Let whoever may operate this node have faults in it: killed, frozen and slow actors, a full disk, ...");
+               "Let operators inject faults: killed, frozen and slow actors, a full disk, ...");
   app.add_flag("--insecure-dev", options.insecure_dev,
                "A cluster without certificates, on loopback only: every user of this machine can control its nodes");
   app.add_flag("--json", options.json, "Faults of the configuration as JSON");
@@ -171,7 +197,7 @@ int main(int argc, char** argv) {
   }
   try {
     if (argc > 1 && std::string_view{argv[1]} == "demo")
-      return cafnode::node::run_demo({argv + 2, argv + argc});
+      return cafnode::node::run_demo(std::vector<std::string>(argv + 2, argv + argc));
     return cafnode::node::parse_and_run(argc, argv);
   } catch (const std::system_error& refused) {
     std::fprintf(stderr,
