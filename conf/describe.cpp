@@ -2,6 +2,7 @@
 #include "conf/hedge_keys.hpp"
 #include "conf/scalar.hpp"
 #include "conf/schema.hpp"
+#include "conf/supervisor_keys.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -59,6 +60,8 @@ struct value_writer {
   std::string operator()(const std::vector<std::string>* value) const { return write_list(*value); }
 
   std::string operator()(const std::vector<hedge_rule>* value) const { return write_hedges(*value); }
+
+  std::string operator()(const std::vector<supervisor_rule>* value) const { return write_supervisor_rules(*value); }
 
   std::string operator()(const secret_reference* value) const { return write_reference(*value); }
 
@@ -243,7 +246,7 @@ std::string write_value(const field& value) {
 }
 
 std::string_view describe_form(value_form form) noexcept {
-  constexpr std::array<std::string_view, 15> names{"true or false",
+  constexpr std::array<std::string_view, 16> names{"true or false",
                                                    "a whole number",
                                                    "a duration",
                                                    "a size",
@@ -257,7 +260,8 @@ std::string_view describe_form(value_form form) noexcept {
                                                    "a place",
                                                    "an id",
                                                    "a host",
-                                                   "a list"};
+                                                   "a list",
+                                                   "a map"};
   return names[static_cast<std::size_t>(form)];
 }
 
@@ -288,6 +292,7 @@ std::string describe_range(const key& key) {
     return fmt::format("one of {}", fmt::join(words_of_key(key, blank.all), ", "));
   case value_form::text_list:
   case value_form::hedge_list:
+  case value_form::supervisor_map:
     return fmt::format("up to {} entries", key.high);
   case value_form::secret:
     return "{from: env, name: VARIABLE} or {from: file, path: FILE}";

@@ -5,6 +5,7 @@
 #include "conf/loopback.hpp"
 #include "conf/places.hpp"
 #include "conf/scalar.hpp"
+#include "conf/supervisor_keys.hpp"
 #include "runtime/base/spelling.hpp"
 #include "runtime/base/symbol_text.hpp"
 
@@ -142,6 +143,10 @@ void read(const reading& in, size_field into) {
 
 void read(const reading& in, std::vector<hedge_rule>* into) {
   read_hedges(in.node, in.path, in.sink, *into);
+}
+
+void read(const reading& in, std::vector<supervisor_rule>* into) {
+  read_supervisor_rules(in.node, in.path, in.sink, *into);
 }
 
 void read(const reading& in, endpoint_field into) {

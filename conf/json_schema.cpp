@@ -3,6 +3,7 @@
 #include "conf/hedge_keys.hpp"
 #include "conf/scalar.hpp"
 #include "conf/schema.hpp"
+#include "conf/supervisor_keys.hpp"
 #include "runtime/base/json_text.hpp"
 
 #include <fmt/format.h>
@@ -87,7 +88,8 @@ std::string default_json(const key& key, const field& value) {
     return base::json_string(**text);
   const auto written = write_value(value);
   const bool is_json = key.form == value_form::boolean || key.form == value_form::integer ||
-                       key.form == value_form::text_list || key.form == value_form::hedge_list;
+                       key.form == value_form::text_list || key.form == value_form::hedge_list ||
+                       key.form == value_form::supervisor_map;
   return is_json ? written : base::json_string(written);
 }
 
@@ -159,6 +161,10 @@ void write_form(object_writer& to, const key& key, const field& value) {
     to.text("type", "array");
     to.member("items", std::string{hedge_rule_schema()});
     return to.member("maxItems", std::to_string(key.high));
+  case value_form::supervisor_map:
+    to.text("type", "object");
+    to.member("additionalProperties", std::string{supervisor_rule_schema()});
+    return to.member("maxProperties", std::to_string(key.high));
   case value_form::secret:
     return to.member("allOf", fmt::format("[{}]", secret_reference_json));
   case value_form::text_or_secret:

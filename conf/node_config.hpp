@@ -131,6 +131,19 @@ struct restart_config {
   std::chrono::milliseconds period{60'000};
 };
 
+/// Settings for the supervisors that `name` selects. A value that is not given stays as it is.
+struct supervisor_rule {
+  std::string name{};
+  std::string strategy{};
+  std::optional<std::int64_t> intensity{};
+  std::optional<std::int64_t> period_ms{};
+  std::optional<std::int64_t> backoff_first_ms{};
+  std::optional<std::int64_t> backoff_cap_ms{};
+  std::optional<std::int64_t> jitter_percent{};
+
+  friend bool operator==(const supervisor_rule&, const supervisor_rule&) = default;
+};
+
 struct limits_config {
   std::uint64_t frame_bytes_max = std::uint64_t{4} << 20U;
   std::uint64_t send_queue_bytes_max = std::uint64_t{1} << 20U;
@@ -343,6 +356,7 @@ struct node_config {
   std::string outgoing_address{}; // as exchanges see direct dials; empty: the cluster address
   conf::io_wait io_wait = io_wait::block;
   std::chrono::milliseconds io_spin_for{1'000};
+  std::vector<supervisor_rule> supervisors{}; // by name
 };
 
 /// What a node runs on without a file: four connections to a simulator on this machine, credentials from the

@@ -93,6 +93,8 @@ private:
       return false;
     if (key.form == value_form::hedge_list)
       return !objects.connection->pool.hedges.empty();
+    if (key.form == value_form::supervisor_map)
+      return !objects.node->supervisors.empty();
     if (key.form == value_form::endpoint)
       return write_value(key.at(objects)) != "none";
     if (key.in == scope::proxy && key.path == "port")

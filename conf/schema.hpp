@@ -51,10 +51,11 @@ enum class value_form : std::uint8_t {
   text_list, // each entry a channel name, `low` to `high` of them
   secret,    // a reference
   text_or_secret,
-  location,   // see places.hpp
-  id,         // 1 to 64 letters, digits, `.`, `_` and `-`; the case is kept
-  endpoint,   // HOST[:PORT], also as a URL without a path
-  hedge_list, // see hedge_keys.hpp
+  location,       // see places.hpp
+  id,             // 1 to 64 letters, digits, `.`, `_` and `-`; the case is kept
+  endpoint,       // HOST[:PORT], also as a URL without a path
+  hedge_list,     // see hedge_keys.hpp
+  supervisor_map, // see supervisor_keys.hpp
 };
 
 /// A byte count among the fields, so that it reads and prints with its unit.
@@ -69,12 +70,13 @@ struct endpoint_field {
 };
 
 /// Where a key's value lives in the configuration.
-using field = std::variant<bool*, std::uint16_t*, std::uint32_t*, std::uint64_t*, std::chrono::milliseconds*,
-                           size_field, std::string*, log_level*, log_format*, venue*, auth_method*, order_durability*,
-                           placement*, pool_balance*, pool_strategy*, pool_durability*, pool_loss*, pool_cover*,
-                           pool_wait*, std::vector<std::string>*, secret_reference*, text_source*, proxy_type*,
-                           proxy_role*, bybit_category*, endpoint_field, okx_market*, okx_trade_mode*,
-                           std::vector<hedge_rule>*, pool_predict*, io_wait*, log_backend*, self_trade_rule*>;
+using field =
+    std::variant<bool*, std::uint16_t*, std::uint32_t*, std::uint64_t*, std::chrono::milliseconds*, size_field,
+                 std::string*, log_level*, log_format*, venue*, auth_method*, order_durability*, placement*,
+                 pool_balance*, pool_strategy*, pool_durability*, pool_loss*, pool_cover*, pool_wait*,
+                 std::vector<std::string>*, secret_reference*, text_source*, proxy_type*, proxy_role*, bybit_category*,
+                 endpoint_field, okx_market*, okx_trade_mode*, std::vector<hedge_rule>*, pool_predict*, io_wait*,
+                 log_backend*, self_trade_rule*, std::vector<supervisor_rule>*>;
 
 /// The objects that keys are looked up in; those that a key does not belong to may be null.
 struct scopes {

@@ -12,6 +12,7 @@ void announcer::fill(transition what, const end_reason& why) {
   scratch_.restarts_in_window = of_.own.count(of_.now.steady);
   scratch_.intensity = of_.flags.intensity;
   scratch_.period = of_.flags.period;
+  scratch_.backoff = of_.flags.pacing ? std::optional{of_.flags.pacing->backoff} : std::nullopt;
   scratch_.strategy = of_.flags.strategy;
   scratch_.children = of_.children.size();
 }

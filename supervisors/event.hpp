@@ -12,6 +12,7 @@
 namespace cafnode::supervision {
 
 struct restart_record;
+class tuning_registry;
 
 /// Where a child stands.
 enum class child_state : std::uint8_t { starting, running, stopping, waiting, stopped, gone };
@@ -70,6 +71,8 @@ struct event {
   // What follows is there during the call only.
   const restart_record* record = nullptr; // for restart_completed
   const caf::actor* process = nullptr;    // of the child, while it has one
+  /// The supervisor's back-off, which a copy keeps. None: it restarts at once.
+  std::optional<base::backoff_config> backoff{};
 };
 
 /// Where supervisors publish. Called on the supervisor's thread: take it and return. One that several supervisors share
@@ -79,6 +82,9 @@ class event_sink {
 public:
   virtual ~event_sink() = default;
   virtual void publish(const event& happened) = 0;
+
+  /// Where the supervisors that publish here find an operator's settings. Null: they keep to their plans.
+  [[nodiscard]] virtual std::shared_ptr<tuning_registry> tunings() const { return nullptr; }
 };
 
 } // namespace cafnode::supervision

@@ -14,7 +14,7 @@ namespace cafnode::supervision {
 
 struct hot_change::work : change_work {};
 
-hot_change::hot_change(ground on) : on_{on} {}
+hot_change::hot_change(ground on) : on_{on}, planned_{on.flags} {}
 
 hot_change::~hot_change() = default;
 
@@ -34,7 +34,8 @@ std::vector<current_child> hot_change::current() const {
 }
 
 std::variant<job, call_answer> hot_change::begin(call_id call, change_specs& wanted) {
-  if (const auto faults = check_plan(wanted.flags, wanted.children); !faults.empty())
+  const auto flags = with_tuning(wanted.flags, tuning_);
+  if (const auto faults = check_plan(flags, wanted.children); !faults.empty())
     return call_answer{answer_code::invalid_spec, {}, describe(faults)};
   if ((wanted.flags.strategy == strategy::simple_one_for_one) != is_simple())
     return call_answer{answer_code::invalid_spec,
@@ -43,7 +44,7 @@ std::variant<job, call_answer> hot_change::begin(call_id call, change_specs& wan
   if (is_simple())
     wanted.children.front().id = on_.instance->id; // it is the one template, whatever it is called
   auto old = current();
-  auto plan = std::make_shared<const change_plan>(plan_change(on_.flags, old, wanted.flags, wanted.children));
+  auto plan = std::make_shared<const change_plan>(plan_change(on_.flags, old, flags, wanted.children));
   if (wanted.only_show)
     return call_answer{answer_code::ok, {}, {}, std::move(plan)};
   work_ = std::make_unique<work>();
@@ -51,12 +52,44 @@ std::variant<job, call_answer> hot_change::begin(call_id call, change_specs& wan
   work_->plan = std::move(plan);
   work_->flags = std::move(wanted.flags);
   work_->children = std::move(wanted.children);
-  work_->old_flags = on_.flags;
+  work_->old_flags = planned_;
   work_->old_children = std::move(old);
   work_->left_stopped = those_left_stopped();
   if (is_simple())
     return change_instances();
   return job{.kind = job_kind::change_stop, .stop = those_to_stop()};
+}
+
+std::string hot_change::fault_of(const supervisor_flags& flags) const {
+  if ((flags.strategy == strategy::simple_one_for_one) != is_simple())
+    return "a supervisor is simple_one_for_one from its start to its end";
+  std::vector<child_spec> children;
+  for (auto& each : current())
+    children.push_back(std::move(each.spec));
+  const auto faults = check_plan(flags, children);
+  return faults.empty() ? std::string{} : describe(faults);
+}
+
+void hot_change::preset(const tuning& settings) {
+  auto flags = with_tuning(planned_, settings);
+  if (settings == tuning_ || !fault_of(flags).empty())
+    return;
+  tuning_ = settings;
+  on_.flags = std::move(flags);
+  on_.budgets.change(on_.flags);
+}
+
+std::variant<job, call_answer> hot_change::begin(call_id call, const change_tuning& wanted) {
+  const auto flags = with_tuning(planned_, wanted.settings);
+  if (auto fault = fault_of(flags); !fault.empty())
+    return call_answer{answer_code::invalid_spec, {}, std::move(fault)};
+  tuning_ = wanted.settings;
+  work_ = std::make_unique<work>();
+  work_->call = call;
+  work_->plan = std::make_shared<const change_plan>(plan_change(on_.flags, {}, flags, {}));
+  work_->left_stopped = those_left_stopped();
+  use_flags(planned_);
+  return end().answer;
 }
 
 std::vector<slot_key> hot_change::those_to_stop() const {
@@ -230,7 +263,9 @@ std::optional<call_id> hot_change::abandon() {
   return given_up ? std::optional{given_up->call} : std::nullopt;
 }
 
-void hot_change::use_flags(const supervisor_flags& flags) {
+void hot_change::use_flags(const supervisor_flags& planned) {
+  planned_ = planned;
+  const auto flags = with_tuning(planned, tuning_);
   const bool was_independent = is_independent(on_.flags.strategy);
   const bool now_independent = is_independent(flags.strategy);
   if (!was_independent && now_independent) // there is no group any more: they come up by themselves, by a timer

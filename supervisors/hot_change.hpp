@@ -38,6 +38,12 @@ public:
   /// up.
   [[nodiscard]] std::variant<job, call_answer> begin(call_id call, change_specs& wanted);
 
+  /// Always the answer: no child is stopped or started.
+  [[nodiscard]] std::variant<job, call_answer> begin(call_id call, const change_tuning& wanted);
+
+  /// The settings to start with. They are ignored if they would make the plan faulty.
+  void preset(const tuning& settings);
+
   /// Its stops are done: takes over the other specs, and gives the job of its starts.
   [[nodiscard]] job on_stopped();
 
@@ -73,10 +79,13 @@ private:
   [[nodiscard]] std::vector<slot_key> those_left_stopped() const;
   [[nodiscard]] call_answer settle(const work& done);
   [[nodiscard]] result undone(const work& done);
-  void use_flags(const supervisor_flags& flags);
+  [[nodiscard]] std::string fault_of(const supervisor_flags& flags) const;
+  void use_flags(const supervisor_flags& planned);
   void forget_paces(const change_plan& plan);
 
   ground on_;
+  supervisor_flags planned_; // with `tuning_` over them, they are the flags in force
+  tuning tuning_;
   std::unique_ptr<work> work_; // null: none is under way
 };
 

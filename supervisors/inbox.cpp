@@ -41,7 +41,8 @@ bool is_stop(const inbox_item& item) {
 
 bool changes_all(const inbox_item& item) {
   const auto* waiting = std::get_if<command_item>(&item);
-  return waiting && std::holds_alternative<change_specs>(*waiting->wanted);
+  return waiting && (std::holds_alternative<change_specs>(*waiting->wanted) ||
+                     std::holds_alternative<change_tuning>(*waiting->wanted));
 }
 
 bool may_run(const inbox_item& item, const occupation& busy, const child_table& children) {

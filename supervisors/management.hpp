@@ -4,6 +4,7 @@
 #include "supervisors/child_ref.hpp"
 #include "supervisors/child_spec.hpp"
 #include "supervisors/child_table.hpp"
+#include "supervisors/tuning.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
 
@@ -70,8 +71,13 @@ struct change_specs {
   bool only_show = false;
 };
 
+/// Replaces the operator's settings, which also override the flags of every later `change_specs`. No child is touched.
+struct change_tuning {
+  tuning settings;
+};
+
 using command = std::variant<start_child, restart_child, terminate_child, delete_child, start_instance,
-                             terminate_instance, replace_child, change_specs>;
+                             terminate_instance, replace_child, change_specs, change_tuning>;
 
 /// What became of a command.
 enum class answer_code : std::uint8_t {
@@ -173,6 +179,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(cafnode::supervision::start_instance)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(cafnode::supervision::terminate_instance)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(cafnode::supervision::replace_child)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(cafnode::supervision::change_specs)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(cafnode::supervision::change_tuning)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(cafnode::supervision::get_childspec)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(cafnode::supervision::spec_report)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(cafnode::supervision::management_report)

@@ -323,7 +323,7 @@ void supervision_machine::take(const stop_item&) {
 
 void supervision_machine::take(command_item& item) {
   const auto judge = [&](auto& wanted) {
-    if constexpr (std::is_same_v<std::decay_t<decltype(wanted)>, change_specs>)
+    if constexpr (std::is_same_v<decltype(wanted), change_specs&> || std::is_same_v<decltype(wanted), change_tuning&>)
       return change_.begin(item.call, wanted);
     else
       return commands_.judge(wanted);

@@ -43,6 +43,9 @@ public:
 
   // -- inputs ---------------------------------------------------------------------------------------------------------
 
+  /// The operator's settings to start with. Before `begin`.
+  void preset(const tuning& settings) { change_.preset(settings); }
+
   /// Starts the children in order. Once, before any other input.
   void begin(base::moment now);
 

@@ -20,6 +20,8 @@ struct supervisor_plan {
   std::shared_ptr<event_sink> events; // hears of every transition; null: nobody does
   std::uint64_t seed = 0;             // of the jitter
   std::string role{};                 // what it looks after, in a word that many supervisors share; its events say it
+  /// Why an operator may not choose a strategy that restarts more children together; empty if that is safe.
+  std::string strategy_fixed_because{};
 };
 
 /// Every fault of `plan`. Empty: start_supervisor accepts it.

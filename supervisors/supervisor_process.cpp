@@ -3,6 +3,7 @@
 #include "runtime/process/fence.hpp"
 #include "runtime/process/tell.hpp"
 #include "supervisors/child_queries.hpp"
+#include "supervisors/tuning_registry.hpp"
 
 #include <caf/actor_cast.hpp>
 
@@ -40,10 +41,13 @@ namespace cafnode::supervision {
 supervisor_process::supervisor_process(caf::actor_config& config, supervisor_plan plan)
     : process_base{config, std::move(plan.path)},
       events_{std::move(plan.events)},
-      role_{std::move(plan.role)},
+      tunings_{events_ ? events_->tunings() : nullptr},
+      profile_{std::string{label()}, std::move(plan.role), plan.flags.strategy, std::move(plan.strategy_fixed_because)},
       machine_{std::move(plan.flags), std::move(plan.children), plan.seed, events_ ? this : nullptr} {}
 
 caf::behavior supervisor_process::behave() {
+  if (tunings_)
+    machine_.preset(tunings_->enroll(caf::actor_cast<caf::actor>(this), profile_));
   machine_.begin(now());
   work();
   return {
@@ -55,6 +59,7 @@ caf::behavior supervisor_process::behave() {
       [this](terminate_instance& wanted) { take(std::move(wanted)); },
       [this](replace_child& wanted) { take(std::move(wanted)); },
       [this](change_specs& wanted) { take(std::move(wanted)); },
+      [this](const change_tuning& wanted) { take(wanted); },
       [this](const which_children& wanted) { return page_of(machine_.children(), wanted); },
       [this](const find_child& wanted) { return report(answer_to(machine_.children(), wanted)); },
       [this](const get_childspec& wanted) { return spec_of(machine_.children(), wanted); },
@@ -81,6 +86,8 @@ void supervisor_process::on_stop(const caf::error& reason) {
 }
 
 void supervisor_process::on_end(const caf::error& reason) {
+  if (tunings_)
+    tunings_->withdraw(id());
   if (!machine_.has_ended())
     end_unasked(reason);
   // What a process holds it holds until its last handle goes: a child that remembers its supervisor would keep both.
@@ -216,7 +223,7 @@ void supervisor_process::tell(event& happened) {
     return; // another incarnation has its path by now
   const auto* held = held_.find(happened.who);
   happened.supervisor = label();
-  happened.role = role_;
+  happened.role = profile_.role;
   happened.process = held ? &held->handle : nullptr;
   events_->publish(happened);
 }

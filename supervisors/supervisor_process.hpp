@@ -5,6 +5,7 @@
 #include "supervisors/ready_signal.hpp"
 #include "supervisors/supervision_machine.hpp"
 #include "supervisors/supervisor.hpp"
+#include "supervisors/tuning_rules.hpp"
 
 #include <caf/response_promise.hpp>
 
@@ -55,8 +56,9 @@ private:
 
   [[nodiscard]] management_report report(call_answer answer);
 
-  std::shared_ptr<event_sink> events_; // may be null
-  const std::string role_;
+  std::shared_ptr<event_sink> events_;       // may be null
+  std::shared_ptr<tuning_registry> tunings_; // may be null
+  const supervisor_profile profile_;
   supervision_machine machine_;
   held_processes held_;
   std::map<timer_key, process::timer> timers_;

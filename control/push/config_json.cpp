@@ -42,6 +42,10 @@ api::planned_pool describe_planned_pool(const planned_pool& of) {
           .why = of.why};
 }
 
+api::planned_tuning describe_tuning(const planned_tuning& rule) {
+  return {.name = rule.name, .supervisors = rule.supervisors, .nearest = rule.nearest};
+}
+
 api::config_version describe_version(const version_entry& entry) {
   return {.version = entry.number,
           .state = to_string(entry.state),
@@ -96,7 +100,8 @@ std::string to_json(const config_plan& plan) {
                                        .pools = api::list_of(plan.pools, describe_planned_pool),
                                        .overridden = api::list_of(plan.overridden, overridden),
                                        .children = api::list_of(children, describe_child),
-                                       .children_left_out = plan.children.size() - children.size()});
+                                       .children_left_out = plan.children.size() - children.size(),
+                                       .tunings = api::list_of(plan.tunings, describe_tuning)});
 }
 
 std::string to_json(const config_status& status) {

@@ -47,6 +47,7 @@ struct config_outside {
   /// Hands a configuration to the proxies; and says why they do not work with it yet. Both may be empty.
   std::function<void(const conf::node_config& wanted)> want_egress{};
   std::function<std::string()> egress_trouble{};
+  std::shared_ptr<supervision::tuning_registry> tunings{}; // null: the supervisors keep to their plans
 };
 
 /// What the node has begun with.

@@ -39,6 +39,7 @@ struct config_wish {
   std::string who = "unknown";
   std::string why;
   push_limits limits;
+  bool edits = false; // `text` has lines of KEY=VALUE, to be set in the text that runs
 };
 
 enum class config_outcome : std::uint8_t {

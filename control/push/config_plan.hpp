@@ -73,6 +73,13 @@ struct planned_pool {
   std::string waits{};         // why it takes no effect yet; empty: it does
 };
 
+/// A rule under `supervisors` that is new or changed, and what it selects on this node.
+struct planned_tuning {
+  std::string name;
+  std::size_t supervisors = 0;
+  std::string nearest{}; // if it selects none: the name that was probably meant
+};
+
 /// What a change of the configuration would do to the node that made this plan.
 struct config_plan {
   std::string node;
@@ -88,6 +95,7 @@ struct config_plan {
   std::vector<conf::change> pool_changes; // of entries that are pools, and of their exchanges
   std::vector<planned_pool> pools;        // what comes of those; see pool_updater
   bool changes_egress = false;            // proxies, or who uses which
+  std::vector<planned_tuning> tunings{};
 
   [[nodiscard]] bool changes() const noexcept {
     return !node_changes.empty() || !after_restart.empty() || !children.empty() || !pool_changes.empty() ||

@@ -28,6 +28,8 @@ public:
   void publish(const config_news& happened);
   void publish(const faults::fault_view& fault, base::moment at);
 
+  [[nodiscard]] std::shared_ptr<supervision::tuning_registry> tunings() const override { return tree_->tunings(); }
+
   /// What the log cannot tell: it is not told to it.
   void publish_beside_log(observe::event happened);
 

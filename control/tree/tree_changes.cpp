@@ -71,6 +71,7 @@ void take_flags(supervisor_part& part, const supervision::event& happened) {
   part.strategy = happened.strategy;
   part.intensity = happened.intensity;
   part.period = happened.period;
+  part.backoff = happened.backoff;
   part.told_children = happened.children;
   part.take_restarts(happened.at.steady, happened.restarts_in_window);
 }

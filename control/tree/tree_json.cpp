@@ -22,6 +22,11 @@ api::tree_row describe_tree_row(const tree_row& row, base::moment now) {
   std::optional<api::actor_end> last_end;
   if (!row.reason_text.empty())
     last_end = api::actor_end{.reason = process::to_string(row.reason), .text = row.reason_text};
+  std::optional<api::restart_backoff> backoff;
+  if (row.backoff)
+    backoff = api::restart_backoff{.first_ms = row.backoff->first.count(),
+                                   .cap_ms = row.backoff->cap.count(),
+                                   .jitter_percent = row.backoff->jitter_percent};
   return {.path = row.path,
           .type = to_string(row.type),
           .state = to_string(row.state),
@@ -34,6 +39,7 @@ api::tree_row describe_tree_row(const tree_row& row, base::moment now) {
           .restarts_in_window = api::only_if(supervises, row.restarts_in_window),
           .restarts_allowed = api::only_if(supervises, row.intensity),
           .window_ms = api::only_if(supervises, row.period.count()),
+          .backoff = backoff,
           .gave_up = api::only_if(supervises, row.gave_up),
           .ready = api::only_if(runs && !row.child.empty(), row.ready),
           .restart_in_ms = waits ? std::optional{milliseconds_between(now.steady, row.due)} : std::nullopt,

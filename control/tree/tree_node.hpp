@@ -80,6 +80,7 @@ struct supervisor_part {
   std::size_t told_restarts = 0;
   std::size_t intensity = 0;
   std::chrono::milliseconds period{0};
+  std::optional<base::backoff_config> backoff;
   std::size_t told_children = 0;
   std::uint32_t life = 1;
   supervision::strategy strategy = supervision::strategy::one_for_one;

@@ -37,7 +37,8 @@ struct tree_row {
   std::size_t restarts_in_window = 0; // those that still count
   std::size_t intensity = 0;
   std::chrono::milliseconds period{0};
-  bool gave_up = false; // its intensity was exceeded, and it has not been started again
+  bool gave_up = false;                          // its intensity was exceeded, and it has not been started again
+  std::optional<base::backoff_config> backoff{}; // none: it restarts at once
 };
 
 struct tree_page {

@@ -170,6 +170,7 @@ tree_row tree_store::row_of(const tree_node& node, base::time_point now) const {
   row.strategy = node.below->strategy;
   row.children = node.below->told_children;
   row.restarts_in_window = node.below->restarts_at(now);
+  row.backoff = node.below->backoff;
   row.intensity = node.below->intensity;
   row.period = node.below->period;
   row.gave_up = node.below->gave_up;

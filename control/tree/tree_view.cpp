@@ -2,6 +2,7 @@
 
 #include "control/tree/actor_sight.hpp"
 #include "runtime/base/invariant.hpp"
+#include "supervisors/tuning_registry.hpp"
 
 #include <caf/actor_cast.hpp>
 
@@ -10,7 +11,8 @@
 
 namespace cafnode::control {
 
-tree_view::tree_view(std::size_t rows_max) : rows_{rows_max} {
+tree_view::tree_view(std::size_t rows_max)
+    : rows_{rows_max}, tunings_{std::make_shared<supervision::tuning_registry>()} {
   CAFNODE_INVARIANT(rows_max > 0 && rows_max < UINT32_MAX, "a tree view without room, or with too much");
 }
 
@@ -84,6 +86,18 @@ std::optional<tree_row> tree_view::find(std::string_view path, base::time_point 
   }
   row->mailbox = mailbox_length_of(process);
   return row;
+}
+
+std::vector<std::string> tree_view::paths() const {
+  std::vector<std::string> all;
+  for (bool more = true; more;) {
+    const std::lock_guard lock{mutex_};
+    const auto* node = rows_.behind(nullptr, all.empty() ? std::string_view{} : all.back());
+    for (std::size_t taken = 0; node != nullptr && taken < rows_per_hold; ++taken, node = rows_.next(*node, nullptr))
+      all.push_back(node->path());
+    more = node != nullptr;
+  }
+  return all;
 }
 
 caf::actor tree_view::process_at(std::string_view path) const {

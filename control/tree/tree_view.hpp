@@ -25,6 +25,8 @@ public:
 
   void publish(const supervision::event& happened) override;
 
+  [[nodiscard]] std::shared_ptr<supervision::tuning_registry> tunings() const override { return tunings_; }
+
   /// Up to `limit` rows, as of `now`, of the subtree at `path` (empty: everything) that come behind the row `after`
   /// (empty: from the first). None: nothing has this path. Rows that change meanwhile are told as they are when their
   /// turn comes; none is told twice.
@@ -32,6 +34,9 @@ public:
                                               base::time_point now) const;
 
   [[nodiscard]] std::optional<tree_row> find(std::string_view path, base::time_point now) const;
+
+  /// The paths of all rows.
+  [[nodiscard]] std::vector<std::string> paths() const;
 
   /// The process of the child at a path, if it has one; null as well for what nobody is known to look after.
   [[nodiscard]] caf::actor process_at(std::string_view path) const;
@@ -59,6 +64,7 @@ private:
   mutable std::mutex mutex_;
   mutable tree_store rows_; // readers find out which zombies have ended
   record_shelf records_;
+  std::shared_ptr<supervision::tuning_registry> tunings_;
 };
 
 } // namespace cafnode::control

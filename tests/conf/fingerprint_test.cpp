@@ -65,6 +65,8 @@ SCENARIO("every key of an exchange and of a connection is in one of the numbers,
             value->emplace_back("x");
           else if constexpr (std::is_same_v<type, std::vector<hedge_rule>*>)
             value->push_back({"A", "b", "C"});
+          else if constexpr (std::is_same_v<type, std::vector<supervisor_rule>*>)
+            value->push_back({"all"});
           else if constexpr (std::is_same_v<type, secret_reference*>)
             *value = {secret_origin::env, value->name + "x"};
           else if constexpr (std::is_same_v<type, text_source*>)

@@ -103,6 +103,12 @@ OVERRIDDEN_KEY = Object(
     Field("in_force", TEXT, "the value that counts, as in YAML"),
     Field("by", Words("env", "flag"), "whether a variable or a flag overrides the key"))
 
+PLANNED_TUNING = Object(
+    "planned_tuning", "A new or changed name under `supervisors`.",
+    Field("name", TEXT),
+    Field("supervisors", INTEGER, "how many of this node's supervisors it selects"),
+    Field("nearest", TEXT, "if it selects none, the name that was probably meant; else empty"))
+
 CONFIG_PLAN = Object(
     "config_plan", "What a configuration would change on a node.",
     Field("node", TEXT, "the node that made the plan"),
@@ -116,7 +122,8 @@ CONFIG_PLAN = Object(
     POOLS,
     Field("overridden", ListOf(OVERRIDDEN_KEY)),
     Field("children", ListOf(PLANNED_CONNECTION), "the connections that change, by path; at most 1,000"),
-    Field("children_left_out", INTEGER, "the connections that `children` has no room for"))
+    Field("children_left_out", INTEGER, "the connections that `children` has no room for"),
+    optional("tunings", ListOf(PLANNED_TUNING), "absent if the node has release 0.3.0 or an earlier one"))
 
 APPLIED_COUNTS = Object(
     "config_applied_counts", "The numbers of connections that an apply has concerned, by effect.",
@@ -233,6 +240,8 @@ HEALTHY_WITHIN = optional(
     "600,000; 0 skips the gate")
 WAIT = optional("wait_ms", INTEGER, "how long to wait for the rollout: 0 to 60,000, by default 60,000; never longer "
                 "than nine tenths of `timeout_ms`")
+SET = optional("set", BOOLEAN, "the body is not YAML, but lines of "
+               "[`KEY=VALUE`](../guides/cluster-config.md#set-single-keys) that change the latest version")
 OLD_VERSION = Field("version", INTEGER, "the version whose text is applied")
 NODE_YAML = Media("application/yaml", "the node's [configuration](configuration.md)")
 CLUSTER_YAML = Media(
@@ -257,13 +266,13 @@ AREA = Area("Configuration", (
           notes="A version that is not kept gets 404. A version that can no longer be read gets 422 `bad_config`."),
     Route("POST /api/v1/config/plan", "operate", "post_config_plan",
           "Shows what a configuration would change on this node.",
-          {200: CONFIG_PLAN}, query=(FILE, WHO, TIMEOUT), body=NODE_YAML,
+          {200: CONFIG_PLAN}, query=(FILE, SET, WHO, TIMEOUT), body=NODE_YAML,
           notes="It changes nothing. An invalid text gets 422 `bad_config`, whose `details` are a list of "
           "[config_fault](control-objects.md#config_fault). An unusable secret, token, certificate, log file or port "
           "gets 422 `unavailable`. Over TCP, a change of [secrets or access](control-api.md#access) gets 403."),
     Route("POST /api/v1/config/apply", "operate", "post_config_apply", "Applies a configuration to this node.",
           {200: CONFIG_RESULT},
-          query=(FILE, WHO, WHY, INDEX, HASH,
+          query=(FILE, SET, WHO, WHY, INDEX, HASH,
                  optional("node", TEXT, "the plan's `node`: the change is refused on another node"),
                  FORCE, HEALTHY_WITHIN, TIMEOUT),
           body=NODE_YAML,
@@ -297,7 +306,7 @@ AREA = Area("Configuration", (
           "not kept, or has no text, gets 404."),
     Route("POST /api/v1/cluster/config/plan", "operate", "ask_cluster_config",
           "Asks every node what a configuration would change.",
-          {200: CLUSTER_PLAN}, query=(FILE, WHO, CLUSTER_FORCE, TIMEOUT), body=CLUSTER_YAML,
+          {200: CLUSTER_PLAN}, query=(FILE, SET, WHO, CLUSTER_FORCE, TIMEOUT), body=CLUSTER_YAML,
           notes="It changes no node. After a NACK the status is still 200, with `ok: false`. A node that is up and "
           "does not answer within 10 s counts as a NACK; to see that, raise `timeout_ms`. An invalid text gets 422 "
           "`bad_config`, whose `details` are a list of [config_fault](control-objects.md#config_fault). Over TCP, a "
@@ -306,7 +315,7 @@ AREA = Area("Configuration", (
     Route("POST /api/v1/cluster/config/apply", "operate", "ask_cluster_config",
           "Rolls a configuration out to all nodes, one at a time.",
           {200: CLUSTER_RESULT},
-          query=(FILE, WHO, WHY, INDEX, HASH, CLUSTER_FORCE, HEALTHY_WITHIN, WAIT, TIMEOUT), body=CLUSTER_YAML,
+          query=(FILE, SET, WHO, WHY, INDEX, HASH, CLUSTER_FORCE, HEALTHY_WITHIN, WAIT, TIMEOUT), body=CLUSTER_YAML,
           notes="It begins with a plan. After a NACK it gets 422 `unavailable`, and nothing has changed. A mismatch of "
           "`index` or `hash` gets 409 `stale`. During another rollout it gets 409 `busy`. A rollout that failed and "
           "was taken back gets 422 `undone`. If the [rollout](../guides/cluster-config.md#a-rollout) outlasts "

@@ -11,6 +11,12 @@ ACTOR_END = Object(
     Field("reason", END_REASON),
     Field("text", TEXT, "the reason, for a person"))
 
+RESTART_BACKOFF = Object(
+    "restart_backoff", "How long a supervisor waits before it restarts a child.",
+    Field("first_ms", INTEGER, "the first wait, which doubles with each further failure"),
+    Field("cap_ms", INTEGER, "the longest wait"),
+    Field("jitter_percent", INTEGER, "the most by which a wait is shortened at random"))
+
 TREE_ROW = Object(
     "tree_row", "A supervisor or a worker.",
     Field("path", TEXT, "the names from the root down, with `/` between"),
@@ -27,6 +33,7 @@ TREE_ROW = Object(
     optional("restarts_in_window", INTEGER, "of a supervisor: the restarts that count against its intensity now"),
     optional("restarts_allowed", INTEGER, "of a supervisor: its intensity, the most restarts within `window_ms`"),
     optional("window_ms", INTEGER, "of a supervisor: how long a restart counts"),
+    optional("backoff", RESTART_BACKOFF, "of a supervisor, unless it restarts its children at once"),
     optional("gave_up", BOOLEAN, "of a supervisor: it has exceeded its intensity, and is not back yet"),
     Field("ready", OrNull(BOOLEAN), "null for a root, and for a child that is not running"),
     optional("restart_in_ms", INTEGER, "while it is `waiting`: the rest of the back-off or of the circuit's wait"),
