@@ -5,7 +5,7 @@ cafnode_module(net PRECOMPILED net
           lookup_pool.hpp name_lookup.hpp retry_after.hpp send_queue.hpp tcp_listener.hpp tls_context.hpp tls_fault.hpp
           tls_session.hpp tls_source.hpp upgrade_head.hpp ws_link.hpp resolver_config.hpp http_interim.hpp
           signing.hpp ws_request.hpp ws_session.hpp proxy_options.hpp proxy_handshake.hpp proxy_tunnel.hpp
-          http_pool.hpp http_stream.hpp ws_frame.hpp ws_keys.hpp
+          http_pool.hpp http_stream.hpp ws_codec.hpp ws_outbox.hpp
   SOURCES address_memory.cpp address_race.cpp beast_ws_link.cpp dial_service.cpp dialer.cpp
           endpoint_text.cpp handshake_gate.cpp http_ask.cpp http_backlog.cpp http_client.cpp
           http_connection.cpp http_connection_end.cpp http_crowd.cpp http_error.cpp http_question.cpp http_reply.cpp
@@ -13,9 +13,11 @@ cafnode_module(net PRECOMPILED net
           local_folders.cpp local_socket.cpp lookup_pool.cpp name_lookup.cpp retry_after.cpp send_queue.cpp
           tcp_listener.cpp tls_context.cpp tls_fault.cpp tls_session.cpp tls_source.cpp upgrade_head.cpp
           resolver_config.cpp signing.cpp ws_accept.cpp ws_request.cpp connect_handshake.cpp proxy_tunnel.cpp
-          socks5_handshake.cpp idle_connections.cpp http_stream.cpp ws_frame.cpp ws_keys.cpp ws_stream.cpp
+          socks5_handshake.cpp idle_connections.cpp http_stream.cpp ws_codec.cpp ws_outbox.cpp ws_stream.cpp
   DEPS cafnode::base
   PRIVATE_DEPS Boost::headers c-ares::cares OpenSSL::SSL OpenSSL::Crypto fmt::fmt)
+# Beast's WebSocket takes as long to compile as a batch.
+set_source_files_properties(ws_codec.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # Apart, since no node needs it.
 cafnode_module(net_blocking PRECOMPILED net HEADERS blocking_pool.hpp SOURCES blocking_pool.cpp

@@ -4,7 +4,6 @@
 #include "runtime/net/link_core.hpp"
 #include "runtime/net/link_fault.hpp"
 #include "runtime/net/tls_source.hpp"
-#include "runtime/net/ws_keys.hpp"
 
 #include <boost/asio/post.hpp>
 #include <fmt/format.h>
@@ -83,14 +82,10 @@ void link_core::on_dialed(dialer::outcome dialed) {
   ws_.emplace(basic_link_stream<stream_socket>{std::move(made.stream.socket()), made.stream.take_tls()},
               ws_role::client, limits_);
   arm(made.deadline);
-  const auto key = draw_ws_key();
-  answer_ = std::make_unique<upgrade_head>(ws_accept_of(key));
+  answer_ = std::make_unique<upgrade_head>();
   upgrade_asked_at_ = steady::now();
-  ws_->start(shared_from_this(),
-             fmt::format("GET {} HTTP/1.1\r\nHost: {}\r\nUpgrade: websocket\r\nConnection: upgrade\r\n"
-                         "Sec-WebSocket-Key: {}\r\nSec-WebSocket-Version: 13\r\nUser-Agent: caf-node\r\n\r\n",
-                         options_.path, host_field(options_.host, options_.port, options_.tls != nullptr), key));
-  ws_->read_answer(*answer_);
+  ws_->request_upgrade(shared_from_this(), host_field(options_.host, options_.port, options_.tls != nullptr),
+                       options_.path, *answer_);
 }
 
 void link_core::on_answer() {

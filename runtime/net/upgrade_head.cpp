@@ -157,10 +157,11 @@ void upgrade_head::read_fields(std::string_view fields, std::chrono::system_cloc
              (same(name, "sec-websocket-extensions") || same(name, "sec-websocket-protocol")))
       return fail(fmt::format("{} with {} '{}', which was not asked for", words_, name, shown(value)));
   }
-  lacks_ = !has_upgrade        ? "'Upgrade: websocket'"
-           : !has_connection   ? "'Connection: upgrade'"
-           : accept != accept_ ? "the Sec-WebSocket-Accept of our key"
-                               : "";
+  accept_ = accept.value_or("");
+  lacks_ = !has_upgrade      ? "'Upgrade: websocket'"
+           : !has_connection ? "'Connection: upgrade'"
+           : accept_.empty() ? "the Sec-WebSocket-Accept of our key"
+                             : "";
   retry_after_ = read_retry_after(retry, date, now);
   if (status_ >= 300 && status_ < 400 && !location.empty())
     words_ += fmt::format(" to '{}': is the configured address the right one?", shown(location));

@@ -17,16 +17,13 @@ class upgrade_head {
 public:
   enum class state : std::uint8_t {
     reading,  // more is needed
-    accepted, // 101 for our key, and nothing was taken up that we did not offer (RFC 6455, 4.1)
+    accepted, // 101, and nothing was taken up that we did not offer (RFC 6455, 4.1)
     refused,  // another status
     broken,   // no HTTP, a head beyond `bytes_max`, or a 101 that a client must not take
   };
 
   /// The longest head that is read.
   static constexpr std::size_t bytes_max = std::size_t{32} << 10U;
-
-  /// `accept` is the Sec-WebSocket-Accept that answers our key.
-  explicit upgrade_head(std::string_view accept) : accept_{accept} {}
 
   /// Where the next bytes go; never empty while the state is `reading`.
   [[nodiscard]] std::span<char> room();
@@ -50,6 +47,12 @@ public:
 
   /// What came behind the head; empty unless it was accepted.
   [[nodiscard]] std::string_view frames() const noexcept;
+
+  /// The server's Sec-WebSocket-Accept, which the caller checks.
+  [[nodiscard]] const std::string& key_answer() const noexcept { return accept_; }
+
+  /// That was not the answer to our key.
+  void reject_key_answer() { fail(words_ + ", without the Sec-WebSocket-Accept of our key"); }
 
 private:
   void judge(std::string_view head, bool whole, std::chrono::system_clock::time_point now);

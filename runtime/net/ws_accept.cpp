@@ -1,6 +1,5 @@
 #include "runtime/net/ws_accept.hpp"
 
-#include "runtime/net/ws_keys.hpp"
 #include "runtime/net/ws_stream.hpp"
 
 #include <boost/asio/post.hpp>
@@ -15,12 +14,6 @@ namespace {
 // A small kernel buffer lets the sender notice a slow reader while the queued data is still recent.
 constexpr int send_buffer_bytes = 128 << 10;
 constexpr std::chrono::milliseconds close_answer_timeout{5'000};
-
-std::string upgrade_response(const ws_upgrade& upgrade) {
-  return "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: upgrade\r\nSec-WebSocket-Accept: " +
-         ws_accept_of(upgrade.key) + "\r\nServer: caf-node\r\n" +
-         (upgrade.protocol.empty() ? "" : "Sec-WebSocket-Protocol: " + upgrade.protocol + "\r\n") + "\r\n";
-}
 
 class accepted_session final : public ws_session,
                                public ws_stream_owner,
@@ -40,7 +33,7 @@ public:
   ~accepted_session() override { release(); }
 
   void accept() {
-    stream_.start(shared_from_this(), upgrade_response(upgrade_));
+    stream_.accept(shared_from_this(), upgrade_.key, upgrade_.protocol);
     if (is_dropped_)
       return;
     was_opened_ = true;
@@ -76,11 +69,15 @@ public:
     write_deadline_.cancel();
     idle_timer_.cancel();
     release();
-    if (was_opened_)
-      boost::asio::post(idle_timer_.get_executor(), [handler = upgrade_.handler] { handler->on_closed(); });
+    report_closed();
   }
 
 private:
+  void report_closed() {
+    if (std::exchange(was_opened_, false))
+      boost::asio::post(idle_timer_.get_executor(), [handler = upgrade_.handler] { handler->on_closed(); });
+  }
+
   void release() {
     if (const auto on_dropped = std::exchange(on_dropped_, nullptr))
       on_dropped(this);
@@ -101,6 +98,12 @@ private:
   }
 
   void on_ended(const ws_ending& how) override {
+    if (how.is_violation) { // the client may still be writing, and a reset would hide the close code from it
+      is_closing_ = true;
+      report_closed();
+      start_write_deadline(std::min(upgrade_.write_timeout, close_answer_timeout));
+      return stream_.discard_until_end();
+    }
     if (!how.error)
       stream_.drop_in_order();
     drop();

@@ -2,7 +2,6 @@
 
 #include "runtime/base/deferred_work.hpp"
 #include "runtime/net/backlog_turns.hpp"
-#include "runtime/net/ws_keys.hpp"
 
 #include <boost/asio/post.hpp>
 
@@ -15,8 +14,6 @@ namespace cafnode::net {
 
 namespace {
 
-constexpr std::size_t batch_bytes = std::size_t{16} << 10U; // what a TLS record holds
-constexpr std::size_t control_bytes_max = 1024;
 constexpr std::size_t frames_per_turn = 16;
 constexpr std::size_t client_frames_per_turn = 64; // a feed has to keep up beside many busy sockets of a server
 constexpr int leftover_blocks_max = 64;
@@ -49,12 +46,23 @@ stream_socket::wait_type wait_type_of(tls_outcome wanted) noexcept {
   return wanted == tls_outcome::wants_read ? stream_socket::wait_read : stream_socket::wait_write;
 }
 
-bool has_backlog(const ws_reader& reader, const tls_session* tls) {
-  return !reader.needs_bytes() || (tls != nullptr && !tls->socket_drained());
+/// Discards a bounded part of what has arrived. False: the peer has ended the connection.
+bool discard_unread(stream_socket& socket) noexcept {
+  std::array<char, 4096> unread{};
+  for (int block = 0; block < leftover_blocks_max; ++block)
+    if (const auto count = ::recv(socket.native_handle(), unread.data(), unread.size(), MSG_DONTWAIT); count <= 0)
+      return has_to_wait(plain_step(count, tls_outcome::wants_read));
+  return true;
 }
 
-std::optional<std::uint32_t> mask_for(ws_role role) {
-  return role == ws_role::client ? std::optional{draw_ws_mask()} : std::nullopt;
+void discard_all(stream_socket& socket, std::shared_ptr<ws_stream_owner> owner) {
+  socket.async_wait(stream_socket::wait_read, [&socket, owner = std::move(owner)](const error_code& error) {
+    if (!socket.is_open())
+      return;
+    if (error || !discard_unread(socket))
+      return owner->on_ended({boost::asio::error::eof});
+    discard_all(socket, owner);
+  });
 }
 
 } // namespace
@@ -63,32 +71,42 @@ ws_stream::ws_stream(basic_link_stream<stream_socket> link, ws_role role, link_l
     : link_{std::move(link)},
       tls_{link_.tls()},
       role_{role},
-      queue_bytes_max_{limits.queue_bytes_max},
-      reader_{role, limits.frame_bytes_max},
-      queue_{limits.queue_bytes_max} {}
+      codec_{link_.get_executor().context(), limits.frame_bytes_max},
+      outbox_{codec_, limits.queue_bytes_max} {}
 
-void ws_stream::start(const std::shared_ptr<ws_stream_owner>& owner, std::string_view handshake) {
+void ws_stream::accept(const std::shared_ptr<ws_stream_owner>& owner, std::string_view key, std::string_view protocol) {
   owner_ = owner.get();
   weak_owner_ = owner;
-  batch_.bytes = handshake;
+  outbox_.batch_handshake(codec_.accept(key, protocol));
   write_batch();
+}
+
+void ws_stream::request_upgrade(const std::shared_ptr<ws_stream_owner>& owner, std::string_view host,
+                                std::string_view path, upgrade_head& answer) {
+  owner_ = owner.get();
+  weak_owner_ = owner;
+  outbox_.batch_handshake(codec_.request_upgrade(host, path));
+  write_batch();
+  answer_ = &answer;
+  read_next();
 }
 
 void ws_stream::drop() noexcept {
   link_.close();
-  queue_ = send_queue{queue_bytes_max_};
-  batch_.clear();
+  outbox_.clear();
 }
 
 void ws_stream::drop_in_order() noexcept {
   if (!link_.socket().is_open())
     return;
   link_.finish_sending();
-  std::array<char, 4096> unread{}; // it would make the close a reset
-  for (int block = 0; block < leftover_blocks_max; ++block)
-    if (::recv(link_.socket().native_handle(), unread.data(), unread.size(), MSG_DONTWAIT) <= 0)
-      break;
+  discard_unread(link_.socket()); // it would make the close a reset
   drop();
+}
+
+void ws_stream::discard_until_end() {
+  link_.finish_sending();
+  discard_all(link_.socket(), weak_owner_.lock());
 }
 
 // -- the end of a turn ------------------------------------------------------------------------------------------------
@@ -113,7 +131,7 @@ void ws_stream::post_end_of_turn() {
     if (end_turn())
       call_owner();
   };
-  if (role_ == ws_role::server && wants_input_ && !waits_to_read_ && has_backlog(reader_, tls_))
+  if (role_ == ws_role::server && wants_input_ && !waits_to_read_ && (has_sent_in_turn_ || has_backlog()))
     boost::asio::use_service<backlog_turns>(link_.get_executor().context()).add(std::move(turn));
   else
     boost::asio::post(link_.get_executor(), std::move(turn));
@@ -127,7 +145,7 @@ bool ws_stream::end_turn() {
   if (!link_.socket().is_open())
     return false;
   note_traffic();
-  if (wants_input_ && !waits_to_read_ && !has_backlog(reader_, tls_))
+  if (wants_input_ && !waits_to_read_ && !has_backlog())
     wait_to_read(tls_outcome::wants_read);
   return (wants_input_ && !waits_to_read_) || ending_ || (owes_drained_ && !is_blocked_);
 }
@@ -159,20 +177,17 @@ void ws_stream::call_owner() {
 
 // -- reading ----------------------------------------------------------------------------------------------------------
 
-void ws_stream::read_answer(upgrade_head& answer) {
-  answer_ = &answer;
-  read_next();
+bool ws_stream::has_backlog() {
+  return was_room_filled_ || (tls_ != nullptr && !tls_->socket_drained()) || !codec_.needs_bytes();
 }
 
 void ws_stream::read_next() {
-  reader_.release();
   wants_input_ = true;
   end_turn_later();
 }
 
 void ws_stream::read_backlog() {
-  if (backlog_reads_left_ == 0 || !wants_input_ || waits_to_read_ || !link_.socket().is_open() ||
-      !has_backlog(reader_, tls_))
+  if (backlog_reads_left_ == 0 || !wants_input_ || waits_to_read_ || !link_.socket().is_open() || !has_backlog())
     return;
   --backlog_reads_left_;
   receive();
@@ -195,6 +210,7 @@ std::size_t ws_stream::read_some(std::span<char> into) {
                         ? tls_->read(into.data(), into.size())
                         : plain_step(::recv(link_.socket().native_handle(), into.data(), into.size(), MSG_DONTWAIT),
                                      tls_outcome::wants_read);
+  was_room_filled_ = tls_ == nullptr && step.bytes == into.size();
   if (step.outcome == tls_outcome::done) {
     received_ += step.bytes;
     has_heard_in_turn_ = true;
@@ -214,24 +230,29 @@ void ws_stream::receive_answer() {
   answer_->took(count, std::chrono::system_clock::now());
   if (answer_->where() == upgrade_head::state::reading)
     return end_turn_later();
-  reader_.take(std::exchange(answer_, nullptr)->frames());
+  auto& answer = *std::exchange(answer_, nullptr);
+  if (answer.where() == upgrade_head::state::accepted && !codec_.complete_upgrade(answer.key_answer(), answer.frames()))
+    answer.reject_key_answer();
   wants_input_ = false;
   owner_->on_answer();
 }
 
 void ws_stream::receive() {
+  if (role_ == ws_role::server) // Beast writes no response once it has read a close frame
+    flush();
   if (!link_.socket().is_open())
     return;
   if (answer_ != nullptr)
     return receive_answer();
-  if (reader_.needs_bytes())
-    reader_.took(read_some(reader_.room()));
-  for (auto left = frames_per_turn; left > 0 && wants_input_ && !reader_.needs_bytes(); --left) {
-    const auto input = reader_.next();
+  if (codec_.needs_bytes())
+    codec_.took(read_some(codec_.room()));
+  for (auto left = frames_per_turn; left > 0 && wants_input_ && !codec_.needs_bytes(); --left) {
+    const auto input = codec_.next();
     if (input.what == ws_input::kind::close || input.what == ws_input::kind::violation)
       return answer_close(input);
     if (input.what == ws_input::kind::ping) {
-      send_control(ws_opcode::pong, input.payload);
+      outbox_.add_pongs();
+      flush();
       owner_->on_ping();
     } else if (input.what != ws_input::kind::nothing && !is_closing_) {
       wants_input_ = false;
@@ -248,16 +269,12 @@ void ws_stream::receive() {
     read_next();
 }
 
-/// The answer takes the place of the messages that the socket has no room for.
 void ws_stream::answer_close(const ws_input& last) {
   const bool is_violation = last.what == ws_input::kind::violation;
   wants_input_ = false;
   ending_ = ws_ending{{}, is_violation, last.code, std::string{last.payload}};
-  if (role_ == ws_role::server) // the responses to what came with the close frame
-    flush();
-  queue_ = send_queue{queue_bytes_max_};
-  if (!std::exchange(is_closing_, true))
-    close_payload_ = close_payload(last.code, is_violation ? std::string_view{} : last.payload);
+  is_closing_ = true;
+  outbox_.add_last_reply();
   flush();
   if (link_.socket().is_open())
     call_owner();
@@ -268,18 +285,17 @@ void ws_stream::answer_close(const ws_input& last) {
 bool ws_stream::send(std::string_view text, std::uint64_t mark) {
   if (is_closing_)
     return true;
-  if (queued_bytes() + text.size() > std::min(batch_bytes, queue_bytes_max_))
+  if (queued_bytes() + text.size() > std::min(ws_outbox::batch_bytes, outbox_.bytes_max()))
     flush();
-  if (queued_bytes() + text.size() > queue_bytes_max_)
+  if (queued_bytes() + text.size() > outbox_.bytes_max())
     return false;
   if (has_sent_in_turn_ || is_blocked_) {
-    if (!queue_.push(text, mark))
+    if (!outbox_.add_message(text, mark))
       return false;
-    if (queue_.bytes() >= batch_bytes)
+    if (queued_bytes() >= ws_outbox::batch_bytes)
       flush();
   } else {
-    append_frame(batch_.bytes, ws_opcode::text, text, mask_for(role_));
-    batch_.message_bytes = text.size();
+    outbox_.batch_message(text);
     write_batch();
   }
   has_sent_in_turn_ = true;
@@ -288,60 +304,39 @@ bool ws_stream::send(std::string_view text, std::uint64_t mark) {
   return true;
 }
 
-void ws_stream::send_control(ws_opcode opcode, std::string_view payload) {
-  if (is_closing_ && !close_payload_) // nothing follows a close frame
-    return;
-  if (control_frames_.size() > control_bytes_max) // only the latest ping needs an answer (RFC 6455, 5.5.3)
-    control_frames_.clear();
-  append_frame(control_frames_, opcode, payload, mask_for(role_));
+void ws_stream::ping() {
+  outbox_.add_ping();
   flush();
 }
 
 void ws_stream::close(std::uint16_t code, std::string_view reason) {
   if (std::exchange(is_closing_, true))
     return;
-  close_payload_ = close_payload(code, reason);
+  outbox_.add_close(code, reason);
   owes_drained_ = role_ == ws_role::server;
+  codec_.keep_message(); // the owner may still look at it
   flush();
-  if (!wants_input_) { // the owner may still look at its message, so reading goes on in a copy
-    retired_reader_ = std::make_unique<ws_reader>(reader_);
-    std::swap(*retired_reader_, reader_);
-  }
   read_next();
 }
 
 void ws_stream::flush() {
-  while (!is_blocked_ && (!queue_.empty() || !control_frames_.empty() || close_payload_)) {
-    fill_batch();
+  while (!is_blocked_ && outbox_.has_waiting()) {
+    outbox_.batch_waiting([this](std::uint64_t mark) { return owner_->may_write(mark); });
     write_batch();
   }
-}
-
-void ws_stream::fill_batch() {
-  batch_.bytes += control_frames_;
-  control_frames_.clear();
-  for (; !queue_.empty() && batch_.bytes.size() < batch_bytes; queue_.pop()) {
-    if (queue_.front_mark() != 0 && !owner_->may_write(queue_.front_mark()))
-      continue;
-    const auto text = queue_.front();
-    append_frame(batch_.bytes, ws_opcode::text, text, mask_for(role_));
-    batch_.message_bytes += text.size();
-  }
-  if (queue_.empty() && close_payload_)
-    append_frame(batch_.bytes, ws_opcode::close, *std::exchange(close_payload_, std::nullopt), mask_for(role_));
 }
 
 /// Afterwards the batch is empty, or the stream is blocked.
 void ws_stream::write_batch() {
   auto& socket = link_.socket();
-  while (batch_.written < batch_.bytes.size() && !write_error_ && socket.is_open()) {
-    const auto rest = std::string_view{batch_.bytes}.substr(batch_.written);
+  while (!outbox_.unwritten().empty() && !write_error_ && socket.is_open()) {
+    const auto rest = outbox_.unwritten();
     const auto step =
         tls_ != nullptr
             ? tls_->write(rest.data(), rest.size())
             : plain_step(::send(socket.native_handle(), rest.data(), rest.size(), MSG_DONTWAIT | MSG_NOSIGNAL),
                          tls_outcome::wants_write);
-    batch_.written += step.bytes;
+    outbox_.wrote(step.bytes);
     if (has_to_wait(step)) {
       is_blocked_ = true;
       socket.async_wait(wait_type_of(step.outcome), [this, owner = weak_owner_.lock()](const error_code&) {
@@ -350,7 +345,7 @@ void ws_stream::write_batch() {
         flush();
         end_turn_later();
       });
-      if (!std::exchange(batch_.has_waited, true))
+      if (!std::exchange(has_batch_waited_, true))
         owner_->on_write_blocked();
       return;
     }
@@ -359,16 +354,8 @@ void ws_stream::write_batch() {
       owner_->on_write_failed();
     }
   }
-  batch_.clear();
-}
-
-void ws_stream::batch::clear() noexcept {
-  if (bytes.capacity() > send_queue::kept_bytes_max)
-    base::wiped_text{}.swap(bytes);
-  ::explicit_bzero(bytes.data(), bytes.size()); // a mask hides no secret
-  bytes.clear();
-  written = message_bytes = 0;
-  has_waited = false;
+  outbox_.clear_batch();
+  has_batch_waited_ = false;
 }
 
 } // namespace cafnode::net

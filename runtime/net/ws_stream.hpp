@@ -1,10 +1,10 @@
 #pragma once
 
 #include "runtime/net/link_stream.hpp"
-#include "runtime/net/send_queue.hpp"
 #include "runtime/net/upgrade_head.hpp"
-#include "runtime/net/ws_frame.hpp"
+#include "runtime/net/ws_codec.hpp"
 #include "runtime/net/ws_link.hpp"
+#include "runtime/net/ws_outbox.hpp"
 
 #include <chrono>
 #include <memory>
@@ -29,7 +29,7 @@ public:
 
   // -- from a handler of the loop, never from inside a call to the stream ---------------------------------------------
 
-  /// The answer that was given to `read_answer` is known.
+  /// The answer that was given to `request_upgrade` is known.
   virtual void on_answer() {}
 
   /// `message` lasts until the next `read_next`.
@@ -55,7 +55,7 @@ public:
   virtual void on_write_failed() = 0;
 };
 
-/// Either end of a WebSocket: it reads and writes frames, and answers pings and close frames. It has no timer. One
+/// Either end of a WebSocket: it moves bytes between the socket and Beast (`ws_codec`). It has no timer. One
 /// thread. Includes Beast: only for this folder's .cpp files.
 ///
 /// The first message of a turn of the loop is written at once. Later messages are written together at the end of the
@@ -67,11 +67,12 @@ public:
 
   ws_stream(basic_link_stream<stream_socket> link, ws_role role, link_limits limits);
 
-  /// The first call. Writes this end's part of the HTTP handshake.
-  void start(const std::shared_ptr<ws_stream_owner>& owner, std::string_view handshake);
+  /// A server's first call: answers the upgrade request that had this key.
+  void accept(const std::shared_ptr<ws_stream_owner>& owner, std::string_view key, std::string_view protocol);
 
-  /// Reads the server's part into `answer`, which must last until `on_answer`.
-  void read_answer(upgrade_head& answer);
+  /// A client's first call. The server's response is read into `answer`, which must last until `on_answer`.
+  void request_upgrade(const std::shared_ptr<ws_stream_owner>& owner, std::string_view host, std::string_view path,
+                       upgrade_head& answer);
 
   /// Asks for one message.
   void read_next();
@@ -83,7 +84,7 @@ public:
   /// False: the queue is full. Does nothing once either end has begun to close.
   [[nodiscard]] bool send(std::string_view text, std::uint64_t mark = 0);
 
-  void ping() { send_control(ws_opcode::ping, {}); }
+  void ping();
 
   /// Writes what the socket takes, without waiting for the end of the turn.
   void flush();
@@ -97,8 +98,11 @@ public:
   /// The same, but the peer sees an end and not a reset.
   void drop_in_order() noexcept;
 
+  /// After `on_ended`: stops sending, discards what still comes, and calls `on_ended` again at the peer's end.
+  void discard_until_end();
+
   /// Of the messages that the socket has not taken in full.
-  [[nodiscard]] std::size_t queued_bytes() const noexcept { return queue_.bytes() + batch_.message_bytes; }
+  [[nodiscard]] std::size_t queued_bytes() const noexcept { return outbox_.bytes(); }
 
   [[nodiscard]] bool is_blocked() const noexcept { return is_blocked_; }
 
@@ -112,34 +116,22 @@ public:
   [[nodiscard]] const tls_session* tls() const noexcept { return tls_; }
 
 private:
-  /// The frames of one write.
-  struct batch {
-    base::wiped_text bytes;
-    std::size_t written = 0;
-    std::size_t message_bytes = 0;
-    bool has_waited = false;
-
-    void clear() noexcept;
-  };
-
   void end_turn_later();
   void post_end_of_turn();
   [[nodiscard]] bool end_turn();
   void note_traffic();
   void call_owner();
+  [[nodiscard]] bool has_backlog();
   void wait_to_read(tls_outcome wanted);
   [[nodiscard]] std::size_t read_some(std::span<char> into);
   void receive();
   void receive_answer();
   void answer_close(const ws_input& last);
-  void send_control(ws_opcode opcode, std::string_view payload);
-  void fill_batch();
   void write_batch();
 
   basic_link_stream<stream_socket> link_;
   tls_session* tls_;
   ws_role role_;
-  std::size_t queue_bytes_max_;
   ws_stream_owner* owner_ = nullptr;
   std::weak_ptr<ws_stream_owner> weak_owner_;
   std::shared_ptr<ws_stream_owner> deferring_owner_; // kept here, since a closure with it would be allocated
@@ -147,8 +139,8 @@ private:
   bool is_in_defer_ = false;
 
   upgrade_head* answer_ = nullptr;
-  ws_reader reader_;
-  std::unique_ptr<ws_reader> retired_reader_; // has the message that the owner held at `close`
+  ws_codec codec_;
+  bool was_room_filled_ = false; // by the last read, so the socket probably has more
   bool wants_input_ = false;
   bool waits_to_read_ = false;
   std::size_t backlog_reads_left_ = 0; // in this turn
@@ -157,10 +149,8 @@ private:
   time_point heard_at_ = std::chrono::steady_clock::now();
   std::optional<ws_ending> ending_; // the owner has not been told yet
 
-  batch batch_;
-  base::wiped_text control_frames_; // they go ahead of the queue
-  send_queue queue_;
-  std::optional<std::string> close_payload_; // goes behind the queue
+  ws_outbox outbox_;
+  bool has_batch_waited_ = false;
   bool is_closing_ = false;
   bool is_blocked_ = false;
   bool has_sent_in_turn_ = false;

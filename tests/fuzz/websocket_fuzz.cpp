@@ -1,38 +1,49 @@
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/json_text.hpp"
-#include "runtime/net/ws_frame.hpp"
+#include "runtime/net/ws_codec.hpp"
+#include "tests/runtime/net/ws_peer.hpp"
+
+#include <boost/asio/io_context.hpp>
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <tuple>
+#include <utility>
+#include <vector>
 
 namespace {
 
 namespace net = cafnode::net;
 using kind = net::ws_input::kind;
-using inputs = std::vector<std::tuple<kind, std::string, std::uint16_t>>;
+using inputs = std::vector<std::pair<kind, std::string>>;
 
-/// What `bytes` come to when they arrive in pieces of at most `piece`.
-inputs read_all(net::ws_role role, std::string_view bytes, std::size_t piece, std::size_t limit) {
-  net::ws_reader reader{role, limit};
+/// The messages in `bytes`, when they arrive in pieces of at most `piece`. With `closes`, this end closes halfway.
+inputs read_all(net::ws_role role, std::string_view bytes, std::size_t piece, std::size_t limit, bool closes = false) {
+  static boost::asio::io_context loop;
+  net::ws_codec codec{loop, limit};
+  auto written = role == net::ws_role::server ? codec.accept(cafnode::test::sample_ws_key, "")
+                                              : codec.request_upgrade("localhost", "/");
+  const bool is_open =
+      role == net::ws_role::server || codec.complete_upgrade(cafnode::test::key_answer_for(written), "");
+  CAFNODE_INVARIANT(is_open, "the handshake failed");
+  const auto half = bytes.size() / 2;
   inputs all;
-  while (!bytes.empty() || !reader.needs_bytes()) {
-    if (reader.needs_bytes()) {
-      const auto room = reader.room();
-      const auto count = bytes.copy(room.data(), std::min(piece, room.size()));
-      reader.took(count);
+  while (!bytes.empty() || !codec.needs_bytes()) {
+    if (bytes.size() <= half && std::exchange(closes, false))
+      codec.write_close(written, 1000, "");
+    if (codec.needs_bytes()) {
+      const auto count = bytes.copy(codec.room().data(), std::min(piece, codec.room().size()));
+      codec.took(count);
       bytes.remove_prefix(count);
     }
-    CAFNODE_INVARIANT(reader.capacity() <= limit + net::ws_reader::kept_bytes_max, "a reader grew beyond its bound");
-    const auto input = reader.next();
-    if (input.what != kind::nothing)
-      all.emplace_back(input.what, input.payload, input.code);
+    CAFNODE_INVARIANT(codec.capacity() <= limit + net::ws_codec::kept_bytes_max, "a codec grew beyond its bound");
+    const auto input = codec.next();
     if (input.what == kind::close || input.what == kind::violation)
       break;
-    CAFNODE_INVARIANT(input.payload.size() <= (input.what == kind::ping ? 125 : limit), "a payload is too long");
+    if (input.what == kind::text || input.what == kind::binary)
+      all.emplace_back(input.what, input.payload);
+    CAFNODE_INVARIANT(input.payload.size() <= limit, "a message is too long");
     CAFNODE_INVARIANT(input.what != kind::text || cafnode::base::is_utf8(input.payload), "a text is not UTF-8");
-    reader.release();
   }
   return all;
 }
@@ -42,12 +53,8 @@ void check(net::ws_role role, std::string_view bytes) {
     const auto whole = read_all(role, bytes, bytes.size(), limit);
     for (const std::size_t piece : {1U, 7U})
       CAFNODE_INVARIANT(whole == read_all(role, bytes, piece, limit), "the pieces of a stream change its messages");
+    CAFNODE_INVARIANT(read_all(role, bytes, 3, limit, true).size() <= whole.size(), "closing made up a message");
   }
-  cafnode::base::wiped_text frame;
-  net::append_frame(frame, net::ws_opcode::binary, bytes,
-                    role == net::ws_role::server ? std::optional{0x1234abcdU} : std::nullopt);
-  const inputs written{{kind::binary, std::string{bytes}, 0}};
-  CAFNODE_INVARIANT(read_all(role, frame, frame.size(), bytes.size()) == written, "a frame is not read as written");
 }
 
 } // namespace

@@ -78,13 +78,14 @@ public:
 
   ~net_raw_client() { ::close(socket_); }
 
-  void write(std::string_view bytes) const {
+  bool write(std::string_view bytes) const {
     while (!bytes.empty()) {
       const auto sent = ::send(socket_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
       if (sent <= 0)
-        return;
+        return false;
       bytes.remove_prefix(static_cast<std::size_t>(sent));
     }
+    return true;
   }
 
   /// Closes its sending side alone.

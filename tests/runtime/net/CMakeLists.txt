@@ -11,6 +11,6 @@ cafnode_test(net_tests PRECOMPILED net
           link_life_test.cpp link_memory_test.cpp local_socket_test.cpp name_lookup_test.cpp tcp_listener_test.cpp
           tls_context_test.cpp upgrade_head_test.cpp ws_link_test.cpp
           http_rules_test.cpp name_search_test.cpp ws_session_test.cpp proxy_dial_test.cpp proxy_handshake_test.cpp
-          http_pool_test.cpp ws_frame_test.cpp ws_stream_test.cpp
+          http_pool_test.cpp ws_codec_test.cpp ws_stream_test.cpp
   DEPS cafnode::net cafnode_net_peer Boost::headers LABELS unit)
 set_tests_properties(net_tests PROPERTIES RUN_SERIAL ON) # its floods need both cores, and it judges by the clock

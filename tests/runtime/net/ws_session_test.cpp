@@ -1,4 +1,5 @@
 #include "runtime/net/ws_request.hpp"
+#include "tests/runtime/net/ws_peer.hpp"
 #include "tests/support/net_served.hpp"
 
 #include <doctest/doctest.h>
@@ -62,10 +63,6 @@ std::string handshake(const net_raw_client& client) {
 }
 
 /// Of fewer than 126 bytes, masked with zeros.
-std::string client_frame(const std::string& payload, char first = '\x81') {
-  return std::string{first, static_cast<char>(0x80U | payload.size()), 0, 0, 0, 0} + payload;
-}
-
 bool closes_soon(echo_handler& handler) {
   return handler.closed.get_future().wait_for(10s) == std::future_status::ready;
 }
@@ -99,10 +96,18 @@ TEST_CASE("a binary message and one that is too long close the session with thei
   const net_raw_client binary{server.port}, verbose{server.port};
   handshake(binary);
   handshake(verbose);
-  binary.write(client_frame("one", '\x82'));
+  binary.write(client_frame("one", 0x82));
   verbose.write(client_frame("nine byte"));
   CHECK(binary.read_until("text").substr(2, 2) == "\x03\xeb");
   CHECK(verbose.read_until("\x03\xf1").substr(2, 2) == "\x03\xf1");
+}
+
+TEST_CASE("a client can finish writing a message that is too long, and then reads the close code") {
+  const net_served server{upgrading(nullptr, {})};
+  const net_raw_client client{server.port};
+  handshake(client);
+  CHECK(client.write(client_frame(std::string(8'000'000, 'x'))));
+  CHECK(client.read_until("\x03\xf1").substr(2, 2) == "\x03\xf1");
 }
 
 TEST_CASE("a client that does not read is dropped, by time or by bytes, and a silent one by time") {

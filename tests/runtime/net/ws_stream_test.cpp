@@ -1,6 +1,6 @@
 #include "runtime/base/deferred_work.hpp"
 #include "runtime/net/ws_stream.hpp"
-#include "tests/support/net_peer.hpp"
+#include "tests/runtime/net/ws_peer.hpp"
 
 #include <doctest/doctest.h>
 
@@ -13,6 +13,8 @@ using test::server_frame;
 namespace {
 
 using write_list = std::vector<std::string>;
+
+enum class frame_kind : unsigned { text = 0x81, close = 0x88, ping = 0x89 };
 
 struct recording_owner final : net::ws_stream_owner {
   recording_owner(net::stream_socket socket, net::ws_role role) : stream{{std::move(socket), nullptr}, role, {}} {}
@@ -30,6 +32,7 @@ struct recording_owner final : net::ws_stream_owner {
 
   void on_write_failed() override { FAIL("a write failed"); }
 
+  net::upgrade_head answer;
   net::ws_stream stream;
   bool reads_on = true;
   int messages = 0;
@@ -47,7 +50,18 @@ struct stream_fixture {
     const net::stream_socket::protocol_type local{AF_UNIX, 0};
     peer.assign(local, ends[0]);
     auto made = std::make_shared<recording_owner>(net::stream_socket{io.get_executor(), local, ends[1]}, role);
-    made->stream.start(made, "");
+    if (role == net::ws_role::server)
+      made->stream.accept(made, test::sample_ws_key, "");
+    else
+      made->stream.request_upgrade(made, "localhost", "/", made->answer);
+    std::string handshake(1000, '\0');
+    peer.receive(boost::asio::buffer(handshake));
+    if (role == net::ws_role::client) {
+      peer.send(boost::asio::buffer("HTTP/1.1 101 OK\r\nUpgrade: websocket\r\nConnection: upgrade\r\n"
+                                    "Sec-WebSocket-Accept: " +
+                                    test::key_answer_for(handshake) + "\r\n\r\n"));
+      run();
+    }
     made->stream.read_next();
     return made;
   }
@@ -57,10 +71,10 @@ struct stream_fixture {
     io.poll();
   }
 
-  void client_sends(net::ws_opcode opcode, std::string_view payload, int times = 1) {
-    base::wiped_text frames;
+  void client_sends(frame_kind opcode, std::string_view payload, int times = 1) {
+    std::string frames;
     while (times-- > 0)
-      net::append_frame(frames, opcode, payload, 1);
+      frames += test::client_frame(payload, static_cast<unsigned>(opcode));
     client.send(boost::asio::buffer(frames));
   }
 
@@ -97,9 +111,9 @@ struct busy_fixture : stream_fixture {
   static constexpr int questions = 20;
 
   busy_fixture() {
-    base::wiped_text frames;
+    std::string frames;
     for (int count = 0; count < questions; ++count)
-      net::append_frame(frames, net::ws_opcode::text, "question", 1);
+      frames += test::client_frame("question");
     for (int count = 0; count < busy_count; ++count) {
       busy.push_back(connect(clients.emplace_back(io.get_executor()), net::ws_role::server));
       clients.back().send(boost::asio::buffer(frames));
@@ -138,7 +152,7 @@ TEST_CASE_FIXTURE(stream_fixture, "the first message of a turn is written at onc
 }
 
 TEST_CASE_FIXTURE(stream_fixture, "a burst of messages is read over several turns") {
-  client_sends(net::ws_opcode::text, "x", 100);
+  client_sends(frame_kind::text, "x", 100);
   io.run_one();
   CHECK(owner->messages == 16);
   run();
@@ -148,7 +162,7 @@ TEST_CASE_FIXTURE(stream_fixture, "a burst of messages is read over several turn
 TEST_CASE_FIXTURE(busy_fixture, "a quiet socket does not wait for a turn of every busy one") {
   for (int sent = 1; sent <= 3; ++sent) {
     const int before = answered();
-    client_sends(net::ws_opcode::text, "x");
+    client_sends(frame_kind::text, "x");
     while (owner->messages < sent)
       cycle();
     CHECK(answered() - before <= 3 * 16);
@@ -199,7 +213,7 @@ TEST_CASE_FIXTURE(stream_fixture, "pongs do not pile up at a full socket, and th
   fill_socket();
   CHECK(owner->stream.send("queued"));
   for (int count = 0; count < 1000; ++count) {
-    client_sends(net::ws_opcode::ping, std::to_string(count));
+    client_sends(frame_kind::ping, std::to_string(count));
     run();
   }
   const auto rest = unblock();
@@ -210,22 +224,22 @@ TEST_CASE_FIXTURE(stream_fixture, "pongs do not pile up at a full socket, and th
 TEST_CASE_FIXTURE(stream_fixture, "at a full socket the answer to a close frame takes the place of the queue") {
   fill_socket();
   CHECK(owner->stream.send("queued"));
-  client_sends(net::ws_opcode::close, net::close_payload(4000, "bye"));
+  client_sends(frame_kind::close, test::close_payload(4000, "bye"));
   run();
   CHECK_FALSE(owner->ending);
   CHECK(owner->stream.send("too late"));
-  CHECK(unblock() == server_frame(net::close_payload(4000, "bye"), 0x88));
+  CHECK(unblock() == server_frame(test::close_payload(4000), 0x88));
   CHECK(owner->ending.value().code == 4000);
 }
 
 TEST_CASE_FIXTURE(stream_fixture, "a stream that closes writes nothing more, and leaves its owner's message alone") {
   owner->reads_on = false;
-  client_sends(net::ws_opcode::text, "held");
+  client_sends(frame_kind::text, "held");
   run();
   owner->stream.close(1000, "");
-  client_sends(net::ws_opcode::text, "discarded");
-  client_sends(net::ws_opcode::ping, "");
-  client_sends(net::ws_opcode::close, "");
+  client_sends(frame_kind::text, "discarded");
+  client_sends(frame_kind::ping, "");
+  client_sends(frame_kind::close, "");
   run();
   CHECK(owner->ending);
   CHECK(owner->last == "held");
@@ -233,11 +247,18 @@ TEST_CASE_FIXTURE(stream_fixture, "a stream that closes writes nothing more, and
 }
 
 TEST_CASE_FIXTURE(stream_fixture, "a request that is answered on the spot ends its socket's turn") {
-  client_sends(net::ws_opcode::text, "question", 3);
+  client_sends(frame_kind::text, "question", 3);
   io.run_one();
   CHECK(owner->messages == 1);
   run();
   CHECK(owner->messages == 3);
+}
+
+TEST_CASE_FIXTURE(stream_fixture, "requests that came with the close frame are answered before it") {
+  const auto question = test::client_frame("question");
+  client.send(boost::asio::buffer(question + question + test::client_frame(test::close_payload(1000), 0x88)));
+  run();
+  CHECK(writes() == write_list{server_frame("answer"), server_frame("answer"), server_frame("\x03\xe8", 0x88)});
 }
 
 TEST_CASE_FIXTURE(stream_fixture, "a dropped stream frees its backlog at once") {
@@ -255,7 +276,7 @@ TEST_CASE_FIXTURE(stream_fixture, "the first message of a read has its own turn,
       owner->stream.read_backlog();
     }
   };
-  client_sends(net::ws_opcode::text, "x", 20);
+  client_sends(frame_kind::text, "x", 20);
   for (const int so_far : {1, 17, 20}) {
     run();
     take_all_that_come_at_once();
