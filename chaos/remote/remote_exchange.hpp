@@ -13,12 +13,10 @@
 
 namespace cafnode::chaos {
 
-/// An exchange-sim that the runner has not started, over its control API. A thread of its own renews the run's faults
+/// An exchange-sim, over its control API. A thread of its own renews the run's faults
 /// there and copies the audit log as it grows.
 class remote_exchange {
 public:
-  static constexpr std::size_t audit_bytes_max = std::size_t{512} << 20U;
-
   /// With an `audit_file` the log is read from there instead.
   remote_exchange(const api_address& address, const std::string& run, std::string audit_file);
   ~remote_exchange();

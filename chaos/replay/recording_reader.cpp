@@ -1,13 +1,37 @@
 #include "chaos/replay/recording_reader.hpp"
 
 #include "actors/session/recording/recorder.hpp"
+#include "actors/session/recording/recording_file.hpp"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
 
+#include <fstream>
+
 namespace cafnode::chaos {
 
 namespace {
+
+constexpr std::size_t recorded_bytes_max = session::recording::recording_file::bytes_max;
+constexpr std::size_t replayed_bytes_max = recorded_bytes_max + recorded_bytes_max / 8; // a copy may have gained CRs
+constexpr std::size_t damaged_lines_max = 10'000;                                       // beyond one for each session
+
+/// What is appended meanwhile is left out, so the size that was checked is also the bound of a line.
+std::string read_bounded(const std::filesystem::path& file) {
+  std::error_code why;
+  const auto is_plain = std::filesystem::is_regular_file(file, why);
+  const auto size = is_plain ? std::filesystem::file_size(file, why) : 0;
+  if (why || !is_plain)
+    throw std::invalid_argument{why ? why.message() : "it is not a plain file"};
+  if (size > replayed_bytes_max)
+    throw std::invalid_argument{
+        fmt::format("it has {} MiB, but a recording ends at {} MiB; replay joined recordings one by one", size >> 20U,
+                    recorded_bytes_max >> 20U)};
+  std::string text(size, '\0');
+  if (!std::ifstream{file, std::ios::binary}.read(text.data(), std::ssize(text)))
+    throw std::invalid_argument{"it cannot be read"};
+  return text;
+}
 
 std::string text_at(const boost::json::object& line, std::string_view key) {
   return std::string{line.at(key).as_string()};
@@ -42,6 +66,10 @@ public:
       read.sessions[open->second].lines.push_back(std::move(made));
     return open != open_.end();
 
+  } catch (const std::bad_alloc&) {
+
+    throw; // says nothing about the line
+
   } catch (const std::exception&) {
 
     return false;
@@ -67,14 +95,21 @@ private:
 
 } // namespace
 
-recording read_recording(std::istream& lines) {
+recording read_recording(const std::filesystem::path& file) {
   constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
   recording_reader reader;
   std::size_t number = 0;
   std::vector<std::size_t> damaged;
-  for (std::string text; std::getline(lines, text);) {
+  const auto content = read_bounded(file);
+  for (std::string_view rest = content; !rest.empty();) {
+    if (damaged.size() > reader.read.sessions.size() + damaged_lines_max) {
+      reader.read.notes.push_back(fmt::format("too many lines are damaged: nothing after line {} was read", number));
+      break;
+    }
+    const auto text = rest.substr(0, rest.find('\n'));
+    rest.remove_prefix(std::min(text.size() + 1, rest.size()));
     ++number;
-    const auto line = std::string_view{text}.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
+    const auto line = text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
     if (line.find_first_not_of(" \t\r") != std::string_view::npos && !reader.take(number, line))
       damaged.push_back(number);
     if (!reader.fault.empty())

@@ -2,7 +2,7 @@
 
 #include "chaos/replay/session_replay.hpp"
 
-#include <istream>
+#include <filesystem>
 
 namespace cafnode::chaos {
 
@@ -13,7 +13,7 @@ struct recording {
 };
 
 /// A line that is cut short is left out, with a note. Throws std::invalid_argument for what is no
-/// recording, or one that this version cannot read.
-[[nodiscard]] recording read_recording(std::istream& lines);
+/// recording, is larger than any, or cannot be read by this version.
+[[nodiscard]] recording read_recording(const std::filesystem::path& file);
 
 } // namespace cafnode::chaos

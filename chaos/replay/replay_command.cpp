@@ -7,9 +7,6 @@
 #include <boost/json.hpp>
 #include <fmt/format.h>
 
-#include <filesystem>
-#include <fstream>
-
 namespace cafnode::chaos {
 
 namespace {
@@ -56,12 +53,7 @@ boost::json::object session_json(const recorded_session& session, const replay_r
 }
 
 int replay_file(const replay_options& options) {
-  if (std::error_code why; !std::filesystem::is_regular_file(options.file, why))
-    throw std::invalid_argument{why ? why.message() : "it is not a plain file"};
-  std::ifstream file{options.file};
-  if (!file)
-    throw std::invalid_argument{"it cannot be read"};
-  const auto read = read_recording(file);
+  const auto read = read_recording(options.file);
   std::string text;
   boost::json::array sessions;
   std::size_t findings = read.damaged > read.sessions.size() ? read.damaged : 0; // a crash cuts one line
@@ -93,6 +85,9 @@ int run_replay(const replay_options& options) {
     return replay_file(options);
   } catch (const std::invalid_argument& wrong) {
     base::write_error(one_line(fmt::format("caf-chaos: {}: {}", options.file, wrong.what())));
+    return 2;
+  } catch (const std::bad_alloc&) {
+    base::write_error(one_line(fmt::format("caf-chaos: {}: there is not enough memory to replay it", options.file)));
     return 2;
   }
 }

@@ -25,6 +25,9 @@ set_tests_properties(points_in_binaries PROPERTIES LABELS unit)
 add_test(NAME chaos_command_line
   COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/command_line.py" --program $<TARGET_FILE:caf-chaos>)
 set_tests_properties(chaos_command_line PROPERTIES LABELS unit TIMEOUT 120)
+add_test(NAME chaos_large_files
+  COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/large_files.py" $<TARGET_FILE:caf-chaos>)
+set_tests_properties(chaos_large_files PROPERTIES LABELS unit TIMEOUT 120)
 add_test(NAME chaos_schema
   COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/script_schema.py" $<TARGET_FILE:caf-chaos>)
 set_tests_properties(chaos_schema PROPERTIES LABELS unit TIMEOUT 60)
