@@ -23,18 +23,17 @@ using namespace cafnode::chaos;
 using command = std::function<int()>;
 
 void add_report(CLI::App& app, report_options& options, command& chosen) {
-  auto* report = app.add_subcommand("report", "What a run of a script left, from its journal");
-  report->add_option("journal", options.journal, "The JSON file that the run wrote")->required();
+  auto* report = app.add_subcommand("report", "Print the report of an earlier run, or write it as HTML or JUnit");
+  report->add_option("journal", options.journal, "The file that `run --journal` wrote")->required();
   report->add_option("--junit", options.files.junit, "Write JUnit's XML there");
-  report->add_option("--html", options.files.html, "Write a page there that needs nothing else");
-  report->add_flag("--text", options.as_text, "Print it; so it is when no file is asked for");
+  report->add_option("--html", options.files.html, "Write a self-contained HTML report there");
+  report->add_flag("--text", options.as_text, "Print the report; the default without --junit and --html");
   report->add_flag("--no-color", options.no_color);
   report->callback([&options, &chosen] { chosen = [&options] { return run_report(options); }; });
 }
 
 void add_replay(CLI::App& app, replay_options& options, command& chosen) {
-  auto* replay =
-      app.add_subcommand("replay", "Run recorded frames through the venue's code, and say what it cannot read");
+  auto* replay = app.add_subcommand("replay", "Check that the node can read a recording of an exchange's messages");
   replay->add_option("file", options.file, "From `cafctl exchange check --record`, or a connection's `record`")
       ->required();
   replay->add_option("--venue", options.venue, "Refuse a recording of any other venue");
@@ -44,7 +43,7 @@ void add_replay(CLI::App& app, replay_options& options, command& chosen) {
 
 void add_shim(CLI::App& app, shim_options& options, command& chosen) {
   auto* shim =
-      app.add_subcommand("shim", "Distances and faults between real nodes on this machine; faults are typed in");
+      app.add_subcommand("shim", "Add latency, and network faults that you type, between nodes on this machine");
   shim->add_option("nodes", options.nodes, "NAME=ADDRESS:PORT, where each listens: tokyo-1=127.0.0.11:7700")
       ->required()
       ->expected(2, 15);
@@ -54,7 +53,7 @@ void add_shim(CLI::App& app, shim_options& options, command& chosen) {
   shim->add_option("--distances", options.distances, "continents: by the region that a name begins with")
       ->capture_default_str()
       ->check(CLI::IsMember({"none", "metro", "continents"}));
-  shim->add_option("--seed", options.seed, "Of what is lost, and how late the rest is")->capture_default_str();
+  shim->add_option("--seed", options.seed, "The random seed for loss and jitter")->capture_default_str();
   shim->callback([&options, &chosen] { chosen = [&options] { return run_shim(options); }; });
 }
 
@@ -89,20 +88,25 @@ int end(int how) {
 // caf-chaos: whole lives of a node under faults.
 int main(int argc, char** argv) {
   cafnode::base::hold_standard_files();
-  CLI::App app{"caf-chaos: lives of a node under faults, judged by the exchange's log", "caf-chaos"};
+  CLI::App app{"caf-chaos: run scripts that kill actors, connections and nodes, and check the recovery and every order",
+               "caf-chaos"};
+  app.footer("Examples:\n"
+             "  caf-chaos run smoke                     Try five faults on a new node with a simulated exchange\n"
+             "  caf-chaos run smoke --world simulation  Do the same in virtual time\n"
+             "  caf-chaos run my.yaml --addr            Run your own script on the cluster on this machine");
   app.require_subcommand(1);
   command chosen;
-  add_simulation_commands(app, chosen);
-  shim_options between;
-  add_shim(app, between, chosen);
+  const auto run_script_command = add_script_commands(app);
   report_options reports;
   add_report(app, reports, chosen);
   replay_options replayed;
   add_replay(app, replayed, chosen);
-  app.add_subcommand("tables", "What the judge knows, as the pages have it")->callback([&chosen] {
+  shim_options between;
+  add_shim(app, between, chosen);
+  add_simulation_commands(app, chosen);
+  app.add_subcommand("tables", "Print the checker's rules and exceptions, as Markdown")->callback([&chosen] {
     chosen = print_tables;
   });
-  const auto run_script_command = add_script_commands(app);
   try {
     read_numbers_as_decimal(app);
     app.parse(argc, argv);

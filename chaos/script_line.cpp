@@ -51,7 +51,7 @@ void add_venue_override(CLI::App& command, std::optional<conf::venue>& venue) {
   command
       .add_option_function<std::string>(
           "--venue", [&venue](const std::string& name) { venue = venue_named(name); },
-          "The exchange; wins over the script's")
+          "The exchange; overrides the script's")
       ->check(why_no_venue);
 }
 
@@ -61,10 +61,10 @@ std::string address_or_default(const std::string& given) {
 }
 
 CLI::App* add_validate(CLI::App& app, all_options& given) {
-  auto* validate = app.add_subcommand("validate", "Say all that is wrong with scripts");
+  auto* validate = app.add_subcommand("validate", "Check scripts for mistakes, without running them");
   validate->add_option("FILE", given.validate.files, "Scripts: files, or names of shipped ones")->required();
-  auto* world = validate->add_option("--world", given.validate.world, "Where they are to run; either, unless said")
-                    ->check(worlds);
+  auto* world =
+      validate->add_option("--world", given.validate.world, "Where they are to run; by default either")->check(worlds);
   add_venue_override(*validate, given.validate.venue);
   validate->add_flag("--json", given.validate.as_json, "The faults as a JSON array");
   add_cluster_options(*validate, given.addr, given.validate.cluster)->excludes(world);
@@ -72,19 +72,22 @@ CLI::App* add_validate(CLI::App& app, all_options& given) {
 }
 
 CLI::App* add_run(CLI::App& app, all_options& given) {
-  auto* run = app.add_subcommand("run", "Play a script, and say what came of it");
+  auto* run =
+      app.add_subcommand("run", "Run a chaos script on new nodes or on a running cluster, and report the result");
   auto& cluster = given.run.cluster;
   run->add_option("SCRIPT", given.run.script, "A file, or the name of a shipped script: smoke")->required();
-  run->add_option("--world", given.run.world, "Where")->capture_default_str()->check(worlds);
+  run->add_option("--world", given.run.world, "Real processes, or a simulation in virtual time")
+      ->capture_default_str()
+      ->check(worlds);
   add_venue_override(*run, given.run.venue);
-  run->add_option("--seed", given.seed, "Wins over the script's")->check(why_no_seed);
+  run->add_option("--seed", given.seed, "The random seed; overrides the script's")->check(why_no_seed);
   run->add_option("--for", given.lasts, "How long random steps go on: 60m")->check([](const std::string& text) {
     return conf::read_duration(text) ? std::string{} : "write 90s or 60m";
   });
   auto* addr = add_cluster_options(*run, given.addr, cluster);
   run->add_option("--trade-token-file", cluster.trade_token_file,
                   "The token for the workload, if that of --token-file may not trade");
-  run->add_option("--pool", cluster.pool, "The pool that takes the workload; the first, unless said");
+  run->add_option("--pool", cluster.pool, "The pool that takes the workload; by default the first");
   auto* node =
       run->add_option("--node", given.run.node, "As --addr, but a fault that names no node strikes only this one")
           ->excludes(addr);
@@ -97,10 +100,11 @@ CLI::App* add_run(CLI::App& app, all_options& given) {
       ->needs(exchange);
   run->add_option("--audit", given.run.audit, "The file that exchange-sim logs to; else the log is fetched from it")
       ->needs(exchange);
-  run->add_option("--programs", given.run.programs, "The folder of caf-node and exchange-sim; ours, unless said");
+  run->add_option("--programs", given.run.programs,
+                  "The folder of caf-node and exchange-sim; by default that of caf-chaos");
   run->add_option("--journal", given.run.files.journal, "Write all that happened there, as JSON");
   run->add_option("--junit", given.run.files.junit, "Write JUnit's XML there");
-  run->add_option("--html", given.run.files.html, "Write a page there that needs nothing else");
+  run->add_option("--html", given.run.files.html, "Write a self-contained HTML report there");
   run->add_flag("--no-color", given.run.no_color);
   run->add_flag("--keep", given.run.keeps_files, "Keep what the processes wrote, also when all went well");
   for (auto* each : run->get_options([](const CLI::Option* one) { return one->get_type_name() == "TEXT"; }))
@@ -132,11 +136,11 @@ script_exit start_run(const CLI::App& command, all_options& given) {
 
 std::function<int()> add_script_commands(CLI::App& app) {
   const auto given = std::make_shared<all_options>();
-  auto* validate = add_validate(app, *given);
-  auto* faults = app.add_subcommand("faults", "List the faults that a script may have");
-  faults->add_option("TYPE", given->type, "All there is to know of one");
-  auto* schema = app.add_subcommand("schema", "Print the JSON Schema of scripts, for editors");
   auto* run = add_run(app, *given);
+  auto* validate = add_validate(app, *given);
+  auto* faults = app.add_subcommand("faults", "List the faults that a script can inject");
+  faults->add_option("TYPE", given->type, "Describe this fault and its parameters");
+  auto* schema = app.add_subcommand("schema", "Print the JSON Schema of scripts, for editors");
   return [given, validate, faults, schema, run] {
     if (run->parsed())
       return static_cast<int>(start_run(*run, *given));

@@ -94,7 +94,7 @@ void add_mutants_command(CLI::App& app, std::function<int()>& chosen) {
   std::vector<std::string> names{"all"};
   for (const auto& each : all)
     names.emplace_back(each->info().name);
-  auto& command = *app.add_subcommand("mutants", "Whether the simulations catch the bugs that can be switched on");
+  auto& command = *app.add_subcommand("mutants", "Check that the simulations catch deliberately planted bugs");
   add_first_and_processes(command, line->hunt.first, line->hunt.processes);
   command.add_option("--seeds", line->hunt.seeds, "Runs until a mutant counts as missed; 2000 or more by default")
       ->check(CLI::Range(1, static_cast<int>(driver::hunt_options::range_width)));

@@ -21,7 +21,7 @@ group_wish without_faults(group_wish run, const driver::omissions& omitted) {
 
 driver::simulation_info consensus_simulation::info() const {
   return {.name = "consensus",
-          .help = "Lives of the log and its master, among 3, 5 and 7 nodes",
+          .help = "Simulate the replicated log and its elections, on 3, 5 and 7 nodes",
           .mutants = group_mutants,
           .seeds = 10'000,
           .hunt_seeds = 10'000};

@@ -242,7 +242,7 @@ private:
 
 driver::simulation_info market_simulation::info() const {
   return {.name = "market",
-          .help = "Market data: whether what is served as live holds, while channels are muted, late or crossed",
+          .help = "Simulate market data whose channels are muted, late or crossed",
           .mutants = market_mutants};
 }
 

@@ -10,7 +10,7 @@ namespace cafnode::chaos {
 
 driver::simulation_info members_simulation::info() const {
   return {.name = "members",
-          .help = "Lives of a cluster: who is in it, whatever happens to its nodes",
+          .help = "Simulate a cluster's membership while nodes join, fail and leave",
           .mutants = member_mutants,
           .borrowed_mutants = mutants};
 }

@@ -113,26 +113,26 @@ driver::simulation_info run_simulation::info() const {
   switch (choice_.kind) {
   case run_kind::pools:
     return {.name = "pools",
-            .help = "Lives of 3 and 5 nodes with a pool, under orders",
+            .help = "Simulate a pool on 3 and 5 nodes, under orders and faults",
             .mutants = pool_mutants,
             .seeds = 3'000,
             .hunt_seeds = 3'000};
   case run_kind::etcd:
     return {.name = "etcd",
-            .help = "The runs of `pools` with the log on a model of etcd, and its faults",
+            .help = "Simulate a pool whose log is on etcd",
             .mutants = etcd_mutants,
             .borrowed_mutants = pool_mutants,
             .seeds = 1'000,
             .hunt_seeds = 3'000};
   case run_kind::hedges:
     return {.name = "hedges",
-            .help = "Runs of a cluster whose pool is hedged on a second exchange",
+            .help = "Simulate a pool that is hedged on a second exchange",
             .mutants = hedge_mutants,
             .seeds = 500,
             .hunt_seeds = 500};
   case run_kind::stops:
     return {.name = "stops",
-            .help = "The clusters and faults of `pools`, with stops, pairs of exits and flatten",
+            .help = "Simulate a pool with stop orders, pairs of exits and flatten",
             .mutants = stop_mutants,
             .seeds = 500,
             .hunt_seeds = 1'000};
@@ -140,7 +140,7 @@ driver::simulation_info run_simulation::info() const {
     break;
   }
   return {.name = "sim",
-          .help = "Whole lives in virtual time, from seeds",
+          .help = "Simulate nodes under random orders and faults, in virtual time",
           .mutants = mutants,
           .seeds = 100,
           .repeat_every = 20,

@@ -29,6 +29,7 @@ def all_wrong(program, folder):
     (folder / "empty.yaml").write_text("")
     os.mkfifo(pipe)
     simulated = ["run", good, "--world", "simulation"]
+    yield wrong(program, ["--help"], 0, "Subcommands:\n  run ")
     yield wrong(program, simulated, 0, "Passed")
     yield wrong(program, ["validate", pipe], 2, "not a plain file")
     yield wrong(program, ["report", pipe], 1, "no plain file")
