@@ -12,7 +12,7 @@ cafnode_program(caf-bench PRECOMPILED caf
           egress_bench.cpp proxy_choice_bench.cpp proxy_heartbeat_bench.cpp proxy_kill_bench.cpp
           edits_bench.cpp foresight_bench.cpp health_week.cpp stop_bench.cpp continents_bench.cpp
           counts_bench.cpp order_round.cpp wire_socket.cpp bare_quorum.cpp loopback_tls.cpp
-          gateway_exchange.cpp gateway_nodes.cpp strategy_seat.cpp strategy_bench.cpp
+          gateway_exchange.cpp gateway_nodes.cpp strategy_seat.cpp strategy_bench.cpp launched_nodes.cpp
   DEPS cafnode::chaos_run cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
        cafnode::chaos_group cafnode::chaos_processes cafnode::egress_core cafnode::pool_topology cafnode::sim_wire
        cafnode::client

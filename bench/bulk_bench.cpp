@@ -102,7 +102,7 @@ takeover_times take_over(const std::string& folder) {
   bed.rest(all_credits_back);
   const auto stated_ms = stated_for(bed.pool(), owner);
   const auto killed_us = bed.stage().now_us();
-  require(static_cast<bool>(bed.stage().begin({"kill_node", owner, {}, 10min})), owner + " was not killed");
+  bed.stage().kill(owner);
   bed.wait_for("all orders live again", [&] {
     const auto row = connection_at(survivor);
     return chaos::text_in(row, "node") != owner && chaos::number_in(row, "in_doubt") == 0 &&

@@ -2,6 +2,7 @@
 #include "bench/cluster_bench.hpp"
 #include "bench/contest.hpp"
 #include "bench/processor.hpp"
+#include "chaos/stage/program.hpp"
 #include "runtime/base/resource_limits.hpp"
 #include "runtime/cluster/beats/beat_thread.hpp"
 #include "runtime/cluster/beats/urgent_mutex.hpp"
@@ -11,10 +12,7 @@
 #include <csignal>
 #include <memory>
 #include <mutex>
-#include <spawn.h>
 #include <stdexcept>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <thread>
 #include <unistd.h>
 
@@ -46,25 +44,21 @@ public:
     }
   }
 
-  pid_t start_node() {
-    std::string program = "caf-bench", command = "cluster", flag = "--beats";
-    auto ports = std::to_string(node_port_) + "," + std::to_string(ports_[0]) + "," + std::to_string(ports_[1]);
-    char* words[] = {program.data(), command.data(), flag.data(), ports.data(), nullptr};
+  chaos::program start_node() {
+    const auto ports = std::to_string(node_port_) + "," + std::to_string(ports_[0]) + "," + std::to_string(ports_[1]);
     for (const auto& each : beats_)
       each->begin({node_id, node_id, at(node_port_), {}});
-    pid_t pid = 0;
-    if (::posix_spawn(&pid, "/proc/self/exe", nullptr, nullptr, words, environ) != 0)
-      throw std::runtime_error{"the process that is to be killed cannot be started"};
+    auto node = chaos::program::run({"/proc/self/exe", {"cluster", "--beats", ports}, "/dev/null"});
+    require(node.has_value(), node ? "" : node.fault());
     wait_until([this] { return is_heard_[0] && is_heard_[1]; });
-    return pid;
+    return std::move(node).value();
   }
 
   /// Strikes the node, and makes sure that it is gone. Gives when both had noticed.
-  clock::time_point end_node(pid_t node, int signal) {
-    ::kill(node, signal);
+  clock::time_point end_node(chaos::program& node, int signal) {
+    node.signal(signal);
     wait_until([this] { return !is_heard_[0] && !is_heard_[1]; });
-    ::kill(node, SIGKILL);
-    ::waitpid(node, nullptr, 0);
+    node.kill();
     std::this_thread::sleep_for(2 * cluster::beat_table::slow); // what it has sent last is read
     const std::lock_guard guard{mutex_};
     --agreed_; // this one was true
@@ -112,7 +106,7 @@ bench_case struck_case(const std::string& name, int signal, std::size_t rounds, 
   for (std::size_t tries = 0; times.size() < rounds; ++tries) {
     require(tries < 2 * rounds + 2, "the observers suspect the process before it is struck");
     progress("rounds", times.size(), rounds);
-    const auto node = two.start_node();
+    auto node = two.start_node();
     std::this_thread::sleep_for(warm_up);
     const auto struck = clock::now();
     if (const auto noticed = two.end_node(node, signal); noticed > struck)
@@ -135,7 +129,7 @@ bench_case struck_case(const std::string& name, int signal, std::size_t rounds, 
 /// How often both say at once that a process is silent which is well, beside `hogs` threads that never rest.
 bench_case well_case(const std::string& name, std::size_t seconds, unsigned hogs, observers& two) {
   progress(name);
-  const auto node = two.start_node();
+  auto node = two.start_node();
   keep_busy(hogs, std::chrono::seconds{seconds});
   two.end_node(node, SIGKILL);
   return {name,
@@ -162,7 +156,6 @@ void add_detection(report& out, const cluster_options& options) {
 }
 
 void be_a_node(const std::vector<std::uint16_t>& ports) {
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   auto beats = cluster::make_beat_thread({here, ports.front(), node_id, [](const auto&) {}});
   if (!beats)
     throw std::runtime_error{beats.fault()};

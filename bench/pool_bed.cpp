@@ -8,23 +8,17 @@ namespace cafnode::bench {
 
 pool_bed::pool_bed(const chaos::script_stage& wanted, const std::string& folder,
                    std::function<void(conf::node_config&)> adjust)
-    : folder_{folder}, nodes_{wanted.nodes}, instrument_{chaos::simulated(wanted.venue).markets.front().instrument} {
-  chaos::process_options options;
-  options.run = "bench";
-  options.own = {wanted, 1, std::filesystem::read_symlink("/proc/self/exe").parent_path(),
-                 std::filesystem::absolute(folder_.path()), std::move(adjust)};
-  auto opened = chaos::process_stage::open(std::move(options));
-  if (!opened)
-    throw std::runtime_error{opened.fault().text};
-  stage_ = std::move(opened).value();
+    : folder_{folder},
+      nodes_{wanted.nodes},
+      instrument_{chaos::simulated(wanted.venue).markets.front().instrument},
+      stage_{wanted, folder_.path(), std::move(adjust)} {
   rest({});
 }
 
 boost::json::value pool_bed::ask(const std::string& node, const std::string& method, const std::string& target,
                                  const std::string& body) const {
-  auto answer =
-      chaos::json_caller{stage_->address_of(std::stoul(node.substr(node.find('-') + 1)) - 1), std::chrono::seconds{10}}
-          .call(method, target, body);
+  auto answer = chaos::json_caller{stage_.address_of(launched_nodes::index_of(node)), std::chrono::seconds{10}}.call(
+      method, target, body);
   if (!answer)
     throw std::runtime_error{target + ": " + answer.fault().text};
   return std::move(answer).value();
@@ -41,21 +35,21 @@ std::string pool_bed::place(const std::string& node, const std::string& connecti
 }
 
 void pool_bed::wait_for(const std::string& what, const std::function<bool()>& holds) {
-  for (const auto end = stage_->now_us() + 60 * chaos::log_second; !holds(); stage_->wait_until(end))
-    if (stage_->now_us() >= end)
+  for (const auto end = stage_.now_us() + 60 * chaos::log_second; !holds(); stage_.wait_until(end))
+    if (stage_.now_us() >= end)
       throw std::runtime_error{"never came true: " + what};
 }
 
 void pool_bed::rest(std::chrono::milliseconds more) {
   wait_for("the pool is healthy", [this] {
-    const auto shown = chaos::json_caller{stage_->address_of(0)}.call("GET", "/api/v1/pools/quotes");
+    const auto shown = chaos::json_caller{stage_.address_of(0)}.call("GET", "/api/v1/pools/quotes");
     return shown && chaos::text_in(shown.value(), "state") == "healthy" &&
            nodes_ == static_cast<std::size_t>(
                          std::ranges::count_if(chaos::list_in(shown.value(), "nodes"), [](const auto& each) {
                            return chaos::text_in(each, "why_not").empty();
                          }));
   });
-  wait_for("time passes", [this, end = stage_->now_us() + more.count() * 1000] { return stage_->now_us() >= end; });
+  wait_for("time passes", [this, end = stage_.now_us() + more.count() * 1000] { return stage_.now_us() >= end; });
 }
 
 } // namespace cafnode::bench

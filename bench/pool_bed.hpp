@@ -1,7 +1,7 @@
 #pragma once
 
+#include "bench/launched_nodes.hpp"
 #include "bench/scratch_folder.hpp"
-#include "chaos/stage/process_stage.hpp"
 
 namespace cafnode::bench {
 
@@ -12,7 +12,7 @@ public:
   pool_bed(const chaos::script_stage& wanted, const std::string& folder,
            std::function<void(conf::node_config&)> adjust = {});
 
-  [[nodiscard]] chaos::process_stage& stage() noexcept { return *stage_; }
+  [[nodiscard]] launched_nodes& stage() noexcept { return stage_; }
 
   /// Of the node of that name, "node-2".
   boost::json::value ask(const std::string& node, const std::string& method, const std::string& target,
@@ -31,7 +31,7 @@ private:
   scratch_folder folder_;
   std::size_t nodes_;
   std::string instrument_;
-  std::unique_ptr<chaos::process_stage> stage_;
+  launched_nodes stage_;
 };
 
 } // namespace cafnode::bench

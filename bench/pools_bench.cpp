@@ -188,14 +188,14 @@ void lose(pool_bed& bed, const std::string& victim, const std::vector<std::strin
   const bool adopts = before.at("orders_outlive_node").as_bool();
   static_cast<void>(stage.news());
   const auto at = stage.now_us();
-  const auto fault = stage.begin({"kill_node", victim, {}, 2min}).value();
+  stage.kill(victim);
   const auto done = adopts ? wait_for_adoption(bed, lost) : wait_for_restoration(bed, at);
   ours.proven.push_back(ms_of(done.proven_us - at));
   ours.live_again.push_back(ms_of(done.live_again_us - at));
   ours.spares_taken += done.spares_taken;
   if (adopts)
     check_adopted(bed, labels, text_in(before, "coordinator"), at);
-  stage.heal(fault.id);
+  stage.restart(victim);
 }
 
 bench_case loss_case(const std::string& name, const pools_options& options) {

@@ -1,11 +1,12 @@
 #include "bench/proxy_kill_bench.hpp"
 
 #include "bench/contest.hpp"
+#include "bench/launched_nodes.hpp"
 #include "bench/scratch_folder.hpp"
 #include "chaos/judge/exchange_story.hpp"
 #include "chaos/script/proxy_checks.hpp"
 #include "chaos/script/scene.hpp"
-#include "chaos/stage/process_stage.hpp"
+#include "chaos/stage/own_proxies.hpp"
 
 #include <fmt/format.h>
 
@@ -30,13 +31,7 @@ public:
     wanted.connections = proxied_connections;
     wanted.accounts = 5;
     wanted.proxies = 6;
-    chaos::process_options options;
-    options.run = "bench";
-    options.own = {wanted, 1, std::filesystem::read_symlink("/proc/self/exe").parent_path(),
-                   std::filesystem::absolute(folder_.path())};
-    auto opened = chaos::process_stage::open(std::move(options));
-    require(opened.has_value(), opened ? "" : opened.fault().text);
-    stage_ = std::move(opened).value();
+    stage_ = std::make_unique<launched_nodes>(wanted, folder_.path());
     wait_for_rest();
     for (std::size_t order = 0; order < wanted.connections * orders_per_connection; ++order)
       ask("POST", "/api/v1/orders",
@@ -51,18 +46,22 @@ public:
     wait_for_rest();
     const auto before = proxy_by_connection();
     static_cast<void>(stage_->news());
-    const auto fault = stage_->begin({"kill_proxy", "active"});
-    require(fault.has_value(), fault ? "" : fault.fault());
-    const auto& killed = fault.value().hits.front();
+    auto& launcher = stage_->launcher();
+    base::rng chance{1};
+    const auto busiest = chaos::proxies_meant("active", launcher.proxy_states(), launcher.session_hosts(), chance);
+    require(!busiest.empty(), "no proxy is in use");
+    const auto& killed = busiest.front();
+    const auto killed_us = stage_->now_us();
+    const auto fault = launcher.proxies()->begin(busiest, chaos::socks_fault_of({"kill_proxy", killed}), {});
     std::set<std::string> away;
     for (const auto& [connection, proxy] : before)
       if (proxy == killed)
         away.insert(connection);
     require(!away.empty(), "the node had no connection on the killed proxy");
-    auto times_us = times_until_live(away, fault.value().at_us);
+    auto times_us = times_until_live(away, killed_us);
     for (const auto& [connection, proxy] : proxy_by_connection())
       require(proxy != killed, connection + " is still on the killed proxy");
-    stage_->heal(fault.value().id);
+    launcher.proxies()->heal(fault);
     return times_us;
   }
 
@@ -81,7 +80,7 @@ public:
   }
 
   void check_addresses() {
-    for (const auto& check : chaos::check_proxy_use(stage_->audit(), stage_->proxies(), 0))
+    for (const auto& check : chaos::check_proxy_use(stage_->audit(), stage_->launcher().proxy_states(), 0))
       require(check.result == chaos::finding::passed, check.found);
   }
 
@@ -106,15 +105,15 @@ private:
       return chaos::text_in(proxy, "state") == "ready" && chaos::text_in(proxy, "cause").empty() &&
              chaos::list_in(proxy, "logins_accepted").size() == proxied_connections;
     };
-    const auto is_live = [](const chaos::seen_connection& each) { return each.phase == "live"; };
+    const auto is_live = [](const boost::json::value& each) { return chaos::text_in(each, "phase") == "live"; };
     const auto rested_us = stage_->now_us() + 2'000'000;
     require(wait_until(3min,
                        [&] {
                          const auto view = ask("GET", "/api/v1/egress");
-                         const auto seen = stage_->look();
+                         const auto seen = ask("GET", "/api/v1/connections");
                          return stage_->now_us() >= rested_us &&
                                 std::ranges::count_if(chaos::list_in(view, "proxies"), is_ready) >= 5 &&
-                                std::ranges::all_of(seen.connections, is_live);
+                                std::ranges::all_of(chaos::list_in(seen, "connections"), is_live);
                        }),
             "fewer than five proxies are ready, or not all connections are live");
   }
@@ -146,7 +145,7 @@ private:
   }
 
   scratch_folder folder_{std::filesystem::temp_directory_path()};
-  std::unique_ptr<chaos::process_stage> stage_;
+  std::unique_ptr<launched_nodes> stage_;
   std::size_t orders_ = 0; // that should rest
 };
 

@@ -2,13 +2,11 @@
 
 #include "runtime/net/http_client.hpp"
 
-#include <csignal>
 #include <cstdlib>
 #include <fcntl.h>
 #include <filesystem>
 #include <stdexcept>
 #include <string_view>
-#include <sys/wait.h>
 #include <unistd.h>
 
 namespace cafnode::bench {
@@ -29,23 +27,16 @@ std::string simulator_program() {
 #endif
 }
 
-[[noreturn]] void become_simulator(int output, bool tls, const std::vector<std::string>& settings,
-                                   std::string_view venue) {
-  ::dup2(output, STDOUT_FILENO);
-  const auto program = simulator_program();
-  std::vector<std::string> words{program, "--venue", std::string{venue}, "--port", "0", "--control-port", "0"};
+std::vector<std::string> simulator_arguments(bool tls, const std::vector<std::string>& settings,
+                                             std::string_view venue) {
+  std::vector<std::string> words{"--venue", std::string{venue}, "--port", "0", "--control-port", "0"};
   if (tls)
     words.emplace_back("--tls");
   for (const auto& setting : settings) {
     words.emplace_back("--set");
     words.push_back(setting);
   }
-  std::vector<char*> arguments;
-  for (auto& word : words)
-    arguments.push_back(word.data());
-  arguments.push_back(nullptr);
-  ::execv(program.c_str(), arguments.data());
-  ::_exit(127);
+  return words;
 }
 
 } // namespace
@@ -54,17 +45,17 @@ simulator::simulator(bool tls, const std::vector<std::string>& settings, std::st
   int ends[2];
   if (::pipe2(ends, O_CLOEXEC) != 0)
     throw std::runtime_error{"no pipe for the simulator"};
-  pid_ = ::fork();
-  if (pid_ == 0)
-    become_simulator(ends[1], tls, settings, venue);
+  auto started = chaos::program::run(
+      {simulator_program(), simulator_arguments(tls, settings, venue), "/proc/self/fd/" + std::to_string(ends[1])});
+  if (started) // else the pipe ends without an address
+    program_ = std::move(started).value();
   ::close(ends[1]);
   output_ = ends[0];
   read_addresses(ends[0], tls);
 }
 
 simulator::~simulator() {
-  ::kill(pid_, SIGTERM);
-  ::waitpid(pid_, nullptr, 0);
+  program_.stop(std::chrono::seconds{15});
   ::close(output_);
 }
 
@@ -78,6 +69,8 @@ void simulator::read_addresses(int from, bool tls) {
       line.push_back(byte);
       continue;
     }
+    if (line.starts_with("exchange-sim: "))
+      throw std::runtime_error{line};
     const auto value = line.substr(line.find_last_of(' ') + 1);
     if (line.starts_with("websocket"))
       port_ = port_in(value);

@@ -1,9 +1,10 @@
 #pragma once
 
+#include "chaos/stage/program.hpp"
+
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <sys/types.h>
 #include <vector>
 
 namespace cafnode::bench {
@@ -30,7 +31,7 @@ private:
   [[nodiscard]] std::string fetch(const std::string& method, const std::string& target, const std::string& body) const;
   void read_addresses(int from, bool tls);
 
-  pid_t pid_ = -1;
+  chaos::program program_;
   int output_ = -1;
   std::uint16_t port_ = 0;
   std::uint16_t control_port_ = 0;

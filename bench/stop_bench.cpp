@@ -87,8 +87,7 @@ void cancel_alone_once(const std::string& folder, std::vector<double>& into_ms) 
     labels.push_back(bed.place("node-1", chaos::text_in(*own, "name")));
   bed.rest(credits_back);
   for (const std::string node : {"node-2", "node-3"})
-    require(static_cast<bool>(bed.stage().begin({"kill_node", node, {}, std::chrono::minutes{10}})),
-            node + " was not killed");
+    bed.stage().kill(node);
   let_pass(bed, leases_over);
   require(chaos::text_in(bed.pool(), "state") != "healthy", "node-1 has not noticed that it is alone");
   const auto asked_us = bed.stage().now_us();

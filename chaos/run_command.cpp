@@ -7,7 +7,7 @@
 #include "chaos/script/play.hpp"
 #include "chaos/stage/audit_file.hpp"
 #include "chaos/stage/machine_time.hpp"
-#include "chaos/stage/process_stage.hpp"
+#include "chaos/stage/own_house.hpp"
 #include "chaos/stage/run_folder.hpp"
 #include "chaos/stage/virtual_stage.hpp"
 #include "chaos/stop_signals.hpp"
@@ -42,13 +42,10 @@ bool looks_at_metrics(const script& made) {
   return !runs_in(made, "simulation");
 }
 
-process_options options_for(const run_options& options, const script& made, const std::filesystem::path& folder) {
-  process_options out;
-  out.run = fmt::format("{}-{}", made.name, ::getpid()); // also for the path of a request
-  out.wants_metrics = looks_at_metrics(made);
-  out.own = house_plan{made.stage, made.seed, programs_of(options), folder};
+house_plan launch_plan(const run_options& options, const script& made, const std::filesystem::path& folder) {
+  house_plan out{made.stage, made.seed, programs_of(options), folder};
   if (has_fault(made, "lose_names")) // an IP address would need no look-up
-    out.own->adjust = [](conf::node_config& config) {
+    out.adjust = [](conf::node_config& config) {
       for (auto& each : config.exchanges)
         each.url.host = "localhost";
     };
@@ -172,7 +169,8 @@ script_exit run_on(stage& on, const script& made, const run_options& options, re
 }
 
 script_exit play_on_processes(const script& made, const run_options& options, const std::filesystem::path& folder) {
-  const auto opened = process_stage::open(options_for(options, made, folder));
+  const auto opened = remote_stage::launch(launch_plan(options, made, folder),
+                                           {std::to_string(::getpid()), made.name, {}}, looks_at_metrics(made));
   return opened ? run_on(*opened.value(), made, options) : refuse(setup_failure_of(opened.fault()));
 }
 

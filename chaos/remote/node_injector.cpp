@@ -47,15 +47,16 @@ injected_fault node_injector::inject(const fault_order& order) {
   else if (order.type == "push_config")
     push_config(order, done);
   else
-    for (const auto& node : in_order(nodes_meant(order.target, cluster_.members())))
+    for (const auto& node : in_order(cluster_.select(order.target)))
       strike_node(node, order, done);
   return done;
 }
 
 std::vector<std::string> node_injector::in_order(std::vector<std::string> nodes) const {
   std::erase_if(nodes, [this](const std::string& name) { return cluster_.lease_of(name) == nullptr; });
-  std::stable_partition(nodes.begin(), nodes.end(),
-                        [this](const std::string& name) { return name != cluster_.entry_name(); });
+  if (!cluster_.is_launched())
+    std::stable_partition(nodes.begin(), nodes.end(),
+                          [this](const std::string& name) { return name != cluster_.entry_name(); });
   return nodes;
 }
 
@@ -77,9 +78,10 @@ void node_injector::strike_actors(fault_order order, injected_fault& done) {
   const auto [selector, rest] = split_target(pattern);
   order.target = rest.substr(rest.starts_with('/') ? 1 : 0);
   const bool lasts = find_fault_kind(order.type)->course != course_of::once;
-  for (const auto& node : in_order(nodes_meant(selector, cluster_.members()))) {
+  const bool first_only = cluster_.is_launched() && selector.empty(); // as in the simulation
+  for (const auto& node : in_order(cluster_.select(selector))) {
     const auto known = cluster_.poller_of(node).snapshot();
-    if (!known.answers)
+    if (!cluster_.may_answer(node) || (first_only && !done.hits.empty()))
       continue;
     const auto* lease = cluster_.lease_of(node);
     const auto begun = lease->begin(order);
@@ -90,7 +92,7 @@ void node_injector::strike_actors(fault_order order, injected_fault& done) {
     }
     note_time(node, begun.value(), done);
     for (const auto& path : begun.value().hits)
-      done.hits.push_back(known.members.empty() ? path : node + ":/" + path);
+      done.hits.push_back(known.members.empty() || first_only ? path : node + ":/" + path);
     if (lasts)
       done.undo.emplace_back([lease, id = begun.value().id] { return lease->hand().heal(id); });
   }
@@ -99,7 +101,7 @@ void node_injector::strike_actors(fault_order order, injected_fault& done) {
 void node_injector::strike_node(const std::string& node, fault_order order, injected_fault& done) {
   order.target.clear();
   const auto* lease = cluster_.lease_of(node);
-  if (cluster_.poller_of(node).snapshot().is_down) {
+  if (cluster_.is_launched() ? !cluster_.may_answer(node) : cluster_.poller_of(node).snapshot().is_down) {
     done.refusal = node + " does not run now";
   } else if (order.type == "freeze_node" || order.type == "kill_node") {
     stop_process(node, order, done);
@@ -114,6 +116,7 @@ void node_injector::strike_node(const std::string& node, fault_order order, inje
     else
       done.refusal = node + ": " + killed.fault().text;
   } else if (const auto begun = lease->begin(order)) {
+    note_time(node, begun.value(), done);
     done.hits.push_back(node);
     done.undo.emplace_back([lease, id = begun.value().id] { return lease->hand().heal(id); });
   } else {
@@ -146,8 +149,10 @@ void node_injector::stop_process(const std::string& node, const fault_order& ord
 
 void node_injector::drain(const std::string& node, injected_fault& done) {
   auto* lease = cluster_.lease_of(node);
-  const json_caller entry{cluster_.address_of(cluster_.entry_name())};
+  const json_caller entry{cluster_.address_of(cluster_.is_launched() ? node : cluster_.entry_name())};
   const auto path = "/api/v1/nodes/" + node;
+  if (cluster_.is_launched())
+    cluster_.poller_of(node).poll(); // the last drain may have ended a moment ago
   const auto views = cluster_.poller_of(node).snapshot().seen.members;
   if (std::ranges::any_of(
           views, [&node](const shown_member& each) { return each.node == node && each.state == "draining"; })) {
@@ -162,7 +167,9 @@ void node_injector::drain(const std::string& node, injected_fault& done) {
   }
   done.hits.push_back(node);
   done.runner_ends_it = true;
-  done.undo.emplace_back([lease, entry, path] {
+  done.undo.emplace_back([this, node, lease, entry, path] {
+    if (cluster_.is_launched() && !cluster_.may_answer(node)) // a restart ends a drain, and a freeze does not
+      return std::string{cluster_.poller_of(node).snapshot().is_down ? "" : "the node is frozen, and still drained"};
     const auto undrained = entry.call("POST", path + "/undrain");
     if (!undrained)
       return "the node may still be drained: " + undrained.fault().text;
@@ -204,7 +211,7 @@ void node_injector::cut(const fault_order& order, injected_fault& done) {
   }
 }
 
-/// The first change is under way until the heal, which takes back all of them.
+/// The first change is under way until the heal, which takes back all of them. A launched node keeps them.
 void node_injector::push_config(const fault_order& order, injected_fault& done) {
   const auto& hand = cluster_.lease_of(cluster_.entry_name())->hand();
   const auto earlier = hand.config();
@@ -219,7 +226,7 @@ void node_injector::push_config(const fault_order& order, injected_fault& done) 
   pushes_.push_back(std::async(std::launch::async, [&hand, changed = text.value()] { hand.push(changed); }));
   pushed_.push_back({change, std::move(text).value()});
   done.hits.push_back(cluster_.entry_name());
-  if (pushed_.size() == 1)
+  if (pushed_.size() == 1 && !cluster_.is_launched())
     done.undo.emplace_back([this, &hand, before = *earlier] {
       pushes_.clear(); // waits for them
       return hand.put_back(before, std::exchange(pushed_, {}));

@@ -10,7 +10,7 @@
 
 namespace cafnode::chaos {
 
-/// Has the nodes of a running cluster inject faults into themselves, as leases of the run. One thread.
+/// Has the nodes of a cluster inject faults into themselves, as leases of the run. One thread.
 class node_injector {
 public:
   /// How long a service manager may take to bring the first node back, before the run goes on without its events.
@@ -23,7 +23,7 @@ public:
   [[nodiscard]] injected_fault inject(const fault_order& order);
 
 private:
-  /// Those that the run holds, the first node last: it carries the requests to the others.
+  /// Those that the run holds, the first node last if it carries the requests to the others.
   [[nodiscard]] std::vector<std::string> in_order(std::vector<std::string> nodes) const;
   [[nodiscard]] std::vector<std::string> all_but_entry() const;
   void note_time(const std::string& node, const begun_fault& begun, injected_fault& done) const;

@@ -14,6 +14,7 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::chrono::milliseconds poll_pause{150};
+constexpr std::chrono::milliseconds local_poll_pause{80};
 constexpr std::size_t events_per_page = 1'000;
 constexpr int clock_samples = 5;
 constexpr std::int64_t dying_us = log_second / 2; // a node that is told to die answers for a moment longer
@@ -27,16 +28,18 @@ bool is_replayed(const observe::event& what) {
 
 } // namespace
 
-node_poller::node_poller(api_address address, node_snapshot first, std::int64_t stage_offset_us, bool with_metrics)
+node_poller::node_poller(api_address address, node_snapshot first, std::int64_t stage_offset_us, bool with_metrics,
+                         bool is_launched)
     : api_{std::move(address)},
       name_{first.node.name},
       stage_offset_us_{stage_offset_us},
       with_metrics_{with_metrics},
+      is_launched_{is_launched},
       snapshot_{std::move(first)} {
   waiting_.heard_us = now_us();
   if (snapshot_.answers)
     poll();
-  thread_ = std::make_unique<life_sign>([this] { poll(); }, poll_pause);
+  thread_ = std::make_unique<life_sign>([this] { poll(); }, is_launched ? local_poll_pause : poll_pause);
 }
 
 std::int64_t node_poller::now_us() const {
@@ -58,6 +61,17 @@ void node_poller::expect_silence(std::int64_t until_us) {
   silent_until_us_ = std::max(silent_until_us_, until_us);
   waiting_.is_excused = true;
   snapshot_.answers = false;
+}
+
+void node_poller::end_silence() {
+  const std::lock_guard guard{mutex_};
+  silent_until_us_ = waiting_.heard_us = now_us();
+  waiting_.is_excused = snapshot_.is_down;
+}
+
+bool node_poller::is_silenced() const {
+  const std::lock_guard guard{mutex_};
+  return now_us() < silent_until_us_;
 }
 
 void node_poller::mark_down(std::int64_t at_us, std::string cause) {
@@ -100,6 +114,8 @@ void node_poller::read_clock() {
 }
 
 std::int64_t node_poller::to_stage_time(std::int64_t steady_us) const {
+  if (is_launched_)
+    return steady_us - stage_offset_us_;
   const std::lock_guard guard{mutex_};
   return clock_offset_us_ ? std::min(steady_us - *clock_offset_us_, now_us()) : now_us();
 }
@@ -111,15 +127,16 @@ bool node_poller::connect() {
     return false;
   if (now.value().started == started_)
     return true;
-  read_clock();
+  if (!is_launched_)
+    read_clock();
   since_ = 0;
-  if (started_.empty()) {
+  if (!started_.empty()) {
+    mark_down(now_us() - dying_us, "it has started anew");
+  } else if (!is_launched_) {
     const auto latest = api_.call("GET", "/api/v1/events?limit=1");
     if (!latest)
       return false;
     since_ = number_in(latest.value(), "last_seq");
-  } else {
-    mark_down(now_us() - dying_us, "it has started anew");
   }
   started_ = now.value().started;
   return true;
@@ -143,17 +160,19 @@ void node_poller::lose_touch(std::int64_t asked_us) {
   is_connected_ = false;
   std::unique_lock guard{mutex_};
   snapshot_.answers = false;
-  const bool is_expected = now_us() < silent_until_us_;
+  const bool is_expected = asked_us < silent_until_us_;
   guard.unlock();
-  if (!is_expected && api_.address().relay.empty()) // of the others only the way may be gone
+  // Of a relayed node only the way may be gone, and the launcher sees for itself when a process ends.
+  if (!is_expected && !is_launched_ && api_.address().relay.empty())
     mark_down(asked_us, "it does not answer");
 }
 
 /// The snapshot is read after the events, so that it is never older than they are.
 void node_poller::poll() {
+  const std::lock_guard one_at_a_time{poll_mutex_};
   const auto asked_us = now_us();
   if (const std::lock_guard guard{mutex_}; waiting_.events.size() >= waiting_max || asked_us < silent_until_us_ ||
-                                           (snapshot_.is_down && asked_us < down_us_ + dying_us))
+                                           (snapshot_.is_down && !is_launched_ && asked_us < down_us_ + dying_us))
     return;
   is_connected_ = is_connected_ || connect();
   auto page = is_connected_ ? read_events() : std::nullopt;

@@ -22,8 +22,13 @@ public:
     bool is_excused = false;        // the run has silenced it, so nobody waits for it
   };
 
-  /// `stage_offset_us` is what this machine's steady clock shows more than the stage's. Earlier events are skipped.
-  node_poller(api_address address, node_snapshot first, std::int64_t stage_offset_us, bool with_metrics);
+  /// `stage_offset_us` is what this machine's steady clock shows more than the stage's. Earlier events are skipped,
+  /// unless the node `is_launched` by this run. Such a node also has this machine's clock.
+  node_poller(api_address address, node_snapshot first, std::int64_t stage_offset_us, bool with_metrics,
+              bool is_launched);
+
+  /// Reads the node now, and waits for its answers. Any thread.
+  void poll();
 
   [[nodiscard]] update take();
   [[nodiscard]] node_snapshot snapshot() const;
@@ -33,6 +38,11 @@ public:
 
   /// The run has frozen it or cut it off: it is not down, and is excused until it answers after `until_us`.
   void expect_silence(std::int64_t until_us);
+
+  /// The run has resumed or restarted it.
+  void end_silence();
+
+  [[nodiscard]] bool is_silenced() const;
 
   /// Its process has ended.
   void mark_down(std::int64_t at_us, std::string cause);
@@ -44,7 +54,6 @@ private:
   };
 
   [[nodiscard]] std::int64_t now_us() const;
-  void poll();
   [[nodiscard]] bool connect();
   void read_clock();
   [[nodiscard]] std::optional<event_page> read_events();
@@ -55,8 +64,9 @@ private:
   const std::string name_;
   const std::int64_t stage_offset_us_;
   const bool with_metrics_;
+  const bool is_launched_;
 
-  // The polling thread's own.
+  std::mutex poll_mutex_; // held for a whole poll; guards the next three
   std::string started_;
   std::int64_t since_ = 0;
   bool is_connected_ = false;

@@ -3,7 +3,6 @@
 #include "chaos/remote/remote_cluster.hpp"
 #include "chaos/stage/crowd.hpp"
 #include "chaos/stage/list_history.hpp"
-#include "chaos/stage/node_window.hpp"
 
 #include <chrono>
 #include <string>
@@ -29,8 +28,8 @@ public:
 
   void note(trouble injected) { told_.troubles.push_back(std::move(injected)); }
 
-  /// Samples the node's orders when that is due.
-  void look(const node_snapshot& node);
+  /// Samples the node's orders when that is due. `members` is how all nodes see each other.
+  void look(const node_snapshot& node, const std::vector<shown_member>& members);
 
   [[nodiscard]] testimony told() const;
 
@@ -43,7 +42,7 @@ private:
   const remote_cluster& cluster_;
   const std::vector<std::string> connections_;
   const bool is_clustered_;
-  node_window window_;
+  const json_caller trader_;
   crowd users_;
   list_history lists_;
   testimony told_;

@@ -34,6 +34,15 @@ bool read_fills(const json_caller& api, std::int64_t after, std::vector<shown_fi
   return true;
 }
 
+std::vector<api_address> order_entries(const remote_cluster& cluster, const api_address& trader) {
+  if (!cluster.is_launched())
+    return {trader};
+  std::vector<api_address> all;
+  for (const auto& node : cluster.select("all"))
+    all.push_back(cluster.address_of(node));
+  return all;
+}
+
 } // namespace
 
 pool_workload::pool_workload(const remote_cluster& cluster, const api_address& trader, const seen_pool& pool,
@@ -43,7 +52,11 @@ pool_workload::pool_workload(const remote_cluster& cluster, const api_address& t
       id_prefix_{std::move(id_prefix)},
       connections_{std::max<std::size_t>(1, pool.connections.size())},
       marks_{pool.name, cluster.now_us()},
-      users_{{trader}, pool.rules, seed, [&cluster] { return cluster.now_us(); }, {pool.name, id_prefix_, market}} {
+      users_{order_entries(cluster, trader),
+             pool.rules,
+             seed,
+             [&cluster] { return cluster.now_us(); },
+             {pool.name, id_prefix_, market}} {
   if (const auto fills = trader_.call("GET", "/api/v1/fills?limit=1"))
     fills_before_ = number_in(fills.value(), "last");
 }
@@ -67,6 +80,9 @@ std::optional<pool_lists> pool_workload::lists_of(const std::string& node) {
     if (is_own)
       add_attempts(order, node, lists.attempts);
   }
+  if (cluster_.is_launched()) // elsewhere, a hedge order may be owed for the fills of others
+    if (const auto pool = api.call("GET", "/api/v1/pools/" + marks_.pool))
+      lists.cover_owed = static_cast<std::size_t>(number_in(pool.value(), "cover_owed"));
   return lists;
 }
 
@@ -79,6 +95,8 @@ pool_testimony pool_workload::told() {
   for (const auto& node : cluster_.snapshots())
     if (auto lists = node.answers ? lists_of(node.node.name) : std::nullopt)
       all.lists.push_back(std::move(*lists));
+    else if (cluster_.is_launched()) // it has to know every order
+      all.lists.push_back({node.node.name});
   return all;
 }
 

@@ -10,8 +10,8 @@
 
 namespace cafnode::chaos {
 
-/// A workload on a running pool that others use too. It knows its orders by the prefix of their IDs, and edits, cancels
-/// and is checked on those alone. One thread.
+/// A workload on a pool. Where others use the pool too, it knows its orders by the prefix of their IDs, and edits,
+/// cancels and is checked on those alone. On launched nodes the prefix is empty, and users ask any node. One thread.
 class pool_workload {
 public:
   /// `cluster` outlives it. `trader` is the first node with a token that may trade.

@@ -1,8 +1,8 @@
 #include "chaos/remote/remote_cluster.hpp"
 
+#include "chaos/script/node_targets.hpp"
 #include "chaos/script/scene.hpp"
 #include "chaos/stage/machine_time.hpp"
-#include "chaos/stage/node_window.hpp"
 
 #include <boost/json/value.hpp>
 #include <fmt/format.h>
@@ -35,6 +35,16 @@ std::optional<stage_failure> why_not_available(const std::vector<node_snapshot>&
   return std::nullopt;
 }
 
+/// The node that has the home of that pool, or else of the first direct pool. Empty: `api` knows of none.
+std::string first_home(const json_caller& api, std::string_view pool) {
+  std::optional<std::string> home;
+  if (const auto pools = api.call("GET", "/api/v1/pools"))
+    for (const auto& row : list_in(pools.value(), "pools"))
+      if (text_in(row, "durability") == "direct" && (!home || text_in(row, "name") == pool))
+        home = text_in(row, "state") == "unknown" ? std::string{} : text_in(row, "home");
+  return home.value_or("");
+}
+
 } // namespace
 
 std::optional<stage_failure> remote_cluster::acquire(const std::vector<node_snapshot>& surveyed,
@@ -42,7 +52,7 @@ std::optional<stage_failure> remote_cluster::acquire(const std::vector<node_snap
   if (auto why = why_not_available(surveyed, needed))
     return why;
   for (const auto& each : surveyed) {
-    auto& node = nodes_.emplace_back(remote_node{each.node.name});
+    auto& node = nodes_.emplace_back(remote_node{each.node.name, each.node.region});
     if (!needed.contains(node.name))
       continue;
     node.lease = std::make_unique<node_lease>(address_of(node.name), run);
@@ -62,9 +72,10 @@ void remote_cluster::follow(const std::vector<node_snapshot>& surveyed, std::int
                             bool with_metrics) {
   stage_offset_us_ = stage_offset_us;
   heard_us_ = now_us();
+  // A script's bounds on the metrics of launched nodes are those of the first node.
   for (std::size_t at = 0; at < nodes_.size(); ++at)
-    nodes_[at].poller =
-        std::make_unique<node_poller>(address_of(nodes_[at].name), surveyed[at], stage_offset_us, with_metrics);
+    nodes_[at].poller = std::make_unique<node_poller>(address_of(nodes_[at].name), surveyed[at], stage_offset_us,
+                                                      with_metrics && (at == 0 || !is_launched()), is_launched());
 }
 
 std::int64_t remote_cluster::now_us() const {
@@ -76,9 +87,9 @@ std::vector<told_event> remote_cluster::news() {
   auto heard_us = now;
   for (const auto& node : nodes_) {
     auto update = node.poller->take();
-    const bool is_entry = node.name == entry_name();
+    const bool is_relay = !is_launched() && node.name == entry_name();
     const bool is_awaited =
-        (is_entry || !update.is_excused) && now < std::max(update.heard_us, blind_until_us_) + patience_us;
+        (is_relay || !update.is_excused) && now < std::max(update.heard_us, blind_until_us_) + patience_us;
     if (is_awaited)
       heard_us = std::min(heard_us, update.heard_us);
     std::ranges::move(update.events, std::back_inserter(early_));
@@ -89,7 +100,7 @@ std::vector<told_event> remote_cluster::news() {
   std::vector<told_event> due{std::make_move_iterator(early_.begin()), std::make_move_iterator(end)};
   early_.erase(early_.begin(), end);
   for (const auto& each : due)
-    if (each.what.kind == "node_changed" && text_field(each.what, "to") == "down")
+    if (!is_launched() && each.what.kind == "node_changed" && text_field(each.what, "to") == "down")
       if (const auto node = std::ranges::find(nodes_, each.what.subject, &remote_node::name);
           node != nodes_.end() && !node->poller->snapshot().answers)
         node->poller->mark_down(each.at_us, "the cluster sees it down");
@@ -104,17 +115,48 @@ std::vector<node_snapshot> remote_cluster::snapshots() const {
 }
 
 std::vector<seen_node> remote_cluster::members() const {
-  const auto shown = json_caller{entry_}.call("GET", "/api/v1/nodes");
-  auto all = shown ? members_in(shown.value()) : std::vector<seen_node>{};
-  std::erase_if(
-      all, [this](const seen_node& each) { return std::ranges::count(nodes_, each.name, &remote_node::name) == 0; });
-  const auto home = first_home(json_caller{entry_}, pool_);
+  std::vector<seen_node> all;
+  std::string home;
+  for (const auto& asked : nodes_) {
+    if (is_launched() ? !may_answer(asked.name) : asked.name != entry_name())
+      continue;
+    const json_caller api{address_of(asked.name)};
+    if (const auto shown = api.call("GET", "/api/v1/nodes"))
+      for (auto& each : members_in(shown.value()))
+        if (is_launched() ? each.name == asked.name : std::ranges::count(nodes_, each.name, &remote_node::name) != 0)
+          all.push_back(std::move(each));
+    if (home.empty())
+      home = first_home(api, pool_);
+  }
   for (auto& each : all)
     each.has_home = each.name == home;
   return all;
 }
 
+std::vector<std::string> remote_cluster::select(std::string_view selector) const {
+  if (!is_launched() || names_a_role(selector))
+    return nodes_meant(selector, members());
+  std::vector<seen_node> all;
+  all.reserve(nodes_.size());
+  for (const auto& node : nodes_)
+    all.push_back({node.name, node.region});
+  return nodes_meant(selector, all);
+}
+
+bool remote_cluster::may_answer(const std::string& node) const {
+  return is_launched() ? !poller_of(node).is_silenced() : poller_of(node).snapshot().answers;
+}
+
+const std::string& remote_cluster::contact() const {
+  for (const auto& node : nodes_)
+    if (is_launched() && node.poller->snapshot().answers)
+      return node.name;
+  return entry_name();
+}
+
 api_address remote_cluster::address_of(const std::string& node) const {
+  if (is_launched())
+    return launched_.at(node);
   return node == entry_name() ? entry_ : through(entry_, node);
 }
 

@@ -3,7 +3,7 @@
 #include "chaos/remote/node_lease.hpp"
 #include "chaos/remote/node_poller.hpp"
 
-#include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -12,16 +12,24 @@
 
 namespace cafnode::chaos {
 
-/// The nodes of a running cluster, all reached through the API of the first: what they show and tell, and the run's
-/// leases on them. One thread.
+[[nodiscard]] inline bool names_a_role(std::string_view selector) {
+  return selector == "master" || selector == "hedge" || selector == "home";
+}
+
+/// The nodes of a cluster: what they show and tell, and the run's leases on them. Nodes that the run has launched are
+/// reached at their own sockets, and any others through the API of the first. One thread.
 class remote_cluster {
 public:
   /// How long an expectation waits for the events of a node that is silent without the run's doing.
   static constexpr std::int64_t patience_us = 6 * log_second;
 
   /// Its snapshots leave out the exchanges that are `hidden`. The target `home` means that of `pool`.
-  explicit remote_cluster(api_address entry, std::set<std::string> hidden = {}, std::string pool = {})
-      : entry_{std::move(entry)}, hidden_{std::move(hidden)}, pool_{std::move(pool)} {}
+  /// `launched` has the address of each node by its name, if the run has started them.
+  remote_cluster(api_address entry, std::set<std::string> hidden, std::string pool,
+                 std::map<std::string, api_address> launched)
+      : entry_{std::move(entry)}, hidden_{std::move(hidden)}, pool_{std::move(pool)}, launched_{std::move(launched)} {}
+
+  [[nodiscard]] bool is_launched() const noexcept { return !launched_.empty(); }
 
   /// Takes the nodes `needed` of those that were `surveyed`, or none of them.
   [[nodiscard]] std::optional<stage_failure> acquire(const std::vector<node_snapshot>& surveyed,
@@ -38,8 +46,17 @@ public:
   [[nodiscard]] std::int64_t now_us() const;
   [[nodiscard]] std::vector<node_snapshot> snapshots() const;
 
-  /// With the roles that the first node shows now.
+  /// With the roles that the first node shows now. A launched node is asked for its own role.
   [[nodiscard]] std::vector<seen_node> members() const;
+
+  /// The nodes that a name, a region or a role means now.
+  [[nodiscard]] std::vector<std::string> select(std::string_view selector) const;
+
+  /// False if a request to that node would only wait for its timeout.
+  [[nodiscard]] bool may_answer(const std::string& node) const;
+
+  /// The node that takes requests about the whole cluster now.
+  [[nodiscard]] const std::string& contact() const;
 
   [[nodiscard]] const std::string& entry_name() const { return nodes_.front().name; }
 
@@ -58,6 +75,7 @@ public:
 private:
   struct remote_node {
     std::string name;
+    std::string region;
     std::unique_ptr<node_lease> lease{};
     std::unique_ptr<node_poller> poller{};
   };
@@ -65,6 +83,7 @@ private:
   api_address entry_;
   std::set<std::string> hidden_;
   std::string pool_;
+  std::map<std::string, api_address> launched_;
   std::vector<remote_node> nodes_;
   std::int64_t stage_offset_us_ = 0;
   std::vector<told_event> early_; // later than `heard_us_`

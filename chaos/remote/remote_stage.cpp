@@ -2,11 +2,13 @@
 
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/remote/cluster_sight.hpp"
-#include "chaos/remote/connection_injector.hpp"
 #include "chaos/remote/node_injector.hpp"
 #include "chaos/remote/node_workload.hpp"
 #include "chaos/remote/pool_workload.hpp"
+#include "chaos/remote/process_injector.hpp"
 #include "chaos/script/node_targets.hpp"
+#include "chaos/stage/machine_time.hpp"
+#include "chaos/stage/order_line.hpp"
 #include "control/chaos/run_registry.hpp"
 
 #include <fmt/format.h>
@@ -24,14 +26,49 @@ using std::chrono::microseconds;
 
 constexpr std::int64_t wait_min_us = 2'000;
 constexpr std::int64_t wait_max_us = 20'000;
+constexpr std::int64_t role_wait_us = 3 * log_second;
+constexpr std::int64_t pool_wait_us = 20 * log_second;
+
+/// A pool has connections only once there is a master. If none comes, the check of the steady state says so.
+base::result<std::vector<node_snapshot>, stage_failure> survey_launched(const own_house& launcher) {
+  const auto& planned = launcher.plan().stage;
+  const auto is_complete = [&planned](const node_snapshot& node) {
+    return !planned.pool || (!node.pools.empty() && node.pools.front().connections.size() >= planned.connections);
+  };
+  std::vector<node_snapshot> nodes;
+  for (const auto until_us = machine_us() + pool_wait_us; nodes.size() < planned.nodes;) {
+    const auto address = launcher.node(nodes.size());
+    auto node = read_snapshot(json_caller{address}, false);
+    if (!(node && is_complete(node.value())) && machine_us() < until_us)
+      std::this_thread::sleep_for(microseconds{wait_max_us});
+    else if (node)
+      nodes.push_back(std::move(node).value());
+    else
+      return base::failure{failure_of(node.fault(), address)};
+  }
+  return nodes;
+}
+
+std::map<std::string, api_address> launched_addresses(const own_house* launcher, const remote_options& options) {
+  std::map<std::string, api_address> addresses;
+  for (std::size_t index = 0; launcher != nullptr && index < options.nodes.size(); ++index)
+    addresses[options.nodes[index].node.name] = {launcher->node(index)};
+  return addresses;
+}
 
 class cluster_stage final : public remote_stage {
 public:
-  explicit cluster_stage(remote_options options)
+  /// `launcher` is null for a cluster that runs already.
+  cluster_stage(remote_options options, std::unique_ptr<own_house> launcher)
       : options_{std::move(options)},
-        cluster_{options_.entry, options_.other_exchanges, options_.pool ? options_.pool->name : ""} {}
+        launcher_{std::move(launcher)},
+        cluster_{options_.entry, options_.other_exchanges, options_.pool ? options_.pool->name : "",
+                 launched_addresses(launcher_.get(), options_)} {}
 
   ~cluster_stage() override {
+    if (launcher_) // their faults end with the processes
+      active_.clear();
+    launcher_.reset(); // first, so that no thread goes on waiting for a node
     while (!active_.empty())
       static_cast<void>(cluster_stage::heal(active_.rbegin()->first));
   }
@@ -50,14 +87,16 @@ public:
     const auto prefix = control::order_prefix(options_.run.id);
     connection_faults_.emplace(cluster_, exchange_ ? &*exchange_ : nullptr, options_.strikes_any_order ? "" : prefix,
                                options_.venue);
-    if (exchange_ && !is_exchange_of_cluster())
+    if (launcher_)
+      set_up_process_faults();
+    else if (exchange_ && !is_exchange_of_cluster())
       return stage_failure{
           stage_failure::kind::unreachable,
           fmt::format("no connection of this cluster was found at the simulator {}; nothing was injected and no order "
                       "sent. --exchange takes the one that the nodes are connected to",
                       options_.exchange->where)};
     if (options_.pool)
-      pool_.emplace(cluster_, options_.trader, *options_.pool, prefix, options_.seed, market());
+      pool_.emplace(cluster_, options_.trader, *options_.pool, launcher_ ? "" : prefix, options_.seed, market());
     else
       own_.emplace(cluster_, options_.trader, options_.nodes.front(), prefix.substr(0, prefix.size() - 1), market());
     return std::nullopt;
@@ -90,8 +129,9 @@ public:
   [[nodiscard]] std::optional<std::int64_t> heard_until_us() const override { return cluster_.heard_until_us(); }
 
   void wait_until(std::int64_t at_us) override {
+    const auto until_us = process_faults_ ? std::min(at_us, process_faults_->due_us()) : at_us;
+    std::this_thread::sleep_for(microseconds{std::clamp(until_us - now_us(), wait_min_us, wait_max_us)});
     end_timed_faults();
-    std::this_thread::sleep_for(microseconds{std::clamp(at_us - now_us(), wait_min_us, wait_max_us)});
   }
 
   std::vector<told_event> news() override {
@@ -115,7 +155,7 @@ public:
     if (pool_)
       seen.orders_in_doubt += pool_->waiting();
     else
-      own_->look(snapshots.front());
+      own_->look(snapshots.front(), seen.members);
     return seen;
   }
 
@@ -123,8 +163,10 @@ public:
     if (const auto wrong = why_not(order))
       return base::failure{*wrong};
     const auto at = find_fault_kind(order.type)->at;
-    auto done =
-        at == aim::connection || at == aim::exchange ? connection_faults_->inject(order) : node_faults_.inject(order);
+    end_timed_faults(); // a step may follow the end of a fault at once
+    if (launcher_ && (at == aim::node || at == aim::link) && names_a_role(order.target))
+      return begin_at_role(order);
+    auto done = inject(order, at);
     if (done.hits.empty())
       return base::failure{done.refusal.empty() ? fmt::format("nothing that answers is meant by '{}' now", order.target)
                                                 : done.refusal};
@@ -146,7 +188,7 @@ public:
     if (own_)
       return own_->ask(index, wanted);
     auto passive = wanted; // a taker would trade against the orders of others, and leave a position behind
-    if (index >= options_.listed_operations)
+    if (!launcher_ && index >= options_.listed_operations)
       passive.ticks_away = std::abs(wanted.ticks_away);
     pool_->ask(passive);
   }
@@ -157,9 +199,18 @@ public:
 
   std::string audit() override { return exchange_ ? exchange_->audit() : std::string{}; }
 
-  void drop_other_orders(exchange_story& exchange) const override { keep_own_orders(exchange, pool_->marks()); }
+  void drop_other_orders(exchange_story& exchange) const override {
+    if (!launcher_)
+      keep_own_orders(exchange, pool_->marks());
+  }
+
+  std::vector<proxy_status> proxies() override {
+    return launcher_ ? launcher_->proxy_states() : std::vector<proxy_status>{};
+  }
 
   std::vector<std::string> leave(std::chrono::milliseconds patience) override {
+    if (launcher_)
+      return {};
     return pool_ ? pool_->cancel_all(patience) : own_->cancel_all(patience);
   }
 
@@ -168,6 +219,36 @@ private:
     injected_fault what;
     std::int64_t until_us = 0;
   };
+
+  void set_up_process_faults() {
+    constexpr std::size_t first_probe = 1'000'000'000; // no operation of a workload has such a number
+    connection_faults_->use_plan(launcher_->plan().stage, [this, next = first_probe](std::size_t connection) mutable {
+      if (own_)
+        own_->ask(next++, probe_order(connection));
+    });
+    process_faults_.emplace(*launcher_, cluster_, *connection_faults_, [this](trouble ended) {
+      if (own_)
+        own_->note(std::move(ended));
+    });
+  }
+
+  injected_fault inject(const fault_order& order, aim at) {
+    if (process_faults_ && process_injector::handles(order))
+      return process_faults_->inject(order, last_id_);
+    return at == aim::connection || at == aim::exchange ? connection_faults_->inject(order)
+                                                        : node_faults_.inject(order);
+  }
+
+  /// On a busy machine the master's lease lapses for moments, so the role is waited for.
+  base::result<begun_fault, std::string> begin_at_role(fault_order order) {
+    for (const auto until_us = now_us() + role_wait_us; now_us() < until_us; wait_until(until_us))
+      if (const auto holders = cluster_.select(order.target); !holders.empty()) {
+        order.target = holders.front();
+        return begin(order);
+      }
+    return base::failure{order.target == "home" ? std::string{"no node has the home of a direct pool"}
+                                                : fmt::format("no node has become {} within 3 s", order.target)};
+  }
 
   /// Orders go to the cluster's exchange, which may be a real one: they need proof that it is this simulator.
   bool is_exchange_of_cluster() {
@@ -189,7 +270,7 @@ private:
   /// The first of the venue's markets that has a connection at the simulator.
   [[nodiscard]] simulated_market market() const {
     const auto markets = simulated(options_.venue).markets;
-    const auto lines = exchange_ ? exchange_->lines().all() : std::vector<exchange_lines::line>{};
+    const auto lines = exchange_ && !launcher_ ? exchange_->lines().all() : std::vector<exchange_lines::line>{};
     for (const auto& each : markets)
       for (const auto& line : lines)
         if (std::ranges::count(line.channels, each.channel) != 0)
@@ -209,6 +290,8 @@ private:
   }
 
   void end_timed_faults() {
+    if (process_faults_)
+      process_faults_->tick();
     for (auto next = active_.begin(); next != active_.end();) {
       auto& [what, until_us] = next->second;
       const bool is_due = now_us() >= until_us;
@@ -220,10 +303,12 @@ private:
   }
 
   const remote_options options_;
+  std::unique_ptr<own_house> launcher_;
   remote_cluster cluster_;
   std::optional<remote_exchange> exchange_;
   node_injector node_faults_{cluster_};
   std::optional<connection_injector> connection_faults_;
+  std::optional<process_injector> process_faults_; // with a launcher
   std::optional<pool_workload> pool_;
   std::optional<node_workload> own_; // in its place
   std::map<std::uint64_t, active_fault> active_;
@@ -231,13 +316,48 @@ private:
   bool has_reported_ = false;
 };
 
-} // namespace
-
-base::result<std::unique_ptr<remote_stage>, stage_failure> remote_stage::open(remote_options options) {
-  auto made = std::make_unique<cluster_stage>(std::move(options));
+base::result<std::unique_ptr<remote_stage>, stage_failure> open_stage(remote_options options,
+                                                                      std::unique_ptr<own_house> launcher) {
+  auto made = std::make_unique<cluster_stage>(std::move(options), std::move(launcher));
   if (auto why = made->set_up())
     return base::failure{std::move(*why)};
   return std::unique_ptr<remote_stage>{std::move(made)};
+}
+
+} // namespace
+
+base::result<std::unique_ptr<remote_stage>, stage_failure> remote_stage::open(remote_options options) {
+  return open_stage(std::move(options), nullptr);
+}
+
+base::result<std::unique_ptr<remote_stage>, stage_failure> remote_stage::launch(const house_plan& plan,
+                                                                                run_identity run, bool wants_metrics) {
+  auto started = own_house::open(plan);
+  if (!started)
+    return base::failure{stage_failure{stage_failure::kind::broken, started.fault()}};
+  auto launcher = std::make_unique<own_house>(std::move(started).value());
+  auto nodes = survey_launched(*launcher);
+  if (!nodes)
+    return base::failure{nodes.fault()};
+  remote_options options;
+  options.run = std::move(run);
+  options.entry = options.trader = {launcher->node(0)};
+  options.exchange = api_address{launcher->exchange()};
+  options.audit_file = launcher->audit_file();
+  options.nodes = std::move(nodes).value();
+  for (const auto& each : options.nodes)
+    options.needed.insert(each.node.name);
+  if (plan.stage.pool) {
+    auto& pool = options.pool.emplace();
+    pool.name = pool_name;
+    pool.rules = *plan.stage.pool; // a node does not show all of them
+    pool.connections.resize(plan.stage.connections);
+  }
+  options.seed = plan.seed;
+  options.wants_metrics = wants_metrics;
+  options.strikes_any_order = true;
+  options.venue = plan.stage.venue;
+  return open_stage(std::move(options), std::move(launcher));
 }
 
 } // namespace cafnode::chaos

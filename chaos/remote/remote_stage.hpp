@@ -14,7 +14,9 @@
 
 namespace cafnode::chaos {
 
-/// What a run on a running cluster is given.
+struct house_plan;
+
+/// What a run on real processes is given.
 struct remote_options {
   run_identity run;
   api_address entry;                   // with a token that may operate
@@ -33,12 +35,16 @@ struct remote_options {
   std::set<std::string> other_exchanges; // of other venues: the run neither looks at them nor asks them anything
 };
 
-/// Nodes that run already, on any hosts, reached through the control API of one of them. Every fault is a lease that
-/// its target ends by itself when the runner is gone.
+/// The stage for real processes. Nodes that run already may be on any hosts, and are reached through the control API
+/// of one of them; every fault there is a lease that its target ends by itself when the runner is gone.
 class remote_stage : public stage {
 public:
   /// Holds the nodes that are needed, or fails before anything is injected.
   [[nodiscard]] static base::result<std::unique_ptr<remote_stage>, stage_failure> open(remote_options options);
+
+  /// Starts nodes and an exchange-sim on this machine. They end with the stage.
+  [[nodiscard]] static base::result<std::unique_ptr<remote_stage>, stage_failure>
+  launch(const house_plan& plan, run_identity run, bool wants_metrics);
 
   /// Has the nodes show how the run goes.
   virtual void report(const run_record& record, bool is_over) = 0;

@@ -80,6 +80,13 @@ void add_attempts(const json::value& order, const std::string& node, std::vector
   }
 }
 
+std::vector<shown_order> listed_orders(const json_caller& api, const std::string& node) {
+  std::vector<shown_order> all;
+  for (const auto& row : all_pages(api, "/api/v1/orders?attempts=1", "orders").rows)
+    add_attempts(row, node, all);
+  return all;
+}
+
 void add_metrics(std::string_view text, std::map<std::string, double, std::less<>>& sums) {
   for (std::size_t begin = 0; begin < text.size();) {
     const auto end = std::min(text.find('\n', begin), text.size());

@@ -29,6 +29,9 @@ struct paged_rows {
 /// Adds the attempts of one row of /orders?attempts=1.
 void add_attempts(const boost::json::value& order, const std::string& node, std::vector<shown_order>& into);
 
+/// The attempts of all orders that the node behind `api` lists.
+[[nodiscard]] std::vector<shown_order> listed_orders(const json_caller& api, const std::string& node = {});
+
 /// Adds each series of Prometheus' text format to the sum of its metric.
 void add_metrics(std::string_view text, std::map<std::string, double, std::less<>>& sums);
 

@@ -31,13 +31,6 @@ std::optional<call_failure> node_hand::claim(std::chrono::milliseconds span) con
   return answer ? std::nullopt : std::optional{answer.fault()};
 }
 
-base::result<begun_fault, std::string> node_hand::begin(const fault_order& order) const {
-  auto begun = try_begin(order);
-  if (!begun)
-    return base::failure{begun.fault().text};
-  return std::move(begun).value();
-}
-
 base::result<begun_fault, call_failure> node_hand::try_begin(const fault_order& order,
                                                              std::chrono::milliseconds span) const {
   json::object params;
@@ -103,15 +96,6 @@ base::result<std::string, std::string> node_hand::config_with(const std::string&
 void node_hand::push(const std::string& text) const {
   constexpr std::chrono::seconds patience{40}; // until it is known whether all came back
   static_cast<void>(json_caller{api_.address(), patience}.call("POST", "/api/v1/config/apply?who=caf-chaos", text));
-}
-
-bool node_hand::kill_agent() const {
-  return static_cast<bool>(api_.call("POST", "/api/v1/tree/kill", R"({"path":"cluster/agent","how":"kill"})"));
-}
-
-bool node_hand::post(const std::string& target) const {
-  const auto answer = api_.call("POST", target);
-  return answer || answer.fault().status == 504;
 }
 
 // -- the exchange -----------------------------------------------------------------------------------------------------

@@ -27,9 +27,6 @@ public:
   /// there.
   [[nodiscard]] std::optional<call_failure> claim(std::chrono::milliseconds span = lease) const;
 
-  [[nodiscard]] base::result<begun_fault, std::string> begin(const fault_order& order) const;
-
-  /// The same, with the status of a failure.
   [[nodiscard]] base::result<begun_fault, call_failure> try_begin(const fault_order& order,
                                                                   std::chrono::milliseconds span = lease) const;
 
@@ -58,11 +55,6 @@ public:
   /// Sends it a configuration and waits until it runs or was taken back: up to 40 s. What became of it the events tell.
   /// Any thread.
   void push(const std::string& text) const;
-
-  /// False: it has none now.
-  [[nodiscard]] bool kill_agent() const;
-  /// Whether it was done, or goes on.
-  [[nodiscard]] bool post(const std::string& target) const;
 
 private:
   json_caller api_;

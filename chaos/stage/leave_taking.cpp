@@ -1,6 +1,7 @@
 #include "chaos/stage/leave_taking.hpp"
 
 #include "chaos/judge/labels.hpp"
+#include "chaos/stage/api_rows.hpp"
 #include "chaos/stage/machine_time.hpp"
 
 #include <fmt/format.h>
@@ -18,7 +19,7 @@ std::vector<shown_order> living_of(const std::set<std::string>& placed, std::vec
   return all;
 }
 
-std::vector<std::string> take_leave(crowd& users, const node_window& node, std::chrono::milliseconds patience) {
+std::vector<std::string> take_leave(crowd& users, const json_caller& node, std::chrono::milliseconds patience) {
   users.close();
   const auto mine = users.placed();
   std::vector<std::string> stays;
@@ -31,12 +32,12 @@ std::vector<std::string> take_leave(crowd& users, const node_window& node, std::
         fmt::format("{} requests to place an order were never answered: whatever came of them stays", lost));
   if (mine.empty())
     return stays;
-  for (const auto& one : living_of(mine, node.orders()))
+  for (const auto& one : living_of(mine, listed_orders(node)))
     if (machine_us() < until_us)
       static_cast<void>(users.cancel(one.connection, one.label)); // the lists tell
-  if (!node.answers())
+  if (!node.call("GET", "/api/v1/status"))
     stays.push_back(fmt::format("the node does not answer: what became of {} orders is not known", mine.size()));
-  else if (const auto left = living_of(mine, node.orders()); !left.empty())
+  else if (const auto left = living_of(mine, listed_orders(node)); !left.empty())
     stays.push_back(fmt::format("{} orders of this run are still open, {} of {} first: cafctl order cancel ends them",
                                 left.size(), left.front().label, left.front().connection));
   return stays;

@@ -2,8 +2,9 @@
 
 #include "chaos/run/node_text.hpp"
 #include "chaos/script/layout.hpp"
+#include "chaos/script/proxy_checks.hpp"
 #include "chaos/script/stage_plan.hpp"
-#include "chaos/stage/json_caller.hpp"
+#include "chaos/stage/fault_hands.hpp"
 #include "chaos/stage/own_cluster.hpp"
 #include "chaos/stage/own_proxies.hpp"
 #include "conf/loader.hpp"
@@ -13,7 +14,6 @@
 #include <algorithm>
 #include <charconv>
 #include <fstream>
-#include <functional>
 #include <iterator>
 #include <sys/un.h>
 #include <thread>
@@ -144,7 +144,7 @@ std::string own_house::start_exchange() {
   exchange_control_ = fmt::format("127.0.0.1:{}", control);
   if (auto why = start_proxies(port); !why.empty())
     return why;
-  const auto proxies = proxies_ ? proxies_->status() : std::vector<proxy_status>{};
+  const auto proxies = proxy_states();
   for (std::size_t place = 0; place < nodes_.size(); ++place)
     if (auto why = write(file_of(plan_, place, "node", ".yaml"), node_text(plan_, port, place, proxies)); !why.empty())
       return why;
@@ -159,6 +159,18 @@ std::string own_house::start_proxies(std::uint16_t exchange_port) {
     return opened.fault();
   proxies_ = std::move(opened).value();
   return {};
+}
+
+std::vector<proxy_status> own_house::proxy_states() const {
+  return proxies_ ? proxies_->status() : std::vector<proxy_status>{};
+}
+
+std::vector<std::string> own_house::session_hosts() const {
+  std::vector<std::string> hosts;
+  for (const auto& line : exchange_lines{api_address{exchange_control_}, {}}.all())
+    if (!line.channels.empty()) // a health check subscribes to nothing
+      hosts.push_back(host_of_peer(line.peer));
+  return hosts;
 }
 
 std::string own_house::start_shim() {

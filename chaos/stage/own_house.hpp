@@ -32,6 +32,8 @@ public:
   /// All run and answer; the fault says what does not, and where its log is.
   [[nodiscard]] static base::result<own_house, std::string> open(house_plan plan);
 
+  [[nodiscard]] const house_plan& plan() const noexcept { return plan_; }
+
   /// HOST:PORT of the exchange's control API.
   [[nodiscard]] const std::string& exchange() const noexcept { return exchange_control_; }
 
@@ -43,6 +45,11 @@ public:
 
   /// What is between the nodes and the exchange; null: nothing.
   [[nodiscard]] proxy_shim* proxies() noexcept { return proxies_.get(); }
+
+  [[nodiscard]] std::vector<proxy_status> proxy_states() const;
+
+  /// The address that each session at the exchange comes from.
+  [[nodiscard]] std::vector<std::string> session_hosts() const;
 
   [[nodiscard]] std::filesystem::path audit_file() const { return plan_.folder / "audit.jsonl"; }
 

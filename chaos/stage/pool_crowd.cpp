@@ -1,8 +1,5 @@
 #include "chaos/stage/pool_crowd.hpp"
 
-#include "chaos/script/layout.hpp"
-#include "chaos/stage/node_window.hpp"
-
 #include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
@@ -11,8 +8,6 @@
 namespace cafnode::chaos {
 
 namespace {
-
-const std::string pool_target = "/api/v1/pools/" + std::string{pool_name};
 
 base::result<boost::json::value, call_failure> request(const json_caller& node, const pool_order& order, user_act act,
                                                        std::string_view instrument) {
@@ -91,38 +86,9 @@ void pool_crowd::call(pool_call what) {
   call(*next);
 }
 
-bool pool_crowd::look(const std::string& node, sight& into) {
-  const auto pool = json_caller{node, std::chrono::seconds{1}}.call("GET", pool_target);
-  if (!pool || text_in(pool.value(), "state") == "unknown")
-    return false;
-  into.orders_in_doubt += static_cast<std::size_t>(number_in(pool.value(), "cover_owed"));
-  for (const auto& each : list_in(pool.value(), "connections")) {
-    for (auto& known : into.connections)
-      known.phase = known.name == text_in(each, "name") && text_in(each, "state") == "live" ? "live" : known.phase;
-    into.orders_in_doubt += static_cast<std::size_t>(number_in(each, "in_doubt") + number_in(each, "to_place_again"));
-  }
-  return true;
-}
-
 pool_testimony pool_crowd::told_by_users() {
   asking_.clear();
   return {rules_, users_.orders(), {}, clock_us_() - log_second};
-}
-
-pool_testimony pool_crowd::told() {
-  auto all = told_by_users();
-  for (const auto& node : nodes_) {
-    auto& lists = all.lists.emplace_back(
-        pool_lists{fmt::format("node-{}", all.lists.size() + 1), node_window{node, 0}.orders(true)});
-    const json_caller api{node};
-    if (const auto pool = api.call("GET", pool_target))
-      lists.cover_owed = static_cast<std::size_t>(number_in(pool.value(), "cover_owed"));
-    if (const auto page = api.call("GET", "/api/v1/fills?after=0&limit=10000"))
-      for (const auto& each : list_in(page.value(), "fills"))
-        lists.fills.push_back({static_cast<std::uint64_t>(number_in(each, "number")), text_in(each, "trade_id"),
-                               text_in(each, "order_id")});
-  }
-  return all;
 }
 
 } // namespace cafnode::chaos

@@ -19,7 +19,7 @@ struct pool_naming {
   simulated_market market = simulated_deribit.markets.front();
 };
 
-/// The users of a pool of real nodes, each on a thread of his own, and what those nodes show of it.
+/// The users of a pool of real nodes, each on a thread of his own.
 class pool_crowd {
 public:
   static constexpr std::size_t users_max = 64; // at once; beyond it nothing is asked for
@@ -29,16 +29,12 @@ public:
              std::function<std::int64_t()> clock_us, pool_naming names = {});
 
   void ask(const user_operation& wanted);
-  /// Adds the pool as the node at this address shows it. False: that does not know how it is.
-  static bool look(const std::string& node, sight& into);
   [[nodiscard]] std::size_t waiting();
 
   /// Requests that no node had answered when their user gave up.
   [[nodiscard]] std::size_t unanswered() const noexcept { return unanswered_; }
 
   /// Waits for those who still ask.
-  [[nodiscard]] pool_testimony told();
-  /// The same without the lists of the nodes.
   [[nodiscard]] pool_testimony told_by_users();
 
 private:

@@ -3,7 +3,7 @@ cafnode_test(e2e_tests PRECOMPILED caf
   SOURCES config_e2e_test.cpp config_orders_test.cpp config_world.cpp connection_e2e_test.cpp node_world.cpp
           orders_e2e_test.cpp
           "${PROJECT_SOURCE_DIR}/bench/config_bed.cpp" "${PROJECT_SOURCE_DIR}/bench/simulator.cpp"
-  DEPS cafnode::node cafnode::net Boost::json fmt::fmt LABELS e2e TIMEOUT 300)
+  DEPS cafnode::chaos_program cafnode::node cafnode::net Boost::json fmt::fmt LABELS e2e TIMEOUT 300)
 target_compile_definitions(e2e_tests PRIVATE CAFNODE_SIMULATOR="$<TARGET_FILE:exchange-sim>")
 add_dependencies(e2e_tests exchange-sim)
 

@@ -215,6 +215,24 @@ steps:
         run.ends(run.start("role", script), "passed", "freeze_node node-")
 
 
+def launched_pool_needs_no_first_node(binaries, _):
+    """Faults reach the other nodes while the first is dead, and a fault can follow the end of another at once."""
+    script = HEAD + """stage: {{nodes: 3, distances: metro, pool: {{durability: quorum}}}}
+workload: {{rate: 2/s}}
+steps:
+  - fault: {{type: freeze_node, target: node-2, for: 200ms}}
+    expect: [{{event: node_down, never_within: 200ms}}]
+  - fault: {{type: drain_node, target: node-2, for: 500ms}}
+  - fault: {{type: drain_node, target: node-2, for: 500ms}}
+  - {{at: 6s, fault: {{type: kill_node, target: node-1, for: 12s}}, expect: [{{event: node_up, within: 40s}}]}}
+  - {{at: 15s, fault: {{type: kill_actor, target: controller}}, expect: [{{event: child_ended, within: 2s}}]}}
+"""
+    with runs(binaries) as run:
+        run.ends(run.start("first", script), "passed")
+        hits = [each["hits"] for each in run.told("first")["faults"]]
+        expect(hits == [["node-2"]] * 3 + [["node-1"], ["cluster/pools/placement/controller"]], f"struck: {hits}")
+
+
 if __name__ == "__main__":
     check("chaos_runner", (bad_scripts, killed_runner, asked_to_end, others_node, nothing_stays, right_link,
-                           a_role_that_nobody_has_is_waited_for))
+                           a_role_that_nobody_has_is_waited_for, launched_pool_needs_no_first_node))
