@@ -20,6 +20,8 @@ cafnode_module(gateway PRECOMPILED caf
     backlog_table.hpp early_orders.hpp native/status_reader.hpp refused_logins.hpp status_board.hpp wait_table.hpp
     native/rpc_responder.hpp rpc/json_buffer.hpp rpc/plain_request.hpp
     account_reads.hpp account_views.hpp market/polled_topics.hpp
+    gateway_service.hpp market/connection_registry.hpp market/connection_task.hpp market/supervised_relay.hpp
+    market/supervised_source.hpp
   SOURCES
     client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
@@ -35,6 +37,7 @@ cafnode_module(gateway PRECOMPILED caf
     account_views.cpp native/account_methods.cpp
     backlog_table.cpp early_orders.cpp refused_logins.cpp status_board.cpp wait_table.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
+    gateway_service.cpp market/connection_registry.cpp market/supervised_relay.cpp market/supervised_source.cpp
   POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/position_notices.cpp
     native/status_reader.cpp
   DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::trading cafnode::session Boost::json

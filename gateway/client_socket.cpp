@@ -152,6 +152,8 @@ void client_socket::on_open(const std::shared_ptr<net::ws_session>& session) {
   outlet_ = std::make_shared<client_outlet>(session, context_->backlogs);
   client_ = context_->hub->add(outlet_);
   context_->sockets.push_back(weak_from_this());
+  if (!context_->why_closed.empty()) // the gateway has ended during the handshake
+    close(close_code::restart, context_->why_closed);
 }
 
 void client_socket::on_drained() {

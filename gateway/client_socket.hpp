@@ -20,7 +20,7 @@ class client_outlet;
 enum class close_code : std::uint16_t {
   normal = 1000,
   policy = 1008,    // it floods, keeps sending what is no request, or does not log in
-  restart = 1012,   // the node is stopping
+  restart = 1012,   // the node is stopping, or its gateway restarts
   elsewhere = 1013, // this node cannot serve it now
   heartbeat = 4000,
   revoked = 4001,

@@ -86,8 +86,6 @@ void gateway::serve(const net::http_request& request, std::shared_ptr<net::http_
   hurry();
   if (!net::is_same_origin(request))
     return reply->send(net::http_error(403, "wrong_origin", "this request comes from a page of another site"));
-  if (is_draining_)
-    return reply->send(net::http_error(503, "unavailable", "this node is stopping", "go to another node"));
   if (path == "/v1" || path == "/ws/api/v2")
     return upgrade(request, *reply, path == "/v1");
   if (path == "/api/v2" || path.starts_with("/api/v2/"))
@@ -157,9 +155,9 @@ void gateway::answer(const net::http_request& request, const std::shared_ptr<net
   hurry();
 }
 
-void gateway::drain() {
-  is_draining_ = true;
-  close_all(close_code::restart, "this node is stopping: go to another", false);
+void gateway::drain(const std::string& why) {
+  context_->why_closed = why;
+  close_all(close_code::restart, why, false);
 }
 
 void gateway::close_all(close_code code, const std::string& reason, bool only_logged_in) {

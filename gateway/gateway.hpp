@@ -17,7 +17,7 @@ public:
   explicit gateway(gateway_inputs inputs);
   gateway(const gateway&) = delete;
   gateway& operator=(const gateway&) = delete;
-  /// After the event loop has run its last.
+  /// Once its event loop runs nothing more.
   ~gateway();
 
   /// `url` is where clients reach it: "ws://127.0.0.1:7610".
@@ -26,8 +26,8 @@ public:
   void serve(const net::http_request& request, std::shared_ptr<net::http_reply> reply);
   /// A request of the control API.
   void answer(const net::http_request& request, const std::shared_ptr<net::http_reply>& reply);
-  /// The node is stopping: clients are sent to other nodes, and their leases go on.
-  void drain();
+  /// Sends its clients away, with this reason. Their leases go on.
+  void drain(const std::string& why);
 
 private:
   void upgrade(const net::http_request& request, net::http_reply& reply, bool is_native);
@@ -53,7 +53,6 @@ private:
   std::uint64_t tick_turn_ = 0;
   bool is_busy_ = false;
   bool was_current_ = false;
-  bool is_draining_ = false;
 };
 
 } // namespace cafnode::gateway

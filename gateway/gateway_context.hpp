@@ -24,6 +24,8 @@ namespace cafnode::gateway {
 
 class client_socket;
 
+using sessions_by_key = std::multimap<std::string, std::string>;
+
 /// What a gateway works with.
 struct gateway_inputs {
   std::string node;
@@ -40,6 +42,8 @@ struct gateway_inputs {
   std::function<bool(std::string_view pool)> is_node_ready{};
   std::shared_ptr<std::atomic<bool>> is_full{};  // where the gateway shows that it has no room; null: nowhere
   std::function<void(observe::event)> publish{}; // of refused logins; may be empty
+  /// Shared by all incarnations, or a restart would end these sessions and cancel their orders.
+  std::shared_ptr<sessions_by_key> kept_sessions = std::make_shared<sessions_by_key>();
 };
 
 /// An order, an edit or a cancel of the native API, until its response.
@@ -86,7 +90,8 @@ struct gateway_context {
   std::vector<std::weak_ptr<client_socket>> sockets; // the oldest first
   std::vector<std::weak_ptr<std::function<void()>>> order_followers;
   /// Sessions whose sockets have logged out, by key: they last as long as the key is used.
-  std::multimap<std::string, std::string> kept_sessions;
+  sessions_by_key& kept_sessions = *inputs.kept_sessions;
+  std::string why_closed; // empty while the gateway serves; a socket that is still closing keeps this context
 };
 
 /// Whose orders a key sees: its own, or all of its pools if it may only look.

@@ -24,10 +24,11 @@ public:
     if (is_given_)
       return;
     if (has_begun_)
-      fail(session::request_end::unknown, session::refusal_reason::no_answer, "the node ended before it had an answer");
+      fail(session::request_end::unknown, session::refusal_reason::no_answer,
+           "the node, or its actor for this request, ended before it had an answer");
     else
       fail(session::request_end::unavailable, session::refusal_reason::not_live,
-           "the node is ending: nothing was sent");
+           "the node, or its actor for this request, is ending: nothing was sent");
   }
 
   /// From now on something may have happened.

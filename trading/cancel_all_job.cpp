@@ -23,14 +23,14 @@ constexpr base::duration mark_again_after = 500ms;
 /// Its timer keeps it alive until it has answered.
 class cancel_all_job : public std::enable_shared_from_this<cancel_all_job> {
 public:
-  cancel_all_job(process::process_base& self, const service_inputs& inputs, cancel_all_request wanted,
-                 base::time_point until, on_cancelled done)
+  cancel_all_job(process::process_base& self, const service_inputs& inputs, const cancel_all_call& call,
+                 on_cancelled done)
       : self_{self},
         inputs_{inputs},
-        wanted_{std::move(wanted)},
-        until_{until - std::clamp<base::duration>((until - self.now().steady) / 4, {}, 100ms)},
+        wanted_{call.wanted},
+        until_{call.until - std::clamp<base::duration>((call.until - self.now().steady) / 4, {}, 100ms)},
         done_{std::move(done)},
-        tally_{wanted_} {}
+        tally_{call.tally} {}
 
   void poll() {
     const auto now = self_.now().steady;
@@ -56,7 +56,7 @@ private:
 
   void read_log() {
     if (inputs_.pools)
-      inputs_.pools->read([this](const pool::pool_picture& picture) { tally_.read_log(picture, self_.now().steady); });
+      inputs_.pools->read([this](const pool::pool_picture& picture) { tally_->read_log(picture, self_.now().steady); });
   }
 
   std::vector<std::string> reachable_nodes() {
@@ -69,16 +69,16 @@ private:
         names.push_back(row.about.node);
         continue;
       }
-      tally_.missed(row.about.node, row.state == cluster::member_state::left
-                                        ? "has stopped (`cafctl node forget` it if that is for good)"
-                                        : "cannot be reached");
+      tally_->missed(row.about.node, row.state == cluster::member_state::left
+                                         ? "has stopped (`cafctl node forget` it if that is for good)"
+                                         : "cannot be reached");
       nodes_[row.about.node].has_answered = true;
     }
     if (inputs_.pools) // after a restart, only the log knows a member that has been down since
       inputs_.pools->read([&](const pool::pool_picture& picture) {
         for (const auto& [name, row] : picture.tables().nodes)
           if (name != inputs_.node && view->find(name) == nullptr) {
-            tally_.missed(name, "cannot be reached");
+            tally_->missed(name, "cannot be reached");
             nodes_[name].has_answered = true;
           }
       });
@@ -88,20 +88,20 @@ private:
   void ask_node(const std::string& node, base::time_point now) {
     auto& asked = nodes_[node];
     auto request = wanted_;
-    request.only_waits = !tally_.needs_marking(node);
+    request.only_waits = !tally_->needs_marking(node);
     request.filter.with_protective &= asked.knows_stops;
     if (asked.is_open || (!request.only_waits && now < asked.marks_from))
       return;
     asked.is_open = true;
     asked.marks_from = now + mark_again_after;
     const auto heard = [job = shared_from_this(), node, marks = !request.only_waits](const held_orders& held) {
-      job->tally_.heard(node, held, marks);
+      job->tally_->heard(node, held, marks);
       job->answered(node);
     };
     const auto missed = [job = shared_from_this(), node](const caf::error& reason) {
-      job->tally_.missed(node, process::code_of(reason) == process::reason_code::refused
-                                   ? "runs a version that cannot cancel all"
-                                   : "does not answer");
+      job->tally_->missed(node, process::code_of(reason) == process::reason_code::refused
+                                    ? "runs a version that cannot cancel all"
+                                    : "does not answer");
       job->answered(node);
     };
     if (node == inputs_.node)
@@ -132,7 +132,7 @@ private:
   /// read the entry.
   void ask_log(base::time_point now) {
     const bool has_heard_all = std::ranges::all_of(nodes_, [](const auto& each) { return each.second.has_answered; });
-    auto connections = tally_.uncovered();
+    auto connections = tally_->uncovered();
     if (is_log_asked_ || connections.empty() || now < log_from_ || (log_asks_ > 0 && !has_heard_all))
       return;
     const auto keeper = cluster::find_here(self_.system(), pool::keeper_name);
@@ -143,7 +143,7 @@ private:
     const auto over = [job = shared_from_this()](bool is_committed) {
       job->is_log_asked_ = false;
       if (is_committed)
-        job->tally_.committed();
+        job->tally_->committed();
       else // it stays in the outbox until a master takes it
         job->log_from_ = job->self_.now().steady + node_patience;
       job->finish_if_final();
@@ -159,7 +159,7 @@ private:
     if (!done_ || !std::ranges::all_of(nodes_, [](const auto& each) { return each.second.has_answered; }))
       return;
     read_log();
-    if (tally_.is_final())
+    if (tally_->is_final())
       finish();
   }
 
@@ -168,16 +168,16 @@ private:
     timer_.cancel();
     for (const auto& [node, asked] : nodes_)
       if (!asked.has_answered)
-        tally_.missed(node, "has not answered in time");
+        tally_->missed(node, "has not answered in time");
     const auto done = std::exchange(done_, nullptr);
-    if (tally_.names_nothing())
+    if (tally_->names_nothing())
       done(base::failure{
           session::failure_of(session::request_end::not_found, session::refusal_reason::not_found,
                               (wanted_.pool.empty() ? "no connection" : "no connection of " + wanted_.pool) +
                                   " has the name " + wanted_.connection,
                               "nothing was cancelled; `cafctl conn ls` and `cafctl pool show` list the names")});
     else
-      done(tally_.report());
+      done(tally_->report());
   }
 
   process::process_base& self_;
@@ -185,7 +185,7 @@ private:
   cancel_all_request wanted_;
   base::time_point until_;
   on_cancelled done_; // empty: it has answered
-  cancel_all_tally tally_;
+  std::shared_ptr<cancel_all_tally> tally_;
   std::map<std::string, asked_node> nodes_;
   bool is_log_asked_ = false;
   std::size_t log_asks_ = 0;
@@ -196,15 +196,18 @@ private:
 
 } // namespace
 
-void run_cancel_all(process::process_base& self, const service_inputs& inputs, cancel_all_request wanted,
-                    base::time_point until, on_cancelled done) {
+void run_cancel_all(process::process_base& self, const service_inputs& inputs, cancel_all_call& call,
+                    on_cancelled done) {
+  auto& wanted = call.wanted;
   const auto* picked = inputs.pools && wanted.pool.empty() ? &wanted.connection : nullptr;
   // As everywhere, the name of a pool stands for its connections.
   if (picked != nullptr && inputs.pools->read([picked](const pool::pool_picture& picture) {
         return picture.tables().pools.contains(*picked);
       }))
     wanted.pool = std::exchange(wanted.connection, {});
-  std::make_shared<cancel_all_job>(self, inputs, std::move(wanted), until, std::move(done))->poll();
+  if (!call.tally)
+    call.tally = std::make_shared<cancel_all_tally>(wanted);
+  std::make_shared<cancel_all_job>(self, inputs, call, std::move(done))->poll();
 }
 
 } // namespace cafnode::trading

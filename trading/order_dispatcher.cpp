@@ -9,6 +9,7 @@
 #include "runtime/process/system_config.hpp"
 #include "runtime/process/tell.hpp"
 #include "trading/cancel_all_job.hpp"
+#include "trading/dispatch_queue.hpp"
 
 #include <caf/sec.hpp>
 #include <fmt/format.h>
@@ -65,22 +66,20 @@ std::string timeout_text(const shared_call<Order>& call, const session::connecti
 
 } // namespace
 
-order_dispatcher::order_dispatcher(caf::actor_config& config, std::shared_ptr<const service_inputs> inputs,
-                                   bool is_closed, std::function<void(caf::actor_id)> on_end)
-    : process_base{config, std::string{dispatcher_name}},
-      inputs_{std::move(inputs)},
-      is_closed_{is_closed},
-      on_end_{std::move(on_end)} {}
+order_dispatcher::order_dispatcher(caf::actor_config& config, std::string label,
+                                   std::shared_ptr<const service_inputs> inputs, std::shared_ptr<dispatch_queue> queue)
+    : process_base{config, std::move(label)}, inputs_{std::move(inputs)}, queue_{std::move(queue)} {}
 
 caf::behavior order_dispatcher::behave() {
-  if (!is_closed_) // without its name it still serves this node
-    static_cast<void>(process::services_of(system()).names().claim(dispatcher_name, caf::actor{this}));
+  if (queue_)
+    queue_->attach(caf::actor{this});
+  const auto run = [this](const auto& request) { this->dispatch(request); };
   return {
-      [this](const dispatcher_work& work) {
-        std::visit([this](const auto& one) { this->dispatch(one); }, work.what);
-        if (work.is_last)
-          end_if_idle();
+      [this, run](const work_queued&) {
+        if (const auto work = queue_->pop(id()))
+          std::visit(run, work->what);
       },
+      [run](const dispatcher_work& work) { std::visit(run, work.what); },
       [this](const cluster::parcel& what) {
         auto promise = make_response_promise();
         if (const auto wanted = cancel_request_in(what))
@@ -251,7 +250,9 @@ void order_dispatcher::ask_pools(const shared_call<Order>& call) {
 void order_dispatcher::await_pools(const shared_call<session::cancel_order>& call) {
   const auto number = ++last_deadline_;
   call->answer.begin();
+  unfinished_[number] = {call};
   deadlines_[number] = after(pool::pool_tick, [this, number, call] {
+    unfinished_.erase(number);
     const auto fired = deadlines_.extract(number);
     const auto waited = now().steady - call->asked.steady;
     if (waited + 2 * pool::pool_tick >= call->deadline / 2)
@@ -270,12 +271,15 @@ void order_dispatcher::await_pools(const shared_call<session::cancel_order>& cal
 
 // -- all orders, and the end ------------------------------------------------------------------------------------------
 
-void order_dispatcher::cancel_all(const cancel_all_request& wanted, base::time_point until,
-                                  std::shared_ptr<answer_once<cancel_all_result>> answer) {
-  answer->begin();
-  run_cancel_all(
-      *this, *inputs_, wanted, until,
-      [answer = std::move(answer), open = hold_open()](const cancel_all_result& made) { answer->give(made); });
+void order_dispatcher::dispatch(const std::shared_ptr<cancel_all_call>& call) {
+  const auto number = ++last_deadline_;
+  if (now().steady < call->until) // or a request that crashes its dispatcher would do so for ever
+    unfinished_[number] = {call};
+  call->answer->begin();
+  run_cancel_all(*this, *inputs_, *call, [this, number, call, open = hold_open()](const cancel_all_result& made) {
+    unfinished_.erase(number);
+    call->answer->give(made);
+  });
 }
 
 void order_dispatcher::change_rules(const risk::command::any& what, base::time_point until,
@@ -308,12 +312,17 @@ void order_dispatcher::end_if_idle() {
 
 /// Behind the requests that are in the mailbox already.
 void order_dispatcher::on_stop(const caf::error&) {
-  on_end_(id());
-  process::tell(*this, caf::actor{this}, dispatcher_work{[](order_dispatcher&) {}, true});
+  if (queue_)
+    queue_->detach(id());
+  process::tell(*this, caf::actor{this}, dispatcher_work{[](order_dispatcher& self) { self.end_if_idle(); }});
 }
 
 void order_dispatcher::on_end(const caf::error&) {
-  on_end_(id());
+  std::deque<dispatcher_work> unfinished;
+  for (auto& [number, work] : std::exchange(unfinished_, {}))
+    unfinished.push_back(std::move(work));
+  if (const auto queue = std::exchange(queue_, nullptr))
+    queue->detach(id(), std::move(unfinished));
   deadlines_.clear();
 }
 

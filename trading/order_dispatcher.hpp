@@ -29,17 +29,30 @@ struct order_call {
 template<class Order>
 using shared_call = std::shared_ptr<order_call<Order>>;
 
-struct dispatcher_work {
-  std::variant<std::function<void(order_dispatcher&)>, shared_call<session::place_order>,
-               shared_call<session::edit_order>, shared_call<session::cancel_order>>
-      what;
-  bool is_last = false; // it ends when this is answered
+class cancel_all_tally;
+
+/// A cancel of many orders, with its progress, so that another dispatcher can finish it.
+struct cancel_all_call {
+  cancel_all_request wanted;
+  base::time_point until;
+  std::shared_ptr<answer_once<cancel_all_result>> answer;
+  std::shared_ptr<cancel_all_tally> tally{}; // null: it has not begun
 };
 
-/// The process behind the order service: it asks gates, the pools and other nodes, and holds no state of orders, so one
-/// that has ended is simply replaced at the next request.
+/// The dispatch queue has one more request.
+struct work_queued {};
+
+struct dispatcher_work {
+  std::variant<std::function<void(order_dispatcher&)>, shared_call<session::place_order>,
+               shared_call<session::edit_order>, shared_call<session::cancel_order>, std::shared_ptr<cancel_all_call>>
+      what;
+};
+
+/// The process behind the order service: it asks gates, the pools and other nodes, and holds no state of orders.
+/// When it is killed, open orders and edits are answered as in doubt. Its successor finishes each cancel-all, and the
+/// cancels that wait for the pools.
 ///
-/// Accepts: dispatcher_work (from the service); parcels of the schema `orders` (from other nodes).
+/// Accepts: work_queued, dispatcher_work (from the queue); parcels of the schema `orders` (from other nodes).
 /// Stops:   when asked, once no request is open.
 class order_dispatcher final : public process::process_base {
 public:
@@ -50,14 +63,14 @@ public:
   static constexpr std::size_t waiting_cancels_max = 2'048;
   static constexpr std::chrono::minutes cancel_waits_for{5};
 
-  order_dispatcher(caf::actor_config& config, std::shared_ptr<const service_inputs> inputs, bool is_closed,
-                   std::function<void(caf::actor_id)> on_end);
+  /// Without a `queue` it is temporary, and does only what it is sent.
+  order_dispatcher(caf::actor_config& config, std::string label, std::shared_ptr<const service_inputs> inputs,
+                   std::shared_ptr<dispatch_queue> queue);
 
   void dispatch(const shared_call<session::place_order>& call);
   void dispatch(const shared_call<session::edit_order>& call);
   void dispatch(const shared_call<session::cancel_order>& call);
-  void cancel_all(const cancel_all_request& wanted, base::time_point until,
-                  std::shared_ptr<answer_once<cancel_all_result>> answer);
+  void dispatch(const std::shared_ptr<cancel_all_call>& call);
 
   void change_rules(const risk::command::any& what, base::time_point until,
                     const std::shared_ptr<outcome_answer>& answer);
@@ -89,8 +102,8 @@ private:
   void end_if_idle();
 
   std::shared_ptr<const service_inputs> inputs_;
-  bool is_closed_;
-  std::function<void(caf::actor_id)> on_end_;
+  std::shared_ptr<dispatch_queue> queue_;
+  std::map<std::uint64_t, dispatcher_work> unfinished_; // what a successor would take over, numbered like the deadlines
   std::shared_ptr<void> open_ = std::make_shared<int>(); // one owner more for each open request
   std::map<std::uint64_t, process::timer> deadlines_;    // of cancels that wait for the disk or the pools
   std::uint64_t last_deadline_ = 0;
@@ -99,4 +112,5 @@ private:
 
 } // namespace cafnode::trading
 
+CAFNODE_LOCAL_MESSAGE(cafnode::trading::work_queued)
 CAFNODE_LOCAL_MESSAGE(cafnode::trading::dispatcher_work)

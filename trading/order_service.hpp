@@ -27,8 +27,8 @@ class pool_board;
 
 namespace cafnode::trading {
 
+class dispatch_queue;
 class order_dispatcher;
-struct dispatcher_work;
 
 /// What the order service reads.
 struct service_inputs {
@@ -58,6 +58,9 @@ public:
   order_service& operator=(const order_service&) = delete;
   ~order_service();
 
+  /// For a supervisor: starts the process that serves the requests. Until then, each gets a temporary process.
+  [[nodiscard]] caf::actor spawn_dispatcher(std::string label);
+
   void place(const std::string& target, session::place_order order, milliseconds deadline, on_outcome finish);
   void edit(const std::string& target, session::edit_order order, milliseconds deadline, on_outcome finish);
   void cancel(const std::string& target, session::cancel_order order, milliseconds deadline, on_outcome finish);
@@ -67,19 +70,16 @@ public:
   /// Changes keys, limits, halts or leases in the cluster's log. Completes when this node's risk board shows that.
   void change_rules(risk::command::any what, milliseconds deadline, on_outcome finish);
 
-  /// The node ends. Requests are still served, but no process stays behind to wait for them.
+  /// The node ends. Requests are still served, but none waits for a dispatcher to be restarted.
   void close();
 
 private:
   template<class Order>
   void ask(std::string_view kind, const std::string& target, Order&& order, milliseconds deadline, on_outcome finish);
-  /// Has the dispatcher do this, and starts one where none runs.
-  void post(dispatcher_work work);
 
   caf::actor_system& system_;
   std::shared_ptr<const service_inputs> inputs_;
-  struct running;
-  std::shared_ptr<running> running_;
+  std::shared_ptr<dispatch_queue> queue_;
 };
 
 } // namespace cafnode::trading

@@ -35,6 +35,9 @@ constexpr std::chrono::milliseconds flatten_look_every{10};
 constexpr std::chrono::milliseconds loss_check_every{250};
 constexpr std::chrono::seconds loss_unknown_after{15};
 constexpr std::chrono::milliseconds guard_request_max{4'000};
+constexpr std::chrono::seconds idle_look_every{1};
+// After a longer outage a flatten begins anew, as at another node. Otherwise the outage would use up its patience.
+constexpr std::chrono::seconds runs_kept_for{2};
 constexpr std::size_t flatten_waiters_max = 64;
 constexpr std::size_t closing_orders_max = 64; // without an answer
 
@@ -73,30 +76,55 @@ session::order_outcome as_not_begun(session::order_outcome said) {
   return said;
 }
 
+void write_flatten(const guard_inputs& inputs, const risk::command::flatten& wanted, std::chrono::milliseconds deadline,
+                   session::on_outcome finish) {
+  // The flatten halts too, but only through the log.
+  if (inputs.is_clustered)
+    inputs.strategies->change(risk::command::halt{wanted.scope, {.reason = wanted.reason, .at_ms = wanted.at_ms}},
+                              guard_request_max, [](const session::order_outcome&) {});
+  inputs.strategies->change(wanted, std::min(guard_request_max, deadline * 9 / 10), std::move(finish));
+}
+
 } // namespace
+
+/// What outlives the guard's process.
+struct guard_state {
+  struct run {
+    risk::flatten_run decisions;
+    std::vector<risk::position_left> left{};
+    bool is_announced = false;
+    base::time_point rests_until{}; // its end is on the way to the rules
+  };
+
+  /// Null: it is down.
+  [[nodiscard]] caf::actor running() {
+    const std::lock_guard lock{mutex};
+    return process;
+  }
+
+  std::mutex mutex;
+  caf::actor process;
+  std::map<std::uint64_t, run> runs; // left by the last process: they have the prices that slippage is measured from
+  base::time_point left_at{};
+};
 
 /// Accepts: guard_work. Sends: requests to the order service and changes of the rules. Stops: when it is asked to.
 class guard_process final : public process::process_base {
 public:
-  guard_process(caf::actor_config& config, guard_inputs inputs, std::shared_ptr<std::atomic<bool>> has_ended)
-      : process_base{config, "position_guard"}, inputs_{std::move(inputs)}, has_ended_{std::move(has_ended)} {}
+  guard_process(caf::actor_config& config, std::string label, guard_inputs inputs, std::shared_ptr<guard_state> shared)
+      : process_base{config, std::move(label)}, inputs_{std::move(inputs)}, shared_{std::move(shared)} {}
 
   void begin(const risk::command::flatten& wanted, std::chrono::milliseconds deadline, const flatten_answer& answer) {
     if (waiters_.size() >= flatten_waiters_max)
       return answer->fail(session::request_end::busy, session::refusal_reason::too_many_requests,
                           "too many requests to flatten wait at this node");
     answer->begin();
-    // The flatten halts too, but only through the log.
-    if (inputs_.is_clustered)
-      inputs_.strategies->change(risk::command::halt{wanted.scope, {.reason = wanted.reason, .at_ms = wanted.at_ms}},
-                                 guard_request_max, [](const session::order_outcome&) {});
     const auto known = rules();
     const auto before = known->flattens().find(wanted.scope);
     const auto one = std::make_shared<waiter>(waiter{
         wanted.scope, before == known->flattens().end() ? 0 : before->second.number, now().steady + deadline, answer});
     waiters_.push_back(one);
-    inputs_.strategies->change(wanted, std::min(guard_request_max, deadline * 9 / 10),
-                               here([one](const session::order_outcome& said) { one->written = said; }));
+    write_flatten(inputs_, wanted, deadline, here([one](const session::order_outcome& said) { one->written = said; }));
   }
 
 private:
@@ -108,12 +136,7 @@ private:
     std::optional<session::order_outcome> written{};
   };
 
-  struct run {
-    risk::flatten_run decisions;
-    std::vector<risk::position_left> left{};
-    bool is_announced = false;
-    base::time_point rests_until{}; // its end is on the way to the rules
-  };
+  using run = guard_state::run;
 
   struct watched_limit {
     base::time_point known_at{};
@@ -122,6 +145,8 @@ private:
   };
 
   caf::behavior behave() override {
+    take_over();
+    look();
     return {[this](const guard_work& work) {
       if (work.run)
         work.run(*this);
@@ -129,9 +154,29 @@ private:
     }};
   }
 
-  void on_end(const caf::error& /*reason*/) override {
-    *has_ended_ = true;
-    waiters_.clear();
+  void take_over() {
+    const std::lock_guard lock{shared_->mutex};
+    shared_->process = caf::actor{this};
+    if (auto runs = std::exchange(shared_->runs, {}); !runs.empty() && now().steady < shared_->left_at + runs_kept_for)
+      runs_ = std::move(runs);
+  }
+
+  void hand_over(const caf::error& reason) {
+    const std::lock_guard lock{shared_->mutex};
+    if (shared_->process != this)
+      return;
+    shared_->process = nullptr;
+    shared_->left_at = now().steady;
+    if (process::code_of(reason) != process::reason_code::crashed) // they may be what has crashed it
+      shared_->runs = runs_;
+  }
+
+  void on_end(const caf::error& reason) override {
+    hand_over(reason);
+    for (const auto& each : std::exchange(waiters_, {})) {
+      each->until = now().steady; // so its caller hears how far the flatten is
+      answer(*each);
+    }
     inputs_ = {};
   }
 
@@ -151,6 +196,7 @@ private:
   void look() {
     if (now().steady >= limits_due_) {
       limits_due_ = now().steady + loss_check_every;
+      inputs_.accounts->keep_books();
       check_limits();
     }
     advance_runs();
@@ -159,13 +205,14 @@ private:
       timer_ = after(flatten_look_every, [this] { look(); });
     else if (has_loss_limit(*rules()) || !limits_.empty())
       timer_ = after(limits_due_ - now().steady, [this] { look(); });
+    else
+      timer_ = after(idle_look_every, [this] { look(); });
   }
 
   void check_limits() {
     auto before = std::exchange(limits_, {});
     std::map<std::string, std::string> unknown;
     if (has_loss_limit(*rules())) {
-      inputs_.accounts->keep_books();
       const auto held = inputs_.accounts->read(risk::which_orders::none);
       for (const auto& [scope, limits] : held.rules->limits()) {
         if (!limits.loss || !held.is_current)
@@ -325,7 +372,7 @@ private:
   }
 
   guard_inputs inputs_;
-  std::shared_ptr<std::atomic<bool>> has_ended_;
+  std::shared_ptr<guard_state> shared_;
   std::list<std::shared_ptr<waiter>> waiters_;
   std::map<std::uint64_t, run> runs_; // by number
   std::set<risk::position_place> busy_;
@@ -336,46 +383,31 @@ private:
 };
 
 position_guard::position_guard(caf::actor_system& system, guard_inputs inputs)
-    : system_{system}, inputs_{std::move(inputs)} {}
+    : system_{system}, inputs_{std::move(inputs)}, state_{std::make_shared<guard_state>()} {}
 
-position_guard::~position_guard() {
-  close();
-}
-
-caf::actor position_guard::running() {
-  const std::lock_guard guard{mutex_};
-  if (!is_closed_ && (!process_ || *has_ended_)) {
-    has_ended_ = std::make_shared<std::atomic<bool>>(false);
-    auto made = process::try_spawn_process<guard_process>(system_, nullptr, inputs_, has_ended_);
-    process_ = made ? std::move(made).value() : caf::actor{};
-  }
-  return process_;
+caf::actor position_guard::spawn(std::string label) {
+  return process::spawn_process<guard_process>(system_, nullptr, std::move(label), inputs_, state_);
 }
 
 void position_guard::flatten(risk::command::flatten wanted, std::chrono::milliseconds deadline, on_flattened finish) {
   const auto answer = std::make_shared<answer_once<flatten_result>>(std::move(finish));
-  if (const auto to = running())
-    process::tell_anonymous(to, guard_work{[wanted = std::move(wanted), deadline, answer](guard_process& self) {
-                              self.begin(wanted, deadline, answer);
-                            }});
+  if (const auto to = state_->running())
+    return process::tell_anonymous(to, guard_work{[wanted = std::move(wanted), deadline, answer](guard_process& self) {
+                                     self.begin(wanted, deadline, answer);
+                                   }});
+  answer->begin(); // the halt does not wait for a restart, and the next process finds the flatten in the rules
+  write_flatten(inputs_, wanted, deadline, [answer](const session::order_outcome& written) {
+    if (written.is_done())
+      answer->give(
+          flatten_report{true, {}, {"this node's position guard is down: positions are closed once it is back"}});
+    else
+      answer->give(base::failure{as_not_begun(written)});
+  });
 }
 
 void position_guard::follow() {
-  if (const auto to = has_guard_work(*inputs_.strategies->board()->rules()) ? running() : caf::actor{})
-    process::tell_anonymous(to, guard_work{});
-}
-
-base::duration position_guard::tick() {
-  follow();
-  inputs_.accounts->keep_books();
-  return std::chrono::seconds{1};
-}
-
-void position_guard::close() {
-  const std::lock_guard guard{mutex_};
-  is_closed_ = true;
-  if (const auto last = std::exchange(process_, nullptr))
-    process::ask_to_stop(last);
+  if (has_guard_work(*inputs_.strategies->board()->rules()))
+    process::tell_anonymous(state_->running(), guard_work{});
 }
 
 } // namespace cafnode::trading

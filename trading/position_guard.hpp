@@ -15,6 +15,7 @@ namespace cafnode::trading {
 class account_service;
 class order_service;
 class strategy_service;
+struct guard_state;
 
 struct flatten_report {
   bool is_running = false; // the request's time is up, and the flatten goes on
@@ -36,35 +37,28 @@ struct guard_inputs {
   std::function<void(observe::event)> tell{}; // may be empty
 };
 
-/// Watches the loss limits, and carries out the flattens that the rules give to this node. Its process starts when
-/// there first is such work, and again if it has ended. Any thread; no call blocks.
+/// Watches the loss limits, and carries out the flattens that the rules give to this node. It also books the
+/// day's first prices and funding. Both limits and flattens are rules, so they outlive its process. Any thread.
 class position_guard {
 public:
   /// `system` outlives it.
   position_guard(caf::actor_system& system, guard_inputs inputs);
   position_guard(const position_guard&) = delete;
   position_guard& operator=(const position_guard&) = delete;
-  ~position_guard();
+
+  /// For a supervisor: starts the process that does the work.
+  [[nodiscard]] caf::actor spawn(std::string label);
 
   /// Halts at once, also without a master. `finish` is called once, within the deadline.
   void flatten(risk::command::flatten wanted, std::chrono::milliseconds deadline, on_flattened finish);
 
   /// The rules have changed.
   void follow();
-  /// Also books the day's first prices and funding. Has to be called again after the time that it gives.
-  base::duration tick();
-  void close();
 
 private:
-  /// Null: the node ends.
-  [[nodiscard]] caf::actor running();
-
   caf::actor_system& system_;
   guard_inputs inputs_;
-  std::mutex mutex_;
-  caf::actor process_;
-  std::shared_ptr<std::atomic<bool>> has_ended_; // of that process
-  bool is_closed_ = false;
+  std::shared_ptr<guard_state> state_;
 };
 
 } // namespace cafnode::trading

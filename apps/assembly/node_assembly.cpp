@@ -5,9 +5,10 @@
 #include "actors/session/wanted.hpp"
 #include "apps/assembly/cluster_events.hpp"
 #include "apps/assembly/gateway_parts.hpp"
+#include "apps/assembly/service_tree.hpp"
 #include "control/cluster/log_settings.hpp"
 #include "control/rollout/service.hpp"
-#include "gateway/gateway.hpp"
+#include "gateway/gateway_context.hpp"
 #include "runtime/cluster/agent_tree.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
@@ -162,13 +163,14 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
   parts.config.pools = boards_.pools;
   parts.config.depot = sessions_;
   parts.config.board = depot_.board;
-  config_ =
-      process::spawn_process<control::config_keeper>(system, aside_, std::move(parts.config), std::move(parts.start));
+  services_ = std::make_unique<service_tree>(system, first_config_.region, depot_.events, depot_.seed);
+  config_ = services_->add_config(aside_, std::move(parts.config), std::move(parts.start));
+  services_->add_trading(orders_, guard_, strategies_);
 }
 
 assembled_node::~assembled_node() = default;
 
-gateway::gateway& assembled_node::open_gateway(gateway_parts parts) {
+gateway::gateway_service& assembled_node::open_gateway(gateway_parts parts) {
   const auto& config = first_config_;
   // A service of its own routes on the gateway's thread, which spares each order a change of threads.
   gateway_orders_ = std::make_shared<trading::order_service>(
@@ -188,7 +190,8 @@ gateway::gateway& assembled_node::open_gateway(gateway_parts parts) {
   if (boards_.nodes)
     inputs.other_nodes = [nodes = boards_.nodes] { return others_heard(*nodes); };
   run_on_gateway_ = std::move(parts.run_and_wait);
-  gateway_ = std::make_unique<gateway::gateway>(std::move(inputs));
+  gateway_ = std::make_shared<gateway::gateway_service>(std::move(inputs));
+  services_->add_gateway(parts.home, *gateway_, gateway_orders_);
   return *gateway_;
 }
 
@@ -228,12 +231,19 @@ void assembled_node::leave() {
     process::ask_to_stop(root);
 }
 
+bool assembled_node::is_root(std::string_view label, std::string_view region) {
+  return label == region || label == cluster::agent_root || egress_part::is_root(label) ||
+         label == service_tree::root_path(region);
+}
+
 caf::actor assembled_node::start() {
   egress_->start();
-  guard_->follow();
   const auto outcome = supervision::start_supervisor(system_, nullptr, sessions_->root_plan());
   const auto* started = std::get_if<supervision::started>(&outcome);
-  return started != nullptr ? started->child : caf::actor{};
+  if (started == nullptr)
+    return {};
+  services_->start();
+  return started->child;
 }
 
 void assembled_node::stop() {
@@ -241,7 +251,9 @@ void assembled_node::stop() {
     run_on_gateway_([this] { gateway_->drain(); }); // so that no request comes after the service has closed
     gateway_orders_->close();
   }
-  guard_->close(); // a flatten goes on at another node, or after the restart
+  orders_->close();
+  config_ = nullptr;
+  services_->stop(); // a flatten goes on at another node, or after the restart
   strategies_->end_own_leases();
   // Pools still meet bans and refusals while they hand over, and their next owners learn those through the log.
   if (cluster_root_)
@@ -252,9 +264,6 @@ void assembled_node::stop() {
   else
     egress_->stop();
   leave();
-  if (const auto config = std::exchange(config_, nullptr))
-    process::ask_to_stop(config);
-  orders_->close();
 }
 
 } // namespace cafnode::node

@@ -12,12 +12,13 @@ class master_board;
 }
 
 namespace cafnode::gateway {
-class gateway;
+class gateway_service;
 }
 
 /// What every node is made of, on a real machine and in the simulation alike.
 namespace cafnode::node {
 
+class service_tree;
 struct cluster_parts;
 struct gateway_parts;
 struct join_fault;
@@ -51,8 +52,8 @@ public:
   assembled_node& operator=(const assembled_node&) = delete;
   ~assembled_node();
 
-  /// The caller starts the gateway on its loop, and hands it the clients' requests.
-  [[nodiscard]] gateway::gateway& open_gateway(gateway_parts parts);
+  /// Its actors run once the node has started. The caller gives it its URL, and hands it the clients' requests.
+  [[nodiscard]] gateway::gateway_service& open_gateway(gateway_parts parts);
   /// After the gateway's loop has run its last.
   void close_gateway();
 
@@ -61,7 +62,10 @@ public:
   /// Says good-bye to the other nodes.
   void leave();
 
-  /// Starts the supervisor tree, and gives its root; null: it could not be started.
+  /// Whether this actor is the root of one of the trees of a node in `region`. The node ends with any of them.
+  [[nodiscard]] static bool is_root(std::string_view label, std::string_view region);
+
+  /// Starts the supervisor trees, and gives the root of the exchanges; null: it could not be started.
   [[nodiscard]] caf::actor start();
   /// Asks all but the tree to end. Strategies are sent away first, and the configuration takes back what it has begun.
   void stop();
@@ -70,7 +74,7 @@ public:
 
   [[nodiscard]] const std::shared_ptr<session::depot>& sessions() const noexcept { return sessions_; }
 
-  /// Null after `stop`.
+  /// Reaches whichever incarnation runs. Null after `stop`.
   [[nodiscard]] const caf::actor& config() const noexcept { return config_; }
 
   [[nodiscard]] const std::shared_ptr<trading::order_service>& orders() const noexcept { return orders_; }
@@ -95,7 +99,8 @@ private:
   caf::actor cluster_root_;
   std::shared_ptr<trading::order_service> gateway_orders_;
   std::function<void(std::function<void()>)> run_on_gateway_;
-  std::unique_ptr<gateway::gateway> gateway_;
+  std::shared_ptr<gateway::gateway_service> gateway_;
+  std::unique_ptr<service_tree> services_;
 };
 
 } // namespace cafnode::node

@@ -106,6 +106,8 @@ std::string hint_of(action_fault fault, bool changes) {
 caf::actor find_process(const control::tree_view& tree, process::services& services, const std::string& path) {
   if (auto found = tree.process_at(path))
     return found;
+  if (const auto named = services.names().whereis(path))
+    return named->holder;
   for (auto& live : services.live())
     if (live.label == path)
       return std::move(live.handle);

@@ -113,7 +113,7 @@ void running_node::make_host() {
   }
   host.kill_grace = kill_grace;
   host.on_process_end = [this](const std::string& label, const caf::error&) {
-    if (label == config_.region || label == cluster::agent_root || egress_part::is_root(label))
+    if (assembled_node::is_root(label, config_.region))
       bell_.ring(news::tree_gone, base::clock::now());
   };
   host.on_escape = [](std::string_view text) {
@@ -248,9 +248,6 @@ std::optional<exit_code> running_node::listen_for_control() {
     return control.fault().code;
   }
   control_ = std::move(control).value();
-  control_->repeat([strategies = core_->strategies(), guard = core_->guard()] {
-    return std::min(strategies->tick(), guard->tick());
-  });
   return std::nullopt;
 }
 

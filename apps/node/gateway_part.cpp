@@ -3,7 +3,7 @@
 #include "apps/assembly/gateway_parts.hpp"
 #include "apps/node/cluster_settings.hpp"
 #include "control/readiness.hpp"
-#include "gateway/gateway.hpp"
+#include "gateway/gateway_service.hpp"
 #include "gateway/rpc/request.hpp"
 #include "runtime/host/actor_host.hpp"
 #include "runtime/host/io_engine.hpp"
@@ -113,12 +113,12 @@ public:
       return base::failure{control_failure{exit_code::temporary, "gateway: " + made.fault()}};
     server_ = std::move(made).value();
     url_ = url_of(config_, server_->port());
+    gateway_->set_url(url_);
     return true;
   }
 
   void serve() override {
     gate_->post([this] {
-      gateway_->start(url_);
       is_serving_ = true;
       for (const auto& each : std::exchange(early_requests_, {}))
         each();
@@ -146,12 +146,6 @@ private:
   gateway::event_loop event_loop_of(host::actor_host& host) {
     gateway::event_loop loop{&host.clock(), {}, {}, {}, {}};
     loop.post = [gate = gate_](std::function<void()> work) { gate->post(std::move(work)); };
-    loop.dispatch = [gate = gate_, thread = thread_](std::function<void()> work) {
-      if (thread->load() == std::this_thread::get_id())
-        work();
-      else
-        gate->post(std::move(work));
-    };
     gate_->post([thread = thread_] { thread->store(std::this_thread::get_id()); });
     loop.is_here = [thread = thread_] { return thread->load() == std::this_thread::get_id(); };
 
@@ -191,7 +185,7 @@ private:
   std::shared_ptr<net::post_gate> gate_ = std::make_shared<net::post_gate>(unit_.context());
   std::shared_ptr<std::atomic<std::thread::id>> thread_ = std::make_shared<std::atomic<std::thread::id>>();
   assembled_node& core_;
-  gateway::gateway* gateway_; // of `core_`
+  gateway::gateway_service* gateway_; // of `core_`
   std::unique_ptr<net::http_server> server_;
   std::string url_;
   bool is_serving_ = false;

@@ -484,6 +484,22 @@ void add_controller_fault(run_plan& plan) {
                1ms * chance.between(100, 7'000)});
 }
 
+/// Kills the node's services on all nodes at once, each just after a request, while that is open.
+void add_service_faults(run_plan& plan) {
+  auto chance = stream(plan.seed, "services");
+  std::vector<std::string> paths{"config_keeper", "trading", "trading/order_dispatcher", "trading/position_guard",
+                                 "trading/lease_monitor"};
+  if (has_strategies(plan.seed))
+    paths.insert(paths.end(), {"gateway", "gateway/server", "gateway/order_dispatcher"});
+  for (int left = chance.chance(1, 4) ? 4 : 0; left > 0; --left) {
+    const auto path = any_of(chance, paths);
+    const auto asked =
+        path.starts_with("gateway") ? any_of(chance, plan.trading.steps).at : any_of(chance, plan.operations).at;
+    const auto at = asked + 1ms * chance.between(0, 10);
+    add_fault(plan, at, {any_of(chance, std::array{"kill_actor", "crash_actor"}), "services/" + path});
+  }
+}
+
 void add_extras(run_plan& plan) {
   const auto seed = plan.seed;
   const bool is_storm = plan.mood == pool_mood::storm;
@@ -511,6 +527,7 @@ void add_extras(run_plan& plan) {
     add_sanctions(plan);
     add_position_faults(plan);
     add_controller_fault(plan);
+    add_service_faults(plan);
   }
   if (has_proxies(seed))
     add_pool_proxies(plan);

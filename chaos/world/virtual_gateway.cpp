@@ -1,7 +1,7 @@
 #include "chaos/world/virtual_gateway.hpp"
 
 #include "apps/assembly/gateway_parts.hpp"
-#include "gateway/gateway.hpp"
+#include "gateway/gateway_service.hpp"
 #include "runtime/base/rng.hpp"
 
 #include <fmt/format.h>
@@ -79,7 +79,7 @@ virtual_gateway::virtual_gateway(node::assembled_node& core, virtual_time::virtu
   auto& loop = parts.loop;
   loop.clock = &world.home().timers();
   loop.post_after = std::bind_front(&task_table::post, tasks_);
-  loop.post = loop.dispatch = std::bind_front(&task_table::post, tasks_, base::duration{});
+  loop.post = std::bind_front(&task_table::post, tasks_, base::duration{});
   loop.random_hex = [chance = std::make_shared<base::rng>(seed)](std::size_t bytes) {
     std::string hex;
     while (hex.size() < 2 * bytes)
@@ -89,7 +89,7 @@ virtual_gateway::virtual_gateway(node::assembled_node& core, virtual_time::virtu
   parts.home = &world.home();
   parts.run_and_wait = [](const std::function<void()>& work) { work(); };
   gateway_ = &core.open_gateway(std::move(parts));
-  tasks_->post({}, [this] { gateway_->start("ws://simulated"); });
+  gateway_->set_url("ws://simulated");
 }
 
 virtual_gateway::~virtual_gateway() {

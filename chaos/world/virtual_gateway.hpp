@@ -30,7 +30,7 @@ private:
 
   node::assembled_node& core_;
   std::shared_ptr<task_table> tasks_;
-  gateway::gateway* gateway_ = nullptr; // of `core_`
+  gateway::gateway_service* gateway_ = nullptr; // of `core_`
   std::vector<std::shared_ptr<memory_socket>> sockets_;
 };
 

@@ -29,16 +29,33 @@ std::string_view word_of(push_act act) noexcept {
 
 } // namespace
 
-config_keeper::config_keeper(caf::actor_config& config, config_outside outside, config_start start)
-    : process_base{config, "config_keeper"},
+struct config_keeper::saved_state {
+  conf::loaded running;
+  std::string text;
+  version_entry version;
+  std::uint64_t epoch = 0;
+  std::uint64_t holds = 0;
+  std::optional<push> open_push;
+  std::optional<pool_updater::offers> offers_before;
+  std::optional<config_plan> torn;
+  std::optional<unwritten> unwritten_undo;
+  std::string trouble;
+};
+
+config_keeper::config_keeper(caf::actor_config& config, config_outside outside, config_start start, std::string label,
+                             std::shared_ptr<state_slot> saved)
+    : process_base{config, std::move(label)},
       outside_{std::move(outside)},
       begun_{start.read.config},
       running_{std::move(start.read)},
       text_{std::move(start.text)},
       version_{std::move(start.version)},
-      tree_{*this, *outside_.depot, outside_.find} {}
+      tree_{*this, *outside_.depot, outside_.find},
+      saved_{std::move(saved)} {}
 
 caf::behavior config_keeper::behave() {
+  if (const auto saved = std::exchange(*saved_, nullptr))
+    take_over(std::move(*saved));
   watch_file();
   return {
       [this](const config_wish& wish) { return on_wish(wish); },
@@ -46,8 +63,43 @@ caf::behavior config_keeper::behave() {
 }
 
 void config_keeper::on_end(const caf::error&) {
-  if (push_)
-    push_->promise = {}; // it holds this actor, which would never be freed
+  // The promise holds this actor, which would never be freed. After `busy`, a rollout tries again.
+  if (auto promise = push_ ? std::exchange(push_->promise, {}) : caf::response_promise{}; promise.pending())
+    promise.deliver(not_done(config_outcome::busy, label() + " ended during this change, which is being taken back",
+                             "cafctl config status shows when it is; then try again"));
+  if (!*saved_) // otherwise it has ended before it took over
+    *saved_ = std::make_shared<saved_state>(saved_state{std::move(running_), std::move(text_), std::move(version_),
+                                                        epoch_, holds_, std::move(push_), pools_.exchange_undo({}),
+                                                        std::move(torn_), std::move(unwritten_), std::move(trouble_)});
+}
+
+void config_keeper::take_over(saved_state saved) {
+  running_ = std::move(saved.running);
+  text_ = std::move(saved.text);
+  version_ = std::move(saved.version);
+  epoch_ = saved.epoch;
+  holds_ = saved.holds;
+  push_ = std::move(saved.open_push);
+  pools_.exchange_undo(std::move(saved.offers_before));
+  torn_ = std::move(saved.torn);
+  unwritten_ = std::move(saved.unwritten_undo);
+  trouble_ = std::move(saved.trouble);
+  if (unwritten_)
+    write_undone_again();
+  if (torn_)
+    converge_again();
+  if (!push_)
+    return;
+  const auto why = label() + " was restarted during the change";
+  auto& course = push_->course;
+  push_->checks_logins = false;
+  if (course.next() != push_act::change)
+    course.give_up(why);
+  else if (push_->number == 0)
+    course.not_proposed(why);
+  else // the supervisors' answers went to the last incarnation
+    course.changed(why, now().steady);
+  go_on();
 }
 
 void config_keeper::on_stop(const caf::error& reason) {

@@ -64,10 +64,16 @@ struct config_start {
 /// Accepts: config_wish (requests, from anybody).
 /// Sends:   change_specs (to supervisors), settings_changed (to exchange clients); login_request, offers_changed (to
 ///          the pools).
-/// Stops:   when asked; a change that is under way is taken back first.
+/// Stops:   when asked; a change that is under way is taken back first. After a kill, its successor takes it back.
 class config_keeper final : public process::process_base {
 public:
-  config_keeper(caf::actor_config& config, config_outside outside, config_start start);
+  struct saved_state;
+  /// Where each incarnation leaves its state for the next. They run on one thread, one at a time.
+  using state_slot = std::shared_ptr<saved_state>;
+
+  config_keeper(caf::actor_config& config, config_outside outside, config_start start,
+                std::string label = "config_keeper",
+                std::shared_ptr<state_slot> saved = std::make_shared<state_slot>());
 
 protected:
   caf::behavior behave() override;
@@ -105,6 +111,8 @@ private:
     std::string why;
     std::uint64_t back = 0; // the version that runs again; 0: not proposed yet
   };
+
+  void take_over(saved_state saved);
 
   // -- questions -----------------------------------------------------------------------------------------------------
   caf::result<config_answer> on_wish(const config_wish& wish);
@@ -167,6 +175,7 @@ private:
   process::timer store_pause_;
   process::timer file_timer_;
   std::optional<caf::error> stopping_;
+  std::shared_ptr<state_slot> saved_;
 };
 
 } // namespace cafnode::control

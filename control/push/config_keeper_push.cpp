@@ -382,7 +382,8 @@ void config_keeper::finish() {
   auto report = report_of(ended);
   report.result = answer.outcome == config_outcome::done ? "applied" : "undone";
   answer.json = to_json(report);
-  ended.promise.deliver(std::move(answer));
+  if (ended.promise.pending())
+    ended.promise.deliver(std::move(answer));
   if (stopping_)
     stop(*stopping_);
 }

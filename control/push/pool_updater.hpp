@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace cafnode::pool {
@@ -43,6 +44,11 @@ public:
   void apply(const config_plan& plan, offers wanted);
   /// Takes the last `apply` back.
   void undo();
+
+  /// Replaces what `undo` goes back to, and gives what that was. For a process that takes over from another.
+  std::optional<offers> exchange_undo(std::optional<offers> before) {
+    return std::exchange(before_, std::move(before));
+  }
 
   /// Whether the node's pools have seen what was applied last.
   [[nodiscard]] bool is_told() const;

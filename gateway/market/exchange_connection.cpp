@@ -31,7 +31,7 @@ session::runner_tools exchange_connection::tools() {
   return {.make_link = std::bind_front(&exchange_route::link, &route_),
           .make_call = loop_.ask_http ? session::call_maker{std::bind_front(&exchange_route::call, &route_)} : nullptr,
           .now = [this] { return loop_.clock->now(); },
-          .wake = [this] { runner_.step(); },
+          .wake = [this] { loop_.wake ? loop_.wake() : step(); },
           .wake_in = {},
           .is_supervised = true};
 }

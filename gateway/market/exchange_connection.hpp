@@ -43,6 +43,9 @@ public:
   exchange_connection& operator=(const exchange_connection&) = delete;
   ~exchange_connection() override;
 
+  /// Handles the input for which it has called event_loop::wake.
+  void step() { runner_.step(); }
+
   void tick();
   /// What the machine's outbox must not do from inside its call.
   void settle();

@@ -21,14 +21,17 @@ exchange_market::exchange_market(const event_loop& loop, const source_spec& spec
       on_news_{std::move(on_news)},
       topics_{spec.exchange->name},
       no_topics_{spec.exchange->name},
-      direct_{loop, spec, topics_, [this](const topic* changed) { take_direct_news(changed); }},
+      direct_{loop, spec.exchange->name + ".market_data", spec, topics_,
+              [this](const topic* changed) { take_direct_news(changed); }},
       reader_{loop,
+              spec.exchange->name + ".reads",
               {.exchange = spec.exchange,
                .probe_after = std::chrono::seconds{5},
                .proxies = spec.proxies,
                .name = spec.name + "/reads"},
               no_topics_,
-              [](const topic*) {}} {
+              [](const topic*) {}},
+      relay_{loop, topics_, on_news_} {
   follow(spec.exchange, nullptr);
 }
 
@@ -45,20 +48,21 @@ bool exchange_market::is_cut_off() const {
 }
 
 void exchange_market::take_direct_news(const topic* changed) {
-  if (relay_ && direct_.is_live()) { // before the exchange's first update: two sources must never mix
-    if (std::exchange(relay_, nullptr)->is_live())
+  if (relay_.is_in_use() && direct_.is_live()) { // before the exchange's first update: two sources must never mix
+    if (relay_.is_live())
       topics_.set_stale("this node reaches the exchange again, and subscribes there", loop_.now());
+    relay_.hang_up();
   }
   on_news_(changed);
 }
 
 void exchange_market::ask(exchange_read wanted, on_read done) {
-  if (relay_ && relay_->is_live())
-    return relay_->ask(wanted, std::move(done));
+  if (relay_.is_live())
+    return relay_.source()->ask(wanted, std::move(done));
   const auto via_relay = [self = weak_from_this(), wanted, done = std::move(done)](const read_result& result) {
     const auto market = result.reason == venues::refusal_reason::not_live ? self.lock() : nullptr;
-    if (market && market->relay_ && market->relay_->is_live())
-      market->relay_->ask(wanted, done);
+    if (market && market->relay_.is_live())
+      market->relay_.source()->ask(wanted, done);
     else
       done(result);
   };
@@ -71,19 +75,22 @@ void exchange_market::tick(const std::function<listing_verdict(const std::string
   direct_.tick();
   reader_.tick();
   tend_relay();
-  if (direct_.is_failing(direct_patience) && !(relay_ && relay_->is_live()))
+  if (direct_.is_failing(direct_patience) && !relay_.is_live())
     topics_.set_stale("this node does not reach the exchange" +
                           (direct_.trouble().empty() ? "" : ": " + direct_.trouble()),
                       loop_.now());
 }
 
 void exchange_market::tend_relay() {
-  if (relay_)
-    relay_->tick();
-  if (relay_ && (!relay_->trouble().empty() || (!is_cut_off() && topics_.size() == 0 && reader_.is_idle() &&
-                                                loop_.now() > search_from_ + topic_table::linger)))
-    relay_trouble_ = std::exchange(relay_, nullptr)->trouble();
-  if (relay_ || is_searching_ || !is_cut_off() || loop_.now() < search_from_)
+  relay_.tick();
+  const auto trouble = relay_.source() != nullptr ? relay_.source()->trouble() : std::string{};
+  const bool is_unneeded =
+      !is_cut_off() && topics_.size() == 0 && reader_.is_idle() && loop_.now() > search_from_ + topic_table::linger;
+  if (relay_.is_in_use() && (!trouble.empty() || is_unneeded)) {
+    relay_trouble_ = trouble;
+    relay_.hang_up();
+  }
+  if (relay_.is_in_use() || is_searching_ || !is_cut_off() || loop_.now() < search_from_)
     return;
   is_searching_ = true;
   find_relay_(topics_.exchange(), relay_turn_++, [self = weak_from_this()](std::optional<relay_peer> peer) {
@@ -93,8 +100,7 @@ void exchange_market::tend_relay() {
     market->is_searching_ = false;
     market->search_from_ = market->loop_.now() + search_gap;
     if (peer && !market->direct_.is_live())
-      market->relay_ =
-          std::make_unique<relay_source>(market->loop_, std::move(*peer), market->topics_, market->on_news_);
+      market->relay_.dial(std::move(*peer));
   });
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "gateway/market/exchange_source.hpp"
-#include "gateway/market/relay_source.hpp"
+#include "gateway/market/supervised_relay.hpp"
+#include "gateway/market/supervised_source.hpp"
 
 #include <memory>
 #include <optional>
@@ -29,13 +29,13 @@ public:
   /// `verdict_on` is as for topic_table::admit.
   void tick(const std::function<listing_verdict(const std::string&)>& verdict_on);
 
-  [[nodiscard]] bool is_idle() const noexcept { return direct_.is_idle() && reader_.is_idle() && !relay_; }
+  [[nodiscard]] bool is_idle() const noexcept { return direct_.is_idle() && reader_.is_idle() && !relay_.is_in_use(); }
 
   /// Whether this node has tried in vain to reach the exchange.
   [[nodiscard]] bool is_cut_off() const;
 
   /// Empty: nobody relays it.
-  [[nodiscard]] std::string relayed_by() const { return relay_ && relay_->is_live() ? relay_->node() : std::string{}; }
+  [[nodiscard]] std::string relayed_by() const { return relay_.is_live() ? relay_.source()->node() : std::string{}; }
 
   void describe(json_writer& out) const;
 
@@ -49,9 +49,9 @@ private:
   std::shared_ptr<const conf::exchange_config> followed_;
   topic_table topics_;
   topic_table no_topics_;
-  exchange_source direct_;
-  exchange_source reader_; // a large answer would hold up market data
-  std::unique_ptr<relay_source> relay_;
+  supervised_source direct_;
+  supervised_source reader_; // a large answer would hold up market data
+  supervised_relay relay_;
   std::string relay_trouble_;
   std::size_t relay_turn_ = 0;
   bool is_searching_ = false;

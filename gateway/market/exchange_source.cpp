@@ -21,14 +21,17 @@ void append_answers(read_answers& to, read_answers more) {
 } // namespace
 
 exchange_source::exchange_source(const event_loop& loop, source_spec spec, topic_table& topics,
-                                 std::function<void(const topic*)> on_news)
+                                 std::function<void(const topic*)> on_news, source_backlog backlog)
     : loop_{loop},
       topics_{topics},
       on_news_{std::move(on_news)},
       dialer_{loop, std::move(spec), [this] { take_input(); }},
       publisher_{topics},
+      reads_{std::move(backlog.reads)},
       chance_{static_cast<std::uint64_t>(loop.now().time_since_epoch().count())},
-      pauses_{dial_pauses} {}
+      pauses_{dial_pauses},
+      trouble_{std::move(backlog.trouble)},
+      dial_from_{backlog.dial_from} {}
 
 bool exchange_source::is_failing(base::duration patience) const {
   return !is_live_ && down_since_ != base::time_point{} && (!trouble_.empty() || loop_.now() - down_since_ >= patience);
@@ -55,6 +58,20 @@ void exchange_source::follow(const std::shared_ptr<const conf::exchange_config>&
     current_->fail("its configuration has changed");
   take_feeds();
   dial_from_ = {};
+}
+
+void exchange_source::step() {
+  for (auto* each : {current_.get(), successor_.get(), retiring_.get()})
+    if (each != nullptr)
+      each->step();
+}
+
+void exchange_source::abandon(source_backlog& backlog) {
+  backlog = {std::exchange(reads_, {}), dial_from_, trouble_};
+  for (auto* each : {&current_, &successor_, &retiring_})
+    hang_up(*each);
+  for (const auto& [done, result] : std::exchange(answers_, {}))
+    done(result);
 }
 
 void exchange_source::tick() {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "gateway/market/connection_task.hpp"
 #include "gateway/market/exchange_dialer.hpp"
 #include "gateway/market/feed_publisher.hpp"
 #include "gateway/market/handover.hpp"
@@ -11,16 +12,23 @@
 
 namespace cafnode::gateway {
 
+/// What a source leaves to the source that replaces it.
+struct source_backlog {
+  read_queue reads{};           // not sent yet
+  base::time_point dial_from{}; // a pause that the exchange has asked for outlasts a restart
+  std::string trouble{};        // the reason for that pause
+};
+
 /// Keeps a connection to an exchange that carries no orders, while its topics or reads need one. It dials again when
 /// that breaks. It sets up a successor first when its proxy changes, the exchange is about to end it, or a
 /// channel cannot be repaired on it.
-class exchange_source final {
+class exchange_source final : public connection_task {
 public:
   static constexpr std::size_t reads_max = 128;
 
   /// `topics` outlives it. `on_news` is called after topics have changed, with the one that has if it is only one.
   exchange_source(const event_loop& loop, source_spec spec, topic_table& topics,
-                  std::function<void(const topic*)> on_news);
+                  std::function<void(const topic*)> on_news, source_backlog backlog = {});
   exchange_source(const exchange_source&) = delete;
   exchange_source& operator=(const exchange_source&) = delete;
 
@@ -28,7 +36,12 @@ public:
   void read(exchange_read wanted, on_read done);
   /// The configuration has these now; `entry` may be null. If they lead elsewhere or log in otherwise, it dials again.
   void follow(const std::shared_ptr<const conf::exchange_config>& exchange, const conf::connection_config* entry);
-  void tick();
+  void step() override;
+  void tick() override;
+  /// Closes its connections, and fails the reads that were sent. The rest goes to `backlog` first. The last call.
+  void abandon(source_backlog& backlog);
+
+  [[nodiscard]] const source_spec& spec() const noexcept { return dialer_.spec(); }
 
   [[nodiscard]] bool is_live() const noexcept { return is_live_; }
 

@@ -70,9 +70,10 @@ std::optional<venues::instrument_stats> stats_in_frame(const venues::data_dialec
 
 } // namespace
 
-market_service::account_session::account_session(const event_loop& loop, source_spec spec,
-                                                 std::function<void(const topic*)> on_news)
-    : topics{spec.exchange->name}, source{loop, std::move(spec), topics, std::move(on_news)} {}
+market_service::account_session::account_session(const event_loop& loop, const std::string& account,
+                                                 const source_spec& spec, std::function<void(const topic*)> on_news)
+    : topics{spec.exchange->name},
+      source{loop, spec.exchange->name + ".account." + account, spec, topics, std::move(on_news)} {}
 
 market_service::market_service(const event_loop& loop, directory& names, risk::mark_board& marks, bool is_raw,
                                std::shared_ptr<egress::board> proxies, relay_finder find_relay,
@@ -115,7 +116,7 @@ market_service::account_session* market_service::session_of(const trading_pool& 
   auto& session = accounts_[pool.exchange->name + "/" + pool.entry->account];
   if (!session)
     session = std::make_unique<account_session>(
-        loop_,
+        loop_, pool.entry->account,
         source_spec{pool.exchange, pool.entry->auth, std::move(budget), false, account_probe_after, proxies_,
                     fmt::format("gateway/{}/account/{}", pool.exchange->name, pool.entry->account), pool.entry->egress,
                     false},

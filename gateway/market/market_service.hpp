@@ -73,10 +73,11 @@ public:
 
 private:
   struct account_session {
-    account_session(const event_loop& loop, source_spec spec, std::function<void(const topic*)> on_news);
+    account_session(const event_loop& loop, const std::string& account, const source_spec& spec,
+                    std::function<void(const topic*)> on_news);
 
     topic_table topics;
-    exchange_source source;
+    supervised_source source;
   };
 
   [[nodiscard]] base::result<exchange_market*, market_fault> market_of(std::string_view exchange);

@@ -113,10 +113,17 @@ void relay_source::on_link_open() {
 }
 
 void relay_source::on_link_frame() {
+  has_frame_ = true;
+  loop_.wake();
+}
+
+void relay_source::step() {
+  if (!std::exchange(has_frame_, false) || !trouble_.empty())
+    return;
   heard_at_ = loop_.now();
   has_probed_ = false;
   const auto message = parse_json(link_->frame());
-  if (!message || !trouble_.empty())
+  if (!message)
     return fail("it sends what cannot be read");
   const topic* changed = nullptr;
   if (message.value()["id"].is(json::kind::null))

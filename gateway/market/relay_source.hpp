@@ -32,6 +32,8 @@ public:
 
   /// Of a public method, while it is live.
   void ask(const exchange_read& wanted, on_read done);
+  /// Handles the frame for which it has called event_loop::wake.
+  void step();
   void tick();
 
   [[nodiscard]] bool is_live() const noexcept { return is_live_ && trouble_.empty(); }
@@ -64,6 +66,7 @@ private:
   std::uint64_t last_id_ = 0;
   base::time_point heard_at_;
   base::time_point marks_asked_at_{};
+  bool has_frame_ = false;
   bool has_probed_ = false;
   bool is_live_ = false;
   std::string trouble_;

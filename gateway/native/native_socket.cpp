@@ -27,6 +27,8 @@ public:
   using client_socket::client_socket;
 
   void on_message(std::string_view text) override {
+    if (!context().why_closed.empty())
+      return;
     plain_request_reader reader;
     if (const auto request = reader.read(text))
       return serve(*request, {weak_from_this()});

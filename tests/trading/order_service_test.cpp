@@ -1,6 +1,6 @@
 #include "runtime/process/tell.hpp"
 #include "runtime/virtual/virtual_world.hpp"
-#include "trading/order_dispatcher.hpp"
+#include "trading/dispatch_queue.hpp"
 
 #include <caf/response_promise.hpp>
 #include <doctest/doctest.h>
@@ -24,6 +24,17 @@ struct service_rig {
               [&self, hold](const session::cancel_order& cancel) { return hold(self, cancel.name); }};
     });
     board->open("alpha", "deribit", "tokyo/deribit/alpha")->set_gate(gate);
+    start_dispatcher();
+  }
+
+  void start_dispatcher() {
+    dispatcher = service.spawn_dispatcher("dispatcher");
+    world.run();
+  }
+
+  void kill_dispatcher() {
+    process::kill(dispatcher);
+    world.run();
   }
 
   void edit(std::string name) {
@@ -37,6 +48,7 @@ struct service_rig {
   std::vector<caf::response_promise> promises;
   std::vector<service_answer> answers;
   caf::actor gate;
+  caf::actor dispatcher;
   trading::order_service service{world.system(), {"tokyo-1", board}};
 };
 
@@ -64,17 +76,30 @@ SCENARIO("a service that is full refuses edits, and still takes cancels") {
   rig.world.pass(1001ms);
 }
 
-SCENARIO("a dispatcher that is killed leaves no request without an answer, and is replaced") {
+SCENARIO("a killed dispatcher's open request is in doubt, and its successor gets the later requests in order") {
   service_rig rig;
   rig.edit("a");
   rig.world.run();
-  for (const auto& each : rig.world.services().live())
-    if (each.label == trading::dispatcher_name)
-      process::kill(each.handle);
+  process::kill(rig.dispatcher);
+  rig.edit("unread");
   rig.world.run();
+  rig.edit("while down");
+  rig.start_dispatcher();
   REQUIRE(rig.answers.size() == 1);
   CHECK(rig.answers.front().end == session::request_end::unknown);
-  rig.edit("b");
   rig.world.pass(1001ms);
-  CHECK(rig.heard.back() == "b");
+  CHECK(rig.heard == std::vector<std::string>{"a", "unread", "while down"});
+}
+
+SCENARIO("while the dispatcher stays down, an edit is refused and a cancel is carried out") {
+  service_rig rig;
+  rig.kill_dispatcher();
+  rig.edit("edit");
+  rig.service.cancel("alpha", {"cancel"}, 1s, [](const service_answer&) {});
+  rig.world.pass(trading::dispatch_queue::restart_wait_max + 1ms);
+  REQUIRE(rig.answers.size() == 1);
+  CHECK(rig.answers.front().end == session::request_end::unavailable);
+  rig.start_dispatcher();
+  rig.world.pass(1001ms);
+  CHECK(rig.heard == std::vector<std::string>{"cancel"});
 }

@@ -1,0 +1,159 @@
+#include "apps/assembly/service_tree.hpp"
+
+#include "runtime/base/invariant.hpp"
+#include "runtime/process/mailbox.hpp"
+#include "runtime/process/services.hpp"
+#include "runtime/process/spawn.hpp"
+#include "runtime/process/system_config.hpp"
+#include "trading/lease_monitor.hpp"
+#include "trading/order_dispatcher.hpp"
+
+namespace cafnode::node {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+// Short, since orders wait for these actors, and none of them dials an exchange.
+constexpr base::backoff_config service_backoff{10ms, 1s, 50};
+constexpr base::backoff_config connection_backoff{100ms, 5s, 50};
+constexpr std::size_t service_intensity = 10;
+constexpr auto undo_grace = 1min; // a push that is under way is taken back first
+
+using worker_factory = std::function<caf::actor(process::process_base& parent, std::string label)>;
+
+/// A worker of which only one incarnation runs at a time, since each takes over state from the last. Others find it
+/// under `name`; if that is empty, under its path.
+supervision::child_spec sole_worker(const std::string& id, std::string_view name, worker_factory spawn) {
+  supervision::child_spec spec;
+  spec.id = id;
+  spec.start = [id, name = std::string{name},
+                spawn = std::move(spawn)](process::process_base& parent) -> supervision::start_outcome {
+    const auto path = parent.label() + "/" + id;
+    const auto& claimed = name.empty() ? path : name;
+    auto& names = process::services_of(parent.system()).names();
+    if (names.whereis(claimed))
+      return supervision::start_failed{process::make_reason(
+          process::reason_code::start_failed, "only one " + id + " may run at a time, and the last has not ended")};
+    const auto child = spawn(parent, path);
+    static_cast<void>(names.claim(claimed, child)); // if it has ended already, its supervisor hears of that
+    return supervision::started{child};
+  };
+  return spec;
+}
+
+supervision::child_spec dispatcher_of(std::shared_ptr<trading::order_service> orders, std::string_view name) {
+  return sole_worker("order_dispatcher", name, [orders = std::move(orders)](process::process_base&, std::string label) {
+    return orders->spawn_dispatcher(std::move(label));
+  });
+}
+
+supervision::child_spec branch_of(supervision::supervisor_plan plan, process::home* home) {
+  supervision::child_spec spec;
+  spec.id = plan.path.substr(plan.path.rfind('/') + 1);
+  spec.type = supervision::child_type::supervisor;
+  spec.start = [plan = std::move(plan), home](process::process_base& parent) {
+    return supervision::start_supervisor(parent.system(), home, plan);
+  };
+  return spec;
+}
+
+} // namespace
+
+std::string service_tree::root_path(std::string_view region) {
+  return region == "services" ? "node-services" : "services"; // the region names a root too
+}
+
+service_tree::service_tree(caf::actor_system& system, std::string_view region,
+                           std::shared_ptr<supervision::event_sink> events, std::uint64_t seed)
+    : system_{system} {
+  plan_.path = root_path(region);
+  plan_.role = "services";
+  plan_.flags.intensity = service_intensity;
+  plan_.flags.period = 1min;
+  plan_.flags.pacing = supervision::restart_pacing{service_backoff};
+  plan_.events = std::move(events);
+  plan_.seed = seed;
+}
+
+supervision::supervisor_plan service_tree::plan_below(const std::string& path, std::string role) const {
+  return {plan_.path + "/" + path, plan_.flags, {}, plan_.events, plan_.seed, std::move(role)};
+}
+
+void service_tree::add(supervision::child_spec child) {
+  child.stop_group = ++branches_; // they share the node's time to drain
+  if (root_)
+    process::tell_anonymous(root_, supervision::start_child{std::move(child)});
+  else
+    plan_.children.push_back(std::move(child));
+}
+
+caf::actor service_tree::add_config(process::home* home, control::config_outside outside, control::config_start start) {
+  const std::string id = "config_keeper";
+  const auto path = plan_.path + "/" + id;
+  config_mailbox_ = process::make_mailbox(system_, {path});
+  const auto spawn = [&system = system_, home, path, mailbox = std::weak_ptr{config_mailbox_},
+                      outside = std::move(outside), start = std::move(start),
+                      saved = std::make_shared<control::config_keeper::state_slot>()] {
+    return process::spawn_process<control::config_keeper>(system, process::spawn_options{home, mailbox.lock()}, outside,
+                                                          start, path, saved);
+  };
+  // A node joins its cluster before its trees start, and a rollout may ask at once. The supervisor adopts this one.
+  auto first = spawn();
+  auto child = sole_worker(
+      id, id, [spawn, early = std::make_shared<caf::actor>(first)](process::process_base&, const std::string&) {
+        return *early ? std::exchange(*early, nullptr) : spawn();
+      });
+  child.shutdown = supervision::grace{undo_grace};
+  add(std::move(child));
+  return first;
+}
+
+void service_tree::add_trading(std::shared_ptr<trading::order_service> orders,
+                               std::shared_ptr<trading::position_guard> guard,
+                               std::shared_ptr<trading::strategy_service> strategies) {
+  const auto spawn_guard = [guard = std::move(guard)](process::process_base&, std::string label) {
+    return guard->spawn(std::move(label));
+  };
+  const auto spawn_monitor = [strategies = std::move(strategies)](process::process_base& parent, std::string label) {
+    return process::spawn_process<trading::lease_monitor>(parent.system(), nullptr, std::move(label), strategies);
+  };
+  auto plan = plan_below("trading", "trading");
+  plan.children.push_back(dispatcher_of(std::move(orders), trading::dispatcher_name));
+  plan.children.push_back(sole_worker("position_guard", "position_guard", spawn_guard));
+  plan.children.push_back(sole_worker("lease_monitor", {}, spawn_monitor));
+  add(branch_of(std::move(plan), nullptr));
+}
+
+void service_tree::add_gateway(process::home* home, gateway::gateway_service& service,
+                               std::shared_ptr<trading::order_service> orders) {
+  auto below = plan_below("gateway/connections", "gateway_connections");
+  below.flags.pacing = supervision::restart_pacing{connection_backoff};
+  auto plan = plan_below("gateway", "gateway");
+  auto& connections = plan.children.emplace_back();
+  connections.id = "connections";
+  connections.type = supervision::child_type::supervisor;
+  connections.start = [&service, below](process::process_base& parent) {
+    return service.start_connections(parent, below);
+  };
+  plan.children.push_back(
+      sole_worker("server", {}, std::bind_front(&gateway::gateway_service::spawn_server, &service)));
+  plan.children.push_back(dispatcher_of(std::move(orders), {})); // it stops first, so the server passes on its answers
+  add(branch_of(std::move(plan), home));
+}
+
+void service_tree::start() {
+  const auto outcome = supervision::start_supervisor(system_, nullptr, plan_);
+  CAFNODE_INVARIANT(std::holds_alternative<supervision::started>(outcome), "the plan of the services' tree is wrong");
+  plan_.children.clear();
+  root_ = std::get<supervision::started>(outcome).child;
+  // The mailbox ends with the tree, so that no request waits for a restart that will not come.
+  root_->attach_functor([mailbox = std::move(config_mailbox_)] { mailbox->close(); });
+}
+
+void service_tree::stop() {
+  if (const auto root = std::exchange(root_, nullptr))
+    process::ask_to_stop(root);
+}
+
+} // namespace cafnode::node

@@ -1,0 +1,123 @@
+#include "trading/dispatch_queue.hpp"
+
+#include "runtime/process/spawn.hpp"
+#include "runtime/process/tell.hpp"
+
+namespace cafnode::trading {
+
+namespace {
+
+/// A timer for the queue, which is no actor.
+class restart_timer final : public process::process_base {
+public:
+  restart_timer(caf::actor_config& config, std::function<void()> on_due)
+      : process_base{config, "orders/restart_timer"}, on_due_{std::move(on_due)} {}
+
+private:
+  caf::behavior behave() override {
+    timer_ = after(dispatch_queue::restart_wait_max, [this] {
+      on_due_();
+      stop({});
+    });
+    return {};
+  }
+
+  std::function<void()> on_due_;
+  process::timer timer_;
+};
+
+/// Where to answer a request that may add risk; null for any other request.
+outcome_answer* answer_if_risky(const dispatcher_work& work) {
+  if (const auto* edit = std::get_if<shared_call<session::edit_order>>(&work.what))
+    return &(*edit)->answer;
+  const auto* place = std::get_if<shared_call<session::place_order>>(&work.what);
+  if (place == nullptr || (*place)->order.reduce_only || (*place)->order.is_protective)
+    return nullptr;
+  return &(*place)->answer;
+}
+
+} // namespace
+
+dispatch_queue::dispatch_queue(caf::actor_system& system, std::shared_ptr<const service_inputs> inputs)
+    : system_{system}, inputs_{std::move(inputs)} {}
+
+void dispatch_queue::push(dispatcher_work&& work) {
+  std::unique_lock lock{mutex_};
+  requests_.push_back(std::move(work));
+  if (!dispatcher_)
+    return await_dispatcher(std::move(lock));
+  const auto dispatcher = dispatcher_;
+  lock.unlock();
+  process::tell_anonymous(dispatcher, work_queued{});
+}
+
+std::optional<dispatcher_work> dispatch_queue::pop(caf::actor_id reader) {
+  const std::lock_guard lock{mutex_};
+  if (requests_.empty() || !dispatcher_ || dispatcher_.id() != reader)
+    return std::nullopt;
+  std::optional oldest{std::move(requests_.front())};
+  requests_.pop_front();
+  return oldest;
+}
+
+void dispatch_queue::attach(const caf::actor& dispatcher) {
+  const std::lock_guard lock{mutex_};
+  dispatcher_ = dispatcher;
+  was_attached_ = true;
+  for (auto left = requests_.size(); left > 0; --left)
+    process::tell_anonymous(dispatcher, work_queued{});
+}
+
+void dispatch_queue::detach(caf::actor_id reader, std::deque<dispatcher_work> unfinished) {
+  std::unique_lock lock{mutex_};
+  if (dispatcher_ && dispatcher_.id() == reader)
+    dispatcher_ = nullptr;
+  for (; !unfinished.empty(); unfinished.pop_back()) {
+    requests_.push_front(std::move(unfinished.back()));
+    process::tell_anonymous(dispatcher_, work_queued{}); // a reader that was stuck has a successor already
+  }
+  if (!dispatcher_ && !requests_.empty())
+    await_dispatcher(std::move(lock));
+}
+
+void dispatch_queue::close() {
+  const std::lock_guard lock{mutex_};
+  is_closed_ = true;
+}
+
+void dispatch_queue::await_dispatcher(std::unique_lock<std::mutex> lock) {
+  const bool is_restarting = was_attached_ && !is_closed_;
+  if (is_restarting && std::exchange(is_timer_running_, true))
+    return;
+  lock.unlock();
+  const auto on_due = [weak = weak_from_this()] {
+    if (const auto queue = weak.lock())
+      queue->stop_waiting();
+  };
+  if (!is_restarting || !process::try_spawn_process<restart_timer>(system_, inputs_->home, on_due))
+    stop_waiting();
+}
+
+void dispatch_queue::stop_waiting() {
+  std::unique_lock lock{mutex_};
+  is_timer_running_ = false;
+  if (dispatcher_)
+    return;
+  auto requests = std::exchange(requests_, {});
+  const bool is_restarting = was_attached_ && !is_closed_;
+  lock.unlock();
+  if (requests.empty())
+    return;
+  const auto temporary = process::spawn_process<order_dispatcher>(system_, inputs_->home, "orders/temporary_dispatcher",
+                                                                  inputs_, std::shared_ptr<dispatch_queue>{});
+  for (auto& each : requests) {
+    if (auto* answer = is_restarting ? answer_if_risky(each) : nullptr)
+      answer->fail(session::request_end::unavailable, session::refusal_reason::not_live,
+                   "this node's order dispatcher is restarting: this request has sent nothing");
+    else
+      process::tell_anonymous(temporary, std::move(each));
+  }
+  process::ask_to_stop(temporary);
+}
+
+} // namespace cafnode::trading

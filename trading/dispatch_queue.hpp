@@ -1,0 +1,48 @@
+#pragma once
+
+#include "trading/order_dispatcher.hpp"
+
+#include <deque>
+#include <mutex>
+#include <optional>
+
+namespace cafnode::trading {
+
+/// The requests that an order service's dispatcher has not read yet. They outlive the dispatcher, in their order.
+///
+/// A process::mailbox would keep them too, but would answer none for as long as the dispatcher is down. Any thread.
+class dispatch_queue : public std::enable_shared_from_this<dispatch_queue> {
+public:
+  /// How long requests wait for a restart. Then new orders and edits are refused, and a temporary dispatcher carries
+  /// out the rest: a cancel never waits for a long back-off.
+  static constexpr std::chrono::milliseconds restart_wait_max{100};
+
+  /// `system` outlives it.
+  dispatch_queue(caf::actor_system& system, std::shared_ptr<const service_inputs> inputs);
+
+  void push(dispatcher_work&& work);
+  /// The oldest request. None if there is none, or if `reader` is not attached.
+  [[nodiscard]] std::optional<dispatcher_work> pop(caf::actor_id reader);
+
+  /// `dispatcher` gets a `work_queued` for each request from now on.
+  void attach(const caf::actor& dispatcher);
+  /// `reader` takes no more requests. What it leaves `unfinished` goes ahead of the others.
+  void detach(caf::actor_id reader, std::deque<dispatcher_work> unfinished = {});
+  /// No restart will come, so no request waits for it.
+  void close();
+
+private:
+  void await_dispatcher(std::unique_lock<std::mutex> lock);
+  void stop_waiting();
+
+  caf::actor_system& system_;
+  std::shared_ptr<const service_inputs> inputs_;
+  std::mutex mutex_;
+  std::deque<dispatcher_work> requests_; // bounded by the callers' limits on open requests
+  caf::actor dispatcher_;
+  bool was_attached_ = false;
+  bool is_closed_ = false;
+  bool is_timer_running_ = false;
+};
+
+} // namespace cafnode::trading
