@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <exception>
+#include <set>
 #include <utility>
 
 namespace cafnode::faults {
@@ -35,6 +36,10 @@ std::optional<refusal> why_not(const fault_wish& wish) {
   if (wish.lasts.count() < 0 || wish.lasts > lasts_max)
     return no(fmt::format("a fault lasts 0 to {} ms", lasts_max.count()));
   return std::nullopt;
+}
+
+bool is_in_main_tree(const std::string& path, const desk_options& options) {
+  return path == options.root || path.starts_with(options.root + "/") || path.starts_with(options.beside);
 }
 
 } // namespace
@@ -175,13 +180,14 @@ outcome<const fault_kind*> fault_desk::kind_of(const fault_wish& wish) const {
 
 std::vector<process::live_process> fault_desk::within_reach(fault_kind::aim at) const {
   auto found = services_.live();
-  if (at == fault_kind::aim::children)
-    for (auto& path : brakes_->started_paths())
+  std::set<std::string> supervised; // and their roots
+  for (auto& path : brakes_->started_paths()) {
+    supervised.insert({path, path.substr(0, path.find('/'))});
+    if (at == fault_kind::aim::children)
       found.push_back({std::move(path), {}});
-  const auto below = options_.root + "/";
+  }
   std::erase_if(found, [&](const process::live_process& each) {
-    const bool is_above =
-        each.label != options_.root && !each.label.starts_with(below) && !each.label.starts_with(options_.beside);
+    const bool is_above = !is_in_main_tree(each.label, options_) && !supervised.contains(each.label);
     const auto* alive = process::find_process(each.handle);
     return is_above || (alive != nullptr && alive->is_fenced()); // another has its path by now
   });
@@ -200,6 +206,13 @@ outcome<std::vector<process::live_process>> fault_desk::find(fault_kind::aim at,
   for (const auto& each : found)
     there.push_back(each.label);
   std::erase_if(found, [&](const process::live_process& each) { return !matches(pattern, each.label); });
+  // "**" or "c*/*" is meant for connections, and must not take the cluster's agent along.
+  const auto is_main = [&](const std::string& path) {
+    return is_in_main_tree(path, options_) && matches(pattern, path);
+  };
+  const bool is_broad = pattern.find('*', pattern.starts_with("**/") ? 3 : 0) != std::string::npos;
+  if (is_broad && (std::ranges::any_of(there, is_main) || std::ranges::any_of(brakes_->started_paths(), is_main)))
+    std::erase_if(found, [&](const process::live_process& each) { return !is_main(each.label); });
   if (!found.empty())
     return found;
   for (const auto& path : brakes_->started_paths())
