@@ -350,12 +350,15 @@ world_faults::blow world_faults::move_connections(const fault_order& order) {
 
 // -- actors -----------------------------------------------------------------------------------------------------------
 
+/// The target is "NODES:/PATTERN", or a pattern for all nodes that have connections.
 world_faults::blow world_faults::strike_actors(const fault_order& order) {
-  faults::fault_wish wish{"life", order.type, order.target, order.params};
+  const auto sign = order.target.find(":/");
+  const auto nodes = sign == std::string::npos ? std::string{} : order.target.substr(0, sign);
+  faults::fault_wish wish{"life", order.type, order.target.substr(nodes.empty() ? 0 : sign + 2), order.params};
   wish.lease = std::chrono::minutes{10}; // of a run that dies; here the world does with it
   blow done;
-  for (const auto& each : world_.computers()) {
-    if (each->node() == nullptr || each->node()->board().all().empty()) // a mere neighbour
+  for (auto* each : nodes_at(nodes == "all" ? "" : nodes)) {
+    if (each->node() == nullptr || (nodes.empty() && each->node()->board().all().empty()))
       continue;
     const auto begun = each->node()->faults()->begin(wish);
     if (!begun) {

@@ -128,7 +128,8 @@ node::cluster_boards virtual_member::boards() const {
   return {parts_->board, parts_->master, parts_->pools};
 }
 
-void virtual_member::join(node::assembled_node& core, std::uint64_t seed) {
+void virtual_member::join(node::assembled_node& core, std::uint64_t seed,
+                          std::shared_ptr<supervision::event_sink> tree_events) {
   auto* own = parts_.get();
   node::cluster_parts given;
   given.cluster_name = "chaos";
@@ -142,6 +143,7 @@ void virtual_member::join(node::assembled_node& core, std::uint64_t seed) {
     CAFNODE_INVARIANT(why.starts_with("the journal"), why.c_str()); // all else is a broken rule
     own->has_failed = true;
   };
+  given.tree_events = std::move(tree_events);
   given.runs_pools = own->has_pool;
   // So that nodes begin from checkpoints, and masters end in the middle of one.
   given.checkpoints = node::checkpoint_sizes{100, 300 * own->where.log_scale};

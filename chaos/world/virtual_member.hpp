@@ -61,7 +61,7 @@ public:
 
   /// For the node's assembly.
   [[nodiscard]] node::cluster_boards boards() const;
-  void join(node::assembled_node& core, std::uint64_t seed);
+  void join(node::assembled_node& core, std::uint64_t seed, std::shared_ptr<supervision::event_sink> tree_events);
 
   [[nodiscard]] std::shared_ptr<const cluster::cluster_view> view() const;
 

@@ -7,6 +7,7 @@
 #include "runtime/base/invariant.hpp"
 #include "runtime/cluster/links/actor_link.hpp"
 #include "runtime/process/tell.hpp"
+#include "supervisors/tuning_registry.hpp"
 
 #include <utility>
 #include <variant>
@@ -16,7 +17,9 @@ namespace cafnode::chaos {
 /// What the node says, for as long as it lives.
 class virtual_node::mouth final : public session::notice_sink, public supervision::event_sink {
 public:
-  explicit mouth(told_log& told) : told_{&told} {}
+  mouth(virtual_node& node, told_log& told) : node_{node}, told_{&told} {}
+
+  [[nodiscard]] std::shared_ptr<supervision::tuning_registry> tunings() const override { return tunings_; }
 
   void publish(session::notice happened) override {
     if (told_ != nullptr)
@@ -27,6 +30,10 @@ public:
     if (told_ == nullptr)
       return;
     ++told_->transitions;
+    const bool is_root = happened.supervisor.find('/') == std::string::npos;
+    if (is_root && happened.what == supervision::transition::supervisor_stopped && !node_.is_ending_ &&
+        happened.supervisor != node_.config_.start.read.config.region)
+      process::ask_to_stop(node_.root_); // a real node ends with any of its roots
     if (told_->on_transition)
       told_->on_transition(happened);
   }
@@ -44,7 +51,9 @@ public:
   void shut() noexcept { told_ = nullptr; }
 
 private:
+  virtual_node& node_;
   told_log* told_;
+  std::shared_ptr<supervision::tuning_registry> tunings_ = std::make_shared<supervision::tuning_registry>();
 };
 
 /// Where one connection runs: the one home that there is, and links to the virtual exchange.
@@ -117,7 +126,7 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
     : config_{std::move(config)},
       drain_{config_.start.read.config.drain_timeout},
       around_{around},
-      mouth_{std::make_shared<mouth>(around.told)},
+      mouth_{std::make_shared<mouth>(*this, around.told)},
       world_{std::move(birth.order), birth.now,
              [&](process::system_config& wanted) {
                if (around.cluster.network != nullptr)
@@ -147,7 +156,7 @@ virtual_node::virtual_node(kept_config config, std::shared_ptr<orders::order_rec
                                                   {},
                                                   tell_egress});
   if (member_)
-    member_->join(*core_, birth.seed);
+    member_->join(*core_, birth.seed, mouth_);
   start_tree();
 }
 
