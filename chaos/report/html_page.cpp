@@ -4,6 +4,7 @@
 #include "chaos/report/html_style.hpp"
 #include "chaos/report/markup.hpp"
 #include "chaos/report/record_words.hpp"
+#include "chaos/report/recovery_table.hpp"
 #include "chaos/report/run_story.hpp"
 #include "chaos/report/timeline.hpp"
 
@@ -61,9 +62,9 @@ std::string to_html(const run_record& run) {
              "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
              "<title>{}: {}</title>\n<style>{}</style>\n</head>\n<body>\n<main>\n",
              markup(run.name), markup(word_of(run.verdict)), html_style()) +
-         head(run) + html_failures(run) + "<h2>Timeline</h2>\n<div class=\"card scroll\">\n" + timeline(run) +
-         "</div>\n" + html_story(run) + html_checks(run) + html_faults(run) + html_events(run) + again(run) +
-         "</main>\n</body>\n</html>\n";
+         head(run) + html_failures(run) + html_recoveries(run) + "<h2>Timeline</h2>\n<div class=\"card scroll\">\n" +
+         timeline(run) + "</div>\n" + html_story(run) + html_checks(run) + html_faults(run) + html_events(run) +
+         again(run) + "</main>\n</body>\n</html>\n";
 }
 
 } // namespace cafnode::chaos

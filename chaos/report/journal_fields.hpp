@@ -42,6 +42,17 @@ void fields_of(auto& on, like<recorded_sample> auto& it) {
   on("at_us", it.at_us, "in_doubt", it.in_doubt, "live", it.live, "connections", it.connections, "faults", it.faults);
 }
 
+void fields_of(auto& on, like<order_tally> auto& it) {
+  on("exposed", it.exposed, "refused", it.refused, "in_doubt", it.in_doubt, "placed_again", it.placed_again,
+     "cancelled", it.cancelled);
+}
+
+void fields_of(auto& on, like<recorded_recovery> auto& it) {
+  on("kind", it.kind, "actor", it.actor, "result", it.result, "note", it.note, "from_us", it.from_us, "restarted_us",
+     it.restarted_us, "recovered_us", it.recovered_us, "orders", it.orders);
+}
+
+/// Without `recoveries`, which only some journals have.
 void fields_of(auto& on, like<run_record> auto& it) {
   on("name", it.name, "description", it.description, "world", it.world, "version", it.version, "seed", it.seed, "began",
      it.began, "replay", it.replay, "verdict", it.verdict, "why", it.why, "took_us", it.took_us, "nodes", it.nodes,

@@ -156,6 +156,8 @@ base::result<run_record, std::string> read_journal(std::string_view text) {
   std::string fault;
   object_reader reader{*object, "", fault};
   fields_of(reader, run);
+  if (object->contains("recoveries"))
+    reader("recoveries", run.recoveries);
   if (!fault.empty())
     return base::failure{std::move(fault)};
   return run;

@@ -91,6 +91,8 @@ std::string to_journal(const run_record& run) {
   object_writer on{out, ",\n"};
   on("caf_chaos_journal", journal_version);
   fields_of(on, run);
+  if (!run.recoveries.empty())
+    on("recoveries", run.recoveries);
   return out + "\n}\n";
 }
 

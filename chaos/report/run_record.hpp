@@ -90,6 +90,31 @@ struct recorded_phase {
   friend bool operator==(const recorded_phase&, const recorded_phase&) = default;
 };
 
+/// The workload's orders from one kill to the next. Each harmed order counts once.
+struct order_tally {
+  std::uint64_t exposed = 0;      // open or requested meanwhile
+  std::uint64_t refused = 0;      // a request was turned away
+  std::uint64_t in_doubt = 0;     // a request got no sure answer
+  std::uint64_t placed_again = 0; // it left the book, and the node restored it
+  std::uint64_t cancelled = 0;    // by the exchange, and not restored
+
+  friend bool operator==(const order_tally&, const order_tally&) = default;
+};
+
+/// What the death of one kind of actor has cost.
+struct recorded_recovery {
+  std::string kind;  // a path: "cluster/pools/sessions/CONNECTION/order_gate"
+  std::string actor; // that was chosen; empty: none was
+  finding result = finding::skipped;
+  std::string note;                         // why it has not passed; empty for a root
+  std::int64_t from_us = -1;                // when the kill was sent; -1: never
+  std::optional<std::int64_t> restarted_us; // from the kill until it ran again
+  std::optional<std::int64_t> recovered_us; // from the kill until all was steady
+  order_tally orders;
+
+  friend bool operator==(const recorded_recovery&, const recorded_recovery&) = default;
+};
+
 enum class run_verdict : std::uint8_t { passed, failed, aborted, not_started };
 
 /// Everything that one run of a script left: the one source of all reports, and what is replayed.
@@ -114,6 +139,7 @@ struct run_record {
   std::vector<recorded_event> events;   // by `note`
   std::vector<recorded_sample> samples; // by `note`
   std::uint64_t events_left_out = 0;
+  std::vector<recorded_recovery> recoveries; // of `each_actor`; depth first
 
   friend bool operator==(const run_record&, const run_record&) = default;
 };

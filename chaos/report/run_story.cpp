@@ -81,6 +81,9 @@ std::string verdict_text(const run_record& run) {
   const std::string why = run.why.empty() ? "." : ": " + run.why;
   switch (run.verdict) {
   case run_verdict::passed:
+    if (sum.skipped > 0)
+      return fmt::format("Passed: {} held through {}; {} could not be made.", counted(sum.passed, "check"),
+                         counted(run.faults.size(), "fault"), sum.skipped);
     return fmt::format("Passed: {} held through {}.",
                        sum.total() == 1 ? "the one check" : fmt::format("all {} checks", sum.total()),
                        run.faults.empty() ? "a run without faults" : counted(run.faults.size(), "fault"));

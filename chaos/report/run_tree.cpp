@@ -1,6 +1,7 @@
 #include "chaos/report/run_tree.hpp"
 
 #include "chaos/report/record_words.hpp"
+#include "chaos/report/recovery_table.hpp"
 #include "chaos/report/run_story.hpp"
 #include "runtime/terminal/table.hpp"
 
@@ -127,7 +128,7 @@ std::string run_tree(const run_record& run, const look& how, std::size_t rows) {
 
 std::string run_verdict_text(const run_record& run, const look& how) {
   constexpr std::size_t most = 20;
-  std::string out;
+  std::string out = recovery_table(run, how);
   std::size_t count = 0;
   for (const auto& check : run.checks) {
     if ((check.result != finding::failed && check.result != finding::broken) || ++count > most)
