@@ -14,8 +14,8 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
+#include <fstream>
 #include <pwd.h>
 #include <random>
 #include <unistd.h>
@@ -141,6 +141,21 @@ set_up<found_cluster> find_cluster(const cluster_line& line, const std::string& 
   out.terms.is_one_node = !node.empty();
   collect_names(out);
   return out;
+}
+
+void find_local_simulator(const found_cluster& cluster, const script& made, run_options& options) {
+  if (!options.exchange.empty() || !cluster.entry.where.starts_with('/') || !needs_simulator(made) ||
+      made.stage.venue != conf::venue::deribit)
+    return;
+  std::ifstream note{cluster.entry.where + ".exchange"};
+  std::string address;
+  std::getline(note, address);
+  // The file names a token, which must not leave this machine.
+  if (const auto where = ctl::parse_address(address);
+      !where || (where->host != "localhost" && !conf::is_loopback_address(where->host)))
+    return;
+  options.exchange = address;
+  std::getline(note, options.cluster.exchange_token_file);
 }
 
 std::optional<setup_failure> keep_to_venue(found_cluster& cluster, const script& made, const cluster_line& line) {

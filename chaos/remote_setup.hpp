@@ -43,4 +43,8 @@ struct found_cluster {
 [[nodiscard]] base::result<remote_options, setup_failure>
 remote_options_of(const run_options& options, const script& made, const found_cluster& cluster);
 
+/// Fills in a missing --exchange for the demo or a local trial. Their launcher writes "SOCKET.exchange", with the
+/// address of Deribit's simulator and, on a second line, the file of its token.
+void find_local_simulator(const found_cluster& cluster, const script& made, run_options& options);
+
 } // namespace cafnode::chaos

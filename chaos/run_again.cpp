@@ -48,7 +48,7 @@ std::string command_again(const run_options& options, std::uint64_t seed) {
   add("--exchange", options.exchange);
   add("--audit", options.audit);
   add("--programs", options.programs);
-  return line;
+  return options.omits_workload ? line + " --no-workload" : line;
 }
 
 } // namespace cafnode::chaos

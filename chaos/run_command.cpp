@@ -174,10 +174,12 @@ script_exit play_on_processes(const script& made, const run_options& options, co
   return opened ? run_on(*opened.value(), made, options) : refuse(setup_failure_of(opened.fault()));
 }
 
-script_exit run_on_cluster(script made, const run_options& options) {
+script_exit run_on_cluster(script made, run_options options) {
   auto cluster = find_cluster(options.cluster, options.node);
   if (!cluster)
     return refuse(cluster.fault());
+  const auto as_typed = options;
+  find_local_simulator(cluster.value(), made, options);
   cluster.value().terms.has_exchange = !options.exchange.empty();
   if (const auto why = options.exchange.empty() ? std::nullopt : keep_to_venue(cluster.value(), made, options.cluster))
     return refuse(*why);
@@ -189,7 +191,7 @@ script_exit run_on_cluster(script made, const run_options& options) {
   if (!wanted)
     return refuse(wanted.fault());
   const auto opened = remote_stage::open(std::move(wanted).value());
-  return opened ? run_on(*opened.value(), made, options, opened.value().get())
+  return opened ? run_on(*opened.value(), made, as_typed, opened.value().get())
                 : refuse(setup_failure_of(opened.fault()));
 }
 
@@ -221,6 +223,8 @@ script_exit run_script(const run_options& options) {
     return script_exit::usage;
   if (const auto why = why_not(options); !why.empty())
     return refuse(why, script_exit::usage);
+  if (options.omits_workload)
+    made->workload = {};
   made->seed = options.seed.value_or(made->seed);
   if (options.lasts.count() > 0 && made->random.faults.empty())
     return refuse("--for is for scripts with random steps", script_exit::usage);

@@ -25,6 +25,7 @@ struct run_options {
   bool keeps_files = false; // of our own processes; those of a run that did not pass are kept anyway
   cluster_line cluster{};
   std::optional<conf::venue> venue{}; // wins over the script's
+  bool omits_workload = false;
 
   /// Whether it is played on nodes that run already.
   [[nodiscard]] bool is_remote() const noexcept { return !node.empty() || cluster.addr; }

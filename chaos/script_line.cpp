@@ -75,7 +75,7 @@ CLI::App* add_run(CLI::App& app, all_options& given) {
   auto* run =
       app.add_subcommand("run", "Run a chaos script on new nodes or on a running cluster, and report the result");
   auto& cluster = given.run.cluster;
-  run->add_option("SCRIPT", given.run.script, "A file, or the name of a shipped script: smoke")->required();
+  run->add_option("SCRIPT", given.run.script, "A file, or the name of a shipped script: kill-every-actor")->required();
   run->add_option("--world", given.run.world, "Real processes, or a simulation in virtual time")
       ->capture_default_str()
       ->check(worlds);
@@ -88,11 +88,13 @@ CLI::App* add_run(CLI::App& app, all_options& given) {
   run->add_option("--trade-token-file", cluster.trade_token_file,
                   "The token for the workload, if that of --token-file may not trade");
   run->add_option("--pool", cluster.pool, "The pool that takes the workload; by default the first");
+  run->add_flag("--no-workload", given.run.omits_workload, "Send no orders, as on a cluster without a simulator");
   auto* node =
       run->add_option("--node", given.run.node, "As --addr, but a fault that names no node strikes only this one")
           ->excludes(addr);
-  auto* exchange = run->add_option("--exchange", given.run.exchange,
-                                   "The control API of its exchange-sim: HOST:PORT or https://HOST:PORT");
+  auto* exchange = run->add_option(
+      "--exchange", given.run.exchange,
+      "The control API of its exchange-sim: HOST:PORT or https://HOST:PORT; the demo and a local trial need none");
   node->needs(exchange);
   run->add_option("--exchange-token-file", cluster.exchange_token_file, "The file of its --control-token-file")
       ->needs(exchange);

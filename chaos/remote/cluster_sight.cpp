@@ -11,14 +11,6 @@ namespace cafnode::chaos {
 
 namespace {
 
-bool is_of_pool(std::string_view path) {
-  return path.starts_with(sessions_path);
-}
-
-std::string placed_path(const std::string& node, const std::string& path) {
-  return is_of_pool(path) ? path : node + ":/" + path;
-}
-
 /// By name, the phases of the pool connections that this node runs. One takes no orders before its pool says so.
 void add_pool_phases(const node_snapshot& node, std::map<std::string, std::string>& phases) {
   std::map<std::string_view, std::string_view> states;
@@ -46,8 +38,6 @@ void add_pools(const std::vector<node_snapshot>& nodes, sight& into) {
       const auto path = fmt::format("{}/{}", sessions_path, slot.name);
       into.connections.push_back(
           {slot.name, path, phases.try_emplace(slot.name, is_presumed_live ? "live" : "closed").first->second});
-      for (const std::string_view child : {"", "/exchange_client", "/heartbeat_manager", "/order_gate"})
-        into.actors.push_back({path + std::string{child}, "running"});
     }
   }
 }
@@ -55,12 +45,10 @@ void add_pools(const std::vector<node_snapshot>& nodes, sight& into) {
 void add_own(const node_snapshot& node, sight& into) {
   const auto& name = node.node.name;
   for (const auto& each : node.seen.connections)
-    if (!is_of_pool(each.path))
+    if (!is_pooled(each.path))
       into.connections.push_back(
-          {name + ":" + each.name, placed_path(name, each.path), node.is_down ? "closed" : each.phase});
-  for (const auto& each : node.seen.actors)
-    if (!is_of_pool(each.path))
-      into.actors.push_back({placed_path(name, each.path), node.is_down ? "gone" : each.state});
+          {name + ":" + each.name, name + ":/" + each.path, node.is_down ? "closed" : each.phase});
+  add_tree(into, node.node, node.seen.actors, node.is_down);
 }
 
 } // namespace
@@ -92,17 +80,6 @@ sight cluster_sight(const std::vector<node_snapshot>& nodes) {
   }
   add_pools(nodes, all);
   return all;
-}
-
-void place_event(told_event& happened, const std::string& region) {
-  auto& what = happened.what;
-  const auto root = std::string_view{what.subject}.substr(0, what.subject.find('/'));
-  if ((root != region && root != "cluster") || what.kind.starts_with("node_") || what.kind == "role_changed")
-    return;
-  what.subject = placed_path(happened.node, what.subject);
-  for (auto& field : what.fields)
-    if (auto* path = field.key == "supervisor" ? std::get_if<std::string>(&field.value) : nullptr)
-      *path = placed_path(happened.node, *path);
 }
 
 } // namespace cafnode::chaos

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/remote/node_snapshot.hpp"
+#include "chaos/script/actor_paths.hpp"
 
 #include <string>
 #include <vector>
@@ -14,8 +15,5 @@ namespace cafnode::chaos {
 
 /// The pools as the first node that answers shows them, or else as the first node last did.
 [[nodiscard]] const std::vector<seen_pool>& pools_of(const std::vector<node_snapshot>& nodes);
-
-/// Names the actors in an event of a cluster's node as its sight does. `region` is the root of that node's tree.
-void place_event(told_event& happened, const std::string& region);
 
 } // namespace cafnode::chaos

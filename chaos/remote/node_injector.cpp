@@ -78,13 +78,17 @@ void node_injector::strike_actors(fault_order order, injected_fault& done) {
   const auto [selector, rest] = split_target(pattern);
   order.target = rest.substr(rest.starts_with('/') ? 1 : 0);
   const bool lasts = find_fault_kind(order.type)->course != course_of::once;
-  const bool first_only = cluster_.is_launched() && selector.empty(); // as in the simulation
   for (const auto& node : in_order(cluster_.select(selector))) {
     const auto known = cluster_.poller_of(node).snapshot();
-    if (!cluster_.may_answer(node) || (first_only && !done.hits.empty()))
+    if (!cluster_.may_answer(node))
       continue;
     const auto* lease = cluster_.lease_of(node);
     const auto begun = lease->begin(order);
+    // The agent takes the links along when it ends, and a relayed answer with them.
+    if (!begun && !lasts && may_be_done(begun.fault()) && order.target.ends_with("/agent")) {
+      done.hits.push_back(node + ":/cluster/agent");
+      continue;
+    }
     if (!begun) {
       if (begun.fault().status != 404 || done.refusal.empty())
         done.refusal = node + ": " + begun.fault().text;
@@ -92,7 +96,7 @@ void node_injector::strike_actors(fault_order order, injected_fault& done) {
     }
     note_time(node, begun.value(), done);
     for (const auto& path : begun.value().hits)
-      done.hits.push_back(known.members.empty() || first_only ? path : node + ":/" + path);
+      done.hits.push_back(known.members.empty() ? path : node + ":/" + path);
     if (lasts)
       done.undo.emplace_back([lease, id = begun.value().id] { return lease->hand().heal(id); });
   }

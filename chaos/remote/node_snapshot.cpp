@@ -112,10 +112,16 @@ base::result<node_snapshot, call_failure> read_snapshot(const json_caller& api, 
                                        static_cast<std::size_t>(number_in(member_of(row, "orders"), "in_doubt"))};
   }
   for (const auto& row : tree.rows)
-    out.seen.actors.push_back({text_in(row, "path"), text_in(row, "state")});
-  if (with_metrics)
-    if (const auto text = api.text("GET", "/metrics"))
-      add_metrics(text.value(), out.seen.metrics);
+    out.seen.actors.push_back({text_in(row, "path"), text_in(row, "state"),
+                               text_in(row, "strategy") == "simple_one_for_one",
+                               static_cast<std::size_t>(number_in(row, "restarts_in_window")),
+                               static_cast<std::size_t>(number_in(row, "restarts_allowed"))});
+  if (with_metrics) {
+    const auto text = api.text("GET", "/metrics");
+    if (!text) // else each metric would count as zero
+      return base::failure{text.fault()};
+    add_metrics(text.value(), out.seen.metrics);
+  }
   return out;
 }
 

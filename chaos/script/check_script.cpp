@@ -2,9 +2,12 @@
 
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/script/map_reader.hpp"
+#include "chaos/script/node_targets.hpp"
 #include "chaos/script/script_venue.hpp"
+#include "chaos/script/words.hpp"
 #include "chaos/ways/way_map.hpp"
 #include "conf/scalar.hpp"
+#include "runtime/base/actor_names.hpp"
 
 #include <fmt/format.h>
 
@@ -28,6 +31,8 @@ void each_fault(const script& made, const std::function<void(const script_fault&
     std::ranges::for_each(step.faults, take);
   for (const auto& one : made.random.faults)
     take(one.what);
+  if (made.sweep)
+    take(made.sweep->fault);
 }
 
 void each_check(const script& made, const std::function<void(const script_check&)>& take) {
@@ -39,19 +44,61 @@ void each_check(const script& made, const std::function<void(const script_check&
       take(expected.what);
 }
 
+/// The simulation has neither a node's metrics, nor the telemetry that reports on its log and its journal.
+bool needs_processes(const script_check& check) {
+  return check.subject == looks_at::metric ||
+         (check.subject == looks_at::event && (check.name == "log_failing" || check.name == "journal_alarm"));
+}
+
 std::string hint_for(std::string_view target, const std::vector<std::string>& names) {
-  // The last levels say what is meant: that they all begin alike helps nobody.
+  std::vector<std::string> paths;
   std::vector<std::string_view> ends;
-  const auto levels = std::ranges::count(target, '/');
-  for (const std::string_view name : names) {
-    auto from = name.size();
-    for (auto left = levels + 1; left > 0 && from != std::string_view::npos && from != 0; --left)
-      from = name.rfind('/', from - 1);
-    const auto end = from == std::string_view::npos || from == 0 ? name : name.substr(from + 1);
-    if (std::ranges::find(ends, end) == ends.end())
+  for (const auto& name : names) {
+    const auto path = local_path(name);
+    paths.emplace_back(path);
+    if (const auto end = path.substr(path.rfind('/') + 1); std::ranges::find(ends, end) == ends.end())
       ends.push_back(end);
   }
-  return perhaps_meant(target, ends);
+  const auto found = base::resolve_actor_name(local_path(target), paths);
+  auto meant = found.nearest;
+  if (!found.matches.empty()) // only the node is wrong
+    meant = names[static_cast<std::size_t>(std::ranges::find(paths, found.matches.front()) - paths.begin())];
+  else if (const auto nodes = split_target(target).nodes; !nodes.empty() && !meant.empty())
+    meant = fmt::format("{}:{}", nodes, meant);
+  return meant.empty() ? perhaps_meant(target, ends) : fmt::format("did you mean '{}'?", meant);
+}
+
+/// The actors under each name that they may have in a run.
+std::vector<std::string> possible_actors(const layout& there) {
+  std::vector<std::string> names;
+  for (const auto& actor : there.actors)
+    if (!is_pooled(actor))
+      names.push_back(actor);
+    else
+      for (const auto& node : there.nodes)
+        names.push_back(fmt::format("{}:/{}", node, actor));
+  return names;
+}
+
+/// Each subject that an event of this sort may have.
+std::vector<std::string> possible_subjects(event_subject sort, const layout& there) {
+  if (sort == event_subject::node)
+    return there.nodes;
+  std::vector<std::string> names;
+  for (const auto& actor : possible_actors(there)) {
+    const auto above = supervisor_of(actor);
+    const bool is_client = actor.ends_with("/exchange_client");
+    const auto connection = above.substr(above.rfind('/') + 1);
+    if (sort == event_subject::actor || (sort == event_subject::root && above.empty()))
+      names.push_back(actor);
+    else if (sort == event_subject::supervisor || (sort == event_subject::connection && is_client))
+      names.emplace_back(above.empty() ? std::string_view{actor} : above);
+    else if (sort == event_subject::pool_connection && is_client && is_pooled(actor))
+      names.emplace_back(connection);
+    else if (sort == event_subject::pool && is_client && is_pooled(actor))
+      names.emplace_back(connection.substr(0, connection.rfind('-')));
+  }
+  return names;
 }
 
 class checker {
@@ -89,24 +136,17 @@ public:
             : kind->at == aim::proxy                         ? proxy_targets(there_)
             : kind->at == aim::node || kind->at == aim::link ? node_selectors()
                                                              : there_.connections);
+    else if (one.picks_one)
+      require(one.where, one.what.target, possible_actors(there_), means_actor);
   }
 
   void check(const script_check& one) {
-    const auto means = [&](std::string_view target, const std::vector<std::string>& names, auto matches) {
-      if (std::ranges::none_of(names, [&](const std::string& name) { return matches(target, name); }))
-        blame(one.where, target, names);
-    };
     if (one.subject == looks_at::connection)
-      means(one.name, there_.connections, means_connection);
+      require(one.where, one.name, there_.connections, means_connection);
     else if (one.subject == looks_at::actor)
-      means(one.name, there_.actors, means_actor);
-    else if (one.subject == looks_at::event &&
-             (one.name == "node_changed" || one.name == "role_changed" || one.name == "takeover"))
-      there_.nodes.size() < 2 ? refuse_alone(one.where) : means(one.of, there_.nodes, means_connection);
-    else if (one.subject == looks_at::event && one.name.starts_with("egress_"))
-      check_egress_event(one);
-    else if (one.subject == looks_at::event && !one.of.empty() && !one.name.starts_with("node_"))
-      means(one.of, there_.actors, means_actor);
+      require(one.where, one.name, possible_actors(there_), means_actor);
+    else if (one.subject == looks_at::event)
+      check_event(one);
     else if (one.subject == looks_at::node)
       check_view(one);
     else if (one.subject == looks_at::count)
@@ -130,6 +170,36 @@ private:
     for (const auto& each : there_.cluster)
       names.insert(names.end(), {each.region, "master", "hedge", "home"});
     return names;
+  }
+
+  void require(conf::position where, std::string_view target, const std::vector<std::string>& names,
+               bool (*means)(std::string_view, std::string_view)) {
+    if (std::ranges::none_of(names, [&](const std::string& name) { return means(target, name); }))
+      blame(where, target, names);
+  }
+
+  /// An event that cannot come would pass every check that forbids it.
+  void check_event(const script_check& check) {
+    const auto sort = subject_of_event(check.name);
+    if (!sort)
+      return; // said already
+    if (sort == event_subject::proxy)
+      return check_egress_event(check);
+    if (needs_processes(check) && world_ == simulation)
+      return refuse(check.where, fmt::format("{} never comes in the simulation", check.name));
+    if (sort == event_subject::node && check.name != "node_down" && check.name != "node_up" && there_.nodes.size() < 2)
+      return refuse_alone(check.where);
+    const auto subjects = possible_subjects(*sort, there_);
+    if (subjects.empty() && (sort == event_subject::pool || sort == event_subject::pool_connection))
+      return refuse(check.where, fmt::format("{} never comes without a pool", check.name),
+                    "add 'stage: {nodes: 3, pool: {}}'");
+    const auto is_covered = [&check](const std::string& name) { return covers_actor(check.of, name); };
+    if (check.of.empty() || std::ranges::any_of(subjects, is_covered))
+      return;
+    if (subjects.empty() || std::ranges::none_of(possible_actors(there_), is_covered))
+      return blame(check.where, check.of, subjects);
+    refuse(check.where, fmt::format("{} is never an event of '{}'", check.name, conf::printable(check.of, 80)),
+           fmt::format("it has subjects such as '{}'", stable_name(subjects.back())));
   }
 
   /// A running node may have proxies of its own, whose names are not known here.
@@ -226,8 +296,7 @@ bool runs_in(const script& made, std::string_view world) {
     const auto* kind = find_fault_kind(one.what.type);
     runs = runs && (kind == nullptr || is_in(*kind, world));
   });
-  each_check(made,
-             [&](const script_check& one) { runs = runs && (one.subject != looks_at::metric || world != simulation); });
+  each_check(made, [&](const script_check& one) { runs = runs && (!needs_processes(one) || world != simulation); });
   return runs;
 }
 

@@ -57,6 +57,9 @@ void course::take(const told_event& happened) {
   for (auto& step : steps_)
     step.pass(scene_, happened.at_us - 1, story_);
   scene_.take(happened);
+  picker_.take(happened);
+  if (sweep_)
+    sweep_->take(happened);
   if (happened.what.kind == "node_up")
     faults_.node_is_up(happened.node, happened.at_us - began_us_);
   if (story_.size() >= story_max)
@@ -95,6 +98,8 @@ void course::see(std::int64_t at_us) {
   gate_.see(scene_, at_us);
   if (phase_ == run_phase::steady_before || is_over())
     return;
+  if (sweep_)
+    sweep_->see(scene_, at_us);
   invariants_.look(scene_, at_us - began_us_, story_);
   guard_.look(scene_, at_us - began_us_, story_);
   if (!guard_.broken().empty())
@@ -153,6 +158,8 @@ void course::pass_steady(std::int64_t now_us) {
     connections_ = scene_.latest().connections.size();
     invariants_.look(scene_, now_us - began_us_, story_); // what may rise does so from here
     guard_.look(scene_, now_us - began_us_, story_);
+    if (script_->sweep)
+      sweep_.emplace(*script_, scene_.latest(), *record_, began_us_, now_us);
     return enter(run_phase::steps, now_us);
   }
   if (decided == steady_gate::answer::waiting && given_up_.empty())
@@ -179,6 +186,11 @@ void course::pass_steps(std::int64_t now_us, course_wishes& wishes) {
     return end_steps(now_us);
   bool is_done = now_us - steps_from_us_ >= us(script_->random.lasts);
   begin_due_steps(now_us, wishes);
+  if (sweep_) {
+    if (auto fault = sweep_->pass(scene_, picker_, known_until(now_us), now_us, story_))
+      wishes.begin.push_back({0, std::move(*fault)});
+    is_done = sweep_->is_over();
+  }
   ask_due(now_us, wishes);
   for (std::size_t i = 0; i < steps_.size(); ++i) {
     const bool is_over = pending_[i].faults == 0 && steps_[i].is_over(now_us);
@@ -194,6 +206,8 @@ void course::pass_steps(std::int64_t now_us, course_wishes& wishes) {
 void course::end_steps(std::int64_t now_us) {
   for (auto& step : steps_)
     step.close(now_us);
+  if (sweep_)
+    sweep_->close(now_us);
   if (!given_up_.empty()) {
     record_->verdict = run_verdict::aborted;
     record_->why = given_up_;
@@ -220,13 +234,21 @@ void course::begin_step(std::size_t place, std::int64_t now_us, course_wishes& w
   auto& step = steps_[place];
   step.begin(now_us, began_us_);
   pending_[place] = {step.step().faults.size(), now_us, {}};
-  for (const auto& fault : step.step().faults)
+  for (const auto& fault : step.step().faults) {
     wishes.begin.push_back({place, fault.what});
+    const auto is_named = [&fault](const seen_actor& actor, const seen_actor*) {
+      return means_actor(fault.what.target, actor.path);
+    };
+    if (const auto* picked = fault.picks_one ? picker_.pick(scene_.latest(), is_named) : nullptr)
+      wishes.begin.back().what.target = exact_target(picked->path);
+  }
   if (step.step().faults.empty())
     settle(place);
 }
 
 void course::begun(std::size_t step, const fault_order& order, const begun_fault& how) {
+  if (sweep_)
+    return sweep_->injected(faults_.add(sweep_->step(), order, how, began_us_));
   steps_[step].last_until(faults_.add(steps_[step].step().id, order, how, began_us_));
   if (order.type == "kill_node" && heard_until_us_) // a running cluster: its service manager decides how long
     faults_.await_restart();
@@ -237,6 +259,10 @@ void course::begun(std::size_t step, const fault_order& order, const begun_fault
 }
 
 void course::not_begun(std::size_t step, const fault_order& order, const std::string& why, std::int64_t now_us) {
+  if (sweep_) {
+    faults_.add_trouble(sweep_->step(), order, why, now_us - began_us_);
+    return sweep_->refused(why, now_us);
+  }
   faults_.add_trouble(steps_[step].step().id, order, why, now_us - began_us_);
   pending_[step].trouble = why;
   pending_[step].held_us = std::max(pending_[step].held_us, now_us);

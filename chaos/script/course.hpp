@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/report/run_record.hpp"
+#include "chaos/script/actor_sweep.hpp"
 #include "chaos/script/fault_book.hpp"
 #include "chaos/script/healing.hpp"
 #include "chaos/script/scene.hpp"
@@ -105,6 +106,8 @@ private:
   std::vector<step_run> steps_;
   std::vector<pending> pending_; // by step
   std::size_t current_ = 0;      // of the steps that follow each other
+  actor_picker picker_;
+  std::optional<actor_sweep> sweep_; // in place of `steps_`
   fault_book faults_;
   std::size_t asked_ = 0; // of the workload
   std::size_t nodes_ = 0; // when the steps began

@@ -33,7 +33,10 @@ script_fault draw_fault(const random_fault& kind, const layout& there, base::rng
   auto drawn = kind.what;
   if (kind.lasts.most.count() > 0)
     drawn.what.lasts = draw_span(kind.lasts, chance);
-  const auto struck = struck_by(drawn.what, there);
+  auto struck = struck_by(drawn.what, there);
+  const auto is_root = [](const std::string& actor) { return supervisor_of(actor).empty(); };
+  if (find_fault_kind(drawn.what.type)->at == aim::actor && !std::ranges::all_of(struck, is_root))
+    std::erase_if(struck, is_root); // a root takes its node along
   const bool is_of_all = find_fault_kind(drawn.what.type)->at == aim::exchange && drawn.what.target.empty();
   if (!struck.empty() && !is_of_all)
     drawn.what.target = struck[static_cast<std::size_t>(chance.between(0, std::ssize(struck) - 1))];

@@ -28,12 +28,12 @@ std::vector<std::string> those(const std::vector<std::string>& names, Means mean
   return found;
 }
 
-/// Of a running cluster. What belongs to a pool may be on any node.
+/// Of a cluster. What belongs to a pool may be on any node.
 template<class Means>
 std::vector<std::string> placed(const std::vector<std::string>& names, std::string_view target, const layout& there,
                                 Means means) {
   const auto wanted = split_target(target);
-  const auto nodes = nodes_possibly_meant(wanted.nodes, there.cluster);
+  const auto nodes = nodes_possibly_meant(wanted.nodes, there.cluster.empty() ? there.planned : there.cluster);
   return those(names, [&](const std::string& name) {
     const auto [node, rest] = split_target(name);
     const bool is_there = node.empty() ? !nodes.empty() : std::ranges::count(nodes, node) != 0;
@@ -41,9 +41,36 @@ std::vector<std::string> placed(const std::vector<std::string>& names, std::stri
   });
 }
 
+/// As a node decides it: a wildcard that matches actors of connections or pools spares all others.
+std::vector<std::string> struck_actors(std::string_view target, const layout& there) {
+  const auto& nodes = there.cluster.empty() ? there.planned : there.cluster;
+  const auto named = there.cluster.empty() && there.nodes.size() < 2
+                         ? those(there.actors, [target](const std::string& path) { return means_actor(target, path); })
+                         : placed(there.actors, target, there, means_actor);
+  const auto trading = those(named, [&nodes](const std::string& actor) {
+    const auto path = local_path(actor);
+    return is_at_or_below(path, supervisor_of(sessions_path)) ||
+           std::ranges::any_of(nodes, [path](const seen_node& node) { return is_at_or_below(path, node.region); });
+  });
+  const bool is_broad = is_all(split_target(target).rest) || target.find('*') != std::string_view::npos;
+  return is_broad && !trading.empty() ? trading : named;
+}
+
+/// A node's actors, but for those of its connections. A test compares them with the real trees.
+std::vector<std::string> planned_services(const script_stage& stage, std::string_view region) {
+  std::vector<std::string> paths{std::string{region}};
+  if (stage.nodes > 1)
+    paths.insert(paths.end(), {"cluster", "cluster/agent", "cluster/config", "cluster/log", "cluster/pools",
+                               "cluster/pools/keeper", "cluster/pools/placement", "cluster/pools/placement/controller",
+                               "cluster/pools/sessions", "egress/shares"});
+  paths.insert(paths.end(), {"egress", "egress/checker", "egress/supplier", "services", "services/config_keeper",
+                             "services/gateway", "services/gateway/connections", "services/gateway/order_dispatcher",
+                             "services/gateway/server", "services/trading", "services/trading/lease_monitor",
+                             "services/trading/order_dispatcher", "services/trading/position_guard"});
+  return paths;
+}
+
 std::vector<std::string> struck_in_cluster(const fault_order& order, aim at, const layout& there) {
-  if (at == aim::actor)
-    return placed(there.actors, order.target, there, means_actor);
   if (at == aim::connection || at == aim::exchange)
     return placed(there.connections, order.target, there, means_connection);
   if (is_all(order.target))
@@ -72,12 +99,21 @@ std::vector<std::string> proxy_targets(const layout& there) {
 }
 
 layout layout_of(const script_stage& stage) {
-  const auto exchange_path = fmt::format("tokyo/{}", conf::word_of(stage.venue));
+  const auto plan = plan_of(stage, 1);
   layout there;
-  there.nodes = node_names(plan_of(stage, 1));
+  there.nodes = node_names(plan);
   there.proxies = proxy_names(stage);
-  there.actors = stage.pool ? std::vector<std::string>{"cluster/pools/keeper", "cluster/pools/placement/controller"}
-                            : std::vector<std::string>{"tokyo", exchange_path};
+  const auto on_node = [&stage](const std::string& node, const std::string& path) {
+    return stage.nodes > 1 ? fmt::format("{}:/{}", node, path) : path;
+  };
+  for (const auto& node : plan.nodes) {
+    there.planned.push_back({node.name, std::string{region_names[node.region]}});
+    for (const auto& path : planned_services(stage, region_names[node.region]))
+      there.actors.push_back(on_node(node.name, path));
+  }
+  const auto exchange_path = on_node(there.nodes.front(), fmt::format("tokyo/{}", conf::word_of(stage.venue)));
+  if (!stage.pool)
+    there.actors.push_back(exchange_path);
   for (std::size_t i = 0; i < stage.connections; ++i) {
     there.connections.push_back(stage.pool ? pool_connection(i) : connection_name(i));
     const auto path =
@@ -87,30 +123,6 @@ layout layout_of(const script_stage& stage) {
       there.actors.push_back(fmt::format("{}/{}", path, child));
   }
   return there;
-}
-
-void lay_out_pool(const script_stage& stage, sight& into) {
-  const auto there = layout_of(stage);
-  into.connections.clear();
-  into.actors.clear();
-  for (const auto& name : there.connections)
-    into.connections.push_back({name, fmt::format("{}/{}", sessions_path, name), "closed"});
-  for (const auto& path : there.actors)
-    into.actors.push_back({path, "running"});
-}
-
-std::string pattern_of(std::string_view target) {
-  if (const auto [nodes, rest] = split_target(target); !nodes.empty())
-    return fmt::format("{}:/{}", nodes, pattern_of(rest));
-  if (target.starts_with('/')) // a whole path, as it stands behind a node's name
-    return std::string{target.substr(1)};
-  if (is_all(target))
-    return "**";
-  return target.starts_with("**") ? std::string{target} : fmt::format("**/{}", target);
-}
-
-bool means_actor(std::string_view target, std::string_view path) {
-  return faults::matches(pattern_of(target), path);
 }
 
 bool means_connection(std::string_view target, std::string_view name) {
@@ -130,13 +142,13 @@ std::vector<std::string> struck_by(const fault_order& order, const layout& there
   const auto* kind = find_fault_kind(order.type);
   if (kind == nullptr)
     return {};
-  if (!there.cluster.empty() && kind->at != aim::proxy)
+  if (!there.cluster.empty() && kind->at != aim::proxy && kind->at != aim::actor)
     return struck_in_cluster(order, kind->at, there);
   if (order.target == "home" && there.nodes.size() > 1 && (kind->at == aim::node || kind->at == aim::link))
     return {order.target};
   switch (kind->at) {
   case aim::actor:
-    return those(there.actors, [&](const std::string& path) { return means_actor(order.target, path); });
+    return struck_actors(order.target, there);
   case aim::node:
     if (there.nodes.size() > 1 &&
         (order.target == "master" || order.target == "hedge" || std::ranges::count(region_names, order.target) != 0))

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/plan/world_plan.hpp"
+#include "chaos/script/actor_paths.hpp"
 #include "chaos/script/script.hpp"
 #include "chaos/stage/stage.hpp"
 
@@ -14,11 +15,12 @@ namespace cafnode::chaos {
 struct layout {
   std::vector<std::string> nodes;
   std::vector<std::string> connections;
-  std::vector<std::string> actors;
+  std::vector<std::string> actors;    // by `stable_name`
   bool starts_again = true;           // a node that ended, because the runner or a service manager looks after it
   std::vector<seen_node> cluster{};   // as in a sight
   std::vector<std::string> proxies{}; // that the runner starts
   bool is_running = false;            // it was seen, not planned
+  std::vector<seen_node> planned{};   // the nodes of a stage that is not started yet
 };
 
 /// "proxy-1", "proxy-2", ...
@@ -27,19 +29,8 @@ struct layout {
 /// What a fault on proxies may name: a proxy, "active", "random", or a connection whose proxy is meant.
 [[nodiscard]] std::vector<std::string> proxy_targets(const layout& there);
 
-/// What a stage of that size will have, in both worlds.
+/// What a stage of that size will have, so that a script is checked before anything starts. A run reads the real trees.
 [[nodiscard]] layout layout_of(const script_stage& stage);
-
-/// Actors of a pool come and go with its connections, and are there to be struck, not looked at: puts them into a sight
-/// in the place of what one node has, and its connections as not live.
-void lay_out_pool(const script_stage& stage, sight& into);
-
-/// As faults and events name actors: the end of a path means every path that ends so, "c1/order_gate" is
-/// "**/c1/order_gate"; nothing and "all" mean all there are. "NODE:END" becomes "NODE:/**/END".
-[[nodiscard]] std::string pattern_of(std::string_view target);
-
-/// Whether a target means the actor at this path, or something below it.
-[[nodiscard]] bool means_actor(std::string_view target, std::string_view path);
 
 /// Whether a target means the connection of this name: "c1", "c*", "all".
 [[nodiscard]] bool means_connection(std::string_view target, std::string_view name);

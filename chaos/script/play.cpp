@@ -5,6 +5,7 @@
 #include "chaos/run/run_checker.hpp"
 #include "chaos/script/course.hpp"
 #include "chaos/script/draw.hpp"
+#include "chaos/script/order_harm.hpp"
 #include "chaos/script/proxy_checks.hpp"
 
 #include <fmt/format.h>
@@ -166,6 +167,7 @@ void judge_run(stage& on, conf::venue venue, run_record& record, std::int64_t be
   const auto& exchange = history.written.exchange;
   if (pool)
     all.wants += ": " + pool_tally(exchange, with_own_fills(*pool, exchange));
+  count_harm(record.recoveries, history, began_us);
   auto found = check_run(history);
   for (const auto& [name, times] : found.excused)
     all.wants += fmt::format("; excused by {}: {}", name, times);
@@ -200,6 +202,18 @@ void leave(stage& on, run_record& record, std::int64_t began_us, std::chrono::mi
   }
 }
 
+/// Generated steps may each miss, but a run in which all have missed has shown nothing.
+void require_a_hit(run_record& record, std::int64_t at_us) {
+  if (!record.why.empty() || std::ranges::any_of(record.faults, [](const auto& fault) { return !fault.hits.empty(); }))
+    return;
+  auto& check = record.checks.emplace_back();
+  check.id = "strikes";
+  check.wants = "at least one fault is injected";
+  check.result = finding::broken;
+  check.found = record.faults.empty() ? "none was due, or had a target" : record.faults.back().trouble;
+  check.from_us = check.at_us = at_us;
+}
+
 void conclude(run_record& record) {
   const auto failed = std::ranges::count_if(record.checks, [](const recorded_check& one) {
     return one.result == finding::failed || one.result == finding::broken;
@@ -223,7 +237,7 @@ layout layout_of(const sight& seen) {
   for (const auto& one : seen.connections)
     there.connections.push_back(one.name);
   for (const auto& one : seen.actors)
-    there.actors.push_back(one.path);
+    there.actors.emplace_back(stable_name(one.path));
   std::ranges::sort(there.connections);
   std::ranges::sort(there.actors);
   return there;
@@ -231,12 +245,14 @@ layout layout_of(const sight& seen) {
 
 void play(script played, stage& on, run_record& record, const play_options& options) {
   const auto began_us = on.now_us();
-  auto there = layout_of(on.look());
-  for (const auto& each : on.proxies())
-    there.proxies.push_back(each.name);
+  const auto seen = layout_of(on.look());
+  // A stage's trees are still growing now, and a seed has to draw the same steps in both worlds.
+  auto there = played.is_on_running_cluster ? seen : layout_of(played.stage);
+  std::ranges::sort(there.connections);
+  std::ranges::sort(there.actors);
   if (!played.random.faults.empty())
     played.steps = draw_steps(played.random, played.seed, there);
-  record.nodes = there.nodes;
+  record.nodes = seen.nodes;
   if (const auto& load = played.workload; load.per_minute > 0)
     record.workload.push_back(fmt::format("{} requests a minute, of which {} place, {} edit and {} cancel",
                                           load.per_minute, load.places, load.edits, load.cancels));
@@ -247,6 +263,8 @@ void play(script played, stage& on, run_record& record, const play_options& opti
   record.world = on.world();
   record.seed = played.seed;
   player{played, on, record, options}.run();
+  if (played.sweep || !played.random.faults.empty())
+    require_a_hit(record, on.now_us() - began_us);
   if (record.verdict != run_verdict::not_started || record.why.empty())
     judge_run(on, played.stage.venue, record, began_us, options);
   leave(on, record, began_us, options.is_hurried() ? std::chrono::seconds{5} : std::chrono::seconds{30});

@@ -136,6 +136,9 @@ void refuse_rises(const std::vector<script_check>& checks, conf::fault_sink& sin
     if (one.rises_at_most)
       sink.add(fault_code::contradiction, one.where, "steady_state.checks",
                "rises_at_most is for invariants and guards");
+    else if (one.subject == looks_at::event)
+      sink.add(fault_code::contradiction, one.where, "steady_state.checks", "an event is not a state",
+               "move this check to 'invariants'");
 }
 
 script_check usual(looks_at subject, std::string name, std::string state) {
@@ -187,7 +190,12 @@ void read_what_happens(const map_reader& in, script& into) {
     into.random = read_random(*random, "random", in.sink());
   if (const auto* load = in.find("workload"))
     into.workload = read_workload(*load, "workload", in.sink());
-  if (in.has("steps") == in.has("random") && in.map().kind == conf::node_kind::map)
+  if (const auto* sweep = in.find("each_actor")) {
+    into.sweep = read_sweep(*sweep, "each_actor", in.sink());
+    if (in.has("steps") || in.has("random"))
+      in.blame("each_actor", fault_code::contradiction, "each_actor makes the steps of its script",
+               "make two scripts of it");
+  } else if (in.has("steps") == in.has("random") && in.map().kind == conf::node_kind::map)
     in.blame(in.has("random") ? "random" : "", fault_code::missing_key,
              in.has("random") ? "a script has steps, or random ones" : "nothing happens in this script",
              in.has("random") ? "make two scripts of it" : "add 'steps:' or 'random:'");
@@ -237,7 +245,7 @@ script read_top(const document_node& root, std::optional<conf::venue> venue, con
                       "",
                       sink,
                       {"apiVersion", "kind", "name", "description", "seed", "timeout", "venue", "stage", "guard",
-                       "steady_state", "invariants", "workload", "steps", "random", "heal"}};
+                       "steady_state", "invariants", "workload", "steps", "random", "each_actor", "heal"}};
   script out;
   check_header(in, "apiVersion", api_version);
   check_header(in, "kind", script_kind);

@@ -162,8 +162,15 @@ user_operation read_operation(const document_node& from, const std::string& path
 } // namespace
 
 script_fault read_fault(const document_node& from, const std::string& path, conf::fault_sink& sink) {
-  const map_reader in{from, path, sink, fault_keys(from, kind_in(from))};
+  const auto* kind = kind_in(from);
+  auto keys = fault_keys(from, kind);
+  if (kind != nullptr && kind->at == aim::actor)
+    keys.emplace_back("pick");
+  const map_reader in{from, path, sink, keys};
   auto out = read_fault_but_time(in);
+  std::string pick = "all";
+  in.read_word("pick", pick, {"all", "one"});
+  out.picks_one = pick == "one";
   in.read("for", out.what.lasts);
   refuse_clash(in, out.what);
   return out;
@@ -227,6 +234,15 @@ random_steps read_random(const document_node& from, const std::string& path, con
   else if (out.lasts <= out.every.least)
     in.blame("for", fault_code::contradiction, "it is over before the first fault comes",
              "write a longer 'for', or a shorter 'every'");
+  return out;
+}
+
+sweep_steps read_sweep(const document_node& from, const std::string& path, conf::fault_sink& sink) {
+  const map_reader in{from, path, sink, {"type", "target", "within"}};
+  sweep_steps out{{{"kill_actor", {}}, from.at, true}};
+  in.read_word("type", out.fault.what.type, {"kill_actor", "crash_actor"});
+  in.read("target", out.fault.what.target);
+  in.read("within", out.within);
   return out;
 }
 

@@ -12,6 +12,7 @@ namespace cafnode::chaos {
 [[nodiscard]] script_step read_step(const conf::document_node& from, const std::string& path, conf::fault_sink& sink);
 [[nodiscard]] random_steps read_random(const conf::document_node& from, const std::string& path,
                                        conf::fault_sink& sink);
+[[nodiscard]] sweep_steps read_sweep(const conf::document_node& from, const std::string& path, conf::fault_sink& sink);
 [[nodiscard]] script_workload read_workload(const conf::document_node& from, const std::string& path,
                                             conf::fault_sink& sink);
 

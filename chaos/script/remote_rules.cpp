@@ -32,10 +32,9 @@ void tie_to_first_node(fault_order& order, const layout& there, const remote_ter
     order.target = there.nodes.front() + ":" + (is_all ? "all" : order.target);
 }
 
-/// A node injects no faults into its part of the cluster, but for the pools.
-bool is_out_of_reach(const std::string& actor) {
-  const auto path = split_target(actor).rest;
-  return path == "/cluster" || (path.starts_with("/cluster/") && !path.starts_with("/cluster/pools"));
+bool is_injected_by_simulator(const script_fault& fault) {
+  const auto at = find_fault_kind(fault.what.type)->at;
+  return (at == aim::exchange || at == aim::connection) && fault.what.type != "move_connection";
 }
 
 std::optional<refusal> why_no_link_fault(const script_fault& fault) {
@@ -62,17 +61,15 @@ std::optional<refusal> why_not_remote(const script_fault& fault, const layout& t
                    "use kill_node or drain_node"};
   if (order.type == "push_config" && !terms.is_one_node)
     return refusal{"push_config cannot heal by itself: the change would stay if the runner were killed",
-                   "use `cafctl config apply` beside the run, or --node"};
+                   "use `cafctl config set --cluster KEY=VALUE` beside the run, or --node"};
   const auto struck = struck_by(order, there);
   const auto is_own = [&there](const std::string& name) {
     return there.cluster.empty() || !split_target(name).nodes.empty();
   };
   if (order.type == "move_connection" && !struck.empty() && std::ranges::all_of(struck, is_own))
     return refusal{"only the connection of a pool can be moved", {}};
-  if ((at == aim::exchange || at == aim::connection) && order.type != "move_connection" && !terms.has_exchange)
+  if (is_injected_by_simulator(fault) && !terms.has_exchange)
     return refusal{order.type + " is injected by the simulator", "add --exchange HOST:PORT, its control API"};
-  if (at == aim::actor && !struck.empty() && std::ranges::all_of(struck, is_out_of_reach))
-    return refusal{"the actors of the cluster take no faults, but for those of pools", "kill_agent ends the agent"};
   return std::nullopt;
 }
 
@@ -109,7 +106,12 @@ bool has_workload(const script& made) noexcept {
   return made.workload.per_minute > 0 || !made.workload.operations.empty();
 }
 
+bool needs_simulator(const script& made) {
+  return has_workload(made) || std::ranges::any_of(faults_of(made), is_injected_by_simulator);
+}
+
 void adapt_to_remote(script& made, const layout& there, const remote_terms& terms) {
+  made.is_on_running_cluster = true;
   auto& checks = made.steady.checks;
   if (made.steady.has_default_checks) {
     std::erase_if(checks, [&there](const script_check& one) {
@@ -130,6 +132,8 @@ void adapt_to_remote(script& made, const layout& there, const remote_terms& term
       tie_to_first_node(fault.what, there, terms);
   for (auto& drawn : made.random.faults)
     tie_to_first_node(drawn.what.what, there, terms);
+  if (made.sweep)
+    tie_to_first_node(made.sweep->fault.what, there, terms);
 }
 
 void check_remote(const script& made, layout there, const remote_terms& terms, conf::fault_sink& sink) {
@@ -168,7 +172,7 @@ void check_remote(const script& made, layout there, const remote_terms& terms, c
              conf::severity::warning);
   if (has_workload(made) && !terms.has_exchange)
     sink.add(fault_code::contradiction, {}, "workload", "a workload is checked against the simulator's log",
-             "add --exchange HOST:PORT, its control API");
+             "add --exchange HOST:PORT, its control API; or --no-workload, to send no orders");
   const bool has_own = std::ranges::any_of(there.connections, [&there](const std::string& name) {
     return there.cluster.empty() || split_target(name).nodes == there.nodes.front();
   });

@@ -29,4 +29,6 @@ void check_remote(const script& made, layout there, const remote_terms& terms, c
 
 [[nodiscard]] bool has_workload(const script& made) noexcept;
 
+[[nodiscard]] bool needs_simulator(const script& made);
+
 } // namespace cafnode::chaos

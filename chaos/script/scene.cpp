@@ -2,6 +2,7 @@
 
 #include "chaos/script/layout.hpp"
 #include "chaos/script/node_targets.hpp"
+#include "chaos/script/words.hpp"
 #include "chaos/ways/way_map.hpp"
 
 #include <fmt/format.h>
@@ -43,13 +44,13 @@ std::string takeover_text(const observe::event& happened) {
 
 bool is_meant(const script_check& what, const observe::event& happened) {
   const bool is_of_kind = what.name == "takeover" ? !takeover_text(happened).empty() : happened.kind == what.name;
-  return is_of_kind && (what.of.empty() || means_actor(what.of, happened.subject));
+  return is_of_kind && (what.of.empty() || covers_actor(what.of, happened.subject));
 }
 
 // -- what is told -----------------------------------------------------------------------------------------------------
 
 void scene::set_phase(std::string_view path, const std::string& phase) {
-  const auto connection = connection_at_.find(path);
+  const auto connection = connection_at_.find(stable_name(path));
   if (connection == connection_at_.end())
     return;
   phases_[connection->second] = phase;
@@ -58,8 +59,6 @@ void scene::set_phase(std::string_view path, const std::string& phase) {
 
 /// What ends takes along what is below it, and no one tells of that. A connection is its client.
 void scene::set_actor(const std::string& path, const std::string& state) {
-  if (!seen_.cluster.empty() && path.starts_with(sessions_path))
-    return; // they come and go with their connections
   actors_[path] = state;
   touched_.insert(path);
   const bool is_up = state == "running" || state == "starting";
@@ -70,23 +69,21 @@ void scene::set_actor(const std::string& path, const std::string& state) {
     below->second = "gone";
     touched_.insert(below->first);
   }
-  for (const auto& [connection, name] : connection_at_)
-    if ((connection + std::string{client}).starts_with(path) && phases_[name] != "closed")
+  for (const auto& [connection, name] : connection_at_) {
+    const auto its_client = connection + std::string{client};
+    const bool is_below = is_at_or_below(its_client, is_pooled(connection) ? local_path(path) : std::string_view{path});
+    if (is_below && phases_[name] != "closed" && !is_running(its_client))
       set_phase(connection, "closed");
+  }
 }
 
 void scene::lose_node(const std::string& name) {
   up_.erase(name);
   roles_[*touched_.insert(name).first] = "gone";
   std::erase_if(views_, [&name](const auto& each) { return each.first.starts_with(name + ">"); });
-  if ((has_looked_ && name != first_) || phases_.contains(pool_connection(0)) || !seen_.cluster.empty())
-    return;
-  for (auto& [path, state] : actors_) {
-    state = "gone";
-    touched_.insert(path);
-  }
-  for (const auto& [path, connection] : connection_at_)
-    set_phase(path, "closed");
+  for (const auto& [path, state] : actors_)
+    if (const auto node = split_target(path).nodes; supervisor_of(path).empty() && (node.empty() || node == name))
+      set_actor(path, "gone");
 }
 
 void scene::take(const told_event& happened) {
@@ -120,13 +117,25 @@ void scene::believe(states& known, std::string name, const std::string& state, s
   looked_[std::move(name)] = state;
 }
 
-/// In a running cluster others may change the trees, and an actor that was removed is not one that is away.
-void scene::forget_actors_but(const std::vector<seen_actor>& seen) {
-  std::set<std::string_view> paths;
-  for (const auto& one : seen)
-    paths.insert(one.path);
-  std::erase_if(actors_,
-                [&](const auto& each) { return !paths.contains(each.first) && !touched_.contains(each.first); });
+/// An actor that was removed, or that has moved, is not away. An actor of a pool's connection that no node runs is.
+void scene::forget_actors_but(const sight& seen) {
+  std::set<std::string_view> listed, unplaced;
+  for (const auto& connection : seen.connections)
+    if (is_pooled(connection.path))
+      unplaced.insert(connection.path);
+  for (const auto& actor : seen.actors) {
+    listed.insert(actor.path);
+    unplaced.erase(local_path(actor.path));
+  }
+  for (auto known = actors_.begin(); known != actors_.end();) {
+    const auto path = local_path(known->first);
+    if (listed.contains(known->first) || touched_.contains(known->first))
+      ++known;
+    else if (unplaced.contains(path) || unplaced.contains(supervisor_of(path)))
+      (known++)->second = "gone";
+    else
+      known = actors_.erase(known);
+  }
 }
 
 /// The same for a connection that a new configuration has removed.
@@ -146,7 +155,11 @@ void scene::forget_connections_but(const std::vector<seen_connection>& seen, std
 }
 
 void scene::take(const sight& seen, std::int64_t at_us) {
-  seen_ = seen;
+  auto before = std::exchange(seen_, seen);
+  if (seen.nodes.empty()) { // silence does not bring a figure down to zero
+    seen_.orders_in_doubt = std::max(seen.orders_in_doubt, before.orders_in_doubt);
+    seen_.metrics = std::move(before.metrics);
+  }
   up_.insert(seen.nodes.begin(), seen.nodes.end());
   if (silent().empty())
     heard_us_ = at_us;
@@ -156,8 +169,8 @@ void scene::take(const sight& seen, std::int64_t at_us) {
   }
   for (const auto& one : seen.actors)
     believe(actors_, one.path, one.state, at_us);
-  if (!seen.cluster.empty() && actors_.size() > seen.actors.size())
-    forget_actors_but(seen.actors);
+  if (!seen.nodes.empty())
+    forget_actors_but(seen);
   if (!seen.cluster.empty())
     forget_connections_but(seen.connections, at_us);
   for (const auto& one : seen.members)
@@ -220,6 +233,33 @@ bool scene::holds(const script_check& what) const {
         return false;
     }
   return is_any;
+}
+
+bool scene::has_subject(const script_check& what) const {
+  const auto sort = what.subject == looks_at::event ? subject_of_event(what.name) : std::nullopt;
+  if (what.subject != looks_at::actor && sort != event_subject::actor && sort != event_subject::supervisor)
+    return true;
+  const auto& target = sort ? what.of : what.name;
+  return std::ranges::any_of(actors_, [&target](const auto& known) { return covers_actor(target, known.first); });
+}
+
+bool scene::is_running(std::string_view actor) const {
+  const auto runs = [this](std::string_view path) {
+    const auto known = actors_.find(path);
+    return known != actors_.end() && known->second == "running";
+  };
+  if (!is_pooled(actor))
+    return runs(actor);
+  return std::ranges::any_of(
+      roles_, [&](const auto& node) { return runs(fmt::format("{}:/{}", node.first, local_path(actor))); });
+}
+
+bool scene::lacks_master() const {
+  return roles_.size() > 1 && std::ranges::none_of(roles_, [](const auto& node) { return node.second == "MASTER"; });
+}
+
+std::string no_subject_text(const script_check& what) {
+  return fmt::format("not checked: no tree had an actor called '{}'", what.of.empty() ? what.name : what.of);
 }
 
 std::string scene::found(const script_check& what) const {

@@ -30,6 +30,15 @@ public:
   /// Whether a check of a state or a figure is so; never asked of events.
   [[nodiscard]] bool holds(const script_check& what) const;
 
+  /// False if the check names actors that no tree has now: it would hold for lack of a subject.
+  [[nodiscard]] bool has_subject(const script_check& what) const;
+
+  /// Whether an actor runs. An actor of a pool's connection may do so on any node.
+  [[nodiscard]] bool is_running(std::string_view actor) const;
+
+  /// Whether the nodes are a cluster in which no node says that it is master.
+  [[nodiscard]] bool lacks_master() const;
+
   /// What is the case instead, for a person: "c1 is dialing".
   [[nodiscard]] std::string found(const script_check& what) const;
 
@@ -46,7 +55,7 @@ private:
   void set_actor(const std::string& path, const std::string& state);
   void set_phase(std::string_view path, const std::string& phase);
   void lose_node(const std::string& name);
-  void forget_actors_but(const std::vector<seen_actor>& seen);
+  void forget_actors_but(const sight& seen);
   void forget_connections_but(const std::vector<seen_connection>& seen, std::int64_t at_us);
   void believe(states& known, std::string name, const std::string& state, std::int64_t at_us);
 
@@ -57,7 +66,7 @@ private:
   std::map<std::string, std::string, std::less<>> connection_at_; // by path
   states roles_;                                                  // of nodes
   states views_;                                                  // of nodes, by who sees whom: "node-1>node-2"
-  std::string first_;                                             // the node that has the connections and actors
+  std::string first_;                                             // the node that has the connections
   sight seen_;
   states looked_;                                 // what the look before said
   std::map<std::string, std::int64_t> looked_us_; // when it was first read so
@@ -72,6 +81,9 @@ private:
 
 /// Whether an event is what a check of events means.
 [[nodiscard]] bool is_meant(const script_check& what, const observe::event& happened);
+
+/// The finding of a check that never had a subject.
+[[nodiscard]] std::string no_subject_text(const script_check& what);
 
 /// Its epoch and its steps; empty: it is no takeover.
 [[nodiscard]] std::string takeover_text(const observe::event& happened);

@@ -56,6 +56,7 @@ struct span_range {
 struct script_fault {
   fault_order what; // its target as the script has it; see pattern_of()
   conf::position where;
+  bool picks_one = false; // of the actors that the target names
 };
 
 /// One thing after the other, unless `at` says when.
@@ -81,6 +82,12 @@ struct random_steps {
   span_range every{std::chrono::seconds{2}, std::chrono::seconds{8}};
   std::size_t at_once = 2;
   std::vector<random_fault> faults; // none: there are no random steps
+};
+
+/// One fault for each kind of actor in the live trees, in place of steps.
+struct sweep_steps {
+  script_fault fault;                       // its target limits the sweep to these actors, and what is below them
+  std::chrono::milliseconds within{30'000}; // for each recovery
 };
 
 /// What users do all the while: drawn from the seed, or a list.
@@ -124,6 +131,8 @@ struct script {
   random_steps random;
   std::chrono::milliseconds heal_within{30'000};
   std::string text; // as it was written
+  std::optional<sweep_steps> sweep{};
+  bool is_on_running_cluster = false; // so `stage` does not say what is there
 };
 
 } // namespace cafnode::chaos

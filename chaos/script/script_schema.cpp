@@ -52,6 +52,8 @@ object fault_schema() {
                 {"target", scalar("what it strikes; default: all")},
                 {"for", scalar("how long it lasts")},
                 {"weight", scalar("in random steps: how often it is drawn")}};
+    if (kind.at == aim::actor)
+      keys["pick"] = one_of(std::array{"all", "one"});
     array required;
     for (const auto& param : kind.params) {
       keys[param.name] = param.words.empty() ? scalar(param.what) : one_of(param.words);
@@ -145,6 +147,9 @@ std::string script_schema() {
                                  {"every", scalar("3s to 15s")},
                                  {"at_once", scalar("how many")},
                                  {"faults", faults}})},
+              {"each_actor", map_of({{"type", one_of(std::array{"kill_actor", "crash_actor"})},
+                                     {"target", scalar("only these actors, and what is below them")},
+                                     {"within", scalar("a time for each recovery")}})},
               {"heal", map_of(object{{"within", scalar("a time")}})}},
              {"apiVersion", "kind", "name"});
   schema["$schema"] = "http://json-schema.org/draft-07/schema#";

@@ -28,6 +28,8 @@ void rename_exchange(script& made, conf::venue written_for) {
   }
   for (auto& each : made.random.faults)
     in_fault(each.what.what);
+  if (made.sweep)
+    in_fault(made.sweep->fault.what);
 }
 
 std::optional<std::string> why_not_on(conf::venue venue, const fault_order& order) {

@@ -11,7 +11,8 @@ standing::standing(const std::vector<script_check>& checks, run_record& record)
       record_{&record},
       first_check_{record.checks.size()},
       times_(checks.size()),
-      first_(checks.size()) {
+      first_(checks.size()),
+      had_subject_(checks.size()) {
   for (const auto& one : checks) {
     recorded_check noted;
     noted.id = one.id;
@@ -41,7 +42,9 @@ std::string standing::fault_of(std::size_t place, const scene& now) {
 }
 
 void standing::look(const scene& now, std::int64_t at_us, const std::vector<std::string>& story) {
+  has_looked_ = true;
   for (std::size_t i = 0; i < checks_->size(); ++i) {
+    had_subject_[i] = had_subject_[i] || now.has_subject((*checks_)[i]);
     auto& noted = record_->checks[first_check_ + i];
     const auto fault = noted.result == finding::waiting ? fault_of(i, now) : std::string{};
     if (fault.empty())
@@ -58,7 +61,9 @@ void standing::look(const scene& now, std::int64_t at_us, const std::vector<std:
 void standing::close(std::int64_t at_us) {
   for (std::size_t i = 0; i < checks_->size(); ++i)
     if (auto& noted = record_->checks[first_check_ + i]; noted.result == finding::waiting) {
-      noted.result = finding::passed;
+      noted.result = !has_looked_ ? finding::skipped : had_subject_[i] ? finding::passed : finding::broken;
+      if (noted.result == finding::broken)
+        noted.found = no_subject_text((*checks_)[i]);
       noted.at_us = at_us;
     }
 }

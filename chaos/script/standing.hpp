@@ -38,6 +38,8 @@ private:
   std::size_t first_check_;                         // in the record
   std::vector<std::uint64_t> times_;                // that events came
   std::vector<std::optional<std::uint64_t>> first_; // what figures were that may only rise so much
+  std::vector<bool> had_subject_;
+  bool has_looked_ = false;
   std::string broken_;
 };
 

@@ -45,9 +45,11 @@ steady_gate::answer steady_gate::decide(const scene& now, std::int64_t now_us, s
   const auto decided = weigh(now_us);
   if (decided == answer::waiting)
     return decided;
+  const bool is_only_late =
+      std::ranges::all_of(wanted_->checks, [&now](const script_check& check) { return now.holds(check); });
   for (std::size_t i = 0; i < wanted_->checks.size(); ++i) {
     auto& check = record_->checks[first_check_ + i];
-    const auto silent = now.silent();
+    const auto silent = now.silent().empty() && is_only_late ? "it was not seen to hold in time" : now.silent();
     const bool holds = decided == answer::met || (silent.empty() && now.holds(wanted_->checks[i]));
     check.result = holds ? finding::passed : finding::failed;
     check.found = holds ? std::string{} : silent.empty() ? now.found(wanted_->checks[i]) : silent;

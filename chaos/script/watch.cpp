@@ -48,6 +48,8 @@ void watch::count(const told_event& happened) {
   const auto& what = wanted_->what;
   if (!is_meant(what, happened.what))
     return;
+  if (what.name == "reconciled" && happened.at_us < from_us_)
+    return; // the runner's own doing: it finds a connection's socket by making it reconcile
   ++times_;
   const auto came =
       fmt::format("{}: {} {}", span_text(std::max<std::int64_t>(0, happened.at_us - from_us_)), happened.what.subject,
@@ -73,7 +75,14 @@ void watch::weigh(bool holds, std::int64_t at_us, const scene& now) {
 void watch::end(const scene& now) {
   const auto& what = wanted_->what;
   const bool is_event = what.subject == looks_at::event;
-  if (wanted_->when != bound::within)
+  if (!is_event && wanted_->when != bound::within) // a short time may have had neither a look nor an event
+    weigh(now.holds(what), due_us(), now);
+  if (is_decided())
+    return;
+  if (!had_subject_) {
+    decide(false, due_us(), no_subject_text(what));
+    result_ = finding::broken;
+  } else if (wanted_->when != bound::within)
     decide(true, due_us(), is_event && times_ > 0 ? fmt::format("it came {} times", times_) : "");
   else if (is_event)
     decide(false, due_us(), times_ == 0 ? "it never came" : fmt::format("it came {} times only", times_));
@@ -82,6 +91,7 @@ void watch::end(const scene& now) {
 }
 
 void watch::pass(const scene& now, std::int64_t until_us) {
+  had_subject_ = had_subject_ || now.has_subject(wanted_->what);
   if (!is_decided() && until_us >= due_us())
     end(now);
 }

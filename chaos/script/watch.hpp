@@ -47,6 +47,7 @@ private:
   std::int64_t from_us_;
   std::uint64_t times_ = 0; // that the event came
   bool was_otherwise_ = false;
+  bool had_subject_ = false;
   finding result_ = finding::waiting;
   std::int64_t at_us_ = 0;
   std::string found_;

@@ -5,6 +5,7 @@
 #include "runtime/observe/metric_names.hpp"
 #include "supervisors/words.hpp"
 
+#include <map>
 #include <string>
 
 namespace cafnode::chaos {
@@ -18,17 +19,35 @@ void add_all(std::vector<std::string_view>& words, Enum last, Name name_of) {
     words.push_back(name_of(static_cast<Enum>(number)));
 }
 
-std::vector<std::string_view> make_event_words() {
-  std::vector<std::string_view> words(session::fact::kinds.begin(), session::fact::kinds.end());
-  words.insert(words.end(), egress::happened::kinds.begin(), egress::happened::kinds.end());
-  add_all(words, supervision::transition::change_undone,
+using event_table = std::map<std::string_view, event_subject>;
+
+event_table make_event_table() {
+  event_table table;
+  const auto add = [&table](event_subject subject, const std::vector<std::string_view>& kinds) {
+    for (const auto kind : kinds)
+      table[kind] = subject;
+  };
+  std::vector<std::string_view> transitions;
+  add_all(transitions, supervision::transition::change_undone,
           [](supervision::transition value) { return supervision::to_string(value); });
-  for (const std::string_view kind :
-       {"config_planned",  "config_applied",  "config_undone",      "config_refused",   "log_failing",
-        "journal_alarm",   "node_changed",    "role_changed",       "takeover",         "connection_assigned",
-        "connection_lost", "replaced",        "replacement_failed", "connection_moved", "pool_degraded",
-        "pool_recovered",  "cover_held",      "cover_ended",        "cover_failed",     "node_down",
-        "node_up",         "orders_given_up", "forecast_raised",    "forecast_cleared"})
+  add(event_subject::actor, transitions);
+  add(event_subject::supervisor, {"supervisor_started", "supervisor_stopped", "intensity_exceeded"});
+  add(event_subject::connection, {session::fact::kinds.begin(), session::fact::kinds.end()});
+  add(event_subject::proxy, {egress::happened::kinds.begin(), egress::happened::kinds.end()});
+  add(event_subject::root,
+      {"config_planned", "config_applied", "config_undone", "config_refused", "log_failing", "journal_alarm"});
+  add(event_subject::node,
+      {"node_changed", "role_changed", "takeover", "node_down", "node_up", "forecast_raised", "forecast_cleared"});
+  add(event_subject::pool_connection,
+      {"connection_assigned", "connection_lost", "replaced", "replacement_failed", "connection_moved"});
+  add(event_subject::pool,
+      {"pool_degraded", "pool_recovered", "cover_held", "cover_ended", "cover_failed", "orders_given_up"});
+  return table;
+}
+
+std::vector<std::string_view> make_event_words() {
+  std::vector<std::string_view> words;
+  for (const auto& [kind, subject] : make_event_table())
     words.push_back(kind);
   return words;
 }
@@ -69,6 +88,12 @@ const std::vector<std::string_view>& actor_words() {
 const std::vector<std::string_view>& event_words() {
   static const auto words = make_event_words();
   return words;
+}
+
+std::optional<event_subject> subject_of_event(std::string_view kind) {
+  static const auto table = make_event_table();
+  const auto found = table.find(kind);
+  return found == table.end() ? std::nullopt : std::optional{found->second};
 }
 
 const std::vector<std::string_view>& metric_words() {

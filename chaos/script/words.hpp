@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -15,5 +17,11 @@ namespace cafnode::chaos {
 
 /// Figures that can be looked at in every world: "orders_in_doubt", "connections_live", ...
 [[nodiscard]] const std::vector<std::string_view>& count_words();
+
+/// What the `subject` of an event names, and so what `of` may name.
+enum class event_subject : std::uint8_t { actor, supervisor, root, connection, pool_connection, pool, node, proxy };
+
+/// None: scripts know no such event.
+[[nodiscard]] std::optional<event_subject> subject_of_event(std::string_view kind);
 
 } // namespace cafnode::chaos

@@ -22,8 +22,7 @@ struct run_history;
 /// One actor of a supervisor tree as operators see it.
 struct seen_actor {
   std::string path;
-  std::string state; // "running", "waiting", ...
-  bool is_supervisor = false;
+  std::string state;          // "running", "waiting", ...
   bool has_instances = false; // simple_one_for_one: its children are all of one kind
   std::size_t restarts_in_window = 0;
   std::size_t restarts_allowed = 0;

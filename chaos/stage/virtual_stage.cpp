@@ -1,7 +1,9 @@
 #include "chaos/stage/virtual_stage.hpp"
 
 #include "actors/pool/pool_board.hpp"
+#include "chaos/plan/catalogue.hpp"
 #include "chaos/script/layout.hpp"
+#include "chaos/script/node_targets.hpp"
 #include "chaos/script/stage_plan.hpp"
 #include "control/telemetry/to_event.hpp"
 #include "supervisors/words.hpp"
@@ -26,6 +28,16 @@ run_plan empty_plan(const script_stage& wanted, std::uint64_t seed) {
   return plan;
 }
 
+std::vector<seen_actor> actors_in(const control::tree_view& tree, computer& host, base::time_point now) {
+  std::vector<seen_actor> actors;
+  if (const auto page = tree.page("", "", std::numeric_limits<std::size_t>::max(), host.clock().at(now).steady))
+    for (const auto& row : page->rows)
+      actors.push_back({row.path, std::string{supervision::to_string(row.state)},
+                        row.strategy == supervision::strategy::simple_one_for_one, row.restarts_in_window,
+                        row.intensity});
+  return actors;
+}
+
 } // namespace
 
 virtual_stage::virtual_stage(const script_stage& wanted, std::uint64_t seed)
@@ -43,11 +55,16 @@ void virtual_stage::follow(computer& who) {
   auto made = std::make_unique<followed>();
   made->who = &who;
   made->tree = std::make_unique<control::tree_view>();
-  if (nodes_.empty() && !wanted_.pool)
-    who.told().on_transition = [this, one = made.get()](const supervision::event& happened) {
-      one->tree->publish(happened);
-      news_.push_back({now_us(), one->who->name(), control::to_event(happened)});
-    };
+  made->region = region_names[world_.plan().nodes[nodes_.size()].region];
+  who.told().on_transition = [this, one = made.get()](const supervision::event& happened) {
+    if (std::exchange(one->tree_start, one->who->starts()) != one->who->starts()) {
+      see_starts(*one); // the old process's end comes before the new process's events
+      one->tree = std::make_unique<control::tree_view>();
+    }
+    one->tree->publish(happened);
+    news_.push_back({now_us(), one->who->name(), control::to_event(happened)});
+  };
+  who.serve_strategies(); // the gateway's actors are in the tree, too
   nodes_.push_back(std::move(made));
 }
 
@@ -104,6 +121,9 @@ std::vector<told_event> virtual_stage::news() {
       const auto& happened = told.config[one->config];
       news_.push_back({told.us(happened.at.steady), one->who->name(), control::to_event(happened)});
     }
+    for (auto& happened : news_)
+      if (nodes_.size() > 1 && happened.node == one->who->name())
+        place_event(happened, one->region);
   }
   std::ranges::stable_sort(news_, {}, &told_event::at_us);
   return std::exchange(news_, {});
@@ -111,18 +131,44 @@ std::vector<told_event> virtual_stage::news() {
 
 void virtual_stage::look_into(const followed& one, sight& into) {
   auto* node = one.who->node();
+  const auto& name = one.who->name();
+  const bool is_cluster = nodes_.size() > 1;
+  if (is_cluster)
+    add_tree(into, {name, one.region}, actors_in(*one.tree, *one.who, world_.time().now()), node == nullptr);
   if (node == nullptr || one.who->is_frozen(world_.time().now()))
     return;
-  into.nodes.push_back(one.who->name());
+  if (!is_cluster)
+    into.actors = actors_in(*one.tree, *one.who, world_.time().now());
+  into.nodes.push_back(name);
   add_members(into.members, *one.who);
   for (const auto& record : node->board().all()) {
     const auto view = record->view();
-    into.connections.push_back({record->name(), view.path, std::string{session::to_string(view.phase)}});
+    if (!wanted_.pool)
+      into.connections.push_back({record->name(), is_cluster ? name + ":/" + view.path : view.path,
+                                  std::string{session::to_string(view.phase)}});
     into.orders_in_doubt += record->counters.orders_in_doubt.load();
   }
-  if (const auto page = one.tree->page("", "", std::numeric_limits<std::size_t>::max(), world_.time().now()))
-    for (const auto& row : page->rows)
-      into.actors.push_back({row.path, std::string{supervision::to_string(row.state)}});
+}
+
+/// A connection is in the phase that its owner shows, but takes no orders before its pool says so.
+void virtual_stage::look_at_pool(sight& into) {
+  const auto* picture = picture_of(world_);
+  for (std::size_t place = 0; place < wanted_.connections; ++place) {
+    const auto name = pool_connection(place);
+    auto& shown =
+        into.connections.emplace_back(seen_connection{name, std::string{sessions_path} + "/" + name, "closed"});
+    const auto* row = picture != nullptr ? pool::row_of(picture->tables().connections, name) : nullptr;
+    if (row == nullptr)
+      continue;
+    into.orders_in_doubt += unsettled_of(*picture, name);
+    for (const auto& owner : world_.computers())
+      if (const auto record =
+              owner->name() == row->node && owner->node() != nullptr ? owner->node()->board().find(name) : nullptr)
+        shown.phase = session::to_string(record->view().phase);
+    if (shown.phase == "live" && !row->takes_orders())
+      shown.phase = "reconciling";
+  }
+  into.orders_in_doubt += run_.users().is_idle() && picture != nullptr ? picture->tables().covers.size() : 1;
 }
 
 sight virtual_stage::look() {
@@ -130,23 +176,19 @@ sight virtual_stage::look() {
   for (const auto& one : nodes_)
     look_into(*one, seen);
   seen.faults = run_.faults().active();
-  if (!wanted_.pool)
-    return seen;
-  lay_out_pool(wanted_, seen);
-  const auto* picture = picture_of(world_);
-  for (auto& each : seen.connections)
-    if (const auto* row = picture != nullptr ? pool::row_of(picture->tables().connections, each.name) : nullptr) {
-      each.phase = row->takes_orders() ? "live" : "closed";
-      seen.orders_in_doubt += unsettled_of(*picture, each.name);
-    }
-  seen.orders_in_doubt += run_.users().is_idle() && picture != nullptr ? picture->tables().covers.size() : 1;
+  if (wanted_.pool)
+    look_at_pool(seen);
   return seen;
 }
 
 // -- what is done -----------------------------------------------------------------------------------------------------
 
 base::result<begun_fault, std::string> virtual_stage::begin(const fault_order& order) {
-  auto struck = run_.strike(order);
+  auto aimed = order;
+  const auto* kind = find_fault_kind(order.type);
+  if (kind != nullptr && kind->at == aim::actor && nodes_.size() > 1 && split_target(order.target).nodes.empty())
+    aimed.target.insert(0, "all:/"); // as on real processes, also the nodes without connections
+  auto struck = run_.strike(aimed);
   if (struck.hits.empty())
     return base::failure{std::move(struck.trouble)};
   for (const auto& one : nodes_)

@@ -38,7 +38,9 @@ private:
   struct followed {
     computer* who = nullptr;
     std::unique_ptr<control::tree_view> tree; // of the process that runs
-    std::size_t notices = 0;                  // that were told on
+    std::uint64_t tree_start = 0;             // which start that was
+    std::string region;
+    std::size_t notices = 0; // that were told on
     std::size_t config = 0;
     std::size_t of_cluster = 0;
     std::uint64_t starts = 0;
@@ -48,6 +50,7 @@ private:
   void follow(computer& who);
   void see_starts(followed& one);
   void look_into(const followed& one, sight& into);
+  void look_at_pool(sight& into);
   void note(const std::string& node, std::string kind);
 
   script_stage wanted_;

@@ -7,7 +7,8 @@ workload: {rate: 2/s}   # orders placed, edited and cancelled, drawn from the se
 
 steps:
   - wait: 3s
-  - fault: {type: kill_actor, target: c1/order_gate}
+  - fault: {type: kill_actor, target: order_gate, pick: one}   # the gate with the most orders, on any cluster
     expect:
-      - {connection: c1, is: live, within: 2s}
+      - {event: restart_completed, of: order_gate, within: 2s}
+      - {connection: all, is: live, within: 5s}
       - {event: intensity_exceeded, never_within: 3s}

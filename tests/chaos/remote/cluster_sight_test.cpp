@@ -48,6 +48,15 @@ TEST_CASE("a pool connection is not live before its pool says so") {
   CHECK(phases(nodes).ends_with("quotes-1=reconciling "));
 }
 
+TEST_CASE("the actors of a pool are those of the nodes' trees") {
+  auto nodes = two_nodes();
+  nodes.back().seen.actors = {{"cluster/pools/sessions/quotes-1/order_gate", "waiting"}};
+  const auto actors = cluster_sight(nodes).actors;
+  REQUIRE(actors.size() == 1);
+  CHECK(actors.front().state == "waiting");
+  CHECK(means_actor("tokyo-2:quotes-1/order_gate", actors.front().path));
+}
+
 TEST_CASE("an event of one node is not taken for that of another in its region") {
   told_event happened{0, "tokyo-2", {}};
   happened.what.subject = "tokyo/deribit/alpha";

@@ -43,6 +43,7 @@ TEST_CASE("a run needs the first node, and each that its faults may reach") {
   CHECK(verdict_on("type: disk_full, target: master") == "a b c");
   CHECK(verdict_on("type: kill_actor, target: alpha/order_gate") == "a b");
   CHECK(verdict_on("type: kill_actor, target: 'a:order_gate'") == "a");
+  CHECK(verdict_on("type: kill_actor, target: agent") == "a c");
   CHECK(verdict_on("type: cut_link, target: quotes-1") == "a b c");
   CHECK(verdict_on("type: net_cut, target: a+b, for: 1s") == "a b");
 }
@@ -62,7 +63,6 @@ TEST_CASE("with --node, a fault that names no node strikes only that one") {
 
 TEST_CASE("what a running cluster cannot do is refused with the reason") {
   CHECK(verdict_on("type: cut_link, target: 'c:alpha'") == "nothing here is called 'c:alpha'");
-  CHECK(verdict_on("type: kill_actor, target: agent").starts_with("the actors of the cluster"));
   CHECK(verdict_on("type: move_connection, target: alpha").starts_with("only the connection of a pool"));
   CHECK(verdict_on("type: net_cut, for: 10m").starts_with("net_cut lasts 9m"));
   CHECK(verdict_on("type: exchange_mute", {false, false}) == "exchange_mute is injected by the simulator");

@@ -1,3 +1,5 @@
+#include "chaos/report/journal.hpp"
+#include "chaos/report/recovery_table.hpp"
 #include "chaos/script/play.hpp"
 #include "chaos/script/read_script.hpp"
 #include "tests/chaos/script/toy_stage.hpp"
@@ -35,6 +37,23 @@ const recorded_check& check_of(const run_record& run, std::string_view step, std
       std::ranges::find_if(run.checks, [&](const recorded_check& one) { return one.step == step && one.id == id; });
   REQUIRE(found != run.checks.end());
   return *found;
+}
+
+/// Two connections of two actors each. A killed actor is back after 70 ms.
+void grow_tree(toy_stage& on) {
+  on.seen.actors.clear();
+  for (const std::string path : {"", "/deribit", "/deribit/c0", "/deribit/c0/novelty", "/deribit/c0/order_gate",
+                                 "/deribit/c1", "/deribit/c1/novelty", "/deribit/c1/order_gate"})
+    on.seen.actors.push_back({"tokyo" + path, "running", false, 0, 5});
+  on.on_fault = [&on](const fault_order& order) {
+    const auto slash = order.target.rfind('/');
+    const auto in_state = [&](const char* state) -> observe::field_list {
+      return {observe::kv("supervisor", order.target.substr(0, slash)),
+              observe::kv("child", order.target.substr(slash + 1)), observe::kv("state", state)};
+    };
+    on.happen(ms, "child_ended", order.target, in_state("waiting"));
+    on.happen(70 * ms, "child_started", order.target, in_state("running"));
+  };
 }
 
 const std::string kill_c1 = "steps:\n  - fault: {type: kill_actor, target: c1/order_gate}\n    expect: ";
@@ -293,4 +312,80 @@ SCENARIO("a run whose users could place no order at all is no pass") {
     const auto run = play_on(on, "steps: [{wait: 1s}]");
     CHECK((run.verdict == run_verdict::passed) == (outcome == "done"));
   }
+}
+
+SCENARIO("each_actor kills one actor of each kind that the tree has, where the orders are, and spares the root") {
+  toy_stage on;
+  grow_tree(on);
+  on.happen(ms, "order_changed", "tokyo/deribit/c1");
+  const auto run = play_on(on, "each_actor: {within: 5s}");
+  CHECK(run.verdict == run_verdict::passed);
+  std::string killed;
+  for (const auto& fault : on.begun)
+    killed += fault.target + " ";
+  CHECK(killed == "tokyo/deribit/c1/novelty tokyo/deribit/c1/order_gate tokyo/deribit/c1 tokyo/deribit ");
+  CHECK(run.recoveries.back().restarted_us == 70 * ms);
+  CHECK(recovery_table(run, {}).find("a root: not killed") != std::string::npos);
+  CHECK(read_journal(to_journal(run)).value() == run);
+}
+
+SCENARIO("each_actor leaves a supervisor its last restart, and waits for the budget") {
+  toy_stage on;
+  grow_tree(on);
+  play_options options;
+  options.on_change = [&on](const run_record&) {
+    for (auto& actor : on.seen.actors)
+      actor.restarts_in_window = on.now < 65 * second ? 4 : 3;
+  };
+  const auto run = play_on(on, "each_actor: {target: novelty}", options);
+  CHECK(run.verdict == run_verdict::passed);
+  REQUIRE(run.faults.size() == 1);
+  CHECK(run.faults.front().from_us >= 60 * second);
+}
+
+SCENARIO("each_actor fails and stops if a kill has no effect") {
+  toy_stage on;
+  grow_tree(on);
+  on.on_fault = [](const fault_order&) {};
+  CHECK(play_on(on, "each_actor: {within: 5s}").verdict == run_verdict::failed);
+  CHECK(on.begun.size() == 1);
+}
+
+SCENARIO("generated steps that strike nothing do not pass") {
+  for (const auto* steps : {"each_actor: {target: nobody}", "random: {for: 9s, faults: [{type: cut_link}]}"}) {
+    toy_stage on;
+    on.refuses = "nobody is there";
+    CHECK(check_of(play_on(on, steps), "", "strikes").result == finding::broken);
+  }
+}
+
+SCENARIO("a check of an actor that no tree has does not pass") {
+  toy_stage on;
+  const auto run = play_on(on, "invariants: [{id: always, event: child_ended, of: nobody, at_most: 0}]\n" + kill_c1 +
+                                   "[{id: state, actor: nobody, is: waiting, never_within: 1s},"
+                                   " {id: event, event: child_ended, of: nobody, never_within: 1s}]");
+  CHECK(check_of(run, "", "always").result == finding::broken);
+  CHECK(check_of(run, "step-1", "state").result == finding::broken);
+  CHECK(check_of(run, "step-1", "event").result == finding::broken);
+}
+
+SCENARIO("a check fails even if its time ends before the next look") {
+  toy_stage on;
+  CHECK(play_on(on, kill_c1 + "[{connection: c1, is: closed, throughout: 1ms}]").verdict == run_verdict::failed);
+}
+
+SCENARIO("orders in doubt are not settled by their node's silence") {
+  toy_stage on;
+  on.seen.orders_in_doubt = 1;
+  on.on_fault = [&](const fault_order&) { on.silent_until = on.now + second; };
+  const auto run = play_on(on, "steady_state: {checks: [{connection: all}]}\n" + kill_c1 +
+                                   "[{count: orders_in_doubt, at_most: 0, never_within: 3s}]");
+  CHECK(check_of(run, "step-1", "expect-1").result == finding::passed);
+}
+
+SCENARIO("the invariants of a run that never began have not passed") {
+  toy_stage on;
+  on.seen.connections[0].phase = "dialing";
+  const auto run = play_on(on, "invariants: [{id: live, connection: all}]\nsteps: [{wait: 1s}]");
+  CHECK(check_of(run, "", "live").result == finding::skipped);
 }

@@ -242,3 +242,20 @@ SCENARIO("a script is read with a byte order mark, and with words, times and cou
   CHECK(fault.params.at("count") == "10");
   CHECK(fault.lasts == 1500ms);
 }
+
+SCENARIO("an event that cannot come is refused, since forbidding it would always pass") {
+  const auto forbid = [](const std::string& event, const std::string& stage = "{nodes: 3, pool: {}}") {
+    return read(with("stage: " + stage + "\nsteps: [{expect: [{never_within: 1s, event: " + event + "}]}]"),
+                "simulation");
+  };
+  CHECK(says(forbid("node_down, of: nod-2"), "did you mean 'node-2'?"));
+  CHECK(says(forbid("child_ended, of: 'node-2:position_gard'"), "did you mean 'node-2:position_guard'?"));
+  CHECK(says(forbid("link_closed, of: quotes-1/order_gate"), "never an event of"));
+  CHECK(says(forbid("intensity_exceeded, of: keeper"), "never an event of"));
+  CHECK(says(forbid("pool_degraded, of: quotes-1"), "subjects such as 'quotes'"));
+  CHECK(says(forbid("replaced", "{nodes: 3}"), "never comes without a pool"));
+  CHECK(says(forbid("journal_alarm"), "never comes in the simulation"));
+  for (const auto* event :
+       {"pool_degraded, of: quotes", "link_closed, of: pools", "child_ended, of: 'node-2:quotes-1'"})
+    CHECK(forbid(event).faults == "");
+}

@@ -1,0 +1,113 @@
+#include "chaos/script/order_harm.hpp"
+
+#include "chaos/judge/labels.hpp"
+#include "chaos/run/run_history.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <string>
+
+namespace cafnode::chaos {
+
+namespace {
+
+/// From the least to the worst.
+enum class harm : std::uint8_t { none, refused, in_doubt, placed_again, cancelled };
+
+/// A time in which an order was open, or a moment at which something happened to it.
+struct order_fact {
+  std::string order;
+  std::int64_t from_us = 0;
+  std::int64_t to_us = 0;
+  harm what = harm::none;
+};
+
+/// A pool's users know an order by its prices, and other users by its label.
+std::string name_of_order(const logged_order& logged, const run_history& history) {
+  if (!history.pool)
+    return std::string{intent_of_label(logged.label)};
+  const auto& orders = history.pool->orders;
+  const auto found = std::ranges::find_if(orders, [&logged](const pool_order& order) {
+    return order.buys == logged.buys && (order.price == logged.price || order.edited_price == logged.price);
+  });
+  return found == orders.end() ? std::string{} : found->id;
+}
+
+void add_exchange_facts(const run_history& history, std::vector<order_fact>& facts) {
+  std::map<std::string, std::vector<const logged_order*>> attempts;
+  for (const auto& [id, logged] : history.written.exchange.orders)
+    if (is_node_label(logged.label))
+      attempts[name_of_order(logged, history)].push_back(&logged);
+  attempts.erase("");
+  for (const auto& [name, all] : attempts)
+    for (const auto* logged : all) {
+      facts.push_back({name, logged->placed_us, logged->lives() ? INT64_MAX : logged->over_us});
+      if (logged->end != "cancelled" || logged->over_us == logged->placed_us)
+        continue;
+      if (std::ranges::any_of(all, [logged](const logged_order* next) { return next->placed_us >= logged->over_us; }))
+        facts.push_back({name, logged->over_us, logged->over_us, harm::placed_again});
+      else if (!logged->steps.back().by)
+        facts.push_back({name, logged->over_us, logged->over_us, harm::cancelled});
+    }
+}
+
+void add_pool_answers(const std::vector<pool_order>& orders, std::vector<order_fact>& facts) {
+  for (const auto& order : orders) {
+    // The workload sends some IDs twice on purpose, and those refusals are right.
+    const bool was_placed = std::ranges::any_of(orders, [&order](const pool_order& other) {
+      return other.id == order.id && other.place >= last_word::promised;
+    });
+    for (const auto& [at_us, act, what] : order.answers) {
+      auto& fact = facts.emplace_back(order_fact{order.id, at_us, at_us});
+      if (what == last_word::unknown || what == last_word::promised)
+        fact.what = harm::in_doubt;
+      else if (what == last_word::unavailable || (what == last_word::refused && act == user_act::place && !was_placed))
+        fact.what = harm::refused;
+    }
+  }
+}
+
+void add_own_answers(const std::vector<told_answer>& answers, std::vector<order_fact>& facts) {
+  for (const auto& answer : answers) {
+    const auto name =
+        is_node_label(answer.label) ? std::string{intent_of_label(answer.label)} : std::to_string(answer.operation);
+    auto& fact = facts.emplace_back(order_fact{name, answer.at_us, answer.at_us});
+    if (answer.outcome.empty() || answer.outcome == "in_doubt")
+      fact.what = harm::in_doubt;
+    else if (answer.outcome == "refused" && (answer.act == user_act::place || answer.reason == "not_live"))
+      fact.what = harm::refused;
+  }
+}
+
+} // namespace
+
+void count_harm(std::vector<recorded_recovery>& rows, const run_history& history, std::int64_t began_us) {
+  if (rows.empty())
+    return;
+  std::vector<order_fact> facts;
+  add_exchange_facts(history, facts);
+  if (history.pool)
+    add_pool_answers(history.pool->orders, facts);
+  else
+    add_own_answers(history.written.told.answers, facts);
+  for (auto& row : rows) {
+    if (row.from_us < 0)
+      continue;
+    auto until_us = INT64_MAX;
+    for (const auto& other : rows)
+      if (other.from_us > row.from_us)
+        until_us = std::min(until_us, began_us + other.from_us);
+    std::map<std::string_view, harm> worst;
+    for (const auto& fact : facts)
+      if (fact.from_us < until_us && fact.to_us >= began_us + row.from_us)
+        worst[fact.order] = std::max(worst[fact.order], fact.what);
+    std::array<std::uint64_t, 5> counts{};
+    for (const auto& [order, what] : worst)
+      ++counts.at(static_cast<std::size_t>(what));
+    const auto [unharmed, refused, in_doubt, placed_again, cancelled] = counts;
+    row.orders = {worst.size(), refused, in_doubt, placed_again, cancelled};
+  }
+}
+
+} // namespace cafnode::chaos
