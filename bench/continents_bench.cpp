@@ -227,6 +227,31 @@ public:
     return 100 * static_cast<double>(counted) / took.count() / usable_per_second_;
   }
 
+  /// Places quotes, and kills the node in Frankfurt. Gives the time until the exchange has them all again.
+  [[nodiscard]] double recovery_ms(quoter& client) {
+    constexpr std::int64_t quotes = 4;
+    for (std::int64_t quote = 0; quote < quotes; ++quote) {
+      client.place(first_quote + quote);
+      std::this_thread::sleep_for(request_pause);
+    }
+    bed_.rest(1s); // a direct pool restores only what its log has
+    const auto killed_us = bed_.stage().now_us();
+    bed_.stage().kill(std::string{near_node});
+    auto restored_us = killed_us;
+    bed_.wait_for("the lost quotes are placed again", [&] {
+      std::int64_t live = 0;
+      for (const auto& [id, order] : chaos::read_audit(bed_.stage().audit()).orders)
+        if (order.lives() && order.price >= base::numeric::whole(first_quote) &&
+            order.price < base::numeric::whole(first_quote + quotes)) {
+          ++live;
+          restored_us = std::max(restored_us, order.placed_us);
+        }
+      require(live <= quotes, "a quote rests twice");
+      return live == quotes && restored_us > killed_us;
+    });
+    return static_cast<double>(restored_us - killed_us) / 1000;
+  }
+
 private:
   static chaos::script_stage stage_of(conf::pool_durability durability) {
     chaos::script_stage stage;
@@ -281,7 +306,27 @@ figures quorum_figures(std::size_t rounds) {
   return all;
 }
 
+figures recovery_figures(conf::pool_durability durability, std::size_t rounds) {
+  std::vector<double> times_ms;
+  while (times_ms.size() < rounds) {
+    progress("rounds", times_ms.size(), rounds);
+    continents_bed cluster{durability};
+    auto strategy = cluster.strategy();
+    times_ms.push_back(cluster.recovery_ms(strategy));
+  }
+  std::ranges::sort(times_ms);
+  return {{"live_again_p50_ms", times_ms[rounds / 2]}, {"live_again_max_ms", times_ms.back()}};
+}
+
 } // namespace
+
+bench_case continents_recovery_case(std::size_t rounds) {
+  return {"continents_recovery",
+          recovery_figures(conf::pool_durability::direct, rounds),
+          {{"quorum", recovery_figures(conf::pool_durability::quorum, rounds)}},
+          {{"live_again_p50_ms", "live_again"}},
+          {}};
+}
 
 bench_case continents_case(std::size_t rounds) {
   auto quorum = quorum_figures(std::max<std::size_t>(rounds / 3, 1));

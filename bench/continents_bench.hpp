@@ -10,4 +10,8 @@ namespace cafnode::bench {
 /// in a `quorum` pool, and beside a client that talks to the exchange itself over the same distance.
 [[nodiscard]] bench_case continents_case(std::size_t rounds);
 
+/// In both of those pools: from the kill of the node in Frankfurt until the strategy's orders rest at the exchange
+/// again.
+[[nodiscard]] bench_case continents_recovery_case(std::size_t rounds);
+
 } // namespace cafnode::bench

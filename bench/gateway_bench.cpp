@@ -251,6 +251,8 @@ bench_case gateway_case(const order_variant& variant, const gateway_options& opt
     return tick_to_trade_case(variant);
   if (name == "continents")
     return continents_case(std::max<std::size_t>(3, options.rounds / 500));
+  if (name == "continents_recovery")
+    return continents_recovery_case(std::max<std::size_t>(1, options.rounds / 2'000));
   gateway_fixture fixture{{}, variant.uses_tls}; // a node of its own, whose memory no earlier case has grown
   if (name == "idle_reader")
     return idle_reader_case(fixture);
@@ -266,8 +268,8 @@ bench_case gateway_case(const order_variant& variant, const gateway_options& opt
 } // namespace
 
 std::vector<std::string> all_gateway_cases() {
-  std::vector<std::string> all{"idle_reader", "tick",       "tick_book",  "tick_crowded",  "fan_out",
-                               "never_reads", "continents", "pool_edits", "pool_edits_tls"};
+  std::vector<std::string> all{"idle_reader", "tick",       "tick_book",           "tick_crowded", "fan_out",
+                               "never_reads", "continents", "continents_recovery", "pool_edits",   "pool_edits_tls"};
   for (const std::string name :
        {"place", "tick_to_trade", "direct_place", "pool_place", "pool_place_200", "pool_place_apart", "pool_fill"})
     for (const auto* ending : {"", "_tls", "_rested", "_tls_rested"})
