@@ -4,6 +4,7 @@
 #include "conf/egress_check.hpp"
 #include "conf/scalar.hpp"
 #include "conf/section_merge.hpp"
+#include "conf/supervisor_keys.hpp"
 #include "conf/venue_profile.hpp"
 #include "runtime/base/spelling.hpp"
 
@@ -234,7 +235,9 @@ std::vector<fault> cluster_document::check() const {
 loaded cluster_document::compose(loaded host, const cluster_target& target) const {
   auto shared = resolve(target);
   for (const auto& key : schema())
-    if (key.in == scope::node && shared.origins.contains(std::string{key.path}))
+    if (key.form == value_form::supervisor_map)
+      merge_supervisor_rules(shared.config.supervisors, host.config.supervisors);
+    else if (key.in == scope::node && shared.origins.contains(std::string{key.path}))
       copy_value(key, shared.config, host.config);
   if (shared.origins.contains("exchanges"))
     host.config.exchanges = std::move(shared.config.exchanges);

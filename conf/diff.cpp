@@ -1,6 +1,7 @@
 #include "conf/diff.hpp"
 
 #include "conf/egress_keys.hpp"
+#include "conf/supervisor_keys.hpp"
 
 #include <fmt/format.h>
 
@@ -26,6 +27,7 @@ class comparison {
 public:
   std::vector<change> compare(node_config before, node_config after) {
     compare_keys(scope::node, {&before, nullptr, nullptr}, {&after, nullptr, nullptr}, {});
+    compare_supervisors(supervisor_values(before.supervisors), supervisor_values(after.supervisors));
     compare_egress_list(scope::proxy, proxies_path, before.egress.proxies, after.egress.proxies, &proxy_config::id);
     compare_egress_list(scope::proxy_group, proxy_groups_path, before.egress.groups, after.egress.groups,
                         &proxy_group_config::name);
@@ -37,6 +39,21 @@ public:
   }
 
 private:
+  void compare_supervisors(std::map<std::string, std::string> before, std::map<std::string, std::string> after) {
+    for (const auto& each : before)
+      after.emplace(each.first, unset_supervisor_value);
+    for (const auto& [path, value] : after) {
+      change found;
+      found.path = path;
+      found.before = before.emplace(path, unset_supervisor_value).first->second;
+      found.after = value;
+      found.effect = apply_effect::live;
+      found.pusher = pushed_by::operate;
+      if (found.before != found.after)
+        changes_.push_back(std::move(found));
+    }
+  }
+
   template<class Entry>
   void compare_egress_list(scope in, std::string_view list, std::vector<Entry>& before, std::vector<Entry>& after,
                            std::string Entry::*name) {
@@ -75,7 +92,7 @@ private:
 
   void compare_keys(scope in, const scopes& before, const scopes& after, const change& place) {
     for (const auto& key : schema()) {
-      if (key.in != in || is_copy(key, before, after))
+      if (key.in != in || key.form == value_form::supervisor_map || is_copy(key, before, after))
         continue;
       change found = place;
       found.before = write_value(key.at(before));

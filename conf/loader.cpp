@@ -191,7 +191,7 @@ std::vector<overridden_value> overridden_in(const loaded& file, const loaded& in
 std::vector<override_value> overrides_from_environment(const std::function<const char*(const char*)>& look_up) {
   auto out = short_variables(look_up);
   for (const auto& key : schema()) {
-    if (key.in != scope::node)
+    if (key.in != scope::node || key.form == value_form::supervisor_map)
       continue;
     auto name = variable_of(key);
     // An empty variable counts as unset, as everywhere in the shell.

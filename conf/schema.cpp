@@ -3,6 +3,7 @@
 #include "conf/egress_keys.hpp"
 #include "conf/etcd_keys.hpp"
 #include "conf/hedge_keys.hpp"
+#include "conf/supervisor_keys.hpp"
 #include "conf/tuning_keys.hpp"
 #include "conf/venue_keys.hpp"
 
@@ -380,7 +381,8 @@ constexpr std::array keys{
 } // namespace
 
 std::span<const key> schema() noexcept {
-  static const auto all = with_egress_keys(with_venue_keys(with_tuning_keys(with_hedge_keys(with_etcd_keys(keys)))));
+  static const auto all =
+      with_supervisor_keys(with_egress_keys(with_venue_keys(with_tuning_keys(with_hedge_keys(with_etcd_keys(keys))))));
   return all;
 }
 

@@ -10,6 +10,9 @@ namespace cafnode::conf {
 
 inline constexpr std::string_view supervisors_path = "supervisors";
 
+/// In a difference, it stands for a value that a rule does not give.
+inline constexpr std::string_view unset_supervisor_value = "default";
+
 [[nodiscard]] std::vector<key> with_supervisor_keys(std::span<const key> others);
 
 /// The keys of one rule: "intensity", "backoff.first" and so on.

@@ -94,7 +94,7 @@ std::vector<override_value> short_variables(const std::function<const char*(cons
 std::vector<fault> unknown_variables(const std::vector<std::string_view>& environment, const node_config& config) {
   std::vector<std::string> known{config_variable, state_variable};
   for (const auto& each : schema())
-    if (each.in == scope::node)
+    if (each.in == scope::node && each.form != value_form::supervisor_map)
       known.push_back(variable_of(each));
   const auto others = other_variables(config);
   std::vector<fault> warnings;

@@ -14,6 +14,7 @@ cafnode_module(control PRECOMPILED caf
     orders/key_exits.hpp orders/order_holders.hpp orders/order_json.hpp
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
           push/config_messages.hpp push/config_news.hpp push/config_plan.hpp push/config_startup.hpp
+          push/tuning_plan.hpp
           push/push_course.hpp push/tree_change.hpp pools/pool_metrics.hpp pools/pool_orders.hpp pools/pool_summary.hpp
           pools/hedge_summary.hpp pools/forecast_summary.hpp pools/topology_survey.hpp pools/order_wait.hpp
     orders/order_refusal.hpp record_shelf.hpp request_reader.hpp request_text.hpp
@@ -55,6 +56,7 @@ cafnode_module(control PRECOMPILED caf
           dashboard/page_routes.cpp dashboard/tree_outline.cpp dashboard/tree_outline_route.cpp
           accounts/account_json.cpp api_value.cpp
           strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp ${control_sources}
+          push/tuning_plan.cpp
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process cafnode::stream
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json

@@ -24,7 +24,7 @@ cafnode_module(session PRECOMPILED caf
     account_stops.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
     kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp gate/stop_monitor.hpp
-    ahead_permit.hpp demand_meter.hpp gate/early_news.hpp machine_maker.hpp
+    ahead_permit.hpp demand_meter.hpp gate/early_news.hpp machine_maker.hpp restart_scope.hpp
   SOURCES
     gate/stop_monitor.cpp
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp

@@ -6,6 +6,7 @@
 #include "actors/session/from_config.hpp"
 #include "actors/session/machine_maker.hpp"
 #include "actors/session/messages.hpp"
+#include "actors/session/restart_scope.hpp"
 #include "actors/session/tenure.hpp"
 #include "actors/venues/listing_state.hpp"
 #include "conf/fingerprint.hpp"
@@ -329,6 +330,7 @@ supervision::supervisor_plan depot::empty_plan(std::string path, std::string rol
   plan.path = std::move(path);
   plan.role = std::move(role);
   plan.flags.strategy = supervision::strategy::one_for_one;
+  plan.strategy_fixed_because = connections_restart_alone;
   plan.flags.intensity = failures_max;
   plan.flags.period = failure_period;
   plan.flags.pacing = supervision::restart_pacing{};

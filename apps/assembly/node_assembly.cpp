@@ -7,6 +7,7 @@
 #include "apps/assembly/gateway_parts.hpp"
 #include "apps/assembly/service_tree.hpp"
 #include "control/cluster/log_settings.hpp"
+#include "control/push/tuning_plan.hpp"
 #include "control/rollout/service.hpp"
 #include "gateway/gateway_context.hpp"
 #include "runtime/cluster/agent_tree.hpp"
@@ -128,6 +129,9 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
       metrics_{parts.metrics},
       boards_{std::move(parts.boards)} {
   const auto& name = first_config_.name;
+  parts.config.tunings = depot_.events ? depot_.events->tunings() : nullptr;
+  if (parts.config.tunings) // before any supervisor starts
+    parts.config.tunings->set_rules(control::tuning_rules_of(first_config_));
   const auto profits =
       depot_.records && !boards_.pools ? std::make_shared<trading::own_profits>(depot_.records) : nullptr;
   const auto own = std::make_shared<trading::own_rules>(trading::own_rules_inputs{

@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <sstream>
 
 namespace cafnode::ctl {
@@ -40,6 +42,20 @@ std::string node_plan_text(const value& node, const look& how) {
   for (std::getline(lines, line); std::getline(lines, line) && !line.starts_with("do it:");)
     out += "  " + line + "\n";
   return out;
+}
+
+using nodes_by_line = std::map<std::string, std::set<std::string>>;
+
+void add_differences(const value& plan, nodes_by_line& lines) {
+  const auto add = [&lines, node = text_at(plan, "/node")](const std::string& line) { lines[line].insert(node); };
+  for (const auto* list : {"/node_changes", "/after_restart"})
+    for (const value& each : list_at(plan, list))
+      add(fmt::format("{}: {} -> {}{}", text_at(each, "/path"), text_at(each, "/before"), text_at(each, "/after"),
+                      text_at(each, "/effect") == "restart_node" ? ", after a restart" : ""));
+  for (const auto* list : {"/children", "/pools"})
+    for (const value& each : list_at(plan, list))
+      for (const value& why : list_at(each, "/why"))
+        add(text_at(why, ""));
 }
 
 } // namespace
@@ -114,6 +130,42 @@ std::string cluster_plan_text(const value& plan, const std::string& arguments, c
     return out + "an apply would be refused\n";
   return out + fmt::format("do it: cafctl config apply {} --cluster{} \\\n           --hash {}\n", arguments,
                            index == 0 ? "" : fmt::format(" --index {}", index), text_at(plan, "/hash"));
+}
+
+std::string cluster_refusals_text(const value& plan) {
+  nodes_by_line reasons;
+  for (const value& node : list_at(plan, "/nodes"))
+    if (text_at(node, "/answer") == "nack")
+      reasons[text_at(node, "/reason")].insert(text_at(node, "/node"));
+  std::string out;
+  for (const auto& [reason, nodes] : reasons)
+    out += fmt::format("{}NACK from {}: {}", out.empty() ? "" : "; ", fmt::join(nodes, ", "), reason);
+  return out;
+}
+
+std::string settings_plan_text(const value& plan, const look& how) {
+  std::vector<const value*> plans;
+  for (const value& node : list_at(plan, "/nodes"))
+    if (text_at(node, "/plan/node") != "-")
+      plans.push_back(&node.at("plan"));
+  if (plans.empty())
+    plans.push_back(&plan);
+  nodes_by_line lines;
+  std::int64_t interrupted = 0;
+  for (const value* each : plans) {
+    add_differences(*each, lines);
+    interrupted += count_at(*each, "/disruption/connections");
+  }
+  if (lines.empty())
+    return "no value in force changes: it is set already, or a section, a variable or a flag overrides it\n";
+  std::string out;
+  for (const auto& [line, nodes] : lines) {
+    const auto where = nodes.size() == plans.size() ? "" : fmt::format(" (only on {})", fmt::join(nodes, ", "));
+    out += wrapped(fmt::format("  ~ {}{}", line, where), 6, how) + "\n";
+  }
+  return out + (interrupted == 0
+                    ? "this interrupts no connection\n"
+                    : fmt::format("this interrupts {} connection{}\n", interrupted, interrupted == 1 ? "" : "s"));
 }
 
 std::string cluster_report_text(const value& report) {

@@ -21,4 +21,10 @@ namespace cafnode::ctl {
 /// `word` as a shell takes it literally.
 [[nodiscard]] std::string shell_word(const std::string& word);
 
+/// The NACKs of a plan; nodes with the same reason are named together. Empty: there is none.
+[[nodiscard]] std::string cluster_refusals_text(const value& plan);
+
+/// A node's or a cluster's plan for `config set`, in short: each difference once, and what is interrupted.
+[[nodiscard]] std::string settings_plan_text(const value& plan, const look& how);
+
 } // namespace cafnode::ctl

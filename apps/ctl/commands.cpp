@@ -1,6 +1,7 @@
 #include "apps/ctl/commands.hpp"
 
 #include "apps/ctl/account_views.hpp"
+#include "apps/ctl/actor_lookup.hpp"
 #include "apps/ctl/all_nodes.hpp"
 #include "apps/ctl/master_views.hpp"
 #include "apps/ctl/node_views.hpp"
@@ -17,7 +18,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <functional>
 #include <unistd.h>
 
 namespace cafnode::ctl {
@@ -85,6 +85,59 @@ std::optional<ctl_fault> ask_about_root(const std::string& path) {
   return ctl_fault{exit_code::failed, "not_confirmed", "nothing was done", {}};
 }
 
+answer get_actor(const client& node, const std::string& name) {
+  return node.get("/api/v1/tree/show?path=" + percent_encoded(name));
+}
+
+/// A name of one level, such as `quotes-2`, may also mean an actor further down.
+bool may_be_root(const options& chosen, const std::string& name) {
+  if (!is_root(name))
+    return false;
+  const auto found = get_actor(client{chosen.where, chosen.timeout}, name);
+  return found ? is_root(text_at(found.value(), "/row/path"))
+               : found.fault().code != exit_code::not_found && found.fault().code != exit_code::conflict;
+}
+
+/// Adds the node to the first line, if another one has answered.
+std::string with_node(std::string text, const actor_answer& found) {
+  return found.node.empty() ? text : text.insert(text.find('\n'), " on " + found.node);
+}
+
+exit_code show_actor(const options& chosen, const std::string& name, const actor_request& get,
+                     const std::function<std::string(const value&, const look&)>& text) {
+  std::string node;
+  return show_document(
+      chosen,
+      [&](const client&) {
+        auto found = ask_about_actor(chosen, name, get);
+        node = found.node;
+        return std::move(found.reply);
+      },
+      [&](const value& reply, const look& how) {
+        return (node.empty() ? "" : "on " + node + ":\n") + text(reply, how);
+      });
+}
+
+exit_code change_actor(const options& chosen, const std::string& name, const std::string& route, std::string_view how,
+                       const std::function<std::string(const value&)>& text) {
+  const auto done = ask_about_actor(chosen, name, [&](const client& node, const std::string& path) {
+    return node.change("POST", route, fmt::format("{{{},{}}}", member("path", path), member("how", how)));
+  });
+  if (!done.reply)
+    return fail(chosen, done.reply.fault());
+  put(chosen.as_json ? json_line(done.reply.value()) : with_node(text(done.reply.value()), done));
+  return exit_code::ok;
+}
+
+std::string config_drift_lines(const value& status, const look& how) {
+  std::string out;
+  for (const value& node : list_at(status, "/nodes"))
+    if (text_at(node, "/state") == "differs")
+      out += fmt::format("{0} {1} differs from the cluster's configuration: cafctl --node {1} config status\n",
+                         tinted("warning:", tint::warn, how), text_at(node, "/node"));
+  return out.empty() ? out : "\n" + out;
+}
+
 } // namespace
 
 exit_code show_status(const options& chosen) {
@@ -105,6 +158,9 @@ exit_code show_status(const options& chosen) {
       text += "\n" + nodes_text(nodes.value(), how);
       if (const answer master = node.get("/api/v1/master"))
         text += "\n" + master_text(master.value(), how);
+      // Without a master this question waits, and the status must not.
+      if (const answer config = client{chosen.where, std::chrono::milliseconds{700}}.get("/api/v1/cluster/config"))
+        text += config_drift_lines(config.value(), how);
     }
     if (const answer strategies = node.get("/api/v1/strategies"))
       if (const auto lines = uncertain_lines(strategies.value(), how); !lines.empty())
@@ -115,44 +171,40 @@ exit_code show_status(const options& chosen) {
 
 exit_code show_tree(const options& asked, const tree_part& wanted) {
   auto part = wanted;
-  const auto chosen = at_node_of(asked, part.path);
-  std::string target = fmt::format("/api/v1/tree?limit={}", part.limit);
-  if (!part.path.empty())
-    target += "&path=" + percent_encoded(part.path);
-  if (!part.after.empty())
-    target += "&after=" + percent_encoded(part.after);
-  return show_document(
-      chosen, [&](const client& node) { return node.get(target); },
-      [&](const value& tree, const look& how) {
-        const std::string next = text_at(tree, "/next");
-        return tree_text(tree, how) + (next == "-" ? "" : "there is more: " + next_command(wanted, next) + "\n");
-      });
+  const auto chosen = at_node_of(at_named_node(asked, part.path), part.path);
+  const auto get = [&part](const client& node, const std::string& name) {
+    return node.get(fmt::format("/api/v1/tree?limit={}{}{}", part.limit,
+                                name.empty() ? "" : "&path=" + percent_encoded(name),
+                                part.after.empty() ? "" : "&after=" + percent_encoded(part.after)));
+  };
+  return show_actor(chosen, part.path, get, [&wanted](const value& tree, const look& how) {
+    const std::string next = text_at(tree, "/next");
+    return tree_text(tree, how) + (next == "-" ? "" : "there is more: " + next_command(wanted, next) + "\n");
+  });
 }
 
 exit_code show_path(const options& asked, const std::string& wanted) {
   auto path = wanted;
-  const auto chosen = at_node_of(asked, path);
-  const std::string target = "/api/v1/tree/show?path=" + percent_encoded(path);
-  return show_document(
-      chosen, [&](const client& node) { return node.get(target); }, tree_detail_text);
+  const auto chosen = at_node_of(at_named_node(asked, path), path);
+  return show_actor(chosen, path, get_actor, tree_detail_text);
 }
 
 exit_code restart_path(const options& chosen, const std::string& path, std::string_view how) {
-  const std::string body = fmt::format("{{{},{}}}", member("path", path), member("how", how));
-  const answer done = client{chosen.where, chosen.timeout}.change("POST", "/api/v1/tree/restart", body);
-  if (!done)
-    return fail(chosen, done.fault());
-  put(chosen.as_json ? json_line(done.value()) : restart_text(done.value()));
-  return exit_code::ok;
+  auto name = path;
+  const auto there = at_named_node(chosen, name);
+  return change_actor(there, name, "/api/v1/tree/restart", how, restart_text);
 }
 
 exit_code kill_path(const options& chosen, const std::string& path, bool ask, bool sure) {
-  if (!sure && is_root(path))
-    if (const auto why_not = ask_about_root(path))
+  auto name = path;
+  const auto there = at_named_node(chosen, name);
+  if (!sure && may_be_root(there, name))
+    if (const auto why_not = ask_about_root(name))
       return fail(chosen, *why_not);
-  const std::string body = fmt::format("{{{},{}}}", member("path", path), member("how", ask ? "stop" : "kill"));
-  return change(chosen, "POST", "/api/v1/tree/kill", body,
-                fmt::format("{} {}\n", ask ? "asked to stop:" : "killed:", printable(path)));
+  return change_actor(there, name, "/api/v1/tree/kill", ask ? "stop" : "kill", [&](const value& done) {
+    const auto whole = text_at(done, "/path");
+    return fmt::format("{} {}\n", ask ? "asked to stop:" : "killed:", whole == "-" ? printable(name) : whole);
+  });
 }
 
 exit_code list_connections(const options& chosen) {

@@ -68,12 +68,11 @@ std::string config_path(bool cluster, std::string_view rest) {
 }
 
 /// Whoever forgets --cluster changes one node, by that node's own version numbers.
-void warn_of_cluster(const options& chosen) {
+void warn_of_cluster(const options& chosen, std::string_view outcome) {
   const answer status =
       chosen.as_json ? answer{value{}} : client{chosen.where, chosen.timeout}.get(config_path(true, ""));
   if (status && count_at(status.value(), "/version") != 0)
-    base::write_error(
-        "cafctl: this is about one node alone, and the cluster has a configuration: add --cluster for all\n");
+    base::write_error(fmt::format("note: only this node {}; --cluster changes all nodes\n", outcome));
 }
 
 /// Asks whoever is at a terminal before one node of a cluster goes back to a version of its own numbering. None: go on.
@@ -137,6 +136,8 @@ exit_code send_to_cluster(const options& chosen, target where, const apply_optio
     // The cluster's first version has none before it, and a section may concern other nodes alone.
     const auto note = egress_note_since(chosen, false, own_version);
     put(note.empty() ? egress_note_since(chosen, true, count_at(done.value(), "/version") - 1) : note);
+    if (!how.settings.empty())
+      put(fmt::format("to undo it: cafctl config rollback {} --cluster\n", count_at(done.value(), "/version") - 1));
   }
   return exit_code::ok;
 }
@@ -149,7 +150,6 @@ exit_code send(const options& chosen, target where, const apply_options& how, st
                                                                   : "");
   if (how.cluster)
     return send_to_cluster(chosen, std::move(where), how, std::move(body));
-  warn_of_cluster(chosen);
   const auto own_version = running_version(chosen);
   const auto with = patient(chosen);
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status\n"};
@@ -163,6 +163,7 @@ exit_code send(const options& chosen, target where, const apply_options& how, st
     put(status ? config_waiting_text(status.value(), chosen.how)
                : "whether some of it waits for a restart: cafctl config status\n");
   }
+  warn_of_cluster(chosen, text_at(done.value(), "/result") == "applied" ? "was changed" : "was asked");
   return exit_code::ok;
 }
 
@@ -203,7 +204,7 @@ exit_code plan_config(const options& chosen, const std::string& file, bool clust
                        : cluster_plan_text(plan.value(), shell_word(file) + (force ? " --force" : ""), chosen.how));
     return is_so(plan.value(), "/ok") ? exit_code::ok : exit_code::failed;
   }
-  warn_of_cluster(chosen);
+  warn_of_cluster(chosen, "is in this plan");
   put(chosen.as_json ? json_line(plan.value()) : config_plan_text(plan.value(), file, chosen.how));
   return exit_code::ok;
 }
@@ -215,6 +216,29 @@ exit_code apply_config(const options& chosen, const apply_options& how) {
   target where{config_path(how.cluster, "/apply")};
   where.add("file", how.file).add("hash", how.hash).add("node", how.node);
   return send(chosen, std::move(where), how, std::move(text).value());
+}
+
+exit_code set_config(const options& chosen, const apply_options& how) {
+  std::string lines;
+  for (const auto& each : how.settings)
+    lines += each + "\n";
+  if (how.only_plans || !chosen.as_json) {
+    target where{config_path(how.cluster, "/plan")};
+    where.add("set", "1").add("who", user_name()).add("force", how.cluster && how.force ? "1" : "");
+    const answer plan = client{chosen.where, patient(chosen).timeout}.change("POST", where.text(), lines);
+    if (!plan) {
+      auto fault = plan.fault();
+      if (fault.word == "bad_request" && fault.message.find("'set'") != std::string::npos)
+        fault.hint = "this node's release has no `config set`: ask an upgraded node, or apply a file";
+      return fail(chosen, fault);
+    }
+    if (const auto refusals = cluster_refusals_text(plan.value()); !refusals.empty())
+      return fail(chosen, {exit_code::failed, "unavailable", refusals, "nothing was changed on any node"});
+    put(chosen.as_json ? json_line(plan.value()) : settings_plan_text(plan.value(), chosen.how));
+    if (how.only_plans)
+      return exit_code::ok;
+  }
+  return send(chosen, target{config_path(how.cluster, "/apply")}.add("set", "1"), how, std::move(lines));
 }
 
 exit_code roll_config_back(const options& chosen, const apply_options& how) {

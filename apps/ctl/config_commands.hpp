@@ -3,6 +3,7 @@
 #include "apps/ctl/commands.hpp"
 
 #include <string>
+#include <vector>
 
 namespace cafnode::ctl {
 
@@ -14,8 +15,10 @@ struct apply_options {
   std::string why;
   std::string healthy_within; // a span
   bool force = false;
-  bool cluster = false; // for all nodes, instead of the one that is asked
-  bool is_sure = false; // nobody is asked before one node of a cluster is rolled back
+  bool cluster = false;                // for all nodes, instead of the one that is asked
+  bool is_sure = false;                // nobody is asked before one node of a cluster is rolled back
+  std::vector<std::string> settings{}; // KEY=VALUE
+  bool only_plans = false;
 };
 
 // Each does one command: data to standard output, faults to standard error.
@@ -23,6 +26,7 @@ struct apply_options {
 [[nodiscard]] exit_code plan_config(const options& chosen, const std::string& file, bool cluster = false,
                                     bool force = false);
 [[nodiscard]] exit_code apply_config(const options& chosen, const apply_options& how);
+[[nodiscard]] exit_code set_config(const options& chosen, const apply_options& how);
 [[nodiscard]] exit_code roll_config_back(const options& chosen, const apply_options& how);
 [[nodiscard]] exit_code show_config_history(const options& chosen, bool cluster = false);
 

@@ -22,10 +22,25 @@ CLI::App* add_rollback(CLI::App& config, line& said) {
   CLI::App* rollback = add(
       config, "rollback", "Apply a version that is kept",
       [](const line& with) { return roll_config_back(with.chosen, with.config); }, said);
-  rollback->add_option("VERSION", said.config.version, "Its number")->required()->check(check_sequence);
+  rollback->add_option("VERSION", said.config.version, "Its number; with --cluster, 0 is each node's own file")
+      ->required()
+      ->check(check_sequence);
   add_config_order(*rollback, said);
   rollback->add_flag("-y,--yes", said.config.is_sure, "Do not ask before one node of a cluster is rolled back alone");
   return rollback;
+}
+
+CLI::App* add_set(CLI::App& config, line& said) {
+  CLI::App* set = add(
+      config, "set", "Plan and apply a change of single keys",
+      [](const line& with) { return set_config(with.chosen, with.config); }, said);
+  set->add_option("SETTING", said.config.settings,
+                  "KEY=VALUE, such as restart.intensity=8 or supervisors.egress.period=2m; KEY= removes the key")
+      ->required()
+      ->check([](const std::string& text) { return text.find('\n') == std::string::npos ? "" : "has a line break"; });
+  set->add_flag("--plan,--dry-run", said.config.only_plans, "Only show what would change");
+  add_config_order(*set, said);
+  return set;
 }
 
 } // namespace
@@ -63,6 +78,7 @@ void add_config(CLI::App& app, line& said) {
   apply->add_option("--hash", said.config.hash, "Only if the file is the one that was planned")->check(check_text);
   apply->add_option("--node", said.config.node, "Only if the node has this name")->check(check_text);
   add_config_order(*apply, said);
+  CLI::App* set = add_set(*config, said);
   CLI::App* rollback = add_rollback(*config, said);
   CLI::App* history = add(
       *config, "history", "The versions that are kept",
@@ -81,7 +97,7 @@ void add_config(CLI::App& app, line& said) {
   diff->add_option("FROM", said.config.version, "Its number")->required()->check(check_sequence);
   diff->add_option("TO", said.other_version, "Its number; by default the running version")->check(check_sequence);
 
-  for (CLI::App* each : {status, plan, apply, rollback, history, show, diff})
+  for (CLI::App* each : {status, plan, apply, set, rollback, history, show, diff})
     each->add_flag("--cluster", said.config.cluster, "The configuration of the whole cluster, through any node");
   plan->add_flag("--force", said.config.force, "Plan as for an apply with --force")->needs("--cluster");
   apply->get_option("--node")->excludes("--cluster");

@@ -44,6 +44,9 @@ std::string overridden_text(const value& plan, const look& how) {
                                text_at(each, "/by") == "env" ? "variable" : "flag"),
                    6, how) +
            "\n";
+  for (const value& each : list_at(plan, "/tunings"))
+    if (count_at(each, "/supervisors") == 0)
+      out += fmt::format("  supervisors.{} matches no supervisor of this node\n", text_at(each, "/name"));
   return out.empty() ? out : "without effect:\n" + out;
 }
 

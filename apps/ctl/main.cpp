@@ -65,7 +65,7 @@ void add_sup(CLI::App& app, line& said) {
   CLI::App* show = add(
       *sup, "show", "One supervisor or child: how it is, its last restarts, what happened to it",
       [](const line& with) { return show_path(with.chosen, with.path); }, said);
-  show->add_option("PATH", said.path, "Its path, as `sup tree` shows it")->required()->check(check_text);
+  show->add_option("PATH", said.path, "Its path, or the end of it: quotes-2/order_gate")->required()->check(check_text);
   add_watch(*show, said);
   CLI::App* restart = add(
       *sup, "restart", "Have a child restarted by its supervisor, as planned: it costs nothing of the intensity",
@@ -73,12 +73,14 @@ void add_sup(CLI::App& app, line& said) {
         return restart_path(with.chosen, with.path, with.renew ? "make_before_break" : "default");
       },
       said);
-  restart->add_option("PATH", said.path, "Its path, as `sup tree` shows it")->required()->check(check_text);
+  restart->add_option("PATH", said.path, "Its path, or the end of it: quotes-2/order_gate")
+      ->required()
+      ->check(check_text);
   restart->add_flag("--make-before-break", said.renew, "Start the new one, and stop the old one when that is ready");
   CLI::App* kill = add(
       *sup, "kill", "Kill an actor, to see it come back (a debugging tool)",
       [](const line& with) { return kill_path(with.chosen, with.path, with.ask, with.sure); }, said);
-  kill->add_option("PATH", said.path, "Its path, as `sup tree` shows it")->required()->check(check_text);
+  kill->add_option("PATH", said.path, "Its path, or the end of it: quotes-2/order_gate")->required()->check(check_text);
   kill->add_flag("--asked,--ask", said.ask, "Ask it to stop instead");
   kill->add_flag("-y,--yes", said.sure, "Do not ask, even if it is the root with all that runs");
 }

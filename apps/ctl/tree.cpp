@@ -1,5 +1,6 @@
 #include "apps/ctl/tree.hpp"
 
+#include "conf/scalar.hpp"
 #include "runtime/terminal/table.hpp"
 
 #include <fmt/format.h>
@@ -29,11 +30,13 @@ std::string strategy_text(const value& row) {
   return fmt::format("{} ({})", text_at(row, "/strategy"), text_at(row, "/children"));
 }
 
-/// "1m" rather than "1m 0s".
+/// Exactly, as the configuration spells it.
+std::string setting_text(const value& row, std::string_view pointer) {
+  return conf::write_duration(std::chrono::milliseconds{count_at(row, pointer)});
+}
+
 std::string window_length(const value& row) {
-  const std::string text = span_text(count_at(row, "/window_ms"));
-  const auto cut = text.find(" 0");
-  return text.substr(0, cut);
+  return setting_text(row, "/window_ms");
 }
 
 /// Restarts in the window against the limit.
@@ -42,6 +45,13 @@ std::string window_text(const value& row) {
     return "-";
   return fmt::format("{}/{} in {}", text_at(row, "/restarts_in_window"), text_at(row, "/restarts_allowed"),
                      window_length(row));
+}
+
+/// The shortest and the longest wait before a supervisor restarts a child.
+std::string delays_text(const value& row) {
+  if (text_at(row, "/backoff/first_ms") == "-")
+    return "-";
+  return setting_text(row, "/backoff/first_ms") + ".." + setting_text(row, "/backoff/cap_ms");
 }
 
 std::string backoff_text(const value& row) {
@@ -78,7 +88,7 @@ std::vector<cell> tree_cells(const value& row, const std::string& branch, const 
           {span_text(count_at(row, "/in_state_ms"))},
           {window_text(row)},
           {text_at(row, "/restarts")},
-          {backoff_text(row)},
+          {backoff_text(row) == "-" ? delays_text(row) : backoff_text(row)},
           {text_at(row, "/mailbox")},
           {marked, marked == "-" ? tint::none : tint::warn},
           {end_text(row)}};
@@ -86,12 +96,12 @@ std::vector<cell> tree_cells(const value& row, const std::string& branch, const 
 
 table tree_table() {
   return table{{{"PATH"},
-                {"STRATEGY", align::left, 10},
+                {"STRATEGY", align::left, 72},
                 {"STATE"},
                 {"FOR", align::right, 70},
-                {"WINDOW", align::left, 30},
+                {"WINDOW", align::left, 76},
                 {"RESTARTS", align::right, 50},
-                {"BACK-OFF", align::right, 40},
+                {"BACK-OFF", align::right, 71},
                 {"MAIL", align::right, 20},
                 {"MARKS", align::left, essential, 20},
                 {"LAST END", align::left, 80, 16}}};
@@ -123,6 +133,9 @@ std::string facts_text(const value& row, const value* above, const look& how) {
     line("strategy", fmt::format("{}, {} children", text_at(row, "/strategy"), text_at(row, "/children")));
     line("intensity", fmt::format("{} of {} restarts in {}", text_at(row, "/restarts_in_window"),
                                   text_at(row, "/restarts_allowed"), window_length(row)));
+    if (delays_text(row) != "-")
+      line("delays", fmt::format("{} before a restart, less up to {} %", delays_text(row),
+                                 text_at(row, "/backoff/jitter_percent")));
   }
   if (backoff_text(row) != "-")
     line("back-off", backoff_text(row) + " left");

@@ -6,12 +6,12 @@
 #include "apps/node/document_file.hpp"
 #include "apps/node/own_machine.hpp"
 #include "apps/node/rehearsal.hpp"
+#include "apps/node/rollout_part.hpp"
 #include "control/config/sqlite_config_store.hpp"
 #include "control/dashboard/dashboard_inputs.hpp"
 #include "control/telemetry/board_metrics.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/observe/metric_names.hpp"
-#include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
 
 #include <cstdio>
@@ -161,8 +161,9 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
     if (const auto sink = alerts.lock())
       sink->use(wanted.alerts);
   };
-  outside.show = [sight, of_cluster](std::uint64_t version, bool drifts) {
-    of_cluster->differs = drifts;
+  outside.show = [host, sight, of_cluster](std::uint64_t version, bool drifts) {
+    if (of_cluster->differs.exchange(drifts) != drifts)
+      report_drift(host->system());
     sight->metrics.gauge_of(observe::metric::config_version).set(static_cast<double>(version));
     sight->metrics.gauge_of(observe::metric::config_drift).set(drifts ? 1 : 0);
   };

@@ -7,6 +7,7 @@
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/observe/metric_names.hpp"
+#include "runtime/process/tell.hpp"
 
 namespace cafnode::node {
 
@@ -42,6 +43,11 @@ void add_cluster_config(control::control_actions& actions, caf::actor_system& sy
                                      "the service for the cluster's configuration",
                                      rollout::config_request{std::move(wanted), wait}, deadline, finish);
   };
+}
+
+void report_drift(caf::actor_system& system) {
+  if (const auto service = cluster::find_here(system, rollout_name))
+    process::tell_anonymous(service, rollout::drift_changed{});
 }
 
 } // namespace cafnode::node

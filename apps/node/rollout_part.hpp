@@ -11,4 +11,7 @@ namespace cafnode::node {
 /// Lets the control API reach that service.
 void add_cluster_config(control::control_actions& actions, caf::actor_system& system);
 
+/// Has the cluster learn at once whether this node differs from its version. Any thread.
+void report_drift(caf::actor_system& system);
+
 } // namespace cafnode::node

@@ -1,7 +1,9 @@
 #include "control/push/config_keeper.hpp"
 
 #include "conf/diff.hpp"
+#include "conf/settings.hpp"
 #include "control/push/config_drift.hpp"
+#include "control/push/tuning_plan.hpp"
 #include "runtime/observe/generated/event_fields.hpp"
 
 #include <fmt/format.h>
@@ -27,6 +29,13 @@ std::string_view word_of(push_act act) noexcept {
   return words[static_cast<std::size_t>(act)];
 }
 
+supervisor_profiles supervisors_under(const config_outside& outside, const conf::node_config& config,
+                                      const std::string& region) {
+  if (config.supervisors.empty() || !outside.tunings)
+    return {};
+  return with_configured(outside.tunings->profiles(), config, region);
+}
+
 } // namespace
 
 struct config_keeper::saved_state {
@@ -50,7 +59,7 @@ config_keeper::config_keeper(caf::actor_config& config, config_outside outside, 
       running_{std::move(start.read)},
       text_{std::move(start.text)},
       version_{std::move(start.version)},
-      tree_{*this, *outside_.depot, outside_.find},
+      tree_{*this, *outside_.depot, outside_.find, outside_.tunings},
       saved_{std::move(saved)} {}
 
 caf::behavior config_keeper::behave() {
@@ -112,7 +121,15 @@ void config_keeper::on_stop(const caf::error& reason) {
   go_on();
 }
 
-caf::result<config_answer> config_keeper::on_wish(const config_wish& wish) {
+caf::result<config_answer> config_keeper::on_wish(config_wish wish) {
+  if (wish.edits) {
+    auto edited = conf::set_in_node_text(text_, wish.text);
+    if (!edited)
+      return not_done(config_outcome::bad_text, edited.fault(), "nothing was changed");
+    if (wish.why.empty())
+      wish.why = conf::describe_settings(wish.text);
+    wish.text = std::move(edited).value();
+  }
   switch (wish.what) {
   case config_question::status:
     return on_status();
@@ -143,6 +160,9 @@ config_answer config_keeper::on_status() {
     status.proposed = push_->number;
   }
   status.trouble = trouble_;
+  if (trouble_.empty()) // no plan has checked the file that a node starts with
+    status.trouble =
+        why_strategy_is_unsafe({}, running_.config, supervisors_under(outside_, running_.config, begun_.region));
   status.store = outside_.store_place;
   status.file = outside_.file;
   status.drift = drift();
@@ -228,6 +248,9 @@ base::result<config_keeper::candidate, config_answer> config_keeper::consider(co
   candidate found;
   found.text = wish.text;
   found.read = outside_.read(wish.name, wish.text);
+  if (!found.read.usable() && wish.edits)
+    return base::failure{
+        not_done(config_outcome::bad_text, conf::describe_first_error(found.read.faults), "nothing was changed")};
   if (!found.read.usable())
     return base::failure{config_answer{config_outcome::bad_text, conf::sum_up(found.read.faults),
                                        "nothing was changed: fix the file, and try again",
@@ -243,6 +266,15 @@ base::result<config_keeper::candidate, config_answer> config_keeper::consider(co
   found.plan.hash = config_hash(wish.text);
   if (auto lacks = outside_.why_not(found.read.config))
     return base::failure{not_done(config_outcome::unavailable, std::move(*lacks))};
+  const auto supervisors = supervisors_under(outside_, found.read.config, begun_.region);
+  found.plan.tunings = plan_tunings(found.read.config, supervisors);
+  if (auto unsafe = why_strategy_is_unsafe(running_.config, found.read.config, supervisors); !unsafe.empty())
+    return base::failure{not_done(config_outcome::unavailable, std::move(unsafe))};
+  // A file may be shared with nodes that have other supervisors.
+  if (wish.edits && wish.what == config_question::apply && !wish.limits.force)
+    if (auto unknown = why_name_is_unknown(found.plan.tunings, found.plan.node_changes); !unknown.empty())
+      return base::failure{not_done(config_outcome::unavailable, std::move(unknown),
+                                    "--force keeps it for a supervisor that starts later")};
   auto offers = pools_.plan(found.plan, running_.config, found.read.config);
   if (!offers)
     return base::failure{not_done(config_outcome::unavailable, offers.fault())};
@@ -270,6 +302,8 @@ void config_keeper::want(const conf::node_config& config) {
   here.region = begun_.region; // a node stays where it is while it runs
   want_egress(here);           // first, or a new connection would find no group, and dial directly
   outside_.depot->want(session::wanted_of(here), ++epoch_, true);
+  if (outside_.tunings)
+    outside_.tunings->set_rules(tuning_rules_of(here));
   outside_.use(here);
 }
 

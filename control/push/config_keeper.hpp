@@ -115,7 +115,7 @@ private:
   void take_over(saved_state saved);
 
   // -- questions -----------------------------------------------------------------------------------------------------
-  caf::result<config_answer> on_wish(const config_wish& wish);
+  caf::result<config_answer> on_wish(config_wish wish);
   config_answer on_status();
   config_answer on_history();
   config_answer on_version(std::uint64_t number);

@@ -73,7 +73,7 @@ struct planned_pool {
   std::string waits{};         // why it takes no effect yet; empty: it does
 };
 
-/// A rule under `supervisors` that is new or changed, and what it selects on this node.
+/// A rule under `supervisors`, and what it selects on this node.
 struct planned_tuning {
   std::string name;
   std::size_t supervisors = 0;

@@ -57,7 +57,8 @@ public:
   config_wish wish(config_question what) {
     config_wish out;
     out.what = what;
-    out.version = count(api::get_config_version::version, 0, 1, any_version);
+    const bool has_version_zero = what == config_question::rollback && request_.path.starts_with("/api/v1/cluster/");
+    out.version = count(api::get_config_version::version, 0, has_version_zero ? 0 : 1, any_version);
     out.index = count(api::post_config_apply::index, 0, 1, any_version);
     out.hash = text(api::post_config_apply::hash, text_kind::word);
     out.node = text(api::post_config_apply::node, text_kind::word);
@@ -124,6 +125,7 @@ void ask_with_text(api_call& call, config_question what) {
     return call.fail(bad_request("the body is empty: it is the configuration, as YAML"));
   if (call.request.body.size() > version_text_max)
     return call.fail({413, "body_too_long", fmt::format("a configuration has at most {} bytes", version_text_max), {}});
+  wish.edits = has_flag(call.request, api::post_config_apply::set);
   wish.text = std::move(call.request.body);
   ask(call, std::move(wish));
 }
@@ -166,7 +168,7 @@ void post_config_rollback(api_call& call) {
   auto wish = reader.wish(config_question::rollback);
   if (reader.fault)
     return call.fail(*reader.fault);
-  if (wish.version == 0)
+  if (wish.version == 0 && reader.count(api::get_config_version::version, 1, 0, any_version) != 0) // it is absent
     return call.fail(bad_request("which version?", "POST /api/v1/config/rollback?version=N"));
   ask(call, std::move(wish));
 }

@@ -24,6 +24,9 @@ void tree_change::begin(const config_plan& plan, const std::string& region, fini
   for (const auto& child : plan.children)
     if (child.effect == child_effect::change && child.restarts_change)
       steps_.push_back({child.path, [this, name = child.name] { return depot_.connection_plan(name); }});
+  if (tunings_)
+    for (const auto& due : tunings_->take_updates())
+      steps_.push_back({due.path, {}, due});
   go_on();
 }
 
@@ -39,6 +42,7 @@ void tree_change::go_on() {
   going_on_ = false;
   if (waiting_ > 0 || (!fault_ && next_ < steps_.size()))
     return;
+  steps_.clear(); // they hold supervisors
   // It may begin the next change from within.
   const auto done = std::exchange(done_, {});
   if (done)
@@ -46,6 +50,8 @@ void tree_change::go_on() {
 }
 
 void tree_change::ask(const step& which) {
+  if (which.settings)
+    return tune(*which.settings);
   auto wanted = which.wanted();
   const auto supervisor = find_(which.path);
   if (!wanted || !supervisor)
@@ -61,6 +67,25 @@ void tree_change::ask(const step& which) {
       },
       [this, path = which.path](const caf::error& reason) {
         answered(fmt::format("{} did not answer: {}", path, process::text_of(reason)));
+      });
+}
+
+/// A supervisor that ends meanwhile is no fault: its next incarnation starts with the settings.
+void tree_change::tune(const supervision::tuning_registry::update& due) {
+  using supervision::answer_code;
+  ++waiting_;
+  process::ask(
+      self_, due.supervisor, supervisor_max, supervision::change_tuning{due.settings},
+      [this, due](const supervision::management_report& report) {
+        if (report.code != answer_code::ok && report.code != answer_code::stopping)
+          return answered(
+              fmt::format("{} refused its settings ({}): {}", due.path, to_string(report.code), report.text));
+        tunings_->confirm(due);
+        answered(std::nullopt);
+      },
+      [this, path = due.path](const caf::error& reason) {
+        answered(reason == caf::sec::request_timeout ? std::optional{path + " did not take its settings in time"}
+                                                     : std::nullopt);
       });
 }
 

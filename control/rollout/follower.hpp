@@ -15,6 +15,8 @@ public:
   /// Whether it waits for something that no message announces.
   [[nodiscard]] bool is_busy() const noexcept { return !is_ready_ || !is_reported_; }
 
+  [[nodiscard]] bool differs() const noexcept { return report_.differs; }
+
 private:
   void follow(const version& target);
   void apply(const version& target, applied_document next);

@@ -1,7 +1,9 @@
 #include "control/rollout/push_request.hpp"
 
+#include "conf/settings.hpp"
 #include "control/config/config_version.hpp"
 #include "control/rollout/member_checks.hpp"
+#include "control/rollout/plan_checks.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -55,7 +57,8 @@ std::string refusals_text(const std::vector<trial_result>& all) {
 } // namespace
 
 void push_request::step(bool may_begin) {
-  if (stage_ == stage::queued && may_begin && context_.is_current())
+  if (stage_ == stage::queued && may_begin && context_.is_current() &&
+      !(waits_for_turn() && is_rolling(context_.log().state())))
     begin();
   else if (stage_ == stage::queued && age() > trial_max)
     finish(not_done(config_outcome::not_now, "this node cannot read the cluster's log: nothing was changed",
@@ -68,9 +71,39 @@ void push_request::step(bool may_begin) {
     await_rollout();
 }
 
+bool push_request::waits_for_turn() const {
+  return wanted_.edits && wanted_.index == 0 && wanted_.hash.empty() && age() < turn_max;
+}
+
+/// Another version has won, so this request's conditional write can no longer succeed.
+bool push_request::requeue_if_overtaken() {
+  if (!waits_for_turn() || !context_.is_current() || head_number(context_.log().state()) == base_number_)
+    return false;
+  stage_ = stage::queued;
+  id_ += 2; // the answers to the last trial do not count for the next
+  write_due_ = {};
+  return true;
+}
+
+std::optional<config_answer> push_request::apply_settings() {
+  const auto& state = context_.log().state();
+  const auto* current = target_of(state, {});
+  const auto text = current == nullptr || current->text.hash.empty() ? std::string{conf::empty_cluster_text}
+                                                                     : context_.log().text(current->text);
+  if (!text)
+    return not_done(config_outcome::not_now, "this node has not read the cluster's configuration yet", "try again");
+  auto edited = conf::set_in_cluster_text(*text, settings_);
+  if (!edited)
+    return not_done(config_outcome::bad_text, edited.fault(), "nothing was changed");
+  wanted_.text = std::move(edited).value();
+  if (wanted_.why.empty())
+    wanted_.why = conf::describe_settings(settings_);
+  return std::nullopt;
+}
+
 std::optional<config_answer> push_request::why_stale() const {
   const auto& state = context_.log().state();
-  if (wanted_.what == config_question::plan)
+  if (wanted_.what == config_question::plan && !wanted_.edits)
     return std::nullopt;
   if (is_rolling(state))
     return not_done(config_outcome::busy,
@@ -93,6 +126,8 @@ std::optional<config_answer> push_request::check_document() {
                     fmt::format("a cluster's configuration has at most {} bytes", text_bytes_max));
   const conf::cluster_document document{wanted_.name, wanted_.text};
   warnings_ = document.check();
+  if (conf::has_errors(warnings_) && wanted_.edits)
+    return not_done(config_outcome::bad_text, conf::describe_first_error(warnings_), "nothing was changed");
   if (conf::has_errors(warnings_))
     return config_answer{config_outcome::bad_text, conf::sum_up(warnings_),
                          "nothing was changed: correct the file, and try again", conf::faults_to_json(warnings_)};
@@ -104,8 +139,10 @@ std::optional<config_answer> push_request::check_document() {
   const auto text =
       current == nullptr || current->text.hash.empty() ? std::nullopt : context_.log().text(current->text);
   const conf::cluster_document before{{}, text.value_or("")};
-  if (before.has_exchanges() && !document.has_exchanges())
+  if (before.has_exchanges() && !document.has_exchanges() && wanted_.what != config_question::rollback)
     obstacle_ = "the file has no `exchanges`, so each node would go back to those of its own file";
+  if (obstacle_.empty() && wanted_.edits)
+    obstacle_ = why_no_section(settings_, members);
   if (wanted_.by_owner)
     return std::nullopt;
   if (!text &&
@@ -118,6 +155,8 @@ std::optional<config_answer> push_request::check_document() {
 }
 
 void push_request::begin() {
+  if (auto refused = wanted_.edits ? apply_settings() : std::nullopt)
+    return finish(std::move(*refused));
   base_number_ = wanted_.index == 0 ? head_number(context_.log().state()) : wanted_.index;
   version_ = {.request = id_,
               .who = wanted_.who,
@@ -174,16 +213,32 @@ std::vector<trial_result> push_request::results() const {
       return {};
     if (!answer && !node.is_gone)
       answer = {id_, verdict::nack, fmt::format("no answer within {} s", trial_max.count())};
-    if (answer && answer->verdict == verdict::ack && !obstacle_.empty() && !wanted_.limits.force)
-      answer = {id_, verdict::nack, obstacle_ + std::string{may_be_forced}};
+    if (answer && answer->reason.ends_with("unknown key 'supervisors'"))
+      answer->reason =
+          fmt::format("it runs caf-node {}, which has no section `supervisors`: upgrade it first", node.program);
     all.push_back({node, std::move(answer)});
   }
   if (!wanted_.limits.force)
-    refuse_removal_while_away(all);
+    add_objections(all);
   return all;
 }
 
+void push_request::add_objections(std::vector<trial_result>& all) const {
+  const auto common =
+      obstacle_.empty() && wanted_.what != config_question::rollback ? why_no_supervisor(all) : obstacle_;
+  for (auto& [node, answer] : all) {
+    if (!answer || answer->verdict != verdict::ack)
+      continue;
+    if (const auto why = common.empty() && wanted_.edits ? why_more_changes(settings_, answer->plan) : common;
+        !why.empty())
+      answer = {id_, verdict::nack, why + std::string{may_be_forced}};
+  }
+  refuse_removal_while_away(all);
+}
+
 void push_request::collect_answers() {
+  if (requeue_if_overtaken())
+    return;
   const auto own = context_.log().answer(context_.given().node, context_.given().node);
   if (const auto all = own && own->id == id_ ? results() : std::vector<trial_result>{}; !all.empty())
     decide(all);
@@ -230,7 +285,8 @@ void push_request::write_version() {
     context_.write({0, trial_key(context_.given().node)}, [](const auto&) {});
     has_trial_ = false;
   } else if (auto refused = context_.is_current() ? why_stale() : std::nullopt) {
-    finish(std::move(*refused));
+    if (!requeue_if_overtaken())
+      finish(std::move(*refused));
   } else if (age() > 2 * trial_max) {
     finish(not_done(config_outcome::not_now,
                     "the cluster's log has not confirmed the version: it may still be rolled out",

@@ -11,12 +11,15 @@ namespace cafnode::control::rollout {
 class push_request : public std::enable_shared_from_this<push_request> {
 public:
   static constexpr std::chrono::seconds trial_max{10};
+  /// How long single keys wait for other changes, to be set in their result.
+  static constexpr std::chrono::seconds turn_max{5};
 
   /// It is answered after `wait` even if the rollout goes on.
   push_request(service_context& shared, config_wish wanted, std::chrono::milliseconds wait, std::uint64_t id,
                std::function<void(config_answer)> reply)
       : context_{shared},
         wanted_{std::move(wanted)},
+        settings_{wanted_.edits ? wanted_.text : std::string{}},
         wait_{wait},
         id_{id},
         reply_{std::move(reply)},
@@ -33,6 +36,10 @@ private:
   enum class stage : std::uint8_t { queued, trying, writing, rolling, done };
 
   void begin();
+  [[nodiscard]] bool waits_for_turn() const;
+  [[nodiscard]] bool requeue_if_overtaken();
+  [[nodiscard]] std::optional<config_answer> apply_settings();
+  void add_objections(std::vector<trial_result>& all) const;
   [[nodiscard]] std::optional<config_answer> why_stale() const;
   [[nodiscard]] std::optional<config_answer> check_document();
   void write_trial();
@@ -47,6 +54,7 @@ private:
 
   service_context& context_;
   config_wish wanted_;
+  std::string settings_; // lines of KEY=VALUE, from which the text is made for each trial
   std::chrono::milliseconds wait_;
   std::uint64_t id_;
   std::function<void(config_answer)> reply_;

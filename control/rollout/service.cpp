@@ -1,5 +1,6 @@
 #include "control/rollout/service.hpp"
 
+#include "conf/settings.hpp"
 #include "control/rollout/event_kinds.hpp"
 #include "control/rollout/queries.hpp"
 
@@ -17,6 +18,13 @@ constexpr std::chrono::seconds catch_up_max{1};
 constexpr std::chrono::seconds removals_every{10};
 constexpr std::size_t removals_max = 64; // at a time
 
+/// Whether each node ran its own configuration: before the first version, or after that was undone.
+bool is_without_document(const cluster_state& state, std::uint64_t number) {
+  return std::ranges::any_of(state.versions, [number](const version& each) {
+    return number == 0 || (each.number == number && each.text.hash.empty());
+  });
+}
+
 } // namespace
 
 service::service(caf::actor_config& config, inputs given)
@@ -30,6 +38,7 @@ caf::behavior service::behave() {
   return {
       [this](const config_request& asked) { return on_request(asked); },
       [](const posted_work& work) { work.run(); },
+      [this](const drift_changed&) { step(); },
   };
 }
 
@@ -70,14 +79,20 @@ std::optional<config_answer> service::serve(config_request asked, caf::response_
   if (!pushes && !context_.is_current())
     return not_done(config_outcome::not_now, "this node has not read the cluster's log yet",
                     "cafctl master show says why");
-  if (wanted.what == config_question::status)
-    return config_answer{config_outcome::done, {}, {}, status_json(log.state(), context_.members())};
+  if (wanted.what == config_question::status) {
+    auto members = context_.members();
+    for (auto& each : members)
+      if (each.name == context_.given().node && each.report) // its latest report may still be on its way to the log
+        each.report->differs = follower_.differs();
+    return config_answer{config_outcome::done, {}, {}, status_json(log.state(), members)};
+  }
   if (wanted.what == config_question::rollback) {
     auto found = find_version(log, wanted.version);
-    if (!found)
+    const bool has_no_text = is_without_document(log.state(), wanted.version);
+    if (!found && !has_no_text)
       return found.fault();
     wanted.name = fmt::format("version {}", wanted.version);
-    wanted.text = std::move(found).value().second;
+    wanted.text = has_no_text ? std::string{conf::empty_cluster_text} : std::move(found).value().second;
     wanted.why = wanted.why.empty() ? "rollback to " + wanted.name : wanted.why;
   } else if (!pushes) {
     return answer_query(log, wanted);

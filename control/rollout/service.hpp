@@ -12,10 +12,13 @@ struct config_request {
   std::chrono::milliseconds wait{}; // for a rollout to end; then the answer says that it goes on
 };
 
+/// The node has begun or ceased to differ from the cluster's version.
+struct drift_changed {};
+
 /// One node's part in the cluster's configuration: it serves requests, keeps the node on its version, and advances
 /// rollouts while the node is master. All that must outlive it is in the log. It may block for the disk.
 ///
-/// Accepts: config_request, posted_work.
+/// Accepts: config_request, drift_changed, posted_work.
 /// Sends:   config_wish (to the node's configuration).
 /// Stops:   at once; the next master carries a rollout on.
 class service final : public process::process_base {
@@ -62,3 +65,4 @@ private:
 } // namespace cafnode::control::rollout
 
 CAFNODE_LOCAL_MESSAGE(cafnode::control::rollout::config_request)
+CAFNODE_LOCAL_MESSAGE(cafnode::control::rollout::drift_changed)

@@ -4,6 +4,7 @@
 #include "control/request_reader.hpp"
 #include "control/tree/tree_history.hpp"
 #include "control/tree/tree_json.hpp"
+#include "runtime/base/actor_names.hpp"
 #include "runtime/faults/fault_desk.hpp"
 #include "supervisors/words.hpp"
 
@@ -28,6 +29,24 @@ std::string_view trimmed(std::string_view path) {
 api_fault no_such_path(std::string_view path) {
   return {404, "not_found", fmt::format("nothing runs at the path '{}'", shown(path)),
           "cafctl sup tree shows the paths"};
+}
+
+/// The row of the one actor that `name` means.
+reading<tree_row> find_actor(const node_views& views, std::string_view name) {
+  const auto now = views.clock->now().steady;
+  if (auto row = views.tree->find(name, now))
+    return *std::move(row);
+  const auto [matches, nearest] = base::resolve_actor_name(name, views.tree->paths());
+  if (matches.size() > 1)
+    return base::failure{api_fault{409, "refused",
+                                   fmt::format("'{}' means {} actors on this node", shown(name), matches.size()),
+                                   fmt::format("name one of them, such as {} or {}", matches[0], matches[1])}};
+  if (auto row = matches.empty() ? std::nullopt : views.tree->find(matches.front(), now))
+    return *std::move(row);
+  auto fault = no_such_path(name);
+  if (!nearest.empty())
+    fault.hint = fmt::format("did you mean '{}'?", nearest);
+  return base::failure{std::move(fault)};
 }
 
 /// It is in the tree, and has no process to kill.
@@ -91,7 +110,13 @@ void get_tree(api_call& call) {
   const auto after = read_text(call.request, api::get_tree::after, text_kind::path);
   if (!from || !after)
     return call.fail(from ? after.fault() : from.fault());
-  const std::string_view path = trimmed(from.value());
+  std::string path{trimmed(from.value())};
+  if (!path.empty()) {
+    const auto top = find_actor(call.views, path);
+    if (!top)
+      return call.fail(top.fault());
+    path = top.value().path;
+  }
   const auto now = call.views.clock->now();
   auto page = call.views.tree->page(path, trimmed(after.value()), limit.value(), now.steady);
   if (!page)
@@ -108,13 +133,11 @@ void get_tree_show(api_call& call) {
   const auto asked = read_text(call.request, api::get_tree_show::path, text_kind::path);
   if (!asked)
     return call.fail(asked.fault());
-  const std::string_view path = trimmed(asked.value());
-  const auto now = call.views.clock->now();
-  auto row = call.views.tree->find(path, now.steady);
+  auto row = find_actor(call.views, trimmed(asked.value()));
   if (!row)
-    return call.fail(no_such_path(path));
-  mark_fault(call.views, *row);
-  call.answer(show_json(call.views, *row, count.value(), now));
+    return call.fail(row.fault());
+  mark_fault(call.views, row.value());
+  call.answer(show_json(call.views, row.value(), count.value(), call.views.clock->now()));
 }
 
 void post_tree_restart(api_call& call) {
@@ -127,13 +150,14 @@ void post_tree_restart(api_call& call) {
   if (!call.actions.restart)
     return call.fail({501, "not_implemented", "this node cannot restart actors", {}});
   const auto begun = call.views.clock->now();
-  const auto row = call.views.tree->find(trimmed(asked.value().path), begun.steady);
-  if (!row)
-    return call.fail(no_such_path(trimmed(asked.value().path)));
-  if (const auto fault = why_not_restarted(*row, asked.value().how))
+  const auto found = find_actor(call.views, trimmed(asked.value().path));
+  if (!found)
+    return call.fail(found.fault());
+  const auto& row = found.value();
+  if (const auto fault = why_not_restarted(row, asked.value().how))
     return call.fail(*fault);
-  call.actions.restart({row->supervisor, row->child, asked.value().how}, deadline.value(),
-                       [reply = call.reply, path = row->path, tree = call.views.tree, clock = call.views.clock,
+  call.actions.restart({row.supervisor, row.child, asked.value().how}, deadline.value(),
+                       [reply = call.reply, path = row.path, tree = call.views.tree, clock = call.views.clock,
                         begun](base::result<restart_done, action_failure> end) {
                          reply->send(end ? restarted(path, end.value(), *tree, begun, clock->now())
                                          : to_response(to_fault(end.fault())));
@@ -146,12 +170,15 @@ void post_tree_kill(api_call& call) {
     return call.fail(asked.fault());
   if (!call.actions.kill)
     return call.fail({501, "not_implemented", "this node cannot kill actors", {}});
-  const std::string path{trimmed(asked.value().path)};
+  const std::string name{trimmed(asked.value().path)};
+  const auto row = find_actor(call.views, name);
+  const auto& path = row ? row.value().path : name; // a process outside the tree is found by its label
+  if (path != name && row.value().supervisor.empty())
+    return call.fail({409, "refused", fmt::format("'{}' means the root '{}'", shown(name), path),
+                      "a root is killed only by its exact name"});
   const base::wall_time at = call.views.clock->now().wall;
-  if (!call.actions.kill(path, asked.value().how)) {
-    const auto row = call.views.tree->find(path, call.views.clock->now().steady);
-    return call.fail(row ? nothing_runs(*row) : no_such_path(path));
-  }
+  if (!call.actions.kill(path, asked.value().how))
+    return call.fail(row ? nothing_runs(row.value()) : row.fault());
   call.answer(api::to_json(api::tree_kill_result{.path = path, .at = at}), 202);
 }
 

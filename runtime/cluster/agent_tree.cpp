@@ -12,6 +12,7 @@ caf::actor start_agent(caf::actor_system& system, process::home& where, process:
                        std::shared_ptr<supervision::event_sink> events) {
   supervision::supervisor_plan plan;
   plan.path = agent_root;
+  plan.strategy_fixed_because = "one actor's failure would also end the node's pool connections or its log";
   plan.flags.intensity = 10;
   plan.flags.period = std::chrono::minutes{1};
   plan.flags.on_exhausted = supervision::exhausted::open_circuit;

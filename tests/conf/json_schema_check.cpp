@@ -115,6 +115,12 @@ private:
 
   std::string check_members(const object& schema, const std::string& word, const document_node& node,
                             const std::string& at) const {
+    if (!schema.contains("properties")) { // any key, with one schema for all values
+      for (const auto& member : node.members)
+        if (auto wrong = check(schema.at(word), member.value, at + "." + member.key); !wrong.empty())
+          return wrong;
+      return {};
+    }
     const auto& known = schema.at("properties").as_object();
     for (const auto& member : node.members) {
       const auto* below = known.if_contains(member.key);

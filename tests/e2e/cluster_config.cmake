@@ -8,3 +8,6 @@ foreach(part IN ITEMS one_push_reaches_all_nodes refusals_change_nothing a_faile
 endforeach()
 set_tests_properties(cluster_config.one_push_reaches_all_nodes cluster_config.refusals_change_nothing
                      PROPERTIES LABELS e2e)
+add_test(NAME config_set COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/config_set.py"
+                                 --bin $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(config_set PROPERTIES LABELS e2e TIMEOUT 180)

@@ -138,7 +138,7 @@ def one_push_reaches_all_nodes(nodes):
     local = nodes.folder / "local.yaml"
     local.write_text(nodes.runs(FRANKFURT).replace("drain_timeout: 7s", "drain_timeout: 5s"))
     code, said = nodes.ask(FRANKFURT, "config", "apply", local)
-    expect(code == 0 and "add --cluster" in said, said)
+    expect(code == 0 and "only this node was changed" in said, said)
     wait_for("the local change shows", lambda: nodes.standings()[FRANKFURT] == ("differs", 3))
     wait_for("it shows in a metric", lambda: "config_in_sync 0" in nodes.call(FRANKFURT, "GET", "/metrics")[1])
     expect(SINGAPORE in subprocess.check_output(

@@ -7,5 +7,5 @@ cafnode_test(supervision_tests PRECOMPILED caf
           reference_calls.cpp reference_model.cpp reference_supervisor.cpp reference_test.cpp reference_world.cpp
           replace_renew_test.cpp replace_stop_first_test.cpp replacements_test.cpp restart_record_test.cpp
           restart_test.cpp restart_window_test.cpp restarts_test.cpp script_maker.cpp start_limit_test.cpp
-          stop_groups_test.cpp stopping_test.cpp supervisor_test.cpp tree_world.cpp watchdog_test.cpp
+          stop_groups_test.cpp stopping_test.cpp supervisor_test.cpp tree_world.cpp watchdog_test.cpp tuning_test.cpp
   DEPS cafnode::trace Boost::json fmt::fmt LABELS unit)

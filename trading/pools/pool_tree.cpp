@@ -3,6 +3,7 @@
 #include "actors/pool/offer_board.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/pool_controller.hpp"
+#include "actors/session/restart_scope.hpp"
 #include "runtime/process/spawn.hpp"
 #include "trading/pools/pool_keeper.hpp"
 
@@ -64,7 +65,9 @@ supervision::child_spec pools_child(process::home& where, pool_inputs inputs) {
   inputs.board->offers().want(inputs.offers);
   auto plan = plan_at(pools_path, inputs);
   plan.flags.strategy = supervision::strategy::one_for_all;
-  plan.children.push_back(supervisor_of(plan_at(sessions_path, inputs)));
+  auto sessions = plan_at(sessions_path, inputs);
+  sessions.strategy_fixed_because = session::connections_restart_alone;
+  plan.children.push_back(supervisor_of(std::move(sessions)));
   plan.children.push_back(placement_child(where, inputs)); // it stops after the keeper, whose connections it moves
   auto& keeper = plan.children.emplace_back();
   keeper.id = "keeper";

@@ -45,7 +45,8 @@ CONFIG_STATUS = Object(
     Field("stage", Words("idle", "check_logins", "hold_orders", "look_at_orders", "change", "tell", "look_at_health",
                          "commit", "undo", "finish"), "the step of the change under way; `idle` without a change"),
     Field("proposed", INTEGER, "the version of the change under way; 0 without a change, or before it has a number"),
-    Field("trouble", TEXT, "a failure of the version store or of an undo; empty if there is none"),
+    Field("trouble", TEXT, "a failure of the version store or of an undo, or an unsafe strategy in the node's file; "
+                           "empty if there is none"),
     Field("store", TEXT, "where the versions are kept; empty if they are only in memory"),
     Field("file", TEXT, "the node's own file; empty if it has none"),
     Field("drift", TEXT, "how the file differs from the running version, or why it cannot be read; else empty"),
@@ -104,9 +105,9 @@ OVERRIDDEN_KEY = Object(
     Field("by", Words("env", "flag"), "whether a variable or a flag overrides the key"))
 
 PLANNED_TUNING = Object(
-    "planned_tuning", "A new or changed name under `supervisors`.",
+    "planned_tuning", "A name under `supervisors`.",
     Field("name", TEXT),
-    Field("supervisors", INTEGER, "how many of this node's supervisors it selects"),
+    Field("supervisors", INTEGER, "how many supervisors it selects that run on this node, or can come to it"),
     Field("nearest", TEXT, "if it selects none, the name that was probably meant; else empty"))
 
 CONFIG_PLAN = Object(
@@ -323,4 +324,5 @@ AREA = Area("Configuration", (
     Route("POST /api/v1/cluster/config/rollback", "operate", "ask_cluster_config",
           "Rolls an earlier version of the cluster out as a new version.",
           {200: CLUSTER_RESULT}, query=(OLD_VERSION, WHO, WHY, INDEX, CLUSTER_FORCE, HEALTHY_WITHIN, WAIT, TIMEOUT),
-          notes="A version that is not kept, or has no text, gets 404. Otherwise it acts and fails as an apply does.")))
+          notes="Version 0, or a version without a text, takes each node back to its own file. A version that is not "
+          "kept gets 404. Otherwise it acts and fails as an apply does.")))

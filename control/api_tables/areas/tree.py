@@ -3,7 +3,8 @@ from ..common import AFTER, IGNORED_TIMEOUT, LIMIT, NEXT, NODE_EVENT, TIMEOUT
 from ..model import BOOLEAN, INTEGER, TEXT, TIME, Area, Field, ListOf, Object, OrNull, Route, Words, optional
 
 END_REASON = Words("normal", "shutdown", "killed", "crashed", "start_failed", "peer_unavailable", "stuck", "refused")
-PATH = Field("path", TEXT, "the actor's path in the tree")
+PATH = Field("path", TEXT, "the actor's path in the tree; in a request also a shorter "
+                           "[name](cafctl.md#names-of-actors) that means one actor")
 DROPPED = Field("dropped", INTEGER, "the supervisors' events that found no room in the tree")
 
 ACTOR_END = Object(
