@@ -95,7 +95,7 @@ constexpr std::array all_kinds{
     fault_kind{"fail_starts", actor, lasts, true, true, starts_param, "the actor's next starts fail"},
     fault_kind{"flood_actor", actor, once, true, true, messages_param, "the actor's mailbox is flooded"},
     fault_kind{"freeze_actor", actor, lasts, true, true, {}, "the actor is stuck: alive, and it handles nothing"},
-    fault_kind{"kill_actor", actor, once, true, true, {}, "the actor ends at once, without a word"},
+    fault_kind{"kill_actor", actor, once, true, true, {}, "the actor is killed at once"},
     fault_kind{"slow_actor", actor, lasts, true, true, delay_param, "the actor takes long for each message"},
     // -- nodes --------------------------------------------------------------------------------------------------------
     fault_kind{"copy_state", node, once, true, false, {}, "its order journal is copied, as by a snapshot of the disk"},

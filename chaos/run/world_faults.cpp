@@ -2,11 +2,11 @@
 
 #include "chaos/network/virtual_network.hpp"
 #include "chaos/plan/catalogue.hpp"
-#include "chaos/plan/config_text.hpp"
 #include "chaos/plan/link_faults.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run/node_text.hpp"
 #include "chaos/world/memory_http.hpp"
+#include "conf/settings.hpp"
 
 #include <fmt/format.h>
 
@@ -295,12 +295,12 @@ world_faults::blow world_faults::push_configs(const fault_order& order) {
   for (auto* each : nodes_at(order.target)) {
     if (each->node() == nullptr)
       continue;
-    auto text = with_change(each->node()->config_text(), value_of(order, "change"));
+    auto text = conf::set_in_node_text(each->node()->config_text(), value_of(order, "change"));
     if (!text) {
-      done.trouble = fmt::format("{} has no such value to change", each->name());
+      done.trouble = fmt::format("{}: {}", each->name(), text.fault());
       continue;
     }
-    each->node()->push(std::move(*text));
+    each->node()->push(std::move(text).value());
     done.hits.push_back(each->name());
   }
   return done;

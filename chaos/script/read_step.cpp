@@ -4,6 +4,7 @@
 #include "chaos/script/map_reader.hpp"
 #include "chaos/script/read_check.hpp"
 #include "chaos/script/read_script.hpp"
+#include "conf/assignment.hpp"
 #include "conf/scalar.hpp"
 #include "runtime/base/spelling.hpp"
 
@@ -65,6 +66,8 @@ void read_params(const map_reader& in, const fault_kind& kind, fault_order& into
     }
     if (const auto wrong = why_not(kind, param.name, normalized_param(param, *given)))
       in.blame(param.name, fault_code::bad_value, *wrong);
+    else if (param.type == param_type::change && !conf::parse_assignments(*given))
+      in.blame(param.name, fault_code::bad_value, conf::parse_assignments(*given).fault());
     else
       into.params.emplace(param.name, normalized_param(param, *given));
   }

@@ -1,7 +1,7 @@
 #include "chaos/stage/fault_hands.hpp"
 
-#include "chaos/plan/config_text.hpp"
 #include "chaos/stage/machine_time.hpp"
+#include "conf/settings.hpp"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -87,10 +87,7 @@ base::result<std::string, std::string> node_hand::config_with(const std::string&
   const auto now = api_.call("GET", "/api/v1/config/version");
   if (!now)
     return base::failure{now.fault().text};
-  auto text = with_change(text_in(now.value(), "text"), change);
-  if (!text)
-    return base::failure{fmt::format("the configuration has no such value to change: {}", change)};
-  return std::move(*text);
+  return conf::set_in_node_text(text_in(now.value(), "text"), change);
 }
 
 void node_hand::push(const std::string& text) const {

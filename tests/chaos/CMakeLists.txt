@@ -4,7 +4,7 @@ add_subdirectory(members)
 add_subdirectory(report)
 
 cafnode_test(chaos_tests POINTS PRECOMPILED caf
-  SOURCES account_test.cpp config_text_test.cpp life_plan_test.cpp life_test.cpp life_trail_test.cpp
+  SOURCES account_test.cpp life_plan_test.cpp life_test.cpp life_trail_test.cpp
     memory_link_test.cpp point_table_test.cpp skewed_clock_test.cpp timeline_test.cpp virtual_disk_test.cpp
     virtual_journal_test.cpp world_test.cpp search/job_pool_test.cpp
     search/search_test.cpp search/shrink_test.cpp proxy_checker_test.cpp proxy_network_test.cpp

@@ -57,7 +57,7 @@ TEST_CASE("with --node, a fault that names no node strikes only that one") {
   CHECK(verdict_on("type: disk_full", one_node) == "a");
   CHECK(verdict_on("type: kill_actor, target: order_gate", one_node) == "a");
   CHECK(verdict_on("type: cut_link, target: quotes-1", one_node) == "a b c");
-  CHECK(verdict_on("type: push_config, change: a=b", one_node) == "a");
+  CHECK(verdict_on("type: push_config, change: log.level=debug", one_node) == "a");
   CHECK(verdict_on("type: kill_node", one_node).starts_with("kill_node needs"));
 }
 

@@ -124,6 +124,7 @@ SCENARIO("what a fault is given has the range that every target takes") {
   CHECK(refuses("type: step_clock, by: 0s", "and not 0"));
   CHECK(refuses("type: step_clock, by: 25h", "from -24h to 24h"));
   CHECK(refuses("type: push_config, change: nothing", "is KEY=VALUE"));
+  CHECK(refuses("type: push_config, change: restart.intensty=2", "restart.intensity"));
   CHECK(refuses("type: freeze_node, for: 11m", "10m at most"));
   CHECK(said("type: step_clock, by: 24h").empty());
   CHECK(said("type: step_clock, by: -1h").empty());
