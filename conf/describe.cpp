@@ -212,7 +212,8 @@ around a secret or token are ignored. At Binance, `client_secret` may be an Ed25
 
 ## Variables
 
-Each key of the node has a variable: `CAF_NODE_` and its path in upper case with `_` for `.`, without a leading `node.`
+Each key of the node but `supervisors` has a variable: `CAF_NODE_` and its path in upper case with `_` for `.`, without
+a leading `node.`
 (`CAF_NODE_REGION`, `CAF_NODE_LOG_LEVEL`). An empty variable counts as unset. An unknown `CAF_NODE_*` gives a warning
 with the nearest name. These are read too; a key's own variable overrides them:
 

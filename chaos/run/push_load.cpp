@@ -117,6 +117,7 @@ std::string push_load::text_of(const planned_push& wanted) const {
   auto& config = document.config;
   config = node_config_of(plan, plan.nodes.at(wanted.node));
   config.drain_timeout = mark_of(number);
+  config.supervisors = {{.name = "all", .period_ms = (50s + mark_of(number)).count()}};
   auto& exchange = config.exchanges.front();
   exchange.orders.in_flight_max += static_cast<std::uint32_t>(number + 1);
   if (wanted.kind == push_kind::count)

@@ -5,8 +5,8 @@
 #include "chaos/script/node_targets.hpp"
 #include "chaos/script/stage_plan.hpp"
 #include "chaos/ways/way_map.hpp"
+#include "runtime/base/actor_names.hpp"
 #include "runtime/consensus/group/node_role.hpp"
-#include "runtime/faults/path_pattern.hpp"
 
 #include <fmt/format.h>
 
@@ -126,7 +126,7 @@ layout layout_of(const script_stage& stage) {
 }
 
 bool means_connection(std::string_view target, std::string_view name) {
-  return is_all(target) || faults::matches(target, name) || faults::matches(target, split_target(name).rest);
+  return is_all(target) || base::matches_path(target, name) || base::matches_path(target, split_target(name).rest);
 }
 
 bool is_of_role(const script_check& what) {

@@ -1,6 +1,6 @@
 #include "runtime/faults/fault_desk.hpp"
 
-#include "runtime/faults/path_pattern.hpp"
+#include "runtime/base/actor_names.hpp"
 #include "runtime/process/messages.hpp"
 #include "runtime/process/process_base.hpp"
 #include "runtime/process/spawn.hpp"
@@ -205,20 +205,22 @@ outcome<std::vector<process::live_process>> fault_desk::find(fault_kind::aim at,
   std::vector<std::string> there;
   for (const auto& each : found)
     there.push_back(each.label);
-  std::erase_if(found, [&](const process::live_process& each) { return !matches(pattern, each.label); });
+  auto known = brakes_->started_paths();
+  known.insert(known.end(), there.begin(), there.end());
+  const auto meant = base::resolve_actor_name(pattern, known);
+  const std::set<std::string> paths{meant.matches.begin(), meant.matches.end()};
+  std::erase_if(found, [&](const process::live_process& each) { return !paths.contains(each.label); });
   // "**" or "c*/*" is meant for connections, and must not take the cluster's agent along.
-  const auto is_main = [&](const std::string& path) {
-    return is_in_main_tree(path, options_) && matches(pattern, path);
-  };
+  const auto is_main = [&](const std::string& path) { return is_in_main_tree(path, options_) && paths.contains(path); };
   const bool is_broad = pattern.find('*', pattern.starts_with("**/") ? 3 : 0) != std::string::npos;
   if (is_broad && (std::ranges::any_of(there, is_main) || std::ranges::any_of(brakes_->started_paths(), is_main)))
     std::erase_if(found, [&](const process::live_process& each) { return !is_main(each.label); });
   if (!found.empty())
     return found;
   for (const auto& path : brakes_->started_paths())
-    if (matches(pattern, path))
+    if (paths.contains(path))
       return base::failure{refusal{refusal_code::not_running, fmt::format("{} does not run now", path)}};
-  const auto nearest = nearest_path(pattern, there);
+  const auto& nearest = meant.nearest;
   return base::failure{
       refusal{refusal_code::no_target, fmt::format("nothing that runs here is meant by '{}'{}", pattern,
                                                    nearest.empty() ? "" : "; nearest is " + nearest)}};

@@ -18,7 +18,7 @@ struct fault_wish {
 
   std::string run;                                // who wants it: one run at a time holds a node
   std::string type;                               // "freeze_actor"
-  std::string target{};                           // for actors: a path or a pattern, see path_pattern.hpp
+  std::string target{};                           // for actors: a path or a pattern, see actor_names.hpp
   std::map<std::string, std::string> params{};    // "delay": "50ms"
   std::chrono::milliseconds lasts{0};             // 0: it strikes once, or until it is healed
   std::chrono::milliseconds lease{lease_default}; // the run's faults are healed when it is not heard of for this long
