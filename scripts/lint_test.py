@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Each linter fails on a bad new file, passes a good one, and does not look at an exempt one."""
+import os
 import pathlib
 import subprocess
 import sys
@@ -23,14 +24,15 @@ SAMPLES = [
 ]
 
 
-def lint(tool, files):
+def lint(tool, files, cache=None):
     with tempfile.TemporaryDirectory() as folder:
         for name, content in {**SETTINGS, **files}.items():
             path = pathlib.Path(folder, name)
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(content, encoding="utf-8")
         return subprocess.run([sys.executable, LINT, "--only", tool, "--root", folder, "--build", f"{folder}/build"],
-                              capture_output=True, text=True, check=False)
+                              capture_output=True, text=True, check=False,
+                              env={**os.environ, "XDG_CACHE_HOME": cache or f"{folder}/build"})
 
 
 class LintTest(unittest.TestCase):
@@ -47,6 +49,22 @@ class LintTest(unittest.TestCase):
                 old = name.replace("/b.", "/old.")
                 done = lint(tool, {name: good, old: bad, "scripts/checks/exempt.txt": old})
                 self.assertEqual((0, f"{tool}: clean\n"), (done.returncode, done.stdout), done.stderr)
+
+    def test_a_clean_file_is_checked_again_only_after_a_change_of_what_it_reads(self):
+        files = {"a/b.cpp": '#include "a/c.hpp"\nresult f() { return 0; }\n', "a/c.hpp": "using result = int;\n"}
+        with tempfile.TemporaryDirectory() as cache:
+            marks = []
+            for _ in range(2):
+                self.assertEqual(0, lint("clang-tidy", files, cache).returncode)
+                marks.append({mark: mark.stat().st_mtime_ns for mark in pathlib.Path(cache).glob("*/lint/*")})
+            self.assertEqual((2, marks[0]), (len(marks[1]), marks[1]))
+            for _ in range(2):
+                done = lint("clang-tidy", {**files, "a/c.hpp": "using result = int*;\n"}, cache)
+                self.assertIn("modernize-use-nullptr", done.stdout)
+
+    def test_files_that_cannot_share_a_unit_are_checked_apart(self):
+        self.assertEqual(0, lint("clang-tidy", {"a/b.cpp": "int count;\n", "c/d.cpp": "long count;\n"}).returncode)
+        self.assertEqual(1, lint("clang-tidy", {"a/b.cpp": "int count;\n", "c/d.cpp": "no_type other;\n"}).returncode)
 
     def test_tests_need_no_annotations(self):
         self.assertEqual(0, lint("mypy", {"tests/b.py": UNTYPED}).returncode)
