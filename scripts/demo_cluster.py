@@ -2,51 +2,15 @@
 import importlib.util
 import os
 import pathlib
-import secrets
 import shutil
 import subprocess
 import sys
 from decimal import Decimal
 from typing import NamedTuple, Sequence
 
+import demo_config
 import demo_paths
 import regions
-
-ENVIRONMENT = {"CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret", **regions.POOL_SECRET,
-               "CAF_OKX_PASSPHRASE": "sim-passphrase"}
-
-ENTRY = """  - name: {venue}
-    venue: {venue}
-    url: {{host: 127.0.0.1, port: {port}, tls: false}}
-    auth: {{client_id: sim-key-1, client_secret: {{from: env, name: CAF_POOL_SECRET}}{auth}}}
-    connections:
-      - {{name: {pool}, account: pooled{rules}}}
-"""
-POOL_RULES = ", count: 3, pool: {durability: direct}"
-
-
-class Exchange(NamedTuple):
-    """One simulator, and the pool at it."""
-
-    title: str
-    site: str  # as the shim calls it
-    pool: str
-    auth: str = ""  # beside the key and its secret
-    settings: tuple[str, ...] = ()  # of the simulator
-
-    @property
-    def venue(self) -> str:
-        return self.title.lower()
-
-
-# The demo's own programs would use up Deribit's lowest tier, and a user's first strategy would wait for credits.
-DERIBIT_PER_SECOND, DERIBIT_BURST = 20, 50
-DERIBIT_TIER = ("--set", f"matching_per_second={DERIBIT_PER_SECOND}", "--set", f"matching_burst={DERIBIT_BURST}")
-# All nodes dial from one address here, so OKX's limit on that is off.
-EXCHANGES = (Exchange("Deribit", "exchange", "quotes", "", DERIBIT_TIER), Exchange("Bybit", "singapore", "usdt"),
-             Exchange("OKX", "hong-kong", "swaps", ", passphrase: {from: env, name: CAF_OKX_PASSPHRASE}",
-                      ("--set", "address_dials_max=0")),
-             Exchange("Binance", "tokyo", "perps"))
 
 
 class Maker(NamedTuple):
@@ -73,8 +37,12 @@ def client_python() -> str:
     return system if importlib.util.find_spec("websockets") is None and os.path.exists(system) else sys.executable
 
 
+def own_connections(number: int) -> demo_config.OwnConnections:
+    return demo_config.TRADER if number == 0 else demo_config.WATCHER
+
+
 class DemoCluster:
-    """The first node has conf/node.yaml, the others watch the market, and all share a pool at each exchange."""
+    """The first node has an account of its own, the others watch the market, and all share a pool at each exchange."""
 
     def __init__(self, binaries: pathlib.Path, folder: pathlib.Path, gateway_ports: list[int],
                  ports: tuple[int, int]) -> None:
@@ -94,8 +62,7 @@ class DemoCluster:
         for name in self.names:
             (self.folder / "state" / name).mkdir(mode=0o700, parents=True)
         # With a configured token, a page's login outlives the node that serves it.
-        with open(self.token, "w", encoding="ascii", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
-            file.write(secrets.token_hex(32))
+        demo_paths.write_token(self.token)
 
     def shim_arguments(self, exchange_ports: Sequence[int]) -> list[str]:
         return [",".join(map(str, exchange_ports)), str(self.link_port), str(self.front_port),
@@ -113,24 +80,19 @@ class DemoCluster:
             link.unlink(missing_ok=True)
             link.symlink_to(self.plan.folder.resolve())
 
-    def config_text(self, number: int, exchange_port: int, *other_ports: int) -> str:
-        pool = regions.POOL if self.has_pool else ""
-        for each, port in zip(EXCHANGES[1:], other_ports):
-            pool += ENTRY.format(venue=each.venue, port=port, auth=each.auth, pool=each.pool,
-                                 rules=POOL_RULES if self.has_pool else "")
-        gateway_port = self.gateway_ports[number]
+    def config_text(self, number: int, exchange_ports: Sequence[int]) -> str:
         token = "'" + str(self.token).replace("'", "''") + "'"
-        tokens = f"tokens: {{operate: {token}, trade: {token}}}"
-        if number > 0:
-            rate = f"    rate: {{matching: {{per_second: {DERIBIT_PER_SECOND}, burst: {DERIBIT_BURST}}}}}\n"
-            text = regions.CONFIG.format(port=exchange_port).replace("    connections:", f"{rate}    connections:")
-            return f"{text}{pool}gateway: {{port: {gateway_port}}}\ncontrol:\n  {tokens}\n"
-        text = (demo_paths.EXAMPLES / "node.yaml").read_text(encoding="utf-8")
-        text = text.replace("port: 9443", f"port: {exchange_port}").replace("  port: 0 ", f"  port: {gateway_port} ")
-        text = text.replace("per_second: 5\n        burst: 20\n",
-                            f"per_second: {DERIBIT_PER_SECOND}\n        burst: {DERIBIT_BURST}\n")
-        text = text.replace("; these are Deribit's lowest tier", "")
-        return text.replace("  # tokens:", f"  {tokens}\n  # tokens:") + pool
+        return (demo_config.document("Node", exchange_ports, own_connections(number), self.has_pool) +
+                f"gateway: {{port: {self.gateway_ports[number]}}}\n"
+                f"control:\n  tokens: {{operate: {token}, trade: {token}}}\n")
+
+    def write_cluster_file(self, exchange_ports: Sequence[Sequence[int]]) -> pathlib.Path:
+        """`exchange_ports` has a row for each node."""
+        common = demo_config.document("Cluster", exchange_ports[0], demo_config.OwnConnections())
+        nodes = {name: (exchange_ports[number], own_connections(number)) for number, name in enumerate(self.names)}
+        file = self.plan.folder / "cluster.yaml"
+        file.write_text(common + demo_config.node_sections(nodes), encoding="utf-8")
+        return file
 
     def cluster_flags(self, number: int) -> list[str]:
         addresses: Sequence[str] = [f"127.0.0.{each + 2}" for each in range(len(self.names))]
@@ -144,7 +106,7 @@ class DemoCluster:
         """Also writes the node's configuration."""
         name = self.names[number]
         config = self.plan.folder / f"{name}.yaml"
-        config.write_text(self.config_text(number, *exchange_ports), encoding="utf-8")
+        config.write_text(self.config_text(number, exchange_ports), encoding="utf-8")
         command = [str(self.binaries / "caf-node"), "--config", str(config), "--control-port", str(control_port),
                    "--state", str(self.folder / "state" / name), "--allow-chaos"]
         if number > 0:

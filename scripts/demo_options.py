@@ -34,6 +34,7 @@ def read_arguments() -> argparse.Namespace:
         "with order flow, an example strategy and the map, until Ctrl-C.")
     parser.add_argument("--bin", required=True, type=pathlib.Path, help=argparse.SUPPRESS)
     parser.add_argument("--libexec", type=pathlib.Path, help=argparse.SUPPRESS)
+    parser.add_argument("--trial", help=argparse.SUPPRESS)  # a region, which caf-node has checked
     parser.add_argument("--dir", type=pathlib.Path, metavar="FOLDER",
                         help="For state and logs; by default caf-node-demo-UID in the temporary folder")
     parser.add_argument("--seed", type=int, default=1, metavar="N", help="Of the simulator's market")

@@ -6,14 +6,13 @@
 It asks whichever node answers, and runs until it is stopped. Half a minute after a cancel it quotes again.
 """
 import argparse
-import http.client
 import itertools
-import json
 import signal
-import socket
 import sys
 import time
 from typing import Any, Optional
+
+from demo_parts import ask_node
 
 QUOTES = 12
 STEP_SECONDS = 1.5
@@ -39,17 +38,8 @@ class OrderFlow:
     def send(self, method: str, body: dict[str, Any]) -> Optional[dict[str, Any]]:
         """The response; none if no node gave one. Repeating is safe: an order has an ID, and an edit a price."""
         for path in self.sockets:
-            connection = http.client.HTTPConnection("localhost")
-            try:
-                connection.sock = socket.socket(socket.AF_UNIX)
-                connection.sock.settimeout(10)
-                connection.sock.connect(path)
-                connection.request(method, "/api/v1/orders", json.dumps(body), {"Content-Type": "application/json"})
-                return json.load(connection.getresponse())
-            except (OSError, ValueError, http.client.HTTPException):
-                continue
-            finally:
-                connection.close()
+            if (answer := ask_node(path, method, "orders", body, seconds=10)) is not None:
+                return answer
         return None
 
     def connection_for(self, number: int) -> str:

@@ -1,15 +1,12 @@
 #!/usr/bin/env python3
 """Starts the exchange simulators and caf-node on loopback, shows how they do, and stops them together.
 
-Called by `caf-node demo`. Python's standard library only.
+Called by `caf-node demo`, and by `caf-node --region` for one node of a local trial. Python's standard library only.
 """
-import ctypes
 import fcntl
 import json
-import os
 import re
 import shlex
-import shutil
 import signal
 import socket
 import subprocess
@@ -19,39 +16,21 @@ import urllib.error
 import urllib.request
 
 import demo_cluster
+import demo_config
 import demo_options
 import demo_paths
+import demo_trial
 import local_etcd
+from demo_parts import Part, complain, is_free, say
 
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 WATCHED = {signal.SIGCHLD, signal.SIGINT, signal.SIGTERM, signal.SIGHUP}
 START_SECONDS = 20
-STOP_SECONDS = 20
 CONNECT_SECONDS = 15
 REVIVE_SECONDS = 10
-LOG_TAIL_LINES = 15
 UNREACHABLE = 3  # cafctl's exit code
 TEMPORARY_FAILURE = 75  # of a node whose disk is full, for one; a service manager starts it again
-PR_SET_PDEATHSIG = 1
-HELPERS = len(demo_cluster.EXCHANGES) + 1  # the parts that start first and stop last: the simulators and the shim
-
-
-def say(text=""):
-    print(text, flush=True)
-
-
-def complain(text):
-    print(f"demo: {text}", file=sys.stderr, flush=True)
-
-
-def is_free(port, address):
-    with socket.socket() as probe:
-        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        try:
-            probe.bind((address, port))
-        except OSError:
-            return False
-        return True
+HELPERS = len(demo_config.EXCHANGES) + 1  # the parts that start first and stop last: the simulators and the shim
 
 
 def choose_port(usual, what, address="127.0.0.1"):
@@ -62,61 +41,6 @@ def choose_port(usual, what, address="127.0.0.1"):
         port = probe.getsockname()[1]
     complain(f"port {usual} ({what}) is taken; using {port}")
     return port
-
-
-def prepare_child(own_session):
-    """What a child needs before it becomes its program: our signals as usual, and an end when we are gone."""
-    def prepare():
-        signal.pthread_sigmask(signal.SIG_SETMASK, [])
-        if own_session:
-            os.setsid()  # Ctrl-C reaches us only; we stop the parts in order
-        ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGTERM)
-    return prepare
-
-
-class part:
-    """One program that runs beside us."""
-
-    def __init__(self, name, command, log=None, environment=None):
-        self.name = name
-        self.log = log
-        self.is_asked = False
-        self.back_at = None  # of a node that was killed
-        self.again = lambda: part(name, command, log, environment)
-        output = open(log, "ab") if log else None
-        self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
-                                        env={**os.environ, **(environment or {})},
-                                        preexec_fn=prepare_child(own_session=log is not None))
-        if output:
-            output.close()
-
-    def ended(self):
-        return self.process.poll() is not None
-
-    def ask_to_stop(self):
-        """Once: a node that is asked twice does not wait for anything."""
-        if not self.ended() and not self.is_asked:
-            self.process.terminate()
-        self.is_asked = True
-
-    def stop(self):
-        """Asks it to end, and ends it if it does not. Whether it ended by itself."""
-        self.ask_to_stop()
-        try:
-            self.process.wait(STOP_SECONDS)
-            return True
-        except subprocess.TimeoutExpired:
-            complain(f"{self.name} did not stop within {STOP_SECONDS} s and was killed")
-            self.process.kill()
-            self.process.wait()
-            return False
-
-    def tell_end(self):
-        complain(f"{self.name} ended with {self.process.returncode}")
-        if self.log:
-            lines = self.log.read_text(errors="replace").splitlines()[-LOG_TAIL_LINES:]
-            print("\n".join(f"    {line}" for line in lines), file=sys.stderr)
-            complain(f"the whole log: {demo_paths.shown(self.log)}")
 
 
 class broken_start(Exception):
@@ -151,15 +75,16 @@ class launch:
         self.arguments = arguments
         self.bin = arguments.bin.resolve()
         self.parts = []
+        self.sockets = []
         self.helpers = HELPERS
-        self.node_environment = dict(demo_cluster.ENVIRONMENT)
+        self.node_environment = dict(demo_config.ENVIRONMENT)
         is_installed = arguments.libexec and not (self.bin / "demo-shim").exists()
         self.shim = (arguments.libexec if is_installed else self.bin) / "demo-shim"
 
     def choose_ports(self):
         self.simulators = {each: (choose_port(9443 + 2 * number, f"the {each.title} simulator"),
                                   choose_port(9444 + 2 * number, f"the {each.title} simulator's control API"))
-                           for number, each in enumerate(demo_cluster.EXCHANGES)}
+                           for number, each in enumerate(demo_config.EXCHANGES)}
         self.control = choose_port(7601, "caf-node's control API")
         # The last node serves the page, so that it goes on when the first, the master, is killed.
         self.page = choose_port(7602, "the page") if self.arguments.nodes > 1 else self.control
@@ -181,25 +106,19 @@ class launch:
             raise broken_start(f"another demo uses {demo_paths.shown(self.folder)}/; stop it first") from None
 
     def fresh_log(self, name):
-        """The path of a log; what the last run wrote is kept beside it."""
-        path = self.folder / "log" / f"{name}.log"
-        if path.exists():
-            path.replace(path.with_suffix(".log.1"))
-        return path
+        return demo_paths.fresh_log(self.folder, name)
 
     def start(self, *arguments, **options):
-        self.parts.append(part(*arguments, **options))
+        self.parts.append(Part(*arguments, **options))
         return self.parts[-1]
 
     def start_simulator(self, exchange, port, control):
-        ending = "" if exchange is demo_cluster.EXCHANGES[0] else f"-{exchange.venue}"
+        ending = "" if exchange is demo_config.EXCHANGES[0] else f"-{exchange.venue}"
         name, audit = f"exchange-sim{ending}", self.folder / "sim" / f"audit{ending}.jsonl"
         if audit.exists():
             audit.replace(audit.with_suffix(".jsonl.1"))
-        sim = self.start(name, [
-            self.bin / "exchange-sim", "--venue", exchange.venue, "--port", str(port), "--control-port", str(control),
-            "--audit", audit, "--state-dir", self.folder / "sim", "--seed", str(self.arguments.seed),
-            *exchange.settings], log=self.fresh_log(name))
+        sim = self.start(name, [*exchange.command(self.bin, port, control), "--audit", audit, "--state-dir",
+                                self.folder / "sim", "--seed", str(self.arguments.seed)], log=self.fresh_log(name))
         self.wait_for(sim, f"http://127.0.0.1:{control}/status")
 
     def start_etcd(self):
@@ -231,6 +150,16 @@ class launch:
                 self.socket = self.find_in_log(node, r'"socket":"([^"]+)"', "where its control socket is")
         self.sockets = [self.socket, *map(self.cluster.socket_of, range(1, len(self.nodes)))]
         self.cluster.publish_names(self.socket)
+        for each in self.sockets:
+            demo_paths.exchange_file(each).write_text(f"127.0.0.1:{self.simulators[demo_config.EXCHANGES[0]][1]}\n")
+
+    def publish_config(self, exchange_ports):
+        file = self.cluster.write_cluster_file(exchange_ports)
+        deadline = time.monotonic() + START_SECONDS
+        while why_not := demo_config.publish(self.bin, self.socket, file):
+            if time.monotonic() > deadline:
+                return complain(f"the nodes run their own files, since the cluster's was refused: {why_not}")
+            self.next_signal(0.5)
 
     def find_in_log(self, child, pattern, what):
         deadline = time.monotonic() + START_SECONDS
@@ -268,11 +197,10 @@ class launch:
             raise stopped
 
     def announce(self):
-        on_path = shutil.which("cafctl")
-        is_on_path = on_path and os.path.samefile(on_path, self.bin / "cafctl")
-        cafctl = "cafctl" if is_on_path else shlex.quote(f"{demo_paths.shown(self.bin)}/cafctl")
+        cafctl = demo_paths.typed(self.bin / "cafctl")
         page_node = f"--addr {shlex.quote(str(self.sockets[-1]))} " if self.arguments.nodes > 1 else ""
-        address = "" if self.control == 7601 else f"CAF_ADDR={self.socket} "
+        is_found = self.control == 7601 and not demo_paths.other_sockets(self.sockets)
+        address = "" if is_found else f"CAF_ADDR={self.socket} "
         say(f"\nOpen the map:  {self.link}\n")
         say(f"log in again   {cafctl} {page_node}ui   (a link logs in once)")
         say(f"ask it         {address}{cafctl} status | sup tree | conn ls | event tail; see the tutorial")
@@ -294,7 +222,7 @@ class launch:
 
     def start_orders(self):
         connections = [f"quotes-{number}" for number in range(1, 5)] if self.cluster.has_pool else ["alpha", "bravo"]
-        self.start("order flow", [sys.executable, demo_paths.SCRIPTS / "demo_orders.py", *self.sockets,
+        self.start("order flow", [sys.executable, "-B", demo_paths.SCRIPTS / "demo_orders.py", *self.sockets,
                                   "--connections", *connections], log=self.fresh_log("order-flow"))
 
     def start_market_maker(self, name, maker):
@@ -346,9 +274,12 @@ class launch:
         self.cluster.prepare()
         if self.arguments.etcd:
             self.start_etcd()
-        self.start_nodes(self.start_shim())
+        exchange_ports = self.start_shim()
+        self.start_nodes(exchange_ports)
         self.make_link()
         self.announce()
+        if self.cluster.has_pool:
+            self.publish_config(exchange_ports)
         self.wait_for_connections()
         if sys.stdout.isatty():
             say("Ctrl-C stops everything.\n")
@@ -374,6 +305,8 @@ class launch:
 
     def stop(self):
         clean = True
+        for each in self.sockets:
+            demo_paths.exchange_file(each).unlink(missing_ok=True)
         for each in self.parts[self.helpers:]:  # together, so that no node leaves its orders to another
             each.ask_to_stop()
         for each in reversed(self.parts):  # the nodes before the shim and the exchanges
@@ -382,7 +315,10 @@ class launch:
 
 
 def main():
-    started = launch(demo_options.read_arguments())
+    arguments = demo_options.read_arguments()
+    if arguments.trial:
+        return demo_trial.become_node(arguments.bin.resolve(), arguments.trial)
+    started = launch(arguments)
     demo_options.drop_foreign_variables()
     status = 1
     try:

@@ -44,12 +44,12 @@ class cluster_plan:
         self.is_written = False
         self.members = [member(number, port) for number, port in enumerate(ports)]
 
-    def make_certificates(self):
+    def make_certificates(self, members=None):
         self.folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         self.folder.chmod(0o700)
         if not (self.folder / "ca.crt").exists():
             self.cafctl("tls", "ca", "create", "here")
-        for each in self.members:
+        for each in members or self.members:
             if not self.identity_of(each).exists():
                 self.cafctl("tls", "cert", "create", each.region, each.name)
 

@@ -35,7 +35,7 @@ def signal_to(node, name):
 
 
 def cluster_file(level):
-    return f"echo '{{apiVersion: caf-node/v1, kind: Cluster, log: {{level: {level}}}}}' > cluster.yaml"
+    return f"echo 'log: {{level: {level}}}' | cat var/cluster/cluster.yaml - > cluster.yaml"
 
 
 CTRL_C_AFTER = "timeout --foreground --preserve-status --signal INT"
@@ -55,7 +55,7 @@ ON_THE_DEMO = {
         before={"plan cluster.yaml": [cluster_file("warn"), "cafctl config apply cluster.yaml --cluster",
                                       cluster_file("error")],
                 "plan node.yaml": ["cp var/cluster/tokyo-1.yaml node.yaml"]},
-        instead={" 41": " 1", " 42": " 2"},
+        instead={" 41": " 2", " 42": " 3"},
         after={"apply cluster.yaml": ["cafctl --node frankfurt-1 config show | grep 'level: error'"],
                "rollback 41 --cluster": ["cafctl --node frankfurt-1 config show | grep 'level: warn'"]}),
     "dashboard": Guide(),

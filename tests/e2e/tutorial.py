@@ -124,11 +124,21 @@ def running_demo(folder, environment, is_checkout):
     expect(launcher.returncode == 0, f"{start} ended with {launcher.returncode} after Ctrl-C")
 
 
+def check_cluster_config(reader):
+    """The demo has a cluster configuration, in which one changed number touches nothing else."""
+    reader.follow("cafctl config status --cluster | grep -c synced", ["3"])
+    reader.follow("cafctl config show --cluster | sed 's/burst: 50/burst: 49/' > changed.yaml", [])
+    reader.follow("cafctl config plan changed.yaml --cluster", [], once=True)
+    expect("rate.matching.burst" in reader.printed and not re.search(r"-/\+|url|warning", reader.printed),
+           f"the plan for one number is:\n{reader.printed}")
+
+
 def follow_page(folder, environment, is_checkout):
     _, _, *steps = steps_of(PAGE.read_text(encoding="utf-8"))
     expect(any(command.startswith("kill -9") for command, _ in steps), "the page kills no node")
     with running_demo(folder, environment, is_checkout) as reader:
         reader.follow("cafctl --addr frankfurt-1 status", ["frankfurt-1 region frankfurt ...", ELIDED])
+        check_cluster_config(reader)
         for step in steps:
             reader.follow(*step)
 

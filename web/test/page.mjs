@@ -371,7 +371,7 @@ const laterSteps = {
   ...riskSteps({demo, tab, card, confirm, read, inEachLook}),
 
   async "the cluster's versions stand beside the nodes' own"() {
-    demo.cafctl(VIEWER, "config", "apply", join(demo.folder, "var/cluster/singapore-1.yaml"), "--cluster", "--force");
+    demo.cafctl(VIEWER, "config", "apply", join(demo.folder, "var/cluster/cluster.yaml"), "--cluster");
     await tab.show("config");
     await page.getByRole("table", {name: "Versions", exact: true}).getByText("Cluster version 1").waitFor();
     await page.locator("tr", {hasText: "tokyo-1"}).getByText("synced").waitFor();
