@@ -7,3 +7,8 @@ add_test(NAME guides_examples COMMAND ${guides} examples)
 set_tests_properties(guides_examples PROPERTIES LABELS e2e TIMEOUT 60)
 add_test(NAME guides COMMAND ${guides})
 set_tests_properties(guides PROPERTIES LABELS "e2e;full" TIMEOUT 1200 RUN_SERIAL TRUE) # it takes the usual ports
+
+cafnode_script_test(local_trial ${Python3_EXECUTABLE}
+  EXTENDED a_region_twice_and_a_fourth_node the_simulator_comes_back two_users_have_two_trials)
+# cafctl without an address would also find the nodes of other tests.
+set_tests_properties(local_trial local_trial_extended PROPERTIES RUN_SERIAL TRUE)

@@ -26,12 +26,13 @@ if(CAFNODE_INSTALL AND NOT CAFNODE_SANITIZE) # caf-bench is not built there
       COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/install_test.py" ${check} "${PROJECT_BINARY_DIR}")
     set_tests_properties(package.${check} PROPERTIES LABELS package TIMEOUT 600 SKIP_RETURN_CODE 77)
   endforeach()
-  foreach(check IN ITEMS paths guide demo)
+  foreach(check IN ITEMS paths guide demo uses)
     add_test(NAME package.manual_${check}
       COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py" ${check} "${PROJECT_BINARY_DIR}")
     set_tests_properties(package.manual_${check} PROPERTIES LABELS package TIMEOUT 300)
   endforeach()
   set_tests_properties(package.demo package.manual_guide PROPERTIES RUN_SERIAL TRUE) # they take the usual ports
+  set_tests_properties(package.manual_uses PROPERTIES RUN_SERIAL TRUE) # its cafctl has no address
   set_tests_properties(package.manual_demo PROPERTIES RUN_SERIAL TRUE LABELS "package;full" TIMEOUT 1200)
   set_tests_properties(package.deb package.manual_guide PROPERTIES LABELS "package;full")
 endif()

@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """The manual as a user of the package has it, in a tree that is installed like the package.
 
-    manual_test.py paths | guide | demo  BUILD_FOLDER
+    manual_test.py paths | guide | demo | uses  BUILD_FOLDER
 
 paths   each link and each path of the installed manual exists, and the system's Python finds the client
 guide   the commands of the testnet guide run from an empty folder
 demo    so do those of the tutorial, and of the guides that need only the demo
+uses    so do those of the page on the three uses
 """
 import os
 import pathlib
@@ -17,6 +18,7 @@ from install_test import ROOT, install, run
 
 sys.path.append(str(ROOT / "scripts/checks"))
 import guides  # noqa: E402
+import local_trial  # noqa: E402
 import pages  # noqa: E402
 import testnet_guide  # noqa: E402
 import tutorial  # noqa: E402
@@ -82,10 +84,28 @@ def demo(root):
         guides.follow_page(name, *new_user(root), root / "usr/share/doc/caf-node")
 
 
+def uses(root):
+    steps = tutorial.steps_of((root / "usr/share/doc/caf-node/docs/start/three-uses.md").read_text(encoding="utf-8"))
+    for part in ("sup tree", "config set --cluster", "config rollback", "sup kill", "run kill-every-actor"):
+        expect(any(part in command for command, _ in steps), f"the page does not show {part}")
+    with local_trial.Trial(root / "usr/bin") as trial:
+        trial.environment["PATH"] = f"{root}/usr/bin:/usr/bin:/bin"
+        nodes = [(trial.run(["bash", "-c", f"exec {command}"]), shown) for command, shown in steps[:3]]
+        for node, shown in nodes:
+            node.says("pool quotes is healthy")
+            expect(tutorial.matches(shown, node.output()), f"the page shows {shown}, and the node:\n{node.output()}")
+        reader = tutorial.terminal(trial.folder, trial.environment)
+        reader.seconds_max = 240
+        for command, shown in steps[3:]:
+            reader.follow(command, shown, once=not re.match(r"cafctl \w+ (ls|tree|show)\b", command))
+        for node, _ in nodes:
+            expect(node.stop() == 0, f"Ctrl-C did not end a node well:\n{node.output()}")
+
+
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory(prefix="manual-") as name:
         try:
             install(sys.argv[2], "/usr", env={**os.environ, "DESTDIR": name})
-            {"paths": paths, "guide": guide, "demo": demo}[sys.argv[1]](pathlib.Path(name))
+            {"paths": paths, "guide": guide, "demo": demo, "uses": uses}[sys.argv[1]](pathlib.Path(name))
         except failed as why:
             sys.exit(f"manual_test: {why}")
