@@ -64,8 +64,6 @@ def cases(world: World) -> list[tuple[list[Map], list[Map]]]:
         {"event": "child_ended", "of": name, "at_most": 0}, {"event": "phase_changed", "of": name, "at_most": 0},
         {"count": "actors_away", "at_most": 0}, {"count": "connections_away", "at_most": 0},
         {"count": "connections_live", "at_least": 3 if world.cluster else 4}]
-    if world.name != "simulation":
-        of_actors.append({"metric": "caf_node_restarts_total", "at_most": 0})
     of_nodes: list[Map] = [{"count": "nodes", "at_least": len(world.nodes)}]
     if len(world.nodes) > 1:
         of_nodes += [{"node": world.nodes[-1], "seen_by": world.nodes[0]},
@@ -83,6 +81,8 @@ def script_checks_fail(world: World) -> list[Map]:
     doubt = {"count": "orders_in_doubt", "at_most": 0}
     forbidden = [{"actor": gate, "is": "waiting"}, {"event": "restart_scheduled", "of": gate}]
     invariants = [*holding, {"count": "actors_away", "rises_at_most": 0}]
+    if world.name != "simulation":
+        invariants.append({"metric": "caf_node_supervisor_restarts_total", "rises_at_most": 0})
     calm = [*({**check, "throughout": "1s"} for check in [*holding, doubt]),
             *({**check, "never_within": "1s"} for check in forbidden), {"actor": gate, "within": "1s"}]
     world.play(PASSED, invariants=invariants, steps=[{"expect": calm}])

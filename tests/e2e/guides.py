@@ -43,8 +43,7 @@ REVOKE_MAKER = "cafctl key revoke maker"
 BUY = "cafctl order place quotes buy 200 BTC-PERPETUAL --market"
 ON_THE_DEMO = {
     "chaos": Guide(
-        before={"validate my.yaml": ["cp example-1.yaml my.yaml"],
-                "--addr tokyo-1": ["sed -i s/c1/quotes-2/ my.yaml"]},
+        before={"validate my.yaml": ["cp example-1.yaml my.yaml"]},
         instead={"caf-chaos shim": f"{CTRL_C_AFTER} 3 caf-chaos shim",
                  "127.0.0.12:7700": "127.0.0.12:7700 | grep '^singapore-1: --cluster-address'",
                  "https://10.0.0.7:7601 --token-file operate.token --ca-file ca.crt": "tokyo-1",
