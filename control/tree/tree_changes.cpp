@@ -30,6 +30,27 @@ bool is_current(const tree_node& node, const supervision::event& happened) {
   return happened.incarnation > node.incarnation && node.state != child_state::running;
 }
 
+bool reports_kill(const supervision::event& happened) {
+  return happened.reason == process::reason_code::killed &&
+         (happened.what == transition::child_ended || happened.what == transition::child_stopped ||
+          happened.what == transition::supervisor_stopped);
+}
+
+/// A kill travels down a tree, so a supervisor may report its own end, and its children's, after its row has ended,
+/// has gone, or belongs to a new process. `supervisor` is that row, or null.
+bool is_outdated(const tree_node* supervisor, const supervision::event& happened) {
+  if (supervisor == nullptr)
+    return happened.supervisor.find('/') != std::string::npos;
+  if (happened.child.empty()) // the parent knows which process has ended, and says so
+    return supervisor->parent != nullptr && supervisor->process != nullptr;
+  const auto& part = *supervisor->below;
+  const auto child = part.children.find(std::string_view{happened.child});
+  if (part.ended || child == part.children.end())
+    return true;
+  return child->process != nullptr && happened.process != nullptr &&
+         child->process.get() != caf::actor_cast<caf::actor_control_block*>(*happened.process);
+}
+
 void set_state(tree_node& node, child_state state, base::moment at) {
   if (node.state != state)
     node.since = at;
@@ -79,6 +100,8 @@ void take_flags(supervisor_part& part, const supervision::event& happened) {
 } // namespace
 
 void tree_store::take(const supervision::event& happened) {
+  if (reports_kill(happened) && is_outdated(supervisor_at(happened.supervisor), happened))
+    return;
   auto* supervisor = supervisor_of(happened);
   if (!supervisor)
     return;

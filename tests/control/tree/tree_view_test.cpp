@@ -145,6 +145,20 @@ SCENARIO("the children of a supervisor that was killed are not shown as running"
   CHECK(state_of(tree, "tokyo/deribit/beta") == child_state::stopped);
 }
 
+SCENARIO("a killed supervisor's late reports leave no row behind") {
+  auto killed = child_event(transition::child_ended, "tokyo", "deribit", child_state::waiting);
+  killed.type = supervision::child_type::supervisor;
+  auto late = child_event(transition::child_ended, "tokyo/deribit", "alpha", child_state::stopped);
+  auto deeper = child_event(transition::child_ended, "tokyo/deribit/beta", "gate", child_state::stopped);
+  late.reason = deeper.reason = process::reason_code::killed;
+  const auto restarted = child_event(transition::supervisor_started, "tokyo/deribit", "", child_state::running);
+  tree_view tree;
+  grow(tree);
+  for (const auto& happened : {killed, late, restarted, late, deeper})
+    tree.publish(happened);
+  CHECK(tree.page("", "", 100, start)->rows.size() == 2);
+}
+
 SCENARIO("what was deleted or is gone leaves the tree with all below it") {
   tree_view tree;
   grow(tree);
