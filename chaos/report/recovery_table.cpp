@@ -16,8 +16,9 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::string_view recovery_legend =
-    "BACK: the actor runs again. STEADY: all actors run and all connections are live. HARMED: of the orders that were "
-    "open or requested meanwhile. A root is not killed: that stops its node, which kill_node tests.";
+    "BACK: until the actor runs again. STEADY: until all connections are live, too.\n"
+    "HARMED: of the run's own orders, which use the control API and not the gateway.\n"
+    "A root is not killed, since its node would stop. kill_node tests that.";
 
 struct recovery_line {
   std::size_t depth = 0;
@@ -96,7 +97,7 @@ std::string recovery_table(const run_record& run, const terminal::look& how) {
                {line.harmed},
                {printable(line.detail), has_passed ? tint::warn : otherwise}});
   }
-  return table.text(how) + "\n" + terminal::tinted(terminal::wrapped(recovery_legend, 0, how), tint::dim, how) + "\n\n";
+  return table.text(how) + "\n" + terminal::tinted(std::string{recovery_legend}, tint::dim, how) + "\n\n";
 }
 
 std::string html_recoveries(const run_record& run) {

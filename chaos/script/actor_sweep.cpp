@@ -40,17 +40,36 @@ public:
   }
 
 private:
-  [[nodiscard]] std::string_view level_of(std::string_view actor) const {
+  [[nodiscard]] std::string level_of(std::string_view actor) const {
     const auto above = supervisor_of(actor);
     if (regions_.contains(local_path(actor)))
       return "REGION";
     if (connections_.contains(actor) || local_path(above) == sessions_path)
       return "CONNECTION";
-    return factories_.contains(above) ? instance_level : actor.substr(actor.rfind('/') + 1);
+    const auto name = actor.substr(actor.rfind('/') + 1);
+    if (!factories_.contains(above))
+      return std::string{name};
+    // The second part of a name such as "deribit.market_data" says what the instance does.
+    const auto job = name.substr(std::min(name.find('.'), name.size()));
+    return fmt::format("{}{}", instance_level, job.substr(0, job.find('.', 1)));
   }
 
   std::set<std::string_view> regions_, connections_, factories_;
 };
+
+bool runs_on_demand(std::string_view kind) {
+  return kind.find(instance_level) != std::string_view::npos;
+}
+
+/// An actor that has vanished from its tree is in no state, so no check of states would miss it.
+std::vector<std::string> due_back(const std::string& victim, const sight& seen, const actor_kinds& kinds) {
+  std::vector<std::string> paths{victim};
+  for (const auto& actor : seen.actors)
+    if (actor.state == "running" && is_at_or_below(actor.path, supervisor_of(victim)) && !is_pooled(actor.path) &&
+        !runs_on_demand(kinds.of(actor.path)))
+      paths.push_back(actor.path);
+  return paths;
+}
 
 /// Leaves one restart for a real fault, unless only one is allowed.
 bool has_restart_to_spare(const seen_actor& supervisor) {
@@ -118,8 +137,9 @@ void actor_sweep::take(const told_event& happened) {
 std::string actor_sweep::what_is_amiss(const scene& now, const outage& current) const {
   if (!current.has_ended)
     return "its supervisor has not reported its end";
-  if (!now.is_running(row().actor))
-    return row().actor + " does not run";
+  for (const auto& actor : current.actors)
+    if (!now.is_running(actor))
+      return actor + " does not run";
   for (const auto& check : script_->steady.checks)
     if (check.subject != looks_at::count && !now.holds(check))
       return now.found(check);
@@ -141,7 +161,7 @@ std::optional<fault_order> actor_sweep::pass(const scene& now, const actor_picke
                                              std::int64_t now_us, const std::vector<std::string>& story) {
   if (!outage_)
     return is_over() || now_us < due_us_ ? std::nullopt : choose(now.latest(), picker, now_us);
-  const auto current = *outage_;
+  const auto& current = *outage_;
   const auto deadline_us = current.killed_us + std::chrono::microseconds{wanted_.within}.count();
   if (current.healthy_us.value_or(known_us) > deadline_us) {
     record_->checks[turns_[current_].check].story = story;
@@ -172,14 +192,14 @@ std::optional<fault_order> actor_sweep::choose(const sight& seen, const actor_pi
   if (victim != nullptr) {
     row().actor = victim->path;
     step.does = fmt::format("{} {}", wanted_.fault.what.type, victim->path);
-    outage_ = outage{now_us, now_us};
+    outage_ = outage{due_back(victim->path, seen, kinds), now_us, now_us};
     return fault_order{wanted_.fault.what.type, exact_target(victim->path)};
   }
   if (may_restart)
     step.does = "waits until its supervisor has a restart to spare";
   else if (exists)
     finish(finding::skipped, "its supervisor allows no restart", now_us);
-  else if (row().kind.ends_with(instance_level))
+  else if (runs_on_demand(row().kind))
     finish(finding::skipped, "it runs on demand, and is no longer wanted", now_us);
   else if (now_us - due_us_ > std::chrono::microseconds{wanted_.within}.count())
     finish(finding::broken, "no actor of this kind runs any more", now_us);

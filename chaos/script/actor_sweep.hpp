@@ -47,6 +47,7 @@ private:
   };
 
   struct outage {
+    std::vector<std::string> actors; // that have to run again
     std::int64_t asked_us = 0;
     std::int64_t killed_us = 0;
     bool has_ended = false;                   // its supervisor has said so

@@ -59,6 +59,8 @@ std::vector<std::string> struck_actors(std::string_view target, const layout& th
 /// A node's actors, but for those of its connections. A test compares them with the real trees.
 std::vector<std::string> planned_services(const script_stage& stage, std::string_view region) {
   std::vector<std::string> paths{std::string{region}};
+  if (stage.pool)
+    paths.push_back(fmt::format("{}/{}", region, conf::word_of(stage.venue)));
   if (stage.nodes > 1)
     paths.insert(paths.end(), {"cluster", "cluster/agent", "cluster/config", "cluster/log", "cluster/pools",
                                "cluster/pools/keeper", "cluster/pools/placement", "cluster/pools/placement/controller",

@@ -34,6 +34,18 @@ std::string name_of_order(const logged_order& logged, const run_history& history
   return found == orders.end() ? std::string{} : found->id;
 }
 
+/// Whether the exchange or the node has cancelled it by itself.
+bool was_cancelled_unasked(const logged_order& logged, const std::string& name, const run_history& history) {
+  if (!logged.steps.back().by)
+    return true;
+  if (history.pool)
+    return std::ranges::find(history.pool->orders, name, &pool_order::id)->cancel == last_word::never_asked;
+  return logged.steps.back().by != logged.connection &&
+         std::ranges::none_of(history.written.told.answers, [&name](const told_answer& answer) {
+           return answer.act == user_act::cancel && answer.label.starts_with(name);
+         });
+}
+
 void add_exchange_facts(const run_history& history, std::vector<order_fact>& facts) {
   std::map<std::string, std::vector<const logged_order*>> attempts;
   for (const auto& [id, logged] : history.written.exchange.orders)
@@ -47,22 +59,24 @@ void add_exchange_facts(const run_history& history, std::vector<order_fact>& fac
         continue;
       if (std::ranges::any_of(all, [logged](const logged_order* next) { return next->placed_us >= logged->over_us; }))
         facts.push_back({name, logged->over_us, logged->over_us, harm::placed_again});
-      else if (!logged->steps.back().by)
+      else if (was_cancelled_unasked(*logged, name, history))
         facts.push_back({name, logged->over_us, logged->over_us, harm::cancelled});
     }
 }
 
 void add_pool_answers(const std::vector<pool_order>& orders, std::vector<order_fact>& facts) {
   for (const auto& order : orders) {
-    // The workload sends some IDs twice on purpose, and those refusals are right.
-    const bool was_placed = std::ranges::any_of(orders, [&order](const pool_order& other) {
-      return other.id == order.id && other.place >= last_word::promised;
-    });
+    // The workload sends some IDs twice at once. The second request is rightly refused, or told to wait.
+    const bool was_placed = std::ranges::any_of(
+        orders, [&order](const pool_order& other) { return other.id == order.id && other.place == last_word::done; });
     for (const auto& [at_us, act, what] : order.answers) {
       auto& fact = facts.emplace_back(order_fact{order.id, at_us, at_us});
+      const bool is_place = act == user_act::place;
+      if (is_place && was_placed && (order.place != last_word::done || what >= last_word::refused))
+        continue;
       if (what == last_word::unknown || what == last_word::promised)
         fact.what = harm::in_doubt;
-      else if (what == last_word::unavailable || (what == last_word::refused && act == user_act::place && !was_placed))
+      else if (what == last_word::unavailable || (what == last_word::refused && is_place))
         fact.what = harm::refused;
     }
   }
