@@ -14,7 +14,8 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::chrono::milliseconds poll_pause{150};
-constexpr std::chrono::milliseconds local_poll_pause{80};
+constexpr std::chrono::milliseconds local_poll_pause{100};
+constexpr std::int64_t snapshot_age_max_us = log_second / 2;
 constexpr std::size_t events_per_page = 1'000;
 constexpr int clock_samples = 5;
 constexpr std::int64_t dying_us = log_second / 2; // a node that is told to die answers for a moment longer
@@ -167,6 +168,16 @@ void node_poller::lose_touch(std::int64_t asked_us) {
     mark_down(asked_us, "it does not answer");
 }
 
+/// Launched nodes share this machine's processors with the runner, so a node without news is read less often.
+bool node_poller::keep_snapshot(const event_page& page) {
+  if (!is_launched_ || with_metrics_ || !page.events.empty() || page.heard_us >= snapshot_us_ + snapshot_age_max_us)
+    return false;
+  const std::lock_guard guard{mutex_};
+  if (snapshot_.answers)
+    waiting_.heard_us = page.heard_us;
+  return snapshot_.answers;
+}
+
 /// The snapshot is read after the events, so that it is never older than they are.
 void node_poller::poll() {
   const std::lock_guard one_at_a_time{poll_mutex_};
@@ -178,6 +189,9 @@ void node_poller::poll() {
   auto page = is_connected_ ? read_events() : std::nullopt;
   if (!page)
     return lose_touch(asked_us);
+  if (keep_snapshot(*page))
+    return;
+  snapshot_us_ = page->heard_us;
   auto now = read_snapshot(api_, with_metrics_);
   if (!now || now.value().started != started_)
     return lose_touch(asked_us);

@@ -57,6 +57,7 @@ private:
   [[nodiscard]] bool connect();
   void read_clock();
   [[nodiscard]] std::optional<event_page> read_events();
+  [[nodiscard]] bool keep_snapshot(const event_page& page);
   void lose_touch(std::int64_t asked_us);
   void add_event(std::int64_t at_us, std::string kind, std::string cause);
 
@@ -66,9 +67,10 @@ private:
   const bool with_metrics_;
   const bool is_launched_;
 
-  std::mutex poll_mutex_; // held for a whole poll; guards the next three
+  std::mutex poll_mutex_; // held for a whole poll; guards the next four
   std::string started_;
   std::int64_t since_ = 0;
+  std::int64_t snapshot_us_ = 0;
   bool is_connected_ = false;
 
   mutable std::mutex mutex_;                    // guards what follows

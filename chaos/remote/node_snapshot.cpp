@@ -82,11 +82,14 @@ std::vector<seen_node> members_in(const json::value& nodes) {
 }
 
 base::result<node_snapshot, call_failure> read_snapshot(const json_caller& api, bool with_metrics) {
-  const auto get = [&api](const char* path) {
-    return std::async(std::launch::async, [&api, path] { return api.call("GET", path); });
+  // A thread costs more than the answer of a node on this machine.
+  const bool is_local = api.address().relay.empty() && api.address().where.starts_with('/');
+  const auto policy = is_local ? std::launch::deferred : std::launch::async;
+  const auto get = [&api, policy](const char* path) {
+    return std::async(policy, [&api, path] { return api.call("GET", path); });
   };
-  const auto list = [&api](const char* path, const char* name) {
-    return std::async(std::launch::async, [&api, path, name] { return all_pages(api, path, name, page_rows); });
+  const auto list = [&api, policy](const char* path, const char* name) {
+    return std::async(policy, [&api, path, name] { return all_pages(api, path, name, page_rows); });
   };
   auto nodes_asked = get("/api/v1/nodes"), pools_asked = get("/api/v1/pools");
   auto connections_asked = list("/api/v1/connections", "connections"), tree_asked = list("/api/v1/tree", "rows");

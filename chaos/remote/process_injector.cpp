@@ -69,7 +69,7 @@ void process_injector::send_signal(std::size_t index, const fault_order& order, 
     node.resume_us = std::max(until_us, node.resume_us.value_or(until_us));
   } else if (order.type == "kill_node") {
     poller.expect_silence(INT64_MAX);
-    child.kill();
+    child.signal(SIGKILL); // `tick` reaps it: the nodes of a region must die together
     poller.mark_down(now_us, "it was killed");
     node.resume_us.reset();
     node.restart_us = until_us;
@@ -77,6 +77,7 @@ void process_injector::send_signal(std::size_t index, const fault_order& order, 
     child.signal(SIGTERM);
     node.restart_us = until_us;
   }
+  done.at_us = now_us;
   done.hits.push_back(node.name);
   done.undo.emplace_back([this, index] {
     for (auto* planned_us : {&nodes_[index].resume_us, &nodes_[index].restart_us})

@@ -42,7 +42,7 @@ def check_recordings(file: pathlib.Path) -> None:
 def check_other_files(file: pathlib.Path) -> None:
     write_sparse(file, b"", HUGE)
     expect(["report", file], 1, "more than 64 MiB")
-    expect(["validate", file], 2, "MiB")
+    expect(["validate", file], 2, "larger than")
     # The log is checked before anything is dialed.
     audited: list[str | pathlib.Path] = ["run", "smoke", "--node", f"{file}.sock", "--exchange", "127.0.0.1:0"]
     expect([*audited, "--audit", file], 2, "in its last 512 MiB")
