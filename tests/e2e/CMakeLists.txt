@@ -85,9 +85,12 @@ if(CAFNODE_PAGE AND CAFNODE_NODE AND CAFNODE_NPM)
   add_test(NAME page_units COMMAND ${CAFNODE_NODE} test/units.mjs WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}/web")
   add_test(NAME page COMMAND ${CAFNODE_NODE} test/page.mjs --short WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}/web")
   add_test(NAME page_all COMMAND ${CAFNODE_NODE} test/page.mjs WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}/web")
+  add_test(NAME page_supervision COMMAND ${CAFNODE_NODE} test/supervision.mjs
+    WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}/web")
   add_test(NAME page_at_scale COMMAND ${CAFNODE_NODE} test/scale.mjs WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}/web")
   set_tests_properties(page_units PROPERTIES LABELS unit TIMEOUT 60)
-  set_tests_properties(page page_all page_at_scale PROPERTIES LABELS e2e TIMEOUT 600 RUN_SERIAL TRUE SKIP_RETURN_CODE 77
+  set_tests_properties(page page_all page_supervision page_at_scale
+    PROPERTIES LABELS e2e TIMEOUT 600 RUN_SERIAL TRUE SKIP_RETURN_CODE 77
     ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin;CAFNODE_SCREENSHOTS=${CMAKE_BINARY_DIR}/screenshots")
   set_tests_properties(page_at_scale PROPERTIES LABELS "e2e;full")
   cafnode_extended(page_all)

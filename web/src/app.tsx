@@ -12,7 +12,6 @@ import {FailoversPage} from "./pages/failovers";
 import {FillsPage} from "./pages/fills";
 import {OrdersPage} from "./pages/orders";
 import {PoolsPage} from "./pages/pools";
-import {TreePage} from "./pages/tree";
 import {Access, LoginForm} from "./parts/access";
 import {Verdict} from "./parts/verdict";
 import {RiskPage} from "./risk/page";
@@ -20,6 +19,7 @@ import {linkTo, page} from "./route";
 import {HaltBanner, HaltButton, type StrategiesView, useStrategies} from "./strategies/halts";
 import {StrategiesPage} from "./strategies/page";
 import {ALL, haltSentence} from "./strategies/rules";
+import {TreePage} from "./supervision/page";
 import {chooseTheme, theme} from "./theme";
 
 const PAGES: {name: string; label: string; View: (props: {dashboard: Dashboard}) => VNode}[] = [

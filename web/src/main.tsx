@@ -8,6 +8,8 @@ import "./style/map.css";
 import "./style/proxies.css";
 import "./style/strategies.css";
 import "./style/risk.css";
+import "./style/supervision.css";
+import "./style/tree_picture.css";
 import {render} from "preact";
 import {redeemLink} from "./api/login";
 import {stream} from "./api/stream";

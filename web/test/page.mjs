@@ -25,7 +25,7 @@ const views = () => [
   ["globe", "map?mode=globe&select=exchange:deribit", /Deribit in London/],
   ["okx", "map?select=exchange:okx", /OKX in Hong Kong/],
   ["table", "map?mode=table&select=link:singapore-1%2Btokyo-1", /Each node measures/],
-  ["tree", "tree?node=singapore-1&select=singapore/deribit/prices/heartbeat_manager", /restart completed/],
+  ["tree", "tree?node=singapore-1&select=singapore/deribit/prices/heartbeat_manager", /Supervised by prices/],
   ["pools", "pools", /live again within \d/],
   ["risk", "risk", /no stop/],
   ["strategies", "strategies", /At most 25 orders/],
@@ -204,7 +204,7 @@ const firstSteps = {
 
   async "another node's actor is killed and restarted"() {
     const path = "singapore/deribit/prices/heartbeat_manager";
-    await tab.show(`tree?node=singapore-1&select=${path}`);
+    await tab.show(`tree?node=singapore-1&mode=table&select=${path}`);
     await click("Kill");
     await confirm(`cafctl --node singapore-1 sup kill ${path}`);
     await page.locator("tr.selected").getByText(/kill/).waitFor();

@@ -151,7 +151,9 @@ function timeClick(page, selector) {
 
 // What to click, and what then has to appear.
 const ROUND = [
-  ['.top nav a[href="#/tree"]', "tbody tr:nth-child(150)"],
+  ['.top nav a[href="#/tree"]', ".tree-fold"],
+  [".tree-actor.worker", ".panel .facts"],
+  ['.tabs a[href*="table"]', "tbody tr:nth-child(150)"],
   ["tbody tr:nth-child(9) a", ".panel .facts"],
   ['.top nav a[href="#/pools"]', "tbody tr:nth-child(100)"],
   ['.top nav a[href="#/orders"]', "tbody tr:nth-child(150)"],

@@ -26,6 +26,8 @@ const {shortfall} = await load("actions/outcome");
 const {money, rounded, signed} = await load("format");
 const {fillCount} = await load("map/problems");
 const {latestChanges, recentLapses} = await load("pages/lapses");
+const {Playback} = await load("supervision/playback");
+const {outcomeText, restartsOf} = await load("supervision/restarts");
 const {triggerText} = await load("pages/order_terms");
 const {lossPercent, marginPermille, netExposure, openPositions, profitCurve, stopState} = await load("risk/figures");
 const {orderFlow} = await load("risk/order_flow");
@@ -355,4 +357,50 @@ test("a flatten that leaves something, and a cancel in doubt, are not done", () 
     "Not flat\n5 X in p: no mark",
   );
   assert.match(shortfall(cancelOrder({id: "a"}), {body: {outcome: "in_doubt"}}, 0), /may still trade/);
+});
+
+/** Events of the supervisor `top`, a millisecond apart, from lines of "KIND CHILD [STATE]". */
+function supervisorEvents(strategy, ...lines) {
+  return lines.map((line, seq) => {
+    const [kind, child, state = kind === "started" ? "running" : "stopped"] = line.split(" ");
+    const fields = {supervisor: "top", strategy, child, state, reason: "crashed"};
+    return {
+      seq,
+      steady_ns: seq * 1e6,
+      at: new Date(seq).toISOString(),
+      kind: `child_${kind}`,
+      subject: `top/${child}`,
+      fields,
+    };
+  });
+}
+
+test("failures are one restart only where the strategy ties them, and a stop alone is none", () => {
+  const outcomes = (...words) => restartsOf("n", supervisorEvents(...words)).map(outcomeText);
+  const two = ["ended a", "ended b", "started a", "started b"];
+  assert.deepEqual(outcomes("one_for_one", ...two), ["back in 2.0 ms", "back in 2.0 ms"]);
+  assert.deepEqual(outcomes("one_for_all", ...two), ["2 actors back in 3.0 ms"]);
+  assert.deepEqual(outcomes("one_for_all", ...two.slice(0, 3)), ["not back yet"]);
+  assert.deepEqual(outcomes("one_for_one", "ended a", "deleted a gone"), ["removed"]);
+  assert.deepEqual(outcomes("one_for_one", "stopped a", "deleted a gone", "started a", "stopped b"), []);
+  assert.deepEqual(outcomes("one_for_one", "start_failed a running"), []);
+});
+
+test("a restart plays step by step and fades, and an old one plays only on request", () => {
+  const restarts = restartsOf("n", supervisorEvents("rest_for_one", "ended a", "stopped b", "started a", "started b"));
+  const shown = (playback, now, pinned) =>
+    [...playback.frame(restarts, now, pinned).marks.values()].map(({part, isDown}) => (isDown ? part : "up")).join();
+  const [live, late] = [new Playback(), new Playback()];
+  live.update(restarts, 0, 900);
+  assert.deepEqual(
+    [0, 500, 1000, 9000, 11_000].map((now) => shown(live, now)),
+    ["failed", "failed,stopped", "up,stopped", "up,up", ""],
+  );
+  late.update(restarts, 0, 60_000);
+  assert.equal(shown(late, 0), "");
+  late.replay(restarts[0], 0);
+  assert.deepEqual(
+    [0, 60_000].map((now) => shown(late, now, restarts[0])),
+    ["failed", "up,up"],
+  );
 });
