@@ -29,7 +29,8 @@ const {latestChanges, recentLapses} = await load("pages/lapses");
 const {Playback} = await load("supervision/playback");
 const {outcomeText, restartsOf} = await load("supervision/restarts");
 const {triggerText} = await load("pages/order_terms");
-const {lossPercent, marginPermille, netExposure, openPositions, profitCurve, stopState} = await load("risk/figures");
+const {lossPercent, marginPermille, netExposure, openPositions, positionLimitUse, profitCurve, stopState} =
+  await load("risk/figures");
 const {orderFlow} = await load("risk/order_flow");
 
 test("a name stays one word of a command", () => {
@@ -299,6 +300,22 @@ test("latency is weighted by the answers of all nodes, and the budget is that of
     budget: [{name: "x", values: [700, 0]}],
     refusals: [{name: "no funds", values: [0, 12]}],
   });
+});
+
+test("stops beyond the position are a warning, and another key's stops do not count", () => {
+  const position = {pool: "quotes", key: "a", instrument: "X", size: "10", protected: "10"};
+  const terms = {instrument: "X", side: "sell", trigger: "stop_loss", reduce_only: true, wanted: true, remainder: "10"};
+  const stateWith = (...keys) =>
+    stopState(
+      position,
+      keys.map((key) => ({...terms, connection: "quotes-2", key})),
+    ).of;
+  assert.deepEqual([stateWith("a", "b"), stateWith("a", "a")], ["protected", "stop too large: 200 %"]);
+});
+
+test("a position limit shows while nothing uses it", () => {
+  assert.deepEqual(positionLimitUse({usage: [], limits: [{max_position: "500"}]}), {used: 0, limit: "500"});
+  assert.equal(positionLimitUse({usage: [], limits: [{max_position: null}]}).limit, null);
 });
 
 test("positions without a full stop come first, and a closed one needs none", () => {

@@ -16,6 +16,8 @@ import {haltSentence} from "../strategies/rules";
 import {fillCount, hasAlarm, orderTotals, problemsOf} from "./problems";
 
 const CHANGES_SHOWN = 30;
+/** Enough to reach back from a node's `down` to its loss, across the events of all its connections. */
+const NEWS_READ = 300;
 const NEWS_KINDS =
   "node_changed,cluster_alarm,connection_lost,replaced,connection_moved," +
   "replacement_failed,pool_degraded,pool_recovered,orders_given_up,cover_failed,halted,resumed,key_revoked," +
@@ -104,7 +106,7 @@ function Invitation({dashboard: {cluster, nodes}}: {dashboard: Dashboard}): VNod
 
 /** Beside the map while nothing is selected: what is wrong, and what has happened to the cluster. */
 export function Overview({dashboard}: {dashboard: Dashboard}): VNode {
-  const news = useView<NodeEvent>({view: "events", query: {kind: NEWS_KINDS, limit: String(CHANGES_SHOWN)}});
+  const news = useView<NodeEvent>({view: "events", query: {kind: NEWS_KINDS, limit: String(NEWS_READ)}});
   const roles = useView<NodeEvent>(roleChangesOf(dashboard.cluster.node));
   const changes = latestChanges([...news.rows, ...roles.rows]).slice(0, CHANGES_SHOWN);
   const unsteadiness = useUnsteadiness(dashboard);

@@ -6,6 +6,7 @@ import type {
   Holder,
   Holding,
   Limited,
+  Order,
   ProfitSample,
   Usage,
 } from "../api/types";
@@ -27,7 +28,22 @@ export function openPositions(holders: Holder[]): Holding[] {
     .sort((a, b) => Number(hasStop(a)) - Number(hasStop(b)));
 }
 
-export function stopState(position: Holding): {of: string; tone: Tone} {
+/** The amount of the stop-losses against a position. Unlike `protected`, it may exceed the position. */
+function stopLossAmount({pool, key, instrument, size}: Holding, stops: Order[]): number {
+  const isOwn = (stop: Order): boolean =>
+    [stop.connection, stop.connection.replace(/-\d+$/, "")].includes(pool) && (!key || stop.key === key);
+  const isAgainst = (stop: Order): boolean =>
+    stop.instrument === instrument && stop.side === (Number(size) > 0 ? "sell" : "buy");
+  const resting = stops.filter(
+    (stop) => stop.trigger === "stop_loss" && stop.reduce_only && stop.wanted && !stop.fired,
+  );
+  return sum(resting.filter((stop) => isOwn(stop) && isAgainst(stop)).map(({remainder}) => Number(remainder)));
+}
+
+/** Stops that are larger than their position can close another's. */
+export function stopState(position: Holding, stops: Order[] = []): {of: string; tone: Tone} {
+  const share = Math.round((100 * stopLossAmount(position, stops)) / magnitude(position.size));
+  if (hasStop(position) && share > 100) return {of: `stop too large: ${share} %`, tone: "warn"};
   if (hasStop(position)) return {of: "protected", tone: "good"};
   const part = magnitude(position.protected) / magnitude(position.size);
   return {of: part === 0 ? "no stop" : `stop for ${Math.floor(100 * part)} %`, tone: "warn"};
@@ -66,6 +82,13 @@ export function fullestUsage(of: Limited | undefined): Usage | undefined {
   return of?.usage
     .filter((each) => each.used_percent !== null)
     .sort((a, b) => (b.used_percent ?? 0) - (a.used_percent ?? 0))[0];
+}
+
+/** Without a position or an order, nothing is used, and the limit is in force all the same. */
+export function positionLimitUse(of: Limited | undefined): {used: number | null; limit: string | null} {
+  const usage = fullestUsage(of);
+  if (usage) return {used: usage.used_percent, limit: usage.max_position};
+  return {used: 0, limit: of?.limits.find((each) => Number(each.max_position) > 0)?.max_position ?? null};
 }
 
 /** What is margined on its own: the whole account, or else each currency that it holds or needs. */

@@ -5,7 +5,7 @@ import {flatten} from "../actions/trading";
 import {stream} from "../api/stream";
 import type {Accounts, Dashboard, History} from "../api/types";
 import {memberNames, queryOf, useView, useViews} from "../api/views";
-import {count, latency, money, percent, UNKNOWN} from "../format";
+import {count, latency, money, percent, time, UNKNOWN} from "../format";
 import {Problem, Problems} from "../parts/data_table";
 import {Figure} from "../parts/figure";
 import {LinePlot} from "../parts/plot";
@@ -68,11 +68,12 @@ function ProfitPlot({accounts, samples}: {accounts: Accounts; samples: History[]
     accounts,
     stream.now - (stream.now % 1000),
   );
+  const recordedFrom = time(1000 * (points[0]?.[0] ?? 0), stream.now, "s");
   return (
     <LinePlot
       key={accounts.currency}
       label="Profit over the day"
-      note={`in ${accounts.currency}, since 00:00 UTC`}
+      note={`in ${accounts.currency}, recorded since ${recordedFrom} UTC`}
       seconds={points.map(([second]) => second)}
       lines={[{name: "all pools", values: points.map(([, profit]) => profit)}]}
       format={(value) => money(value, accounts.currency)}

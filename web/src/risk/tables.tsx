@@ -2,7 +2,8 @@ import type {VNode} from "preact";
 import {ActionButton} from "../actions/dialog";
 import {flatten} from "../actions/trading";
 import {stream} from "../api/stream";
-import type {AccountBalance, Accounts, ExchangeAccount, Holder, Holding, Profit} from "../api/types";
+import type {AccountBalance, Accounts, ExchangeAccount, Holder, Holding, Order, Profit} from "../api/types";
+import {useView} from "../api/views";
 import {age, money, percent, rounded, signed, UNKNOWN} from "../format";
 import {Amount} from "../parts/amount";
 import {State} from "../parts/badges";
@@ -21,6 +22,7 @@ import {
   marginPermille,
   NEAR_LIQUIDATION_PERMILLE,
   openPositions,
+  positionLimitUse,
   stopState,
   toneOfMargin,
 } from "./figures";
@@ -87,6 +89,7 @@ function Liquidation({of}: {of: Holding}): VNode {
 
 export function Positions({accounts: {keys, pools, currency}}: Props): VNode {
   const isByKey = parameter("by") === "key";
+  const stops = useView<Order>({view: "orders", query: {state: "untriggered", limit: "500"}});
   return (
     <section class="card" aria-label="Open positions">
       <header>
@@ -115,7 +118,7 @@ export function Positions({accounts: {keys, pools, currency}}: Props): VNode {
             name: "Instrument",
             cell: ({pool, instrument}) => <a href={linkTo("orders", {connection: pool, instrument})}>{instrument}</a>,
           },
-          {name: "Stop", cell: (row) => <State {...stopState(row)} />},
+          {name: "Stop", cell: (row) => <State {...stopState(row, stops.rows)} />},
           {
             name: "Size",
             kind: "number",
@@ -150,7 +153,7 @@ export function Holders({accounts: {keys, pools, currency}}: Props): VNode {
   const scoped = (kind: "key" | "pool") => (holder: Holder) => ({
     ...holder,
     scope: `${kind}:${holder.name}`,
-    usage: fullestUsage(head?.[`${kind}s`].find(({name}) => name === holder.name)),
+    limited: head?.[`${kind}s`].find(({name}) => name === holder.name),
   });
   const rows = [...pools.map(scoped("pool")), ...keys.map(scoped("key"))];
   const part = (name: string, field: keyof Profit): Column<Holder> => ({
@@ -191,10 +194,10 @@ export function Holders({accounts: {keys, pools, currency}}: Props): VNode {
           },
           {
             name: "Fullest position limit",
-            cell: ({usage}) =>
+            cell: ({limited}) =>
               head ? (
-                <span title={usage?.instrument}>
-                  <UseBar used={usage?.used_percent ?? null} limit={usage?.max_position ?? null} />
+                <span title={fullestUsage(limited)?.instrument}>
+                  <UseBar {...positionLimitUse(limited)} />
                 </span>
               ) : (
                 UNKNOWN
