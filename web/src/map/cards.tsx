@@ -91,14 +91,14 @@ export function Card({marker, box, dashboard, isCompact, isSelected, roundTrip}:
           ) : (
             <State of={nodeState(node)} />
           ))}
-        {homes.length > 0 && !isUnwell && !isCompact && (
-          <span class="muted home" title={`Sends the orders of ${homes.join(", ")} ahead of the log`}>
-            home
-          </span>
-        )}
         {roundTrip && !role.match(/UNREACHABLE|DOWN/) && <span class="muted">{roundTrip}</span>}
       </span>
       {!isCompact && node && <NodeFigures node={node} dashboard={dashboard} />}
+      {homes.length > 0 && !isCompact && (
+        <span class="muted home" title={`Sends the orders of ${homes.join(", ")} ahead of the log`}>
+          home of {homes.join(", ")}
+        </span>
+      )}
       {!isCompact && exchange && <ExchangeFigures exchange={exchange} />}
     </a>
   );

@@ -15,7 +15,7 @@ import {type Arc, arcsOf, labelledArcs, type Marker, markersOf, nearestArcKey, n
 
 const MOVE_SHOWN_MS = 2600;
 type CardSizes = Record<"node" | "exchange", Point>;
-const FULL_CARDS: CardSizes = {node: [176, 74], exchange: [150, 50]};
+const FULL_CARDS: CardSizes = {node: [176, 84], exchange: [150, 50]};
 const COMPACT_CARDS: CardSizes = {node: [104, 40], exchange: [78, 40]};
 const CROWDED_CARDS: CardSizes = {node: [130, 40], exchange: [104, 40]}; // a node's card has a round trip too
 const LABEL_SIZE: Point = [58, 24];
