@@ -1,4 +1,6 @@
-// The Supervision view in Chromium, on two real nodes. tokyo-1 has 1,000 connections and allows chaos; london-1 does not.
+// The Supervision view in Chromium, on two real nodes. Only tokyo-1, which has 1,000 connections, allows chaos.
+//
+//   node test/supervision.mjs [--measure]
 import assert from "node:assert/strict";
 import {execFileSync, spawn} from "node:child_process";
 import {once} from "node:events";
@@ -25,7 +27,7 @@ function start(program, ...words) {
   children.push(
     spawn(join(BIN, program), words, {
       env: {},
-      stdio: ["ignore", program === "exchange-sim" ? "pipe" : "ignore", "ignore"],
+      stdio: ["ignore", program === "exchange-sim" ? "pipe" : "ignore", "inherit"],
     }),
   );
   return children.at(-1);
@@ -52,7 +54,8 @@ function startNode(region, number, count, ...flags) {
         url: `ws://127.0.0.1:${exchangePort}/ws/api/v2`,
         auth: {method: "none"},
         rate: {other: {credits: 10_000_000, per_second: 10_000_000}},
-        connections: [{name: "prices", account: "public", count, restart: {intensity: 2, period: "10m"}}],
+        connections: [{name: "prices", account: "public", count}],
+        restart: {intensity: 2, period: "10m"},
       },
     ],
   };
@@ -95,12 +98,40 @@ async function find(text) {
   await page.keyboard.press("Enter");
 }
 
+/** Medians of 15: reading the outline, and the page's processor time for a selection until its panel is filled. */
+async function measure() {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Performance.enable", {timeDomain: "threadTicks"});
+  const workMs = async () =>
+    1000 * (await devtools.send("Performance.getMetrics")).metrics.find(({name}) => name === "TaskDuration").value;
+  const median = async (clock, work) => {
+    const times = [];
+    for (let round = 0; round < 15; ++round) {
+      const before = await clock();
+      await work(round);
+      times.push((await clock()) - before);
+    }
+    return Math.round(times.sort((a, b) => a - b)[7]);
+  };
+  for (const route of ["dashboard/tree?siblings=12", "tree?limit=10000"]) {
+    const read = async () => (await fetch(new URL(`/api/v1/${route}`, link))).text();
+    console.log(route, {bytes: (await read()).length, ms: await median(() => performance.now(), read)});
+  }
+  const select = async (round) => {
+    await page.locator(".tree-actor").nth(round).dispatchEvent("click");
+    await page.locator(".supervisor-settings").waitFor();
+  };
+  console.log({select_ms: await median(workMs, select), drawn: await page.locator(".tree-actor").count()});
+  await tab.show("tree");
+}
+
 const steps = {
   async "a thousand healthy connections are folded, and Find reaches any of them"() {
     await page.getByRole("link", {name: "Connections live 1,002 of 1,002"}).waitFor({timeout: 90_000});
     await tab.show("tree");
     await page.getByRole("link", {name: "988 more none in trouble"}).waitFor();
     assert.equal(await actor(CONNECTION).count(), 0);
+    if (process.argv.includes("--measure")) await measure();
     await find("PRICES-777");
     await actor(CONNECTION).getByText("0/2").waitFor();
     assert.equal(await page.locator(".tree-actor.supervisor").count(), 3);
@@ -159,7 +190,7 @@ const steps = {
     cafctl("london", "sup", "kill", "london/deribit/prices-1");
     await restart(/^prices-1.*london-1.*killed, \d actors back in/).waitFor();
     cafctl("london", "sup", "restart", "london/deribit/prices-2");
-    await restart(/^prices-2.*london-1.*restarted on request, \d actors back in/).waitFor();
+    await restart(/^prices-2.*london-1.*stopped by its supervisor, \d actors back in/).waitFor();
     cafctl("london", "sup", "kill", "london/deribit");
     await restart(/^deribit.*london-1.*killed, \d+ actors back in/).click();
     await actor("london/deribit", "[data-part=failed]").waitFor();
@@ -194,6 +225,9 @@ const steps = {
     simulator.kill("SIGKILL");
     await tab.show("tree");
     await page.getByRole("link", {name: /^988 more \d+ in trouble/}).waitFor();
+    await restart(/peer unavailable/)
+      .first()
+      .waitFor();
     await screenshot(page, "supervision-outage");
   },
 };

@@ -10,7 +10,7 @@ import {type Branch, branchesOf, budgetText, conditionOf, isWithin, nameOf} from
 
 interface Scene {
   marks: Map<string, Mark>;
-  /** The paths that the coloured lines lead to. */
+  /** The actors in trouble, to which coloured lines lead from the root. */
   alerts: [path: string, tone: Tone][];
   selected: string;
   /** The picture is one stop for the Tab key. */
@@ -25,9 +25,11 @@ export function toneOfActor(row: TreeRow, marks: Map<string, Mark>): Tone {
   return mark ? (mark.part === "stopped" ? "warn" : "bad") : conditionOf(row).tone;
 }
 
-function edgeTone(rows: TreeRow[], {alerts}: Scene): Tone {
+function edgeTone(rows: TreeRow[], {alerts, marks}: Scene): Tone {
+  // A restart colours only the lines that it has reached.
+  const reached = rows.filter(({path}) => marks.has(path)).map((row) => toneOfActor(row, marks));
   const tones = alerts.filter(([path]) => rows.some((row) => isWithin(path, row.path))).map(([, tone]) => tone);
-  return tones.includes("bad") ? "bad" : (tones[0] ?? "good");
+  return [...reached, ...tones].includes("bad") ? "bad" : (reached[0] ?? tones[0] ?? "good");
 }
 
 function Actor({row, scene}: {row: TreeRow; scene: Scene}): VNode {
@@ -141,7 +143,7 @@ export function Picture({rows, folds, marks}: {rows: TreeRow[]; folds: TreeFold[
   const selected = parameter("select");
   const roots = branchesOf(rows, folds);
   const alerts = rows
-    .map((row): [string, Tone] => [row.path, toneOfActor(row, marks)])
+    .map((row): [string, Tone] => [row.path, conditionOf(row).tone])
     .filter(([, tone]) => tone === "bad" || tone === "warn");
   const tabStop = (rows.find(({path}) => path === selected) ?? roots[0]?.row)?.path ?? "";
   return (

@@ -108,7 +108,7 @@ export function fineSpan(ms: number): string {
 }
 
 export function causeText(restart: Restart): string {
-  return isPlanned(restart) ? "restarted on request" : words(String(restart.origin.fields.reason));
+  return isPlanned(restart) ? "stopped by its supervisor" : words(String(restart.origin.fields.reason));
 }
 
 export function outcomeText({outcome, origin, latest, outages}: Restart): string {
