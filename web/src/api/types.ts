@@ -381,6 +381,7 @@ export interface ConfigPlan {
   overridden: OverriddenConfigKey[];
   children: PlannedConnection[];
   children_left_out: number;
+  tunings?: PlannedTuning[];
 }
 
 export interface ConfigPlanCounts {
@@ -1333,6 +1334,12 @@ export interface PlannedPool {
   why: string[];
 }
 
+export interface PlannedTuning {
+  name: string;
+  supervisors: number;
+  nearest: string;
+}
+
 export interface Pool {
   name: string;
   state: "starting" | "healthy" | "degraded" | "down" | "removed" | "unknown";
@@ -1612,6 +1619,12 @@ export interface RefusalSample {
   count: number;
 }
 
+export interface RestartBackoff {
+  first_ms: number;
+  cap_ms: number;
+  jitter_percent: number;
+}
+
 export interface RestartRecord {
   supervisor: string;
   child: string;
@@ -1814,6 +1827,7 @@ export interface TreeRow {
   restarts_in_window?: number;
   restarts_allowed?: number;
   window_ms?: number;
+  backoff?: RestartBackoff;
   gave_up?: boolean;
   ready: boolean | null;
   restart_in_ms?: number;
