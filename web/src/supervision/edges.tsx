@@ -14,7 +14,8 @@ function lineBetween(parent: HTMLElement, child: HTMLElement): string {
   const trunk = (right + x) / 2;
   const radius = Math.min(trunk - right, Math.abs(y - middle) / 2);
   const bend = Math.sign(y - middle) * radius;
-  return `M${right} ${middle}H${trunk - radius}q${radius} 0 ${radius} ${bend}V${y - bend}q0 ${bend} ${radius} ${bend}H${x}`;
+  const toTrunk = `M${right} ${middle}H${trunk - radius}q${radius} 0 ${radius} ${bend}`;
+  return `${toTrunk}V${y - bend}q0 ${bend} ${radius} ${bend}H${x}`;
 }
 
 function measure(canvas: Element): Edge[] {
