@@ -25,7 +25,6 @@ def start_times(nodes: Cluster) -> list[tuple[str, str]]:
     return [(path, row["since"]) for name in ALL for path, row in tree_of(nodes, name).items()]
 
 
-@with_cluster
 def every_supervisor_takes_a_push(nodes: Cluster) -> None:
     nodes.config("apply", nodes.document(connections="{name: quotes, count: 3, pool: {lost_after: 1s, rebalance: "
                                                      "false}}, {name: prices, auth: {method: none}}"))
@@ -73,7 +72,6 @@ def every_supervisor_takes_a_push(nodes: Cluster) -> None:
     wait_for("restarted supervisors and nodes have the settings", lambda: in_force(nodes, "window_ms") == [90_000])
 
 
-@with_cluster
 def rival_pushes_all_count_and_can_be_undone(nodes: Cluster) -> None:
     before = in_force(nodes, "restarts_allowed")
     settings = ("supervisors.all.intensity=33", "supervisors.all.period=44s", "drain_timeout=5s")
@@ -97,4 +95,5 @@ def rival_pushes_all_count_and_can_be_undone(nodes: Cluster) -> None:
 
 
 if __name__ == "__main__":
-    check("config_set", [every_supervisor_takes_a_push, rival_pushes_all_count_and_can_be_undone])
+    check("config_set", [with_cluster(every_supervisor_takes_a_push),
+                         with_cluster(rival_pushes_all_count_and_can_be_undone)])
