@@ -88,7 +88,12 @@ std::variant<job, call_answer> hot_change::begin(call_id call, const change_tuni
   work_->call = call;
   work_->plan = std::make_shared<const change_plan>(plan_change(on_.flags, {}, flags, {}));
   work_->left_stopped = those_left_stopped();
+  const auto& old = on_.flags.pacing;
+  const bool is_quicker = old && (!flags.pacing || flags.pacing->backoff.first < old->backoff.first ||
+                                  flags.pacing->backoff.cap < old->backoff.cap);
   use_flags(planned_);
+  if (is_quicker) // whoever corrects a long back-off wants the waiting children back
+    on_.failures.wait_anew();
   return end().answer;
 }
 

@@ -272,9 +272,9 @@ base::result<config_keeper::candidate, config_answer> config_keeper::consider(co
     return base::failure{not_done(config_outcome::unavailable, std::move(unsafe))};
   // A file may be shared with nodes that have other supervisors.
   if (wish.edits && wish.what == config_question::apply && !wish.limits.force)
-    if (auto unknown = why_name_is_unknown(found.plan.tunings, found.plan.node_changes); !unknown.empty())
-      return base::failure{not_done(config_outcome::unavailable, std::move(unknown),
-                                    "--force keeps it for a supervisor that starts later")};
+    if (auto why = why_tuning_needs_force(found.plan.tunings, found.plan.node_changes); !why.empty())
+      return base::failure{
+          not_done(config_outcome::unavailable, std::move(why), "nothing was changed; --force overrides this")};
   auto offers = pools_.plan(found.plan, running_.config, found.read.config);
   if (!offers)
     return base::failure{not_done(config_outcome::unavailable, offers.fault())};

@@ -2,6 +2,7 @@
 
 #include "actors/pool/pool_inputs.hpp"
 #include "actors/session/restart_scope.hpp"
+#include "conf/scalar.hpp"
 #include "conf/supervisor_keys.hpp"
 #include "runtime/base/actor_names.hpp"
 #include "supervisors/words.hpp"
@@ -21,6 +22,25 @@ std::optional<supervision::strategy> strategy_named(std::string_view word) {
     if (to_string(each) == word)
       return each;
   return std::nullopt;
+}
+
+/// While a child of these waits for its restart, orders, limits or the next push wait too.
+constexpr std::array vital_supervisors{"cluster",  "cluster/pools",    "cluster/pools/placement",
+                                       "services", "services/trading", "services/gateway"};
+constexpr std::chrono::seconds vital_backoff_max{1};
+
+std::string harm_of(const std::string& name, const conf::change& change) {
+  if (change.path.ends_with(".intensity") && change.after == "0" && supervision::selects(name, {"root", "root"}))
+    return change.path + "=0 ends the node at the first failure that reaches its root";
+  const auto wait = conf::read_duration(change.after);
+  if (!change.path.ends_with(".backoff.first") || !wait || wait.value() <= vital_backoff_max)
+    return {};
+  for (const auto* path : vital_supervisors)
+    if (supervision::selects(name, {path}))
+      return fmt::format("{} keeps an actor of {} down for up to {} after a single crash; for reconnects, set "
+                         "supervisors.connections.backoff.first",
+                         change.path, path, change.after);
+  return {};
 }
 
 } // namespace
@@ -93,7 +113,8 @@ std::string why_strategy_is_unsafe(const conf::node_config& before, const conf::
   return {};
 }
 
-std::string why_name_is_unknown(const std::vector<planned_tuning>& tunings, const std::vector<conf::change>& changes) {
+std::string why_tuning_needs_force(const std::vector<planned_tuning>& tunings,
+                                   const std::vector<conf::change>& changes) {
   std::map<std::string, planned_tuning> totals;
   for (const auto& each : tunings) {
     auto& total = totals[each.name];
@@ -109,6 +130,9 @@ std::string why_name_is_unknown(const std::vector<planned_tuning>& tunings, cons
       return fmt::format("'{}' matches no supervisor: {}", name,
                          total.nearest.empty() ? "`cafctl sup tree` shows them"
                                                : fmt::format("did you mean '{}'?", total.nearest));
+    for (const auto& each : changes)
+      if (auto harm = sets_it(each) ? harm_of(name, each) : ""; !harm.empty())
+        return harm;
   }
   return {};
 }

@@ -21,9 +21,9 @@ using supervisor_profiles = std::vector<supervision::supervisor_profile>;
 [[nodiscard]] std::string why_strategy_is_unsafe(const conf::node_config& before, const conf::node_config& after,
                                                  const supervisor_profiles& supervisors);
 
-/// Says which of `changes` gives a value to a name that selects nothing; empty if none does. `tunings` may come from
-/// several nodes.
-[[nodiscard]] std::string why_name_is_unknown(const std::vector<planned_tuning>& tunings,
-                                              const std::vector<conf::change>& changes);
+/// Says which of `changes` gives a value to a name that selects nothing, or lets a single crash do great harm; empty
+/// if none does. `tunings` may come from several nodes.
+[[nodiscard]] std::string why_tuning_needs_force(const std::vector<planned_tuning>& tunings,
+                                                 const std::vector<conf::change>& changes);
 
 } // namespace cafnode::control

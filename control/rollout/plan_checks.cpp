@@ -40,7 +40,7 @@ std::set<std::string> changed_paths(const boost::json::value& plan) {
 
 } // namespace
 
-std::string why_no_supervisor(std::span<const trial_result> results) {
+std::string why_tunings_need_force(std::span<const trial_result> results) {
   std::vector<planned_tuning> tunings;
   std::vector<conf::change> changes;
   for (const auto& each : results) {
@@ -56,7 +56,7 @@ std::string why_no_supervisor(std::span<const trial_result> results) {
       changes.back().after = json_access::text(change, "after");
     }
   }
-  return why_name_is_unknown(tunings, changes);
+  return why_tuning_needs_force(tunings, changes);
 }
 
 std::string why_no_section(std::string_view settings, std::span<const member> members) {

@@ -57,10 +57,11 @@ std::string refusals_text(const std::vector<trial_result>& all) {
 } // namespace
 
 void push_request::step(bool may_begin) {
-  if (stage_ == stage::queued && may_begin && context_.is_current() &&
-      !(waits_for_turn() && is_rolling(context_.log().state())))
+  if (stage_ == stage::queued && waits_for_turn() && is_rolling(context_.log().state()))
+    waited_ = age();
+  else if (stage_ == stage::queued && may_begin && context_.is_current())
     begin();
-  else if (stage_ == stage::queued && age() > trial_max)
+  else if (stage_ == stage::queued && trial_age() > trial_max)
     finish(not_done(config_outcome::not_now, "this node cannot read the cluster's log: nothing was changed",
                     "cafctl master show says why"));
   if (stage_ == stage::trying)
@@ -79,7 +80,9 @@ bool push_request::waits_for_turn() const {
 bool push_request::requeue_if_overtaken() {
   if (!waits_for_turn() || !context_.is_current() || head_number(context_.log().state()) == base_number_)
     return false;
+  withdraw_trial();
   stage_ = stage::queued;
+  waited_ = age();
   id_ += 2; // the answers to the last trial do not count for the next
   write_due_ = {};
   return true;
@@ -209,7 +212,7 @@ std::vector<trial_result> push_request::results() const {
     if (node.is_heard && node.is_too_old())
       answer = {id_, verdict::nack,
                 fmt::format("it runs caf-node {}, which has no cluster configuration: upgrade it first", node.program)};
-    if (!answer && !node.is_gone && age() < trial_max)
+    if (!answer && !node.is_gone && trial_age() < trial_max)
       return {};
     if (!answer && !node.is_gone)
       answer = {id_, verdict::nack, fmt::format("no answer within {} s", trial_max.count())};
@@ -225,7 +228,7 @@ std::vector<trial_result> push_request::results() const {
 
 void push_request::add_objections(std::vector<trial_result>& all) const {
   const auto common =
-      obstacle_.empty() && wanted_.what != config_question::rollback ? why_no_supervisor(all) : obstacle_;
+      obstacle_.empty() && wanted_.what != config_question::rollback ? why_tunings_need_force(all) : obstacle_;
   for (auto& [node, answer] : all) {
     if (!answer || answer->verdict != verdict::ack)
       continue;
@@ -242,7 +245,7 @@ void push_request::collect_answers() {
   const auto own = context_.log().answer(context_.given().node, context_.given().node);
   if (const auto all = own && own->id == id_ ? results() : std::vector<trial_result>{}; !all.empty())
     decide(all);
-  else if (age() > trial_max)
+  else if (trial_age() > trial_max)
     finish(not_done(config_outcome::not_now, "the cluster's log does not take the plan: nothing was changed",
                     log_trouble_.empty() ? "cafctl master show says why" : log_trouble_));
   else if (write_due_ <= context_.now().steady)
@@ -282,12 +285,11 @@ void push_request::write_version() {
   if (const auto own = std::ranges::find(state.versions, id_, &version::request); own != state.versions.end()) {
     version_.number = own->number;
     stage_ = stage::rolling;
-    context_.write({0, trial_key(context_.given().node)}, [](const auto&) {});
-    has_trial_ = false;
+    withdraw_trial();
   } else if (auto refused = context_.is_current() ? why_stale() : std::nullopt) {
     if (!requeue_if_overtaken())
       finish(std::move(*refused));
-  } else if (age() > 2 * trial_max) {
+  } else if (trial_age() > 2 * trial_max) {
     finish(not_done(config_outcome::not_now,
                     "the cluster's log has not confirmed the version: it may still be rolled out",
                     std::string{status_hint}));
@@ -319,9 +321,13 @@ void push_request::await_rollout() {
   }
 }
 
-void push_request::finish(config_answer answer) {
+void push_request::withdraw_trial() {
   if (std::exchange(has_trial_, false))
     context_.write({0, trial_key(context_.given().node)}, [](const auto&) {});
+}
+
+void push_request::finish(config_answer answer) {
+  withdraw_trial();
   stage_ = stage::done;
   reply_(std::move(answer));
 }

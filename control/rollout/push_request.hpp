@@ -12,7 +12,7 @@ class push_request : public std::enable_shared_from_this<push_request> {
 public:
   static constexpr std::chrono::seconds trial_max{10};
   /// How long single keys wait for other changes, to be set in their result.
-  static constexpr std::chrono::seconds turn_max{5};
+  static constexpr std::chrono::seconds turn_max{30};
 
   /// It is answered after `wait` even if the rollout goes on.
   push_request(service_context& shared, config_wish wanted, std::chrono::milliseconds wait, std::uint64_t id,
@@ -28,7 +28,7 @@ public:
   /// A node has one trial at a time: `may_begin` says that it is this one's turn.
   void step(bool may_begin);
 
-  [[nodiscard]] bool needs_trial() const noexcept { return stage_ < stage::rolling; }
+  [[nodiscard]] bool is_on_trial() const noexcept { return stage_ == stage::trying || stage_ == stage::writing; }
 
   [[nodiscard]] bool is_done() const noexcept { return stage_ == stage::done; }
 
@@ -43,6 +43,7 @@ private:
   [[nodiscard]] std::optional<config_answer> why_stale() const;
   [[nodiscard]] std::optional<config_answer> check_document();
   void write_trial();
+  void withdraw_trial();
   void collect_answers();
   [[nodiscard]] std::vector<trial_result> results() const;
   void decide(const std::vector<trial_result>& all);
@@ -52,6 +53,8 @@ private:
 
   [[nodiscard]] base::duration age() const { return context_.now().steady - begun_; }
 
+  [[nodiscard]] base::duration trial_age() const { return age() - waited_; }
+
   service_context& context_;
   config_wish wanted_;
   std::string settings_; // lines of KEY=VALUE, from which the text is made for each trial
@@ -59,6 +62,7 @@ private:
   std::uint64_t id_;
   std::function<void(config_answer)> reply_;
   base::time_point begun_;
+  base::duration waited_{}; // for other changes
   stage stage_ = stage::queued;
   version version_;
   std::uint64_t base_number_ = 0; // the version that the trial was made against

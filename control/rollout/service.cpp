@@ -108,11 +108,8 @@ void service::step() {
   context_.follow_log();
   follower_.step();
   serve_arrivals();
-  bool is_first = true;
-  for (const auto& each : requests_) {
-    each->step(is_first);
-    is_first = is_first && !each->needs_trial();
-  }
+  for (const auto& each : requests_)
+    each->step(std::ranges::none_of(requests_, &push_request::is_on_trial));
   std::erase_if(requests_, [](const auto& each) { return each->is_done(); });
   if (context_.is_current()) {
     coordinate();

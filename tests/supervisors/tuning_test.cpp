@@ -82,6 +82,9 @@ TEST_CASE_FIXTURE(tuned_tree, "a pushed strategy and back-off decide the next re
   push({{"inner", {.intensity = 9, .backoff_first = 40s, .jitter_percent = 0}}});
   kill_first();
   CHECK(sink->latest.at("root/inner").delay == 40s);
+  push({}); // which also ends that wait
+  tree.world.advance(1ms);
+  CHECK(sink->latest.at("root/inner").what == transition::restart_completed);
 }
 
 TEST_CASE_FIXTURE(tuned_tree, "settings override a later plan, which counts once they are removed") {
