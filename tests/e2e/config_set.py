@@ -46,7 +46,7 @@ def every_supervisor_takes_a_push(nodes: Cluster) -> None:
                                  ("supervisors.order_gate.intensity=1", 1, "matches no supervisor"),
                                  ("nodes.tokio-1.log.level=warn", 1, "did you mean 'tokyo-1'"),
                                  ("supervisors.all.intensity=0", 1, "ends the node"),
-                                 ("supervisors.all.backoff.first=30s", 1, "after a single crash"),
+                                 ("supervisors.all.backoff.first=2s", 1, "after a single crash"),
                                  ("restart.strategy=one_for_one", 1, "depend on the earlier"),
                                  ("supervisors.exchanges.strategy=one_for_all", 1, "close the sockets")):
         for output in ("table", "json"):  # the second goes straight to the apply

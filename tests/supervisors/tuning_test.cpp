@@ -83,7 +83,7 @@ TEST_CASE_FIXTURE(tuned_tree, "a pushed strategy and back-off decide the next re
   kill_first();
   CHECK(sink->latest.at("root/inner").delay == 40s);
   push({}); // which also ends that wait
-  tree.world.advance(1ms);
+  tree.world.pass(1ms);
   CHECK(sink->latest.at("root/inner").what == transition::restart_completed);
 }
 
