@@ -415,6 +415,9 @@ async def a_node_that_is_cut_off_gets_data_relayed(binaries):
         nodes.kill(first)
         expect(first in await until_stale(reader, "book", "ticker", "trades"), "the reader hears of the relay's end")
         expect({first, await served_by()} == {SINGAPORE, FRANKFURT}, "the third node relays")
+        nodes.ctl("sup kill services/gateway/connections/deribit.relay")
+        expect("has ended" in await until_stale(reader, "book", "ticker", "trades"), "the reader hears of the kill")
+        expect(await served_by() is not None, "the restarted actor finds a relay")
         async with forwarded(dead_end, market.port):
             expect("again" in await until_stale(reader, "book", "ticker", "trades"), "it reaches the exchange itself")
             expect(await served_by() is None, "and needs no relay")
