@@ -21,6 +21,7 @@ cafnode_module(control PRECOMPILED caf
           telemetry/board_metrics.hpp telemetry/event_counts.hpp telemetry/severity.hpp
           telemetry/telemetry.hpp telemetry/to_event.hpp telemetry/tree_metrics.hpp tree/actor_sight.hpp
           tree/restart_answer.hpp tree/tree_history.hpp tree/tree_json.hpp tree/tree_node.hpp tree/tree_row.hpp
+    tree/services_root.hpp
           tree/tree_store.hpp tree/tree_view.hpp view_json.hpp
           dashboard/dashboard_model.hpp dashboard/dashboard_routes.hpp dashboard/dashboard_service.hpp
           dashboard/dashboard_source.hpp dashboard/node_meter.hpp dashboard/page_logins.hpp dashboard/route_reader.hpp

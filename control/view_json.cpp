@@ -11,6 +11,7 @@
 #include "control/pools/pool_summary.hpp"
 #include "control/readiness.hpp"
 #include "control/strategies/strategy_json.hpp"
+#include "control/tree/services_root.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 #include "runtime/faults/fault_desk.hpp"
@@ -66,6 +67,16 @@ std::string config_refusal(const node_views& views) {
   return views.why_config_refused ? views.why_config_refused() : std::string{};
 }
 
+/// No connection or pool shows that a service is down, such as the guard of the loss limits.
+void add_waiting_services(std::vector<std::string>& troubles, const node_views& views) {
+  constexpr std::size_t rows_max = 100;
+  const auto root = services_root(views.facts.region);
+  if (const auto page = views.tree->page(root, {}, rows_max, views.clock->now().steady))
+    for (const auto& row : page->rows)
+      if (row.state == supervision::child_state::waiting)
+        troubles.push_back(row.path + " is down, and waits for its restart");
+}
+
 /// What is not as it should be, in sentences for the operator; none: all is well.
 std::vector<std::string> what_is_wrong(const node_views& views, const totals& sum, const tree_counts& tree) {
   std::vector<std::string> all;
@@ -90,6 +101,8 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
     std::ranges::move(pool_troubles(*views.pools, views.clock->now().steady), std::back_inserter(all));
   std::ranges::move(egress_troubles(view_of(views.egress.get())), std::back_inserter(all));
   std::ranges::move(risk_troubles(views), std::back_inserter(all));
+  if (tree.waiting != 0)
+    add_waiting_services(all, views);
   if (tree.gave_up != 0)
     all.push_back(fmt::format("{} supervisors gave up", tree.gave_up));
   return all;

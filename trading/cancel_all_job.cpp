@@ -16,6 +16,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr base::duration node_patience = 3s;
+constexpr base::duration restart_patience = 1s; // for the dispatcher of another node
 constexpr base::duration poll_min = 5ms;
 constexpr base::duration poll_max = 100ms;
 constexpr base::duration mark_again_after = 500ms;
@@ -99,10 +100,7 @@ private:
       job->answered(node);
     };
     const auto missed = [job = shared_from_this(), node](const caf::error& reason) {
-      job->tally_->missed(node, process::code_of(reason) == process::reason_code::refused
-                                    ? "runs a version that cannot cancel all"
-                                    : "does not answer");
-      job->answered(node);
+      job->on_missed(node, process::code_of(reason));
     };
     if (node == inputs_.node)
       return cancel_held_orders(self_, *inputs_.board, request, heard);
@@ -119,6 +117,18 @@ private:
       process::ask(job->self_, other.handle, node_patience, parcel_of(request), on_parcel, missed);
     };
     cluster::find_process(self_, {node, 0, std::string{dispatcher_name}}, found, missed);
+  }
+
+  void on_missed(const std::string& node, process::reason_code why) {
+    if (why != process::reason_code::peer_unavailable && self_.now().steady < retries_until_) {
+      nodes_[node].is_open = false; // the next poll asks it again
+      nodes_[node].marks_from = {};
+      return;
+    }
+    tally_->missed(node, why == process::reason_code::refused
+                             ? "has no order dispatcher now, or runs a version that cannot cancel all"
+                             : "does not answer");
+    answered(node);
   }
 
   void answered(const std::string& node) {
@@ -184,6 +194,7 @@ private:
   const service_inputs& inputs_;
   cancel_all_request wanted_;
   base::time_point until_;
+  base::time_point retries_until_ = self_.now().steady + restart_patience;
   on_cancelled done_; // empty: it has answered
   std::shared_ptr<cancel_all_tally> tally_;
   std::map<std::string, asked_node> nodes_;

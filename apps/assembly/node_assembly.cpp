@@ -237,7 +237,7 @@ void assembled_node::leave() {
 
 bool assembled_node::is_root(std::string_view label, std::string_view region) {
   return label == region || label == cluster::agent_root || egress_part::is_root(label) ||
-         label == service_tree::root_path(region);
+         label == control::services_root(region);
 }
 
 caf::actor assembled_node::start() {

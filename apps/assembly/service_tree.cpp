@@ -17,6 +17,7 @@ using namespace std::chrono_literals;
 // Short, since orders wait for these actors, and none of them dials an exchange.
 constexpr base::backoff_config service_backoff{10ms, 1s, 50};
 constexpr base::backoff_config connection_backoff{100ms, 5s, 50};
+constexpr supervision::circuit_config service_circuit{{1s, 5s, 50}, 5s};
 constexpr std::size_t service_intensity = 10;
 constexpr auto undo_grace = 1min; // a push that is under way is taken back first
 
@@ -60,17 +61,16 @@ supervision::child_spec branch_of(supervision::supervisor_plan plan, process::ho
 
 } // namespace
 
-std::string service_tree::root_path(std::string_view region) {
-  return region == "services" ? "node-services" : "services"; // the region names a root too
-}
-
 service_tree::service_tree(caf::actor_system& system, std::string_view region,
                            std::shared_ptr<supervision::event_sink> events, std::uint64_t seed)
     : system_{system} {
-  plan_.path = root_path(region);
+  plan_.path = control::services_root(region);
   plan_.role = "services";
   plan_.flags.intensity = service_intensity;
   plan_.flags.period = 1min;
+  // A service that keeps crashing must not end the node: its inputs are replicated, so all nodes would end together.
+  plan_.flags.on_exhausted = supervision::exhausted::open_circuit;
+  plan_.flags.circuit = service_circuit;
   plan_.flags.pacing = supervision::restart_pacing{service_backoff};
   plan_.events = std::move(events);
   plan_.seed = seed;
@@ -129,6 +129,7 @@ void service_tree::add_gateway(process::home* home, gateway::gateway_service& se
                                std::shared_ptr<trading::order_service> orders) {
   auto below = plan_below("gateway/connections", "gateway_connections");
   below.flags.pacing = supervision::restart_pacing{connection_backoff};
+  below.flags.circuit.open.first = connection_backoff.cap; // an open circuit must not dial more often
   auto plan = plan_below("gateway", "gateway");
   auto& connections = plan.children.emplace_back();
   connections.id = "connections";

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "control/push/config_keeper.hpp"
+#include "control/tree/services_root.hpp"
 #include "gateway/gateway_service.hpp"
 #include "trading/position_guard.hpp"
 
@@ -9,9 +10,6 @@ namespace cafnode::node {
 /// The tree `services`: a node's long-running actors that belong to no exchange, no proxy and no cluster.
 class service_tree {
 public:
-  /// The root's path on a node of this region.
-  [[nodiscard]] static std::string root_path(std::string_view region);
-
   /// `system` outlives it.
   service_tree(caf::actor_system& system, std::string_view region, std::shared_ptr<supervision::event_sink> events,
                std::uint64_t seed);

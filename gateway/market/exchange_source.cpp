@@ -31,6 +31,7 @@ exchange_source::exchange_source(const event_loop& loop, source_spec spec, topic
       chance_{static_cast<std::uint64_t>(loop.now().time_since_epoch().count())},
       pauses_{dial_pauses},
       trouble_{std::move(backlog.trouble)},
+      must_redial_{backlog.was_connected},
       dial_from_{backlog.dial_from} {}
 
 bool exchange_source::is_failing(base::duration patience) const {
@@ -67,7 +68,7 @@ void exchange_source::step() {
 }
 
 void exchange_source::abandon(source_backlog& backlog) {
-  backlog = {std::exchange(reads_, {}), dial_from_, trouble_};
+  backlog = {std::exchange(reads_, {}), dial_from_, trouble_, current_ != nullptr};
   for (auto* each : {&current_, &successor_, &retiring_})
     hang_up(*each);
   for (const auto& [done, result] : std::exchange(answers_, {}))
@@ -76,7 +77,7 @@ void exchange_source::abandon(source_backlog& backlog) {
 
 void exchange_source::tick() {
   const auto now = loop_.now();
-  const bool is_needed = topics_.size() != 0 || open_reads() != 0;
+  const bool is_needed = std::exchange(must_redial_, false) || topics_.size() != 0 || open_reads() != 0;
   if (is_needed)
     needed_at_ = now;
   if (is_needed && !is_live_ && down_since_ == base::time_point{})

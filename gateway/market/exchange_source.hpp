@@ -17,6 +17,7 @@ struct source_backlog {
   read_queue reads{};           // not sent yet
   base::time_point dial_from{}; // a pause that the exchange has asked for outlasts a restart
   std::string trouble{};        // the reason for that pause
+  bool was_connected = false;
 };
 
 /// Keeps a connection to an exchange that carries no orders, while its topics or reads need one. It dials again when
@@ -85,6 +86,7 @@ private:
   std::optional<handover> handover_; // while there is a successor
   std::string trouble_;
   std::string credit_trouble_;
+  bool must_redial_; // the source before it was connected
   bool is_live_ = false;
   bool needs_successor_ = false; // new subscriptions have not repaired a topic
   bool is_broken_ = false;       // the failure of `current_` has been taken

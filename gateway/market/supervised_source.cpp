@@ -62,7 +62,8 @@ void supervised_source::tick() {
 }
 
 bool supervised_source::is_idle() const noexcept {
-  return source_ != nullptr ? source_->is_idle() : topics_.size() == 0 && backlog_.reads.size() == 0;
+  return source_ != nullptr ? source_->is_idle()
+                            : topics_.size() == 0 && backlog_.reads.size() == 0 && !backlog_.was_connected;
 }
 
 bool supervised_source::is_failing(base::duration patience) const {

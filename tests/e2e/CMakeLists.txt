@@ -145,7 +145,8 @@ endforeach()
 get_property(real_process_tests DIRECTORY PROPERTY TESTS)
 set_tests_properties(${real_process_tests} PROPERTIES COST 1000)
 
-cafnode_script_test(service_kills ${CAFNODE_CLIENT_PYTHON} EXTENDED no_kill_harms_an_order_of_a_pool)
+cafnode_script_test(service_kills ${CAFNODE_CLIENT_PYTHON}
+  EXTENDED no_kill_harms_an_order_of_a_pool a_cancel_all_waits_for_another_nodes_dispatcher)
 include(stops.cmake)
 include(losses.cmake)
 include(exits.cmake)

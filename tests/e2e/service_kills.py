@@ -10,6 +10,7 @@ from conformance_rig import EARLY, FAR, Rig, trading
 from conformance_venues import VENUES
 from gateway_rig import check_async, eventually
 from losses import INSIDE_SPREAD, lots_held, move
+from real_cluster import SINGAPORE
 from real_processes import PATIENCE_SECONDS, expect, wait_for
 
 import cafnode
@@ -124,6 +125,23 @@ async def a_cancel_all_outlives_its_dispatcher(binaries: Path) -> None:
         expect("1 order" in cancel_all.result(), f"it has lost its count: {cancel_all.result()}")
 
 
+async def a_cancel_all_waits_for_another_nodes_dispatcher(binaries: Path) -> None:
+    with trading(binaries, BYBIT, is_cluster=True) as (rig, _):
+        rig.ctl("config set supervisors.services/trading.backoff.first=700ms")
+        rig.request("POST", "/tree/kill", {"path": "services/trading/order_dispatcher"})
+        said = rig.ctl("order cancel --all", by=SINGAPORE)
+        expect(rig.by not in said, f"it has missed a node: {said}")
+
+
+async def a_crash_loop_degrades_the_node_and_does_not_end_it(binaries: Path) -> None:
+    with trading(binaries, DERIBIT) as (rig, _):
+        rig.ctl("config set supervisors.services.intensity=0")
+        rig.request("POST", "/tree/kill", {"path": "services/config_keeper"})
+        wait_for("the status names it", lambda: "services/config_keeper is down" in str(rig.get("/status")))
+        rig.ctl("config status")  # it waits for the next incarnation
+        rig.place("after")
+
+
 async def a_loss_limit_and_a_flatten_outlive_their_guard(binaries: Path) -> None:
     with trading(binaries, BYBIT) as (rig, market), concurrent.futures.ThreadPoolExecutor() as threads:
         def closing_prices() -> list[Decimal]:
@@ -172,4 +190,6 @@ async def a_half_applied_push_is_undone(binaries: Path) -> None:
 if __name__ == "__main__":
     check_async("service_kills", [no_kill_harms_an_order, a_killed_connection_is_dialled_again,
                                   a_cancel_all_outlives_its_dispatcher, a_loss_limit_and_a_flatten_outlive_their_guard,
-                                  a_half_applied_push_is_undone, no_kill_harms_an_order_of_a_pool], at_once=2)
+                                  a_half_applied_push_is_undone, no_kill_harms_an_order_of_a_pool,
+                                  a_crash_loop_degrades_the_node_and_does_not_end_it,
+                                  a_cancel_all_waits_for_another_nodes_dispatcher], at_once=2)
