@@ -142,6 +142,8 @@ bool rollback_check::is_unknown(const ledger& book, std::string_view label, std:
 }
 
 std::int64_t rollback_check::placed_ms(const ledger& book, const venues::fill_report& fill) const {
+  if (facts_.now_ms - fill.at_ms > facts_.closed_kept_ms) // no list has its order: the fill is the only trace
+    return fill.at_ms;
   const auto parts = book.labels().read(fill.label);
   return parts && parts->intent > std::max(book.last_number(), highest_ + numbers_of_lost_block) ? fill.at_ms : 0;
 }

@@ -63,7 +63,10 @@ SCENARIO("a late fill of an unlogged order proves no rollback, but a late order 
   fill.trade_id = "t-6";
   fill.instrument = "BTC-PERPETUAL";
   fill.amount = fill.price = base::numeric::whole(10);
-  fill.at_ms = 20'000;
+  fill.at_ms = birth_ms - hour_ms; // the exchange has forgotten its order
+  fill.label = state.label(6, 1, 77);
+  CHECK(check.is_unknown(state.book, fill.label, check.placed_ms(state.book, fill)));
+  fill.at_ms = birth_ms;
   fill.label = state.label(6 + numbers_of_lost_block, 1, 77);
   CHECK(check.is_unknown(state.book, fill.label, check.placed_ms(state.book, fill)));
   fill.label = state.label(6, 1, 77);
