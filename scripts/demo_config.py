@@ -8,6 +8,7 @@ import textwrap
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+import demo_parts
 import regions
 
 ENVIRONMENT = {"CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret", **regions.POOL_SECRET,
@@ -104,5 +105,6 @@ def publish(binaries: pathlib.Path, socket: str | pathlib.Path, file: pathlib.Pa
     """Makes `file` the cluster's configuration. Gives the reason if that fails."""
     done = subprocess.run([binaries / "cafctl", "--addr", socket, "--timeout", "10s", "config", "apply", file,
                            "--cluster", "--healthy-within", "0", "--why", "the first start"],
-                          stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+                          stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False,
+                          preexec_fn=lambda: demo_parts.prepare_child(own_session=False))
     return "" if done.returncode == 0 else done.stderr.strip() or f"cafctl ended with {done.returncode}"

@@ -45,6 +45,7 @@ def introduction(folder: TrialFolder, member: Member, others: list[Member], log:
         f"look        {cafctl} sup tree",
         f"push        {cafctl} config set --cluster restart.intensity=10",
         f"break       {chaos} run kill-every-actor --addr",
+        f"strategies  CAF_GATEWAY=127.0.0.1:{member.gateway_port}",
         f"real hosts  {cafctl} cluster init; see {demo_paths.shown(demo_paths.MANUAL / 'guides/deploy.md')}",
         f"log         {log}",
         "stop        Ctrl-C; the simulator and all state go with the last node", ""])
@@ -85,7 +86,8 @@ def become_node(binaries: pathlib.Path, region: str) -> int:
         start_monitor(folder, member, lock)
         os.set_inheritable(lock, True)
         command = node_command(folder, member, others, log)
-        os.execve(command[0], command, {**os.environ, **demo_config.ENVIRONMENT})
+        os.execve(command[0], command,
+                  {**os.environ, **demo_config.ENVIRONMENT, "CAF_NODE_GATEWAY_PORT": str(member.gateway_port)})
     except (TrialError, OSError, subprocess.CalledProcessError) as error:
         print(f"caf-node: the local trial cannot start this node: {error}", file=sys.stderr)
         return error.code if isinstance(error, TrialError) else os.EX_TEMPFAIL

@@ -40,8 +40,13 @@ class Member(NamedTuple):
     region: str
     link_port: int
     control_port: int
+    gateway_port: int
     socket: str
     pid: int
+
+    @property
+    def ports(self) -> tuple[int, ...]:
+        return self.link_port, self.control_port, self.gateway_port
 
 
 def try_lock(descriptor: int, kind: int = fcntl.LOCK_EX) -> bool:
@@ -91,7 +96,7 @@ def make_own_folder(path: pathlib.Path, forbidden_bits: int) -> None:
                          "of yours", os.EX_CONFIG)
 
 
-def take_port(reserved: set[int], earlier: int | None = None) -> int:
+def take_port(reserved: set[int], earlier: int = 0) -> int:
     """Drawn at random, since another user's trial may be choosing at the same instant."""
     if earlier and demo_parts.is_free(earlier):
         return earlier
@@ -187,10 +192,9 @@ class TrialFolder:
         if not earlier and shutil.disk_usage(self.run).free < STATE_MIB << 20:
             raise TrialError(f"a node needs {STATE_MIB} MiB in {self.path}; make room, or set XDG_RUNTIME_DIR to "
                              "another folder in all terminals")
-        reserved = {*self.simulator_ports(),
-                    *(port for each in members.values() for port in (each.link_port, each.control_port))}
+        reserved = {*self.simulator_ports(), *(port for each in members.values() for port in each.ports)}
+        link, control, gateway = (take_port(reserved, each) for each in (earlier.ports if earlier else (0, 0, 0)))
         socket = self.path.parent / f"{name}.sock"
         if demo_paths.is_listening(socket):  # the demo's node, for example
             socket = socket.with_name(f"trial.{name}.sock")
-        return Member(name, region, take_port(reserved, earlier.link_port if earlier else None),
-                      take_port(reserved, earlier.control_port if earlier else None), str(socket), os.getpid())
+        return Member(name, region, link, control, gateway, str(socket), os.getpid())

@@ -278,13 +278,13 @@ class launch:
         self.start_nodes(exchange_ports)
         self.make_link()
         self.announce()
-        if self.cluster.has_pool:
-            self.publish_config(exchange_ports)
         self.wait_for_connections()
         if sys.stdout.isatty():
             say("Ctrl-C stops everything.\n")
         self.start_view(self.socket)
         self.start_orders()
+        if self.cluster.has_pool:
+            self.publish_config(exchange_ports)
         makers = demo_cluster.MAKERS
         for name, maker in makers.items():
             self.start_market_maker(name, maker)

@@ -15,7 +15,6 @@
 #include <dirent.h>
 #include <memory>
 #include <numeric>
-#include <optional>
 #include <set>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -179,7 +178,7 @@ std::vector<node_address> as_one_cluster(const std::vector<std::string>& sockets
   std::vector<std::future<local_view>> pending;
   pending.reserve(sockets.size());
   for (const auto& socket : sockets)
-    pending.push_back(std::async(std::launch::async, view_from, socket, std::min(timeout, local_patience)));
+    pending.push_back(std::async(std::launch::async, view_from, socket, timeout));
   std::vector<local_view> views;
   views.reserve(pending.size());
   for (auto& each : pending)
@@ -208,8 +207,10 @@ found find_local(const node_wish& wish, const std::vector<std::string>& folders,
     live = live_sockets(with_demo_folders(folders));
   if (live.size() > 1 && how.first_only)
     return base::failure{which_node(live, "this command concerns a single node")};
-  auto nodes =
-      live.size() > 1 ? as_one_cluster(live, how.timeout) : std::vector{at_socket(live.empty() ? "" : live.front())};
+  auto nodes = live.size() > 1 ? as_one_cluster(live, std::min(how.timeout, local_patience))
+                               : std::vector{at_socket(live.empty() ? "" : live.front())};
+  if (nodes.empty() && how.timeout > local_patience) // on a busy machine all of them may be slow
+    nodes = as_one_cluster(live, how.timeout);
   if (nodes.empty())
     return base::failure{which_node(live, "they do not answer as one cluster")};
   if (auto fault = add_credentials(nodes, wish))

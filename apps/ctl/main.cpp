@@ -192,6 +192,15 @@ node_choice choice_for(const CLI::App& app, const line& said) {
   return how;
 }
 
+/// A forgotten trial must not pass for the real node in an emergency. Its launcher puts this file beside each socket.
+void warn_of_simulator(const CLI::App& app, const options& chosen) {
+  const bool lowers_risk = app.got_subcommand("halt") || app.got_subcommand("flatten") ||
+                           app.get_subcommand("order")->got_subcommand("cancel");
+  const auto& socket = chosen.where.socket;
+  if (lowers_risk && !chosen.as_json && !socket.empty() && ::access((socket + ".exchange").c_str(), F_OK) == 0)
+    base::write_error("cafctl: this goes to the demo or a local trial, which trades at a simulator\n");
+}
+
 /// The value of an option that stands among the words, or in the environment.
 std::string wished(const completion_point& here, const char* option, const char* variable) {
   if (const auto given = here.at.values.find(option); given != here.at.values.end())
@@ -275,6 +284,7 @@ int parse_and_run(CLI::App& app, line& said, int count, char** words) {
       return refuse(where.fault(), as_json);
     said.chosen.where = std::move(where).value();
     said.chosen.where.relay = said.wish.node;
+    warn_of_simulator(app, said.chosen);
   }
   return static_cast<int>(said.command(said));
 }

@@ -129,6 +129,7 @@ def three_commands_are_a_cluster(binaries, _):
         expect(f"pid {third.process.pid}" in trial.cafctl("status", code=None), "the process is not the node")
         expect(trial.cafctl("config", "status", "--cluster").count("synced") == 3, "it has no cluster configuration")
         expect("a single node" in trial.cafctl("log", "recover", code=2), "cafctl chose a node to recover")
+        expect("local trial" in trial.cafctl("order", "cancel", "--all"), "a cancel does not say where it goes")
         trial.cafctl("log", "put", "user/mark", "1")
 
         simulator, port = first.simulator(), int(trial.nodes()["singapore-1"]["address"].split(":")[1])
