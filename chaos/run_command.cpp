@@ -171,6 +171,8 @@ script_exit run_on(stage& on, const script& made, const run_options& options, re
 script_exit play_on_processes(const script& made, const run_options& options, const std::filesystem::path& folder) {
   const auto opened = remote_stage::launch(launch_plan(options, made, folder),
                                            {std::to_string(::getpid()), made.name, {}}, looks_at_metrics(made));
+  if (opened && made.sweep)
+    opened.value()->use_market_data();
   return opened ? run_on(*opened.value(), made, options) : refuse(setup_failure_of(opened.fault()));
 }
 
@@ -191,6 +193,8 @@ script_exit run_on_cluster(script made, run_options options) {
   if (!wanted)
     return refuse(wanted.fault());
   const auto opened = remote_stage::open(std::move(wanted).value());
+  if (opened && made.sweep && has_workload(made)) // only a workload has proved that the exchange is a simulator
+    opened.value()->use_market_data();
   return opened ? run_on(*opened.value(), made, as_typed, opened.value().get())
                 : refuse(setup_failure_of(opened.fault()));
 }

@@ -102,6 +102,16 @@ public:
     return std::nullopt;
   }
 
+  void use_market_data() override {
+    auto target = fmt::format("/api/v1/market/ticker?instrument={}", market().instrument);
+    if (options_.pool && !options_.pool->exchange.empty())
+      target += "&exchange=" + options_.pool->exchange;
+    // A node without a gateway refuses, and has no such actor.
+    const auto read = [entry = options_.entry, target] { static_cast<void>(json_caller{entry}.call("GET", target)); };
+    read();
+    ticker_reader_.emplace(read, std::chrono::seconds{10});
+  }
+
   void report(const run_record& record, bool is_over) override {
     auto summary = run_summary(options_.run, record, is_over);
     summary["via"] = cluster_.entry_name();
@@ -314,6 +324,7 @@ private:
   std::map<std::uint64_t, active_fault> active_;
   std::uint64_t last_id_ = 0;
   bool has_reported_ = false;
+  std::optional<life_sign> ticker_reader_;
 };
 
 base::result<std::unique_ptr<remote_stage>, stage_failure> open_stage(remote_options options,

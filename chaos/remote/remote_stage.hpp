@@ -46,6 +46,9 @@ public:
   [[nodiscard]] static base::result<std::unique_ptr<remote_stage>, stage_failure>
   launch(const house_plan& plan, run_identity run, bool wants_metrics);
 
+  /// Reads the workload's ticker from now on, so that a gateway keeps its market-data connection in the tree.
+  virtual void use_market_data() = 0;
+
   /// Has the nodes show how the run goes.
   virtual void report(const run_record& record, bool is_over) = 0;
 

@@ -69,6 +69,7 @@ std::vector<std::string> planned_services(const script_stage& stage, std::string
                              "services/gateway", "services/gateway/connections", "services/gateway/order_dispatcher",
                              "services/gateway/server", "services/trading", "services/trading/lease_monitor",
                              "services/trading/order_dispatcher", "services/trading/position_guard"});
+  paths.push_back(fmt::format("services/gateway/connections/{}.market_data", conf::word_of(stage.venue)));
   return paths;
 }
 

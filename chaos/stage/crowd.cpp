@@ -173,7 +173,9 @@ void crowd::hear(told_answer told, const user_operation& wanted,
     if (const auto label = order != nullptr ? text_in(*order, "label") : ""; !label.empty())
       told.label = label;
   } else {
-    told.outcome = answer.fault().status == refused ? "refused" : ""; // else nobody knows
+    constexpr int malformed = 400;
+    const auto status = answer.fault().status;
+    told.outcome = status == refused || status == malformed ? "refused" : ""; // else nobody knows
     told.text = answer.fault().text;
   }
   const std::lock_guard held{mutex_};

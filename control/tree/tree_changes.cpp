@@ -42,10 +42,10 @@ bool is_outdated(const tree_node* supervisor, const supervision::event& happened
   if (supervisor == nullptr)
     return happened.supervisor.find('/') != std::string::npos;
   if (happened.child.empty()) // the parent knows which process has ended, and says so
-    return supervisor->parent != nullptr && supervisor->process != nullptr;
+    return supervisor->parent != nullptr && supervisor->incarnation > 0;
   const auto& part = *supervisor->below;
   const auto child = part.children.find(std::string_view{happened.child});
-  if (part.ended || child == part.children.end())
+  if (part.ended || child == part.children.end() || child->life < part.life)
     return true;
   return child->process != nullptr && happened.process != nullptr &&
          child->process.get() != caf::actor_cast<caf::actor_control_block*>(*happened.process);

@@ -8,6 +8,7 @@ import argparse
 import contextlib
 import dataclasses
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -35,6 +36,7 @@ class World:
     def call(self, verb: str, text: str, *flags: str) -> "subprocess.Popen[str]":
         (self.folder / "case.yaml").write_text(f"{HEAD}name: case\n{text}\n")
         return subprocess.Popen([self.program, verb, "case.yaml", *flags], cwd=self.folder, text=True,
+                                env={**os.environ, "TMPDIR": str(self.folder)},  # a failed run keeps its files
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
 
     def text_of(self, **keys: Any) -> str:
@@ -139,6 +141,7 @@ def every_actor_comes_back(world: World) -> None:
     expect({"order_gate", "position_guard", "config_keeper"} <= set(rows), f"only these were killed: {list(rows)}")
     expect(rows["exchange_client"]["orders"]["placed_again"] > 0, "a closed socket has harmed no order")
     expect(rows["config_keeper"]["orders"]["placed_again"] == 0, "the configuration's keeper has harmed orders")
+    expect(world.name == "simulation" or "INSTANCE.market_data" in rows, "no market-data connection was killed")
     if not world.cluster:
         steps = [{"fault": {"type": "kill_actor", "target": row["actor"]}}
                  for row in journal["recoveries"] if row["actor"]]
