@@ -78,9 +78,10 @@ void node_injector::strike_actors(fault_order order, injected_fault& done) {
   const auto [selector, rest] = split_target(pattern);
   order.target = rest.substr(rest.starts_with('/') ? 1 : 0);
   const bool lasts = find_fault_kind(order.type)->course != course_of::once;
+  const bool first_only = cluster_.is_launched() && selector.empty();
   for (const auto& node : in_order(cluster_.select(selector))) {
     const auto known = cluster_.poller_of(node).snapshot();
-    if (!cluster_.may_answer(node))
+    if (!cluster_.may_answer(node) || (first_only && !done.hits.empty()))
       continue;
     const auto* lease = cluster_.lease_of(node);
     const auto begun = lease->begin(order);
@@ -96,7 +97,7 @@ void node_injector::strike_actors(fault_order order, injected_fault& done) {
     }
     note_time(node, begun.value(), done);
     for (const auto& path : begun.value().hits)
-      done.hits.push_back(known.members.empty() ? path : node + ":/" + path);
+      done.hits.push_back(known.members.empty() || first_only ? path : node + ":/" + path);
     if (lasts)
       done.undo.emplace_back([lease, id = begun.value().id] { return lease->hand().heal(id); });
   }

@@ -60,6 +60,10 @@ std::vector<recovery_line> recovery_lines(const run_record& run) {
       line.harmed = exposed == 0 ? "not measured"
                                  : fmt::format("{} of {}", refused + in_doubt + placed_again + cancelled, exposed);
     line.detail = row.note.empty() ? harm_text(row.orders) : row.note;
+    const bool serves_strategies =
+        row.kind.find("services/gateway") != std::string::npos || row.kind.ends_with("/lease_monitor");
+    if (serves_strategies && row.from_us >= 0 && harm_text(row.orders).empty())
+      line.harmed = "not measured"; // no order of the run passes there
     if (row.kind.find('/') == std::string::npos)
       line.detail = "a root: not killed";
   }

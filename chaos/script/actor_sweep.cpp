@@ -16,7 +16,8 @@ namespace cafnode::chaos {
 namespace {
 
 constexpr std::string_view instance_level = "INSTANCE";
-constexpr std::int64_t warm_up_us = 2'000'000; // so that the first kill meets resting orders
+constexpr std::int64_t budget_wait_max_us = 90'000'000; // longer than the default restart period
+constexpr std::int64_t warm_up_us = 2'000'000;          // so that the first kill meets resting orders
 
 /// An actor's kind is its path without the names of its node, its region and its connection.
 class actor_kinds {
@@ -195,7 +196,9 @@ std::optional<fault_order> actor_sweep::choose(const sight& seen, const actor_pi
     outage_ = outage{due_back(victim->path, seen, kinds), now_us, now_us};
     return fault_order{wanted_.fault.what.type, exact_target(victim->path)};
   }
-  if (may_restart)
+  if (may_restart && now_us - due_us_ > budget_wait_max_us)
+    finish(finding::broken, "not killed: its supervisor has had no restart to spare for 90 s", now_us);
+  else if (may_restart)
     step.does = "waits until its supervisor has a restart to spare";
   else if (exists)
     finish(finding::skipped, "its supervisor allows no restart", now_us);

@@ -64,6 +64,13 @@ void add_exchange_facts(const run_history& history, std::vector<order_fact>& fac
     }
 }
 
+/// An edit or a cancel is rightly refused once its order has ended.
+bool was_open(const order_fact& moment, const std::vector<order_fact>& facts) {
+  return std::ranges::any_of(facts, [&moment](const order_fact& span) {
+    return span.order == moment.order && span.from_us < moment.from_us && moment.from_us < span.to_us;
+  });
+}
+
 void add_pool_answers(const std::vector<pool_order>& orders, std::vector<order_fact>& facts) {
   for (const auto& order : orders) {
     // The workload sends some IDs twice at once. The second request is rightly refused, or told to wait.
@@ -76,7 +83,7 @@ void add_pool_answers(const std::vector<pool_order>& orders, std::vector<order_f
         continue;
       if (what == last_word::unknown || what == last_word::promised)
         fact.what = harm::in_doubt;
-      else if (what == last_word::unavailable || (what == last_word::refused && is_place))
+      else if (what == last_word::unavailable || (what == last_word::refused && (is_place || was_open(fact, facts))))
         fact.what = harm::refused;
     }
   }
@@ -89,7 +96,8 @@ void add_own_answers(const std::vector<told_answer>& answers, std::vector<order_
     auto& fact = facts.emplace_back(order_fact{name, answer.at_us, answer.at_us});
     if (answer.outcome.empty() || answer.outcome == "in_doubt")
       fact.what = harm::in_doubt;
-    else if (answer.outcome == "refused" && (answer.act == user_act::place || answer.reason == "not_live"))
+    else if (answer.outcome == "refused" &&
+             (answer.act == user_act::place || answer.reason == "not_live" || was_open(fact, facts)))
       fact.what = harm::refused;
   }
 }

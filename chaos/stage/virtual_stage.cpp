@@ -1,7 +1,6 @@
 #include "chaos/stage/virtual_stage.hpp"
 
 #include "actors/pool/pool_board.hpp"
-#include "chaos/plan/catalogue.hpp"
 #include "chaos/script/layout.hpp"
 #include "chaos/script/node_targets.hpp"
 #include "chaos/script/stage_plan.hpp"
@@ -184,11 +183,7 @@ sight virtual_stage::look() {
 // -- what is done -----------------------------------------------------------------------------------------------------
 
 base::result<begun_fault, std::string> virtual_stage::begin(const fault_order& order) {
-  auto aimed = order;
-  const auto* kind = find_fault_kind(order.type);
-  if (kind != nullptr && kind->at == aim::actor && nodes_.size() > 1 && split_target(order.target).nodes.empty())
-    aimed.target.insert(0, "all:/"); // as on real processes, also the nodes without connections
-  auto struck = run_.strike(aimed);
+  auto struck = run_.strike(order);
   if (struck.hits.empty())
     return base::failure{std::move(struck.trouble)};
   for (const auto& one : nodes_)

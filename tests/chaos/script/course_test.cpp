@@ -343,6 +343,15 @@ SCENARIO("each_actor leaves a supervisor its last restart, and waits for the bud
   CHECK(run.faults.front().from_us >= 60 * second);
 }
 
+SCENARIO("each_actor does not wait for a budget without end") {
+  toy_stage on;
+  grow_tree(on);
+  for (auto& actor : on.seen.actors)
+    actor.restarts_in_window = 4;
+  CHECK(play_on(on, "each_actor: {target: novelty}").verdict == run_verdict::failed);
+  CHECK(on.now < 120 * second);
+}
+
 SCENARIO("each_actor fails and stops if a kill has no effect") {
   toy_stage on;
   grow_tree(on);
