@@ -89,7 +89,7 @@ def uses(root):
     for part in ("sup tree", "config set --cluster", "config rollback", "sup kill", "run kill-every-actor"):
         expect(any(part in command for command, _ in steps), f"the page does not show {part}")
     with local_trial.Trial(root / "usr/bin") as trial:
-        trial.environment["PATH"] = f"{root}/usr/bin:/usr/bin:/bin"
+        trial.environment.update(PATH=f"{root}/usr/bin:/usr/bin:/bin", LANG="C.UTF-8")
         nodes = [(trial.run(["bash", "-c", f"exec {command}"]), shown) for command, shown in steps[:3]]
         for node, shown in nodes:
             node.says("pool quotes is healthy")
