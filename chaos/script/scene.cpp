@@ -109,7 +109,8 @@ void scene::take(const told_event& happened) {
 void scene::believe(states& known, std::string name, const std::string& state, std::int64_t at_us) {
   const auto before = looked_.find(name);
   const bool is_same = before != looked_.end() && before->second == state;
-  if (!is_same)
+  // Looks may miss a whole outage, and show its end while the events of its beginning are still being taken.
+  if (!is_same || touched_.contains(name))
     looked_us_[name] = seen_.read_us;
   const bool is_sure = !has_looked_ || (is_same && !touched_.contains(name) && looked_us_[name] <= at_us);
   if (is_sure)

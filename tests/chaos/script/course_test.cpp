@@ -378,6 +378,17 @@ SCENARIO("a check of an actor that no tree has does not pass") {
   CHECK(check_of(run, "step-1", "event").result == finding::broken);
 }
 
+SCENARIO("a look that is ahead of the events does not end an outage early") {
+  toy_stage on;
+  grow_tree(on);
+  on.on_fault = [&on](const fault_order&) {
+    on.seen.read_us = on.now + second;
+    on.happen(ms, "supervisor_stopped", "tokyo/deribit/c1");
+  };
+  const auto run = play_on(on, kill_c1 + "[{actor: c1/order_gate, within: 500ms}]");
+  CHECK(check_of(run, "step-1", "expect-1").result == finding::failed);
+}
+
 SCENARIO("a check fails even if its time ends before the next look") {
   toy_stage on;
   CHECK(play_on(on, kill_c1 + "[{connection: c1, is: closed, throughout: 1ms}]").verdict == run_verdict::failed);
