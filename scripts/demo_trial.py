@@ -8,7 +8,6 @@ import subprocess
 import sys
 import traceback
 
-import demo_config
 import demo_options
 import demo_paths
 import demo_trial_monitor
@@ -25,7 +24,7 @@ def node_command(folder: TrialFolder, member: Member, others: list[Member], log:
         folder.binaries / "caf-node", "--region", member.region, "--name", member.name, "--config", folder.node_file,
         "--state", folder.run / member.name, "--cluster-identity", folder.run / f"{member.name}.pem",
         "--cluster-port", member.link_port, "--seed", seeds, "--control-port", member.control_port,
-        "--control-socket", member.socket, "--log-file", log, "--allow-chaos")]
+        "--control-socket", member.socket, "--log-file", log, "--allow-chaos", "--private")]
 
 
 def introduction(folder: TrialFolder, member: Member, others: list[Member], log: pathlib.Path,
@@ -86,8 +85,8 @@ def become_node(binaries: pathlib.Path, region: str) -> int:
         start_monitor(folder, member, lock)
         os.set_inheritable(lock, True)
         command = node_command(folder, member, others, log)
-        os.execve(command[0], command,
-                  {**os.environ, **demo_config.ENVIRONMENT, "CAF_NODE_GATEWAY_PORT": str(member.gateway_port)})
+        os.execve(command[0], command, {**os.environ, "CAF_POOL_SECRET": folder.simulator_token.read_text("ascii"),
+                                        "CAF_NODE_GATEWAY_PORT": str(member.gateway_port)})
     except (TrialError, OSError, subprocess.CalledProcessError) as error:
         print(f"caf-node: the local trial cannot start this node: {error}", file=sys.stderr)
         return error.code if isinstance(error, TrialError) else os.EX_TEMPFAIL

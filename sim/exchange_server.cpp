@@ -1,8 +1,10 @@
 #include "sim/exchange_server.hpp"
 
+#include "runtime/base/invariant.hpp"
 #include "sim/dialects/venues.hpp"
 #include "sim/wire/socket_line.hpp"
 
+#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <utility>
@@ -48,6 +50,21 @@ std::optional<start_fault> exchange_server::start(const server_options& options,
   audit.record("started", {{"port", port_}, {"control_port", control_port_}, {"tls", tls_ != nullptr}});
   front_.start();
   return std::nullopt;
+}
+
+void exchange_server::replace_secrets(const base::secret& secret) {
+  http_call call;
+  call.method = "GET";
+  call.aim_at("/accounts");
+  const auto accounts = front_.control(call).body;
+  call.method = "POST";
+  call.aim_at("/keys");
+  for (const auto& account : accounts.as_array()) {
+    call.body = boost::json::serialize(boost::json::object{
+        {"account", account.at("name")}, {"client_id", account.at("client_id")}, {"client_secret", secret.reveal()}});
+    const auto answer = front_.control(call);
+    CAFNODE_INVARIANT(answer.status / 100 == 2, "an account did not take a new secret");
+  }
 }
 
 void exchange_server::stop() {

@@ -50,6 +50,9 @@ public:
 
   [[nodiscard]] std::uint16_t control_port() const noexcept { return control_port_; } // 0: none
 
+  /// Gives every account this secret instead of its published one.
+  void replace_secrets(const base::secret& secret);
+
   /// Closes every connection with 1001 and stops listening; orders stay as they are.
   void stop();
 

@@ -43,6 +43,7 @@ struct arguments {
   bool no_control = false;
   std::string control_address = "127.0.0.1";
   std::string control_token_file;
+  bool is_private = false;
   bool control_tls = false;
   bool tls = false;
   std::string certificate;
@@ -226,7 +227,8 @@ void announce(const arguments& given, const sim::venue& venue, const sim::exchan
     fmt::print("ca file    {}\n", files.authority);
   if (!given.audit.empty())
     fmt::print("audit log  {}\n", given.audit);
-  fmt::print("account    client id 'sim-key', client secret 'sim-secret'\n");
+  fmt::print("account    client id 'sim-key', client secret {}\n",
+             given.is_private ? "the control token" : "'sim-secret'");
   std::fflush(stdout);
 }
 
@@ -294,6 +296,8 @@ int serve(const arguments& given, const configuration& chosen, const sim::contro
   auto server = sim::exchange_server::open(io, std::move(options), clock, audit);
   if (!server)
     return complain(server.fault().port_in_use ? exit_temporary : exit_config, server.fault().text);
+  if (given.is_private)
+    server.value()->replace_secrets(control.token);
   announce(given, *chosen.venue, *server.value(), files);
   boost::asio::signal_set signals{io, SIGINT, SIGTERM};
   signals.async_wait([&io, &server](boost::system::error_code, int) {
@@ -314,6 +318,8 @@ void add_options(CLI::App& app, arguments& given) {
       ->capture_default_str();
   app.add_option("--control-token-file", given.control_token_file,
                  "private file with the token that every control call must show");
+  app.add_flag("--private", given.is_private, "that token is also the secret of every account")
+      ->needs("--control-token-file");
   app.add_flag("--control-tls", given.control_tls, "the control API speaks TLS too, with the certificate of --tls");
   app.add_flag("--no-control", given.no_control, "no control API");
   app.add_option("--address", given.address, "where to listen")->capture_default_str();

@@ -242,7 +242,7 @@ std::optional<exit_code> running_node::listen_for_control() {
   views.records = records_;
   views.instruments = instruments_of(core_->sessions(), sight_->pools);
   control::add_trading_metrics(sight_->metrics, views);
-  auto control = open_control(config_, control_connections_, std::move(views), std::move(actions));
+  auto control = open_control(config_, control_connections_, std::move(views), std::move(actions), options_.is_private);
   if (!control) {
     std::fprintf(stderr, "caf-node: %s\n", control.fault().text.c_str());
     return control.fault().code;

@@ -198,14 +198,14 @@ private:
 
 } // namespace
 
-base::result<std::unique_ptr<control_server>, control_failure> open_control(const conf::node_config& config,
-                                                                            std::size_t connections_max,
-                                                                            control::node_views views,
-                                                                            control::control_actions actions) {
+base::result<std::unique_ptr<control_server>, control_failure>
+open_control(const conf::node_config& config, std::size_t connections_max, control::node_views views,
+             control::control_actions actions, bool is_private) {
   auto listening = prepare_listeners(config);
   if (!listening)
     return base::failure{listening.fault()};
   auto& parts = listening.value();
+  parts.rules.open_to_read = parts.rules.open_to_read && !is_private;
   parts.tcp.connections_max = connections_max;
   auto made = std::make_unique<control_thread>(std::move(parts.rules), std::move(views), std::move(actions));
   const auto opened = made->open(std::move(parts.tcp), std::move(parts.local));

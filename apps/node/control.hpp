@@ -48,9 +48,9 @@ struct control_failure {
 };
 
 /// Listens on the unix socket and on the port, for at most so many clients each at a time; the fault says which could
-/// not be had and why. `config.name` is set.
+/// not be had and why. `config.name` is set. `is_private`: reading over loopback needs a token too.
 [[nodiscard]] base::result<std::unique_ptr<control_server>, control_failure>
 open_control(const conf::node_config& config, std::size_t connections_max, control::node_views views,
-             control::control_actions actions);
+             control::control_actions actions, bool is_private = false);
 
 } // namespace cafnode::node

@@ -152,6 +152,7 @@ int parse_and_run(int argc, char** argv) {
                "Let operators inject faults: killed, frozen and slow actors, a full disk, ...");
   app.add_flag("--insecure-dev", options.insecure_dev,
                "A cluster without certificates, on loopback only: every user of this machine can control its nodes");
+  app.add_flag("--private", options.is_private, "Other users of this machine need a token to read the control API");
   app.add_flag("--json", options.json, "Faults of the configuration as JSON");
   std::string values[std::size(flags)];
   for (std::size_t i = 0; i < std::size(flags); ++i)

@@ -218,9 +218,13 @@ def two_users_have_two_trials(binaries, _):
         expect(set(mine.nodes()) == {"tokyo-1"} and len(theirs.nodes()) == 3, "the trials are mixed")
         expect(mine.state.parent.stat().st_mode & 0o077 == 0, "others can enter the trial's folder")
         host, port = (mine.folder / "caf-node/tokyo-1.sock.exchange").read_text().split()[0].split(":")
-        with socket.create_connection((host, int(port))) as stranger:
-            stranger.sendall(b"GET /status HTTP/1.1\r\nHost: localhost\r\n\r\n")
-            expect(b" 401 " in stranger.recv(100), "the simulator can be controlled without its token")
+        login = "/api/v2/public/auth?grant_type=client_credentials&client_id=sim-key-1&client_secret=sim-secret-1"
+        control_port = mine.terminals[0].says(r"the map is at http://[\d.]+:(\d+)")[1]
+        for where, target, refusal in ((port, "/status", b" 401 "), (control_port, "/api/v1/orders", b" 401 "),
+                                       (mine.port_of_simulator(), login, b"invalid_credentials")):
+            with socket.create_connection((host, int(where))) as stranger:
+                stranger.sendall(f"GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".encode())
+                expect(refusal in stranger.makefile("rb").read(), f"a stranger may ask for {target}")
 
 
 def other_calls_are_no_trial(binaries, market):
