@@ -73,7 +73,7 @@ function(cafnode_precompile target kind)
   if(CAFNODE_SANITIZE AND
      folder MATCHES "^(apps|bench|control|gateway|trading$|chaos($|/(remote|report|script|search|stage)))")
     string(APPEND kind _unoptimized)
-  elseif(CMAKE_BUILD_TYPE STREQUAL "Release" AND folder MATCHES "^(apps|chaos|conf|control($|/config|/rollout))")
+  elseif(CMAKE_BUILD_TYPE STREQUAL "Release" AND folder MATCHES "^(apps|chaos|control($|/config|/rollout))")
     string(APPEND kind _unoptimized) # no order, tick, heartbeat or commit spends its time there
   endif()
   cafnode_narrow_sanitizers(${target} ${folder})
