@@ -108,8 +108,15 @@ void dispatch_queue::stop_waiting() {
   lock.unlock();
   if (requests.empty())
     return;
+  const auto is_open = [weak = weak_from_this()] {
+    const auto queue = weak.lock();
+    if (!queue)
+      return false;
+    const std::lock_guard reading{queue->mutex_};
+    return !queue->is_closed_;
+  };
   const auto temporary = process::spawn_process<order_dispatcher>(system_, inputs_->home, "orders/temporary_dispatcher",
-                                                                  inputs_, std::shared_ptr<dispatch_queue>{});
+                                                                  inputs_, std::shared_ptr<dispatch_queue>{}, is_open);
   for (auto& each : requests) {
     if (auto* answer = is_restarting ? answer_if_risky(each) : nullptr)
       answer->fail(session::request_end::unavailable, session::refusal_reason::not_live,

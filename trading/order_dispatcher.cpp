@@ -67,8 +67,12 @@ std::string timeout_text(const shared_call<Order>& call, const session::connecti
 } // namespace
 
 order_dispatcher::order_dispatcher(caf::actor_config& config, std::string label,
-                                   std::shared_ptr<const service_inputs> inputs, std::shared_ptr<dispatch_queue> queue)
-    : process_base{config, std::move(label)}, inputs_{std::move(inputs)}, queue_{std::move(queue)} {}
+                                   std::shared_ptr<const service_inputs> inputs, std::shared_ptr<dispatch_queue> queue,
+                                   std::function<bool()> is_service_open)
+    : process_base{config, std::move(label)},
+      inputs_{std::move(inputs)},
+      queue_{std::move(queue)},
+      is_service_open_{std::move(is_service_open)} {}
 
 caf::behavior order_dispatcher::behave() {
   if (queue_)
@@ -305,7 +309,8 @@ std::shared_ptr<void> order_dispatcher::hold_open() {
 
 void order_dispatcher::end_if_idle() {
   constexpr std::chrono::milliseconds look_every{10};
-  if (open_.use_count() == 1)
+  const bool keeps_cancels = !unfinished_.empty() && is_service_open_ && is_service_open_();
+  if (open_.use_count() == 1 && !keeps_cancels)
     return stop({});
   end_timer_ = after(look_every, [this] { end_if_idle(); });
 }

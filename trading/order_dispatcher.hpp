@@ -63,9 +63,10 @@ public:
   static constexpr std::size_t waiting_cancels_max = 2'048;
   static constexpr std::chrono::minutes cancel_waits_for{5};
 
-  /// Without a `queue` it is temporary, and does only what it is sent.
+  /// Without a `queue` it is temporary, and does only what it is sent. It has no successor then, so its stop waits for
+  /// the cancels that wait for the pools, for as long as `is_service_open`.
   order_dispatcher(caf::actor_config& config, std::string label, std::shared_ptr<const service_inputs> inputs,
-                   std::shared_ptr<dispatch_queue> queue);
+                   std::shared_ptr<dispatch_queue> queue, std::function<bool()> is_service_open = {});
 
   void dispatch(const shared_call<session::place_order>& call);
   void dispatch(const shared_call<session::edit_order>& call);
@@ -103,6 +104,7 @@ private:
 
   std::shared_ptr<const service_inputs> inputs_;
   std::shared_ptr<dispatch_queue> queue_;
+  std::function<bool()> is_service_open_;
   std::map<std::uint64_t, dispatcher_work> unfinished_; // what a successor would take over, numbered like the deadlines
   std::shared_ptr<void> open_ = std::make_shared<int>(); // one owner more for each open request
   std::map<std::uint64_t, process::timer> deadlines_;    // of cancels that wait for the disk or the pools

@@ -399,7 +399,7 @@ void position_guard::flatten(risk::command::flatten wanted, std::chrono::millise
   write_flatten(inputs_, wanted, deadline, [answer](const session::order_outcome& written) {
     if (written.is_done())
       answer->give(
-          flatten_report{true, {}, {"this node's position guard is down: positions are closed once it is back"}});
+          flatten_report{true, {}, {"this node's position guard is restarting, and then closes the positions"}});
     else
       answer->give(base::failure{as_not_begun(written)});
   });

@@ -1,12 +1,15 @@
 #include "apps/assembly/service_tree.hpp"
 
 #include "runtime/base/invariant.hpp"
+#include "runtime/process/ask.hpp"
 #include "runtime/process/mailbox.hpp"
 #include "runtime/process/services.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/system_config.hpp"
 #include "trading/lease_monitor.hpp"
 #include "trading/order_dispatcher.hpp"
+
+#include <atomic>
 
 namespace cafnode::node {
 
@@ -19,9 +22,65 @@ constexpr base::backoff_config service_backoff{10ms, 1s, 50};
 constexpr base::backoff_config connection_backoff{100ms, 5s, 50};
 constexpr supervision::circuit_config service_circuit{{1s, 5s, 50}, 5s};
 constexpr std::size_t service_intensity = 10;
-constexpr auto undo_grace = 1min; // a push that is under way is taken back first
+constexpr auto undo_grace = 1min;                      // a push that is under way is taken back first
+constexpr std::chrono::milliseconds downtime_max{500}; // well within a cancel-all's patience with another node
+
+/// Starts a child that two checks in a row find down. It runs on the child's supervisor, whose timer keeps it alive.
+class downtime_watchdog : public std::enable_shared_from_this<downtime_watchdog> {
+public:
+  downtime_watchdog(process::process_base& supervisor, std::string id, std::string name)
+      : supervisor_{supervisor}, id_{std::move(id)}, name_{std::move(name)} {}
+
+  void check_later(bool was_down = false) {
+    timer_ = supervisor_.after(downtime_max / 2, [self = shared_from_this(), was_down] {
+      // If the child comes back meanwhile, make-before-break leaves it alone: a second incarnation cannot start.
+      if (was_down && self->is_down())
+        self->start_child(supervision::replacement::make_before_break);
+      else
+        self->check_later(self->is_down());
+    });
+  }
+
+private:
+  [[nodiscard]] bool is_down() const { return !process::services_of(supervisor_.system()).names().whereis(name_); }
+
+  void start_child(supervision::replacement how) {
+    const auto on_report = [self = shared_from_this(), how](const supervision::management_report& report) {
+      const bool restarts_in_group =
+          how != supervision::replacement::stop_first && report.code == supervision::answer_code::wrong_strategy;
+      if (restarts_in_group && self->is_down())
+        self->start_child(supervision::replacement::stop_first);
+      else
+        self->check_later();
+    };
+    process::ask(supervisor_, caf::actor{&supervisor_}, 1min, supervision::replace_child{id_, how}, on_report,
+                 [self = shared_from_this()](const caf::error&) { self->check_later(); });
+  }
+
+  process::process_base& supervisor_;
+  std::string id_;
+  std::string name_;
+  process::timer timer_;
+};
+
+/// For a child that loss limits, flattens or other nodes' cancels need: no back-off or open circuit keeps it down for
+/// longer than `downtime_max`. It holds `name` while it runs.
+supervision::child_spec with_downtime_limit(supervision::child_spec spec, std::string_view name) {
+  spec.start = [start = spec.start, id = spec.id, name = std::string{name},
+                watched = std::make_shared<std::atomic<caf::actor_id>>()](process::process_base& parent) {
+    if (watched->exchange(parent.id()) != parent.id()) // once for each incarnation of the supervisor
+      std::make_shared<downtime_watchdog>(parent, id, name)->check_later();
+    return start(parent);
+  };
+  return spec;
+}
 
 using worker_factory = std::function<caf::actor(process::process_base& parent, std::string label)>;
+
+supervision::start_failed still_running(const std::string& id) {
+  return {process::make_reason(process::reason_code::start_failed,
+                               "only one " + id + " may run at a time, and the last has not ended")};
+}
 
 /// A worker of which only one incarnation runs at a time, since each takes over state from the last. Others find it
 /// under `name`; if that is empty, under its path.
@@ -34,8 +93,7 @@ supervision::child_spec sole_worker(const std::string& id, std::string_view name
     const auto& claimed = name.empty() ? path : name;
     auto& names = process::services_of(parent.system()).names();
     if (names.whereis(claimed))
-      return supervision::start_failed{process::make_reason(
-          process::reason_code::start_failed, "only one " + id + " may run at a time, and the last has not ended")};
+      return still_running(id);
     const auto child = spawn(parent, path);
     static_cast<void>(names.claim(claimed, child)); // if it has ended already, its supervisor hears of that
     return supervision::started{child};
@@ -44,17 +102,27 @@ supervision::child_spec sole_worker(const std::string& id, std::string_view name
 }
 
 supervision::child_spec dispatcher_of(std::shared_ptr<trading::order_service> orders, std::string_view name) {
-  return sole_worker("order_dispatcher", name, [orders = std::move(orders)](process::process_base&, std::string label) {
-    return orders->spawn_dispatcher(std::move(label));
-  });
+  auto spec =
+      sole_worker("order_dispatcher", name, [orders = std::move(orders)](process::process_base&, std::string label) {
+        return orders->spawn_dispatcher(std::move(label));
+      });
+  spec.shutdown =
+      supervision::infinite_grace{}; // each open request has a deadline, and a node's stop has drain_timeout
+  return spec;
 }
 
 supervision::child_spec branch_of(supervision::supervisor_plan plan, process::home* home) {
   supervision::child_spec spec;
   spec.id = plan.path.substr(plan.path.rfind('/') + 1);
   spec.type = supervision::child_type::supervisor;
-  spec.start = [plan = std::move(plan), home](process::process_base& parent) {
-    return supervision::start_supervisor(parent.system(), home, plan);
+  spec.start = [plan = std::move(plan), home](process::process_base& parent) -> supervision::start_outcome {
+    auto& names = process::services_of(parent.system()).names();
+    if (names.whereis(plan.path))
+      return still_running(plan.path);
+    auto outcome = supervision::start_supervisor(parent.system(), home, plan);
+    if (const auto* started = std::get_if<supervision::started>(&outcome))
+      static_cast<void>(names.claim(plan.path, started->child));
+    return outcome;
   };
   return spec;
 }
@@ -119,10 +187,12 @@ void service_tree::add_trading(std::shared_ptr<trading::order_service> orders,
     return process::spawn_process<trading::lease_monitor>(parent.system(), nullptr, std::move(label), strategies);
   };
   auto plan = plan_below("trading", "trading");
-  plan.children.push_back(dispatcher_of(std::move(orders), trading::dispatcher_name));
-  plan.children.push_back(sole_worker("position_guard", "position_guard", spawn_guard));
+  plan.children.push_back(
+      with_downtime_limit(dispatcher_of(std::move(orders), trading::dispatcher_name), trading::dispatcher_name));
+  plan.children.push_back(
+      with_downtime_limit(sole_worker("position_guard", "position_guard", spawn_guard), "position_guard"));
   plan.children.push_back(sole_worker("lease_monitor", {}, spawn_monitor));
-  add(branch_of(std::move(plan), nullptr));
+  add(with_downtime_limit(branch_of(plan, nullptr), plan.path));
 }
 
 void service_tree::add_gateway(process::home* home, gateway::gateway_service& service,

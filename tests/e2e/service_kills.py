@@ -127,10 +127,26 @@ async def a_cancel_all_outlives_its_dispatcher(binaries: Path) -> None:
 
 async def a_cancel_all_waits_for_another_nodes_dispatcher(binaries: Path) -> None:
     with trading(binaries, BYBIT, is_cluster=True) as (rig, _):
-        rig.ctl("config set supervisors.services/trading.backoff.first=700ms")
+        rig.ctl("config set supervisors.services/trading.backoff.first=1m --force")
         rig.request("POST", "/tree/kill", {"path": "services/trading/order_dispatcher"})
         said = rig.ctl("order cancel --all", by=SINGAPORE)
         expect(rig.by not in said, f"it has missed a node: {said}")
+
+
+async def a_flatten_does_not_wait_out_a_back_off(binaries: Path) -> None:
+    with trading(binaries, BYBIT) as (rig, _):
+        move(rig, 60_000)
+        rig.place("entry", 60_100, 10)
+        wait_for("it holds a position", lambda: lots_held(rig) != 0)
+        rig.ctl("config set supervisors.all.backoff.first=1m supervisors.all.backoff.jitter_percent=0 --force")
+        kill(rig, "trading")
+        kill(rig, "trading/order_dispatcher")
+        before = services(rig)["trading/position_guard"]
+        rig.request("POST", "/tree/kill", {"path": before["path"]})
+        wait_for("the guard has ended", lambda: any(services(rig)["trading/position_guard"][key] != before[key]
+                                                    for key in ("state", "incarnation")))
+        rig.ask(rig.by, "flatten", "--all")
+        wait_for("it is flat", lambda: lots_held(rig) == 0)
 
 
 async def a_crash_loop_degrades_the_node_and_does_not_end_it(binaries: Path) -> None:
@@ -192,4 +208,5 @@ if __name__ == "__main__":
                                   a_cancel_all_outlives_its_dispatcher, a_loss_limit_and_a_flatten_outlive_their_guard,
                                   a_half_applied_push_is_undone, no_kill_harms_an_order_of_a_pool,
                                   a_crash_loop_degrades_the_node_and_does_not_end_it,
+                                  a_flatten_does_not_wait_out_a_back_off,
                                   a_cancel_all_waits_for_another_nodes_dispatcher], at_once=2)
