@@ -45,13 +45,15 @@ def expected_of(release):
 def after_a_restore(expected, kind):
     """What a backup gives back: no history of a node's own file, and no order or debt of a pool that hedges."""
     expected = copy.deepcopy(expected)
+    expected.pop("journal alarms", None)  # the counter is ahead of a backup
     if kind == "node":
         del expected["config history"], expected["config show"]
     for pool, rules in expected.get("hedges", {}).items():
         for rule in rules:
             rule["owed"] = "0"
         for order in expected["orders"].values():
-            if rules and order["connection"].startswith(pool) and order["state"] not in FINISHED:
+            is_cancelled = order["state"] not in FINISHED and not order.get("protective")
+            if rules and order["connection"].startswith(pool) and is_cancelled:
                 order["wanted"] = False
     return expected
 
@@ -91,6 +93,8 @@ def shown_by(node, expected, secrets):
         "limits of pools": lambda: by("name", lines("key", "ls")[0]["pools"]),
         "halts": lambda: lines("key", "ls")[0]["halts"],
         "hedges": lambda: {each["name"]: each["hedges"] for each in lines("pool", "ls")[0]["pools"]},
+        "durability": lambda: {each["name"]: each["durability"] for each in lines("pool", "ls")[0]["pools"]},
+        "journal alarms": lambda: len(lines("event", "tail", "--kind", "journal_alarm")),
         "logins": lambda: {key: asyncio.run(positions_of(lines("gateway")[0]["url"], key, secret))
                            for key, secret in secrets.items()},
     }
@@ -119,8 +123,9 @@ def compare(expected, shown):
         yield from (f"{name}/{order}: was never stored" for order in shown[name].keys() - orders.keys())
         for order, terms in orders.items():
             is_live, now = terms["state"] not in FINISHED, shown[name].get(order, {})
-            yield from differences(stored[order], now, f"{name}/{order}",
-                                   ignored | NEEDS_EXCHANGE if is_live else ignored)
+            is_direct = expected.get("durability", {}).get(terms["connection"].rpartition("-")[0]) == "direct"
+            unknown = NEEDS_EXCHANGE | {"edit"} if is_direct else NEEDS_EXCHANGE  # its lost home may have edited it
+            yield from differences(stored[order], now, f"{name}/{order}", ignored | unknown if is_live else ignored)
             if is_live and now.get("state") in FINISHED:
                 yield f"{name}/{order}: was live, and is {now['state']}"
 
