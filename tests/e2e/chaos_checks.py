@@ -134,6 +134,25 @@ def built_in_checks_fail(world: World) -> None:
     expect(results(journal, id="strikes") == {"broken"}, "a fault without a target has passed")
 
 
+def final_checks_fail(world: World) -> None:
+    """The last part, since it leaves the exchange with a lower rate limit than the nodes know."""
+    # Nobody would restart a node of the running cluster. There the guard ends the steps while the node is frozen.
+    fault = {"type": "freeze_node", "for": "10s"} if world.cluster else {"type": "kill_node"}
+    journal = world.play(CHECK_FAILED, heal={"within": "1ms"}, guard=[{"count": "nodes", "at_least": len(world.nodes)}],
+                         steps=[{"fault": {**fault, "target": world.nodes[-1]}}])
+    expect(results(journal, id="all-healed") == {"failed"}, "a node was back within a millisecond")
+
+    stage, limits = dict(world.stage), {"matching_per_second": 1, "matching_burst": 1}
+    if world.cluster:
+        world.cluster.wait_until_healthy()
+        world.cluster.call(world.cluster.exchange_control, "exchange", "POST", "/settings", limits)
+    else:
+        stage["exchange"] = limits
+    journal = world.play(CHECK_FAILED, stage=stage, steps=[{"wait": "4s"}], workload={"operations": 4 * [{"at": "0s"}]})
+    rule = "I11_account_overdrawn" if world.stage else "too_many_requests"
+    expect(results(journal, id=rule) == {"failed"}, "the checker has not read the exchange's refusals")
+
+
 def every_actor_comes_back(world: World) -> None:
     journal = world.play(PASSED, workload={"rate": "3/s"}, each_actor={"within": "30s"},
                          invariants=[{"event": "intensity_exceeded", "at_most": 0}])
@@ -168,6 +187,7 @@ def main() -> None:
         every_kind_has_a_case(world, script_checks_fail(world))
         built_in_checks_fail(world)
         every_actor_comes_back(world)
+        final_checks_fail(world)
 
 
 if __name__ == "__main__":
