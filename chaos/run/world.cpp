@@ -35,7 +35,7 @@ sim::virtual_options exchange_options_of(const world_plan& plan) {
   options.front.settings = boost::json::parse(plan.exchange_settings).as_object();
   const auto limits = boost::json::parse(simulated(plan.venue).limit_settings(plan));
   for (const auto& [name, value] : limits.as_object())
-    options.front.settings.emplace(name, value); // a script's own limits stand, as on real processes
+    options.front.settings.emplace(name, value);          // a script's own limits stand, as on real processes
   options.front.logs_requests = plan.cluster.has_value(); // for the rules on leases
   options.venue = conf::word_of(plan.venue);
   options.own.levels = plan.has_makers ? market_levels : 0;

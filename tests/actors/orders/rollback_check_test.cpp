@@ -57,16 +57,16 @@ SCENARIO("an order that the ledger has forgotten, or that left ahead of its reco
 
 SCENARIO("a late fill of an unlogged order proves no rollback, but a late order or a far number does") {
   copied state;
-  const rollback_check check{state.book, {.now_ms = birth_ms, .planned = 5, .ahead_until_ms = 100}};
+  const rollback_check check{state.book, {.now_ms = birth_ms + hour_ms, .planned = 5, .ahead_until_ms = 100}};
   venues::fill_report fill;
   fill.order_id = "o-6";
   fill.trade_id = "t-6";
   fill.instrument = "BTC-PERPETUAL";
   fill.amount = fill.price = base::numeric::whole(10);
-  fill.at_ms = birth_ms - hour_ms; // the exchange has forgotten its order
+  fill.at_ms = birth_ms; // the exchange has forgotten its order
   fill.label = state.label(6, 1, 77);
   CHECK(check.is_unknown(state.book, fill.label, check.placed_ms(state.book, fill)));
-  fill.at_ms = birth_ms;
+  fill.at_ms = birth_ms + hour_ms;
   fill.label = state.label(6 + numbers_of_lost_block, 1, 77);
   CHECK(check.is_unknown(state.book, fill.label, check.placed_ms(state.book, fill)));
   fill.label = state.label(6, 1, 77);
