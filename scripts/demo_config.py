@@ -6,7 +6,7 @@ import pathlib
 import subprocess
 import textwrap
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import demo_parts
 import regions
@@ -101,8 +101,16 @@ def node_sections(nodes: Mapping[str, tuple[Sequence[int], OwnConnections]]) -> 
     return text
 
 
+def is_unconfigured(config: Mapping[str, Any]) -> bool:
+    """By the response of `cluster/config`: it has no version, or its first push was undone."""
+    return config.get("version") == 0 or (config.get("source") == "undo" and not config.get("hash"))
+
+
 def publish(binaries: pathlib.Path, socket: str | pathlib.Path, file: pathlib.Path) -> str:
-    """Makes `file` the cluster's configuration. Gives the reason if that fails."""
+    """Makes `file` the cluster's configuration, unless somebody has pushed first. Gives the reason if that fails."""
+    config = demo_parts.ask_node(socket, "GET", "cluster/config") or {}
+    if "version" in config and not is_unconfigured(config):
+        return ""
     done = subprocess.run([binaries / "cafctl", "--addr", socket, "--timeout", "10s", "config", "apply", file,
                            "--cluster", "--healthy-within", "0", "--why", "the first start"],
                           stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False,

@@ -134,7 +134,7 @@ class Reporter:
 
     def _report_cluster(self, is_master: bool) -> None:
         config = self._get("cluster/config")
-        if config.get("version") == 0 or (config.get("source") == "undo" and not config.get("hash")):
+        if demo_config.is_unconfigured(config):
             if is_master and self.publishing.allows(time.monotonic()):
                 why_not = demo_config.publish(self.folder.binaries, self.member.socket, self.folder.cluster_file)
                 self._report("config", why_not and f"waiting for the cluster's first configuration: {why_not}")

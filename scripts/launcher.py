@@ -276,6 +276,8 @@ class launch:
             self.start_etcd()
         exchange_ports = self.start_shim()
         self.start_nodes(exchange_ports)
+        if self.cluster.has_pool:  # before anybody is invited to push
+            self.publish_config(exchange_ports)
         self.make_link()
         self.announce()
         self.wait_for_connections()
@@ -283,8 +285,6 @@ class launch:
             say("Ctrl-C stops everything.\n")
         self.start_view(self.socket)
         self.start_orders()
-        if self.cluster.has_pool:
-            self.publish_config(exchange_ports)
         makers = demo_cluster.MAKERS
         for name, maker in makers.items():
             self.start_market_maker(name, maker)
