@@ -283,9 +283,9 @@ std::string pool_tally(const exchange_story& exchange, const pool_testimony& tol
     intents.insert(intent_in(order.label));
     lost += was_lost(order) ? 1 : 0;
   }
-  return fmt::format("{} orders, {} losses, {} placed again, {} fills, on {} nodes alike", intents.size(), lost,
-                     exchange.orders.size() - intents.size(), told.lists.empty() ? 0 : told.lists.front().fills.size(),
-                     told.lists.size());
+  return fmt::format("{} orders, {} cancelled with a connection, {} placed again, {} fills, on {} nodes alike",
+                     intents.size(), lost, exchange.orders.size() - intents.size(),
+                     told.lists.empty() ? 0 : told.lists.front().fills.size(), told.lists.size());
 }
 
 } // namespace cafnode::chaos

@@ -78,7 +78,7 @@ std::string why_more_changes(std::string_view settings, std::string_view plan) {
   for (const auto& path : changed_paths(parse_plan(plan)))
     if (std::ranges::none_of(all, [&path](const auto& wanted) { return conf::explains_change(wanted, path); }))
       return fmt::format("{} would change too, since the node was changed locally or its file was edited: set that key "
-                         "as well, or undo the local change",
+                         "as well, or undo the local change with `cafctl config rollback VERSION` at that node",
                          path);
   return {};
 }
