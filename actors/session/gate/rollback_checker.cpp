@@ -36,6 +36,15 @@ venues::positions_listed with_last_holdings(venues::positions_listed held, const
   return held;
 }
 
+/// A page that was read for a marker also ends the doubts of known orders. The search that follows may have to wait a
+/// minute for the request weight to read it again.
+void learn_ends(const venues::orders_listed& page, const orders::ledger& ledger, ledger_writer& writer) {
+  for (const auto& order : page.orders)
+    if (const auto* known = ledger.find_attempt(order.label);
+        known != nullptr && !known->is_over() && orders::is_over(order.state))
+      writer.learn(order, "query", page.exchange_ms);
+}
+
 } // namespace
 
 /// The stream can tell of an order from after the copy before the search starts. The ledger then looks newer than it
@@ -269,10 +278,14 @@ venues::order_report rollback_checker::dated_after_copy(venues::order_report lis
 
 bool rollback_checker::take(const order_news& news) {
   auto found = asked_.extract(news.token);
-  if (!found)
-    return lists_.take(news);
-  auto& check = *core_.rollback;
   const auto* listed = std::get_if<venues::orders_listed>(&news.what);
+  if (!found) {
+    const bool is_for_marker = lists_.take(news);
+    if (is_for_marker && listed != nullptr)
+      learn_ends(*listed, core_.book(), writer_);
+    return is_for_marker;
+  }
+  auto& check = *core_.rollback;
   if (listed != nullptr && found.mapped().ask.kind == orders::question_kind::open_orders) {
     for (const auto& each : listed->orders)
       if (!check.is_later(core_.book(), each.label))
