@@ -41,5 +41,8 @@ foreach(folder IN LISTS cafnode_folders)
   endif()
 endforeach()
 
+foreach(program IN ITEMS caf-node caf-chaos caf-bench chaos_tests)
+  cafnode_link_optimised_first(${program})
+endforeach()
 cafnode_sort_into_batches()
 cafnode_install_package()

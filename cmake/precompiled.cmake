@@ -85,3 +85,18 @@ function(cafnode_precompile target kind)
     $<TARGET_PROPERTY:cafnode_precompiled_${kind},COMPILE_DEFINITIONS>)
   target_precompile_headers(${target} REUSE_FROM cafnode_precompiled_${kind})
 endfunction()
+
+# Of the copies of an inline function, the linker keeps the first. So in a program that has a whole node, the optimised
+# modules come before those with -Og, whose copies of std::string would otherwise serve the path of an order.
+function(cafnode_link_optimised_first program)
+  if(NOT PROJECT_IS_TOP_LEVEL OR NOT TARGET ${program} OR NOT CMAKE_BUILD_TYPE STREQUAL "Release")
+    return()
+  endif()
+  foreach(module IN ITEMS gateway trading pool_orders pool session risk orders venues process observe base)
+    set(library cafnode_${module})
+    if(TARGET ${library}_plain)
+      cafnode_either_of(${library} library)
+    endif()
+    target_link_options(${program} PRIVATE "LINKER:--whole-archive,$<TARGET_FILE:${library}>,--no-whole-archive")
+  endforeach()
+endfunction()
