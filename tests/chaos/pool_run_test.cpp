@@ -41,9 +41,8 @@ constexpr auto swept_by_time = driver::mutant{"swept_by_time", "actors/session/g
                                               "takes lists for complete because the lag has passed"};
 
 /// A node is cut off, sends orders ahead of the log, and is killed.
-run_plan lost_before_records(conf::venue venue) {
-  // In these runs the node that is cut off has a connection.
-  auto plan = draw_pool_plan(halt_seeds_from + (venue == conf::venue::bybit ? 10 : 2), venue);
+run_plan lost_before_records(conf::venue venue, std::uint64_t run = 0) {
+  auto plan = draw_pool_plan(halt_seeds_from + 2 + 8 * run, venue);
   plan.trading = {};
   plan.others.clear();
   plan.world.pool->rules.cover = conf::pool_cover::none;
@@ -199,10 +198,15 @@ SCENARIO("a new owner finds the unrecorded orders that ended with their node") {
 }
 
 SCENARIO("a new owner finds unrecorded orders however late the exchange lists them") {
-  auto plan = lost_before_records(conf::venue::bybit);
-  plan.faults.push_back({plan.faults.front().at, {"exchange_query_lag", "", {{"ms", "40000"}}, 45s}});
-  for (const auto& each : check_run(simulate(plan)).violations)
-    FAIL_CHECK(to_text(each));
-  plan.mutant = swept_by_time.name;
-  CHECK_FALSE(broken_by(simulate(plan)).empty());
+  // Only in some runs does the node that is cut off have such an order.
+  bool is_mutant_caught = false;
+  for (std::uint64_t run = 1; run <= 8 && !is_mutant_caught; ++run) {
+    auto plan = lost_before_records(conf::venue::bybit, run);
+    plan.faults.push_back({plan.faults.front().at, {"exchange_query_lag", "", {{"ms", "40000"}}, 45s}});
+    for (const auto& each : check_run(simulate(plan)).violations)
+      FAIL_CHECK(to_text(each));
+    plan.mutant = swept_by_time.name;
+    is_mutant_caught = !broken_by(simulate(plan)).empty();
+  }
+  CHECK(is_mutant_caught);
 }

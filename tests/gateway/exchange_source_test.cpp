@@ -121,7 +121,9 @@ SCENARIO("reads beyond the address's budget are refused in time, and cost no mar
 TEST_CASE("a relayed node keeps asking for the mark prices that its limits read, and for no others") {
   source_rig rig;
   topic_table relayed{"deribit"};
-  relay_source relay{rig.loop, {"other", {}, "token"}, relayed, [](const topic*) {}};
+  auto loop = rig.loop;
+  relay_source relay{loop, {"other", {}, "token"}, relayed, [](const topic*) {}};
+  loop.wake = [&] { rig.loop.post_after({}, [&relay] { relay.step(); }); }; // as its actor does
   const topic_reader reader{relayed.want({topic_kind::ticker, "only-read"}, rig.at), {}};
   for (int tick = 0; tick < 20; ++tick) {
     static_cast<void>(relayed.want({topic_kind::ticker, "limited"}, rig.at, true));
