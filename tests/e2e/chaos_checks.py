@@ -21,6 +21,7 @@ from remote_rig import HEAD, running_cluster
 Map = dict[str, Any]
 PASSED, CHECK_FAILED, NOT_STARTED = 0, 9, 11
 POOL = {"nodes": 3, "distances": "metro", "pool": {}}
+LOW_LIMITS = {"matching_per_second": 1, "matching_burst": 1}
 
 
 @dataclasses.dataclass
@@ -134,20 +135,17 @@ def built_in_checks_fail(world: World) -> None:
     expect(results(journal, id="strikes") == {"broken"}, "a fault without a target has passed")
 
 
-def final_checks_fail(world: World) -> None:
-    """The last part, since it leaves the exchange with a lower rate limit than the nodes know."""
+def healing_fails(world: World) -> None:
     # Nobody would restart a node of the running cluster. There the guard ends the steps while the node is frozen.
     fault = {"type": "freeze_node", "for": "10s"} if world.cluster else {"type": "kill_node"}
     journal = world.play(CHECK_FAILED, heal={"within": "1ms"}, guard=[{"count": "nodes", "at_least": len(world.nodes)}],
                          steps=[{"fault": {**fault, "target": world.nodes[-1]}}])
     expect(results(journal, id="all-healed") == {"failed"}, "a node was back within a millisecond")
 
-    stage, limits = dict(world.stage), {"matching_per_second": 1, "matching_burst": 1}
-    if world.cluster:
-        world.cluster.wait_until_healthy()
-        world.cluster.call(world.cluster.exchange_control, "exchange", "POST", "/settings", limits)
-    else:
-        stage["exchange"] = limits
+
+def order_rules_fail(world: World) -> None:
+    """The exchange has a lower rate limit than the nodes know."""
+    stage = world.stage if world.cluster else {**world.stage, "exchange": LOW_LIMITS}
     journal = world.play(CHECK_FAILED, stage=stage, steps=[{"wait": "4s"}], workload={"operations": 4 * [{"at": "0s"}]})
     rule = "I11_account_overdrawn" if world.stage else "too_many_requests"
     expect(results(journal, id=rule) == {"failed"}, "the checker has not read the exchange's refusals")
@@ -187,7 +185,12 @@ def main() -> None:
         every_kind_has_a_case(world, script_checks_fail(world))
         built_in_checks_fail(world)
         every_actor_comes_back(world)
-        final_checks_fail(world)
+        healing_fails(world)
+        if world.cluster:  # an account keeps the limits that it began with
+            stack.close()
+            world.cluster = stack.enter_context(running_cluster(program.parent, LOW_LIMITS))
+            world.folder = world.cluster.folder
+        order_rules_fail(world)
 
 
 if __name__ == "__main__":

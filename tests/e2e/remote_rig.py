@@ -31,8 +31,9 @@ OTHER_CLOCK = ["unshare", "--time", "--monotonic", "86400"]
 
 
 class running_cluster:
-    def __init__(self, binaries):
+    def __init__(self, binaries, exchange_settings=None):
         self.binaries = binaries
+        self.simulator_flags = [f"--set={name}={value}" for name, value in (exchange_settings or {}).items()]
         self.own = tempfile.TemporaryDirectory(prefix="remote-")
         self.folder = pathlib.Path(self.own.name)
         self.exchange_port, self.exchange_control, *ports = free_ports(8)
@@ -58,7 +59,8 @@ class running_cluster:
             (self.folder / name).touch(mode=0o600)
             (self.folder / name).write_text(secrets.token_hex(16) + "\n")
         self.spawn("simulator", self.binaries / "exchange-sim", "--port", self.exchange_port, "--tls", "--state-dir",
-                   "tls", "--control-port", self.exchange_control, "--control-tls", "--control-token-file", "exchange")
+                   "tls", "--control-port", self.exchange_control, "--control-tls", "--control-token-file", "exchange",
+                   *self.simulator_flags)
         wait_for("the simulator answers", lambda: self.exchange("/status"))
         (self.folder / "node.yaml").write_text(CONFIG.format(folder=self.folder, port=self.exchange_port))
         for name in ALL:
