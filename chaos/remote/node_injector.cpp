@@ -156,11 +156,15 @@ void node_injector::drain(const std::string& node, injected_fault& done) {
   auto* lease = cluster_.lease_of(node);
   const json_caller entry{cluster_.address_of(cluster_.is_launched() ? node : cluster_.entry_name())};
   const auto path = "/api/v1/nodes/" + node;
-  if (cluster_.is_launched())
-    cluster_.poller_of(node).poll(); // the last drain may have ended a moment ago
-  const auto views = cluster_.poller_of(node).snapshot().seen.members;
-  if (std::ranges::any_of(
-          views, [&node](const shown_member& each) { return each.node == node && each.state == "draining"; })) {
+  // Not from the snapshot: the last drain may have ended a moment ago.
+  const auto members = json_caller{cluster_.address_of(node)}.call("GET", "/api/v1/nodes");
+  if (!members) {
+    done.refusal = node + ": " + members.fault().text;
+    return;
+  }
+  if (std::ranges::any_of(list_in(members.value(), "nodes"), [&node](const boost::json::value& member) {
+        return text_in(member, "name") == node && text_in(member, "state") == "draining";
+      })) {
     done.refusal = node + " is drained already";
     return;
   }

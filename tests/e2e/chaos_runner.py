@@ -230,8 +230,7 @@ steps:
     with runs(binaries) as run:
         run.ends(run.start("first", script), "passed")
         hits = [each["hits"] for each in run.told("first")["faults"]]
-        controllers = [f"node-{number}:/cluster/pools/placement/controller" for number in (2, 3)]
-        expect(hits == [["node-2"]] * 3 + [["node-1"], controllers], f"struck: {hits}")
+        expect(hits == [["node-2"]] * 3 + [["node-1"], ["cluster/pools/placement/controller"]], f"struck: {hits}")
 
 
 if __name__ == "__main__":
