@@ -34,7 +34,8 @@ bool is_in_trouble(const tree_row& row) {
 
 bool path_contains(std::string_view path, std::string_view text) {
   const auto lower = [](unsigned char letter) { return std::tolower(letter); };
-  return text.empty() || !std::ranges::search(path, text, {}, lower, lower).empty();
+  const auto is_same = [lower](char left, char right) { return lower(left) == lower(right); };
+  return text.empty() || std::search(path.begin(), path.end(), text.begin(), text.end(), is_same) != path.end();
 }
 
 outline_branch rank_row(const tree_row& row, const outline_request& request) {
