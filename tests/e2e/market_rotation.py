@@ -90,6 +90,8 @@ async def lagging(to_port):
 async def keep_trading(trader):
     for side in itertools.cycle(("buy", "sell")):
         await trader.call(f"private/{side}", instrument_name=BTC, amount=10, type="market")
+        if asyncio.current_task().cancelling():  # Python 3.11's wait_for drops a cancel that comes with the answer
+            return
         await asyncio.sleep(0.03)
 
 
