@@ -1,6 +1,6 @@
 #include "actors/venues/binance/venue.hpp"
 
-#include <simdjson.h>
+#include "actors/venues/wire/json_tree.hpp"
 
 #include <algorithm>
 
@@ -23,10 +23,9 @@ std::array<std::size_t, 2> load_of(venues::market_feed feed, std::string_view, c
 }
 
 std::string account_id_in(std::string_view result) {
-  simdjson::dom::parser parser;
-  std::string_view alias;
-  const auto fault = parser.parse(result.data(), result.size()).at(0)["accountAlias"].get(alias);
-  return fault == simdjson::SUCCESS ? std::string{alias.substr(0, 64)} : std::string{};
+  const auto answer = venues::json::tree_of(result);
+  const auto& alias = answer.at(0)["accountAlias"];
+  return alias.is_string ? alias.text.substr(0, 64) : std::string{};
 }
 
 } // namespace cafnode::binance

@@ -1,8 +1,6 @@
 #include "actors/venues/bybit/venue.hpp"
 
-#include <simdjson.h>
-
-#include <cstdint>
+#include "actors/venues/wire/json_tree.hpp"
 
 namespace cafnode::bybit {
 
@@ -22,10 +20,9 @@ std::array<std::size_t, 2> load_of(venues::market_feed feed, std::string_view in
 }
 
 std::string account_id_in(std::string_view result) {
-  simdjson::dom::parser parser;
-  std::int64_t id = 0;
-  const auto fault = parser.parse(result.data(), result.size())["userID"].get(id);
-  return fault == simdjson::SUCCESS && id > 0 ? std::to_string(id) : std::string{};
+  const auto answer = venues::json::tree_of(result);
+  const auto& id = answer["userID"];
+  return !id.is_string && id.whole() > 0 ? std::to_string(id.whole()) : std::string{};
 }
 
 } // namespace cafnode::bybit

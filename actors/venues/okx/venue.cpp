@@ -1,6 +1,6 @@
 #include "actors/venues/okx/venue.hpp"
 
-#include <simdjson.h>
+#include "actors/venues/wire/json_tree.hpp"
 
 namespace cafnode::okx {
 
@@ -11,12 +11,11 @@ std::string channel_of(venues::market_feed feed, std::string_view instrument, bo
 }
 
 std::string account_id_in(std::string_view result) {
-  simdjson::dom::parser parser;
-  std::string_view id;
-  const auto fault = parser.parse(result.data(), result.size()).at(0)["uid"].get(id);
+  const auto answer = venues::json::tree_of(result);
+  const auto& id = answer.at(0)["uid"];
   const bool is_id =
-      fault == simdjson::SUCCESS && id.size() <= 32 && id.find_first_not_of("0123456789") == std::string_view::npos;
-  return is_id ? std::string{id} : std::string{};
+      id.is_string && id.text.size() <= 32 && id.text.find_first_not_of("0123456789") == std::string::npos;
+  return is_id ? id.text : std::string{};
 }
 
 } // namespace cafnode::okx

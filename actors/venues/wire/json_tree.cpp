@@ -22,7 +22,8 @@ std::optional<base::numeric> rounded_of(std::string_view text) noexcept {
 bool read_nested(reader& in, tree& to, int depth_left) {
   if (in.is_null() || depth_left == 0)
     return in.skip();
-  if (in.peek() == '"')
+  to.is_string = in.peek() == '"';
+  if (to.is_string)
     return in.text("value", to.text);
   to.is_list = in.peek() == '[';
   if (to.is_list)

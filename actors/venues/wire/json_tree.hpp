@@ -19,6 +19,7 @@ struct tree {
   std::string text{}; // of a string, a number or a boolean
   std::vector<tree> items{};
   bool is_list = false;
+  bool is_string = false;
 
   [[nodiscard]] const tree& operator[](std::string_view member) const noexcept;
   [[nodiscard]] const tree& at(std::size_t index) const noexcept;
