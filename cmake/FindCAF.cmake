@@ -1,8 +1,8 @@
 # Finds the C++ Actor Framework 0.17 as Debian ships it: headers and shared libraries, no CMake config of its own.
 #
-#   find_package(CAF REQUIRED COMPONENTS core io openssl)
+#   find_package(CAF REQUIRED COMPONENTS core io)
 #
-# Gives the imported targets CAF::core, CAF::io, CAF::openssl, and CAF_VERSION.
+# Gives the imported targets CAF::core and CAF::io, and CAF_VERSION.
 find_path(CAF_INCLUDE_DIR NAMES caf/config.hpp)
 mark_as_advanced(CAF_INCLUDE_DIR)
 
@@ -45,12 +45,7 @@ if(CAF_FOUND)
     find_package(Threads REQUIRED)
     set_property(TARGET CAF::core PROPERTY INTERFACE_LINK_LIBRARIES Threads::Threads)
   endif()
-  foreach(component io openssl)
-    if(TARGET CAF::${component})
-      set_property(TARGET CAF::${component} PROPERTY INTERFACE_LINK_LIBRARIES CAF::core)
-    endif()
-  endforeach()
-  if(TARGET CAF::openssl AND TARGET CAF::io)
-    set_property(TARGET CAF::openssl PROPERTY INTERFACE_LINK_LIBRARIES CAF::io)
+  if(TARGET CAF::io)
+    set_property(TARGET CAF::io PROPERTY INTERFACE_LINK_LIBRARIES CAF::core)
   endif()
 endif()

@@ -15,7 +15,7 @@ if(CAFNODE_LIBRARY_ONLY)
   return()
 endif()
 
-find_package(CAF 0.17.6...<0.18 REQUIRED COMPONENTS core io openssl)
+find_package(CAF 0.17.6...<0.18 REQUIRED COMPONENTS core io)
 find_package(spdlog REQUIRED)
 find_package(c-ares 1.18 REQUIRED) # cmake/Findc-ares.cmake: not every distribution ships a config of its own
 find_package(yaml-cpp REQUIRED)
