@@ -1,6 +1,9 @@
 # The install component `node`: all that the Debian package has, beside the programs that install themselves.
 add_custom_target(programs)
 add_dependencies(programs caf-node cafctl exchange-sim caf-chaos caf-bench sup-trace demo-shim)
+# The other components' libraries, for a plain `cmake --install`. The test tree.targets finds any that is missing.
+add_dependencies(programs cafnode_base cafnode_client cafnode_heartbeat cafnode_process cafnode_supervision
+  cafnode_virtual_time)
 # Full RELRO: all symbols are bound at the start, and their table is then read-only.
 foreach(program IN ITEMS caf-node cafctl exchange-sim caf-chaos caf-bench sup-trace demo-shim)
   target_link_options(${program} PRIVATE "LINKER:-z,relro,-z,now")
