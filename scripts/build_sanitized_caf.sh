@@ -4,7 +4,7 @@
 # The sanitizer cannot see the atomics of the packaged library, so it would take each message for a race.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-mkdir -p build/caf-tsan/{lib,lists/partial,objects}
+mkdir -p build/caf-tsan/{lib,lists/partial}
 cd build/caf-tsan
 
 # With package lists of its own, since few systems list source packages.
@@ -17,15 +17,18 @@ fetch_source() {
   tar -xf ./*.orig.tar.* --one-top-level=source --strip-components=1
 }
 
-[[ -d source ]] || fetch_source
-for part in core io; do
-  library=lib/libcaf_$part.so
-  [[ ! -f $library ]] || continue
-  mkdir -p "objects/$part"
+# One unit for each library, since CAF's headers cost more than its sources. The private names of two sources clash.
+build_library() {
+  local library=libcaf_$1.so sources=source/libcaf_$1/src apart=$2
+  [[ ! -f lib/$library ]] || return 0
+  find "$sources" -name '*.cpp' ! -path "$sources/$apart" -printf '#include "%p"\n' | LC_ALL=C sort >"$1.cpp"
   # Against the installed headers. They have the package's configuration, and the node is built with them.
-  # shellcheck disable=SC2016 # for the inner shell
-  find "source/libcaf_$part/src" -name '*.cpp' -print0 |
-    xargs -0 -n 1 -P "$(nproc)" bash -c \
-      'g++ -std=c++11 -Og -g1 -w -fPIC -fsanitize=thread -c "$1" -o "$0/${1//\//_}.o"' "objects/$part"
-  g++ -shared -fsanitize=thread -Wl,-soname,"libcaf_$part.so" "objects/$part"/*.o -o "$library"
-done
+  g++ -std=c++11 -Og -g1 -w -fPIC -fsanitize=thread -shared -Wl,-soname,"$library" "$1.cpp" "$sources/$apart" \
+    -o "$library"
+  mv "$library" lib
+}
+
+[[ -d source ]] || fetch_source
+build_library io io/network/native_socket.cpp &
+build_library core detail/ripemd_160.cpp
+wait $!
