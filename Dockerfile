@@ -2,7 +2,7 @@
 # tests/e2e/containers.py checks this file against the programs; no container engine has run it.
 FROM debian:12-slim AS build
 WORKDIR /src
-COPY scripts/setup.sh scripts/
+COPY scripts/setup.sh scripts/progress.sh scripts/
 RUN ./scripts/setup.sh
 COPY . .
 RUN ./scripts/package.sh

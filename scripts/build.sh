@@ -5,15 +5,12 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+# shellcheck source=scripts/steps.sh
+source scripts/steps.sh
+
+print_estimate 0 "${@:-programs}"
 scripts/setup.sh
-mkdir -p build
-if [[ ! -f build/release/build.ninja ]]; then
-  printf 'build: configuring\n' >&2
-  cmake --preset release >build/configure-release.log 2>&1 || {
-    cat build/configure-release.log >&2
-    exit 1
-  }
-fi
+is_configured release || configure release
 # First, so that trouble with npm shows at once and not after minutes of compiling.
-cmake --build --preset release --target page >&2
-NINJA_STATUS="[%f/%t, %es] " cmake --build --preset release --target "${@:-programs}" >&2
+compile release page
+compile release "${@:-programs}"

@@ -2,14 +2,18 @@
 # Installs the packages that caf-node builds with and that are missing. For Debian 12 and 13; Ubuntu 24.04 is untried.
 #
 #   scripts/setup.sh          what building, running and packaging need
+#   scripts/setup.sh --core   also the Python modules that a plain test.sh needs
 #   scripts/setup.sh --test   also Chromium (the page's tests) and proxies (microsocks, tinyproxy, stunnel)
-#   scripts/setup.sh --full   also clang with its sanitizers' runtime (fuzzing), clang-format 14 (the format check),
-#                             Erlang (supervision beside OTP's), iproute2 and nftables (a cluster in namespaces),
-#                             the linters (clang-tidy, flake8, mypy, shellcheck), and what checks the package: lintian,
+#   scripts/setup.sh --ci     also clang-format 14, the linters (clang-tidy, flake8, mypy, shellcheck), etcd, valgrind,
+#                             iproute2 and nftables (a cluster in namespaces), and what checks the installed files:
 #                             systemd-analyze, zsh, fish and promtool (on Debian 12 with the Prometheus server)
+#   scripts/setup.sh --full   also clang with its sanitizers' runtime (fuzzing), Erlang (supervision beside OTP's)
+#                             and lintian
 #
 # Asks nothing, and changes nothing when all is there. As root, or with sudo.
 set -euo pipefail
+# shellcheck source=scripts/progress.sh
+source "$(dirname "${BASH_SOURCE[0]}")/progress.sh"
 
 BOOST_VERSIONS="1.81 1.83 1.88 1.90" # the first that is installed, else the first that can be had
 
@@ -34,22 +38,33 @@ needed_packages() {
   fi
 }
 
+core_packages() {
+  needed_packages
+  printf '%s\n' python3-jsonschema python3-yaml
+}
+
 # The page's tests are skipped without a browser.
 test_packages() {
-  printf '%s\n' python3-jsonschema python3-yaml
+  core_packages
   # The tests start these proxies themselves. Unlike tinyproxy, none of them runs a service once it is installed.
   printf '%s\n' microsocks tinyproxy-bin stunnel4
   command -v chromium >/dev/null || printf '%s\n' chromium fonts-dejavu-core
 }
 
-# Wanted only for --full; where the archive has no such package, that step of the full run is skipped and says so.
-full_packages() {
-  printf '%s\n' clang clang-format-14 erlang-base iproute2 nftables libraft-dev clang-tidy flake8 mypy shellcheck
-  printf '%s\n' lintian systemd zsh fish libtcmalloc-minimal4 valgrind
+# Where the archive has no such package, the step that needs it is skipped and says so.
+ci_packages() {
+  test_packages
+  printf '%s\n' clang-format-14 iproute2 nftables libraft-dev clang-tidy flake8 mypy shellcheck
+  printf '%s\n' systemd zsh fish libtcmalloc-minimal4 valgrind
   printf '%s\n' etcd-server etcd-client # the tests start their own members; the package's service is not used
   if ! command -v promtool >/dev/null; then
     if available promtool; then printf '%s\n' promtool; else printf '%s\n' prometheus; fi
   fi
+}
+
+full_packages() {
+  ci_packages
+  printf '%s\n' clang erlang-base lintian
   local major
   major=$(apt-cache depends clang 2>/dev/null | sed -n 's/.*Depends: clang-\([0-9]*\)$/\1/p' | head -n 1)
   printf '%s\n' "libclang-rt-${major:-14}-dev"
@@ -96,28 +111,38 @@ apt_get() {
   as_root env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "$@"
 }
 
+# After Ctrl-C, apt refuses to work until dpkg has finished, and unpacked packages may lack what they depend on.
+finish_interrupted_install() {
+  [[ -n "$(ls -A /var/lib/dpkg/updates)$(dpkg --audit 2>/dev/null)" ]] || return 0
+  say "finishing an installation that was interrupted"
+  as_root env DEBIAN_FRONTEND=noninteractive dpkg --configure --pending || true
+  apt_get install -y --fix-broken --no-remove --no-install-recommends
+}
+
+apt_install() { finish_interrupted_install && apt_get install -y --no-install-recommends "$@"; }
+
 install_packages() {
-  local removed
+  local removed log
   removed=$(apt-get -s install --no-install-recommends "$@" 2>/dev/null | awk '/^Remv/ {print $2}' | paste -sd ' ')
   [[ -z "$removed" ]] || say "apt removes what cannot stand beside them: $removed"
   say "installing $*"
-  apt_get install -y --no-install-recommends "$@" >&2 || die "apt could not install them; its reason stands above"
+  as_root true # the line of progress would hide a question for the password
+  log=$(mktemp)
+  with_log_on_failure installing "$log" . apt_install "$@" || die "apt could not install them; its reason stands above"
+  rm "$log"
 }
 
 main() {
-  local full=no test=no
+  local level=needed
   case "${1:-}" in
     "") ;;
-    --test) test=yes ;;
-    --full) full=yes test=yes ;;
-    *) say "usage: scripts/setup.sh [--test | --full]"; exit 2 ;;
+    --core | --test | --ci | --full) level=${1#--} ;;
+    *) say "usage: scripts/setup.sh [--core | --test | --ci | --full]"; exit 2 ;;
   esac
   command -v dpkg-query >/dev/null || die "this is not Debian or Ubuntu; CONTRIBUTING.md lists what to install by hand"
 
   local -a wanted missing
-  mapfile -t wanted < <(needed_packages)
-  [[ $test == no ]] || mapfile -t -O "${#wanted[@]}" wanted < <(test_packages)
-  [[ $full == no ]] || mapfile -t -O "${#wanted[@]}" wanted < <(full_packages)
+  mapfile -t wanted < <("${level}_packages")
   mapfile -t missing < <(missing_of "${wanted[@]}")
   if [[ ${#missing[@]} -eq 0 ]] && boost_installed; then
     return
@@ -126,10 +151,8 @@ main() {
   [[ $EUID -eq 0 ]] || command -v sudo >/dev/null || die "missing: ${missing[*]}; run this as root or install sudo"
   say "refreshing the package lists"
   apt_get update >/dev/null || say "could not refresh them; going on with those at hand"
-  if [[ $full == yes ]]; then # the lists know better now which clang there is
-    mapfile -t wanted < <(needed_packages && test_packages && full_packages)
-    mapfile -t missing < <(missing_of "${wanted[@]}")
-  fi
+  mapfile -t wanted < <("${level}_packages") # the lists know better now which clang there is
+  mapfile -t missing < <(missing_of "${wanted[@]}")
   local -a chosen=()
   local package
   for package in "${missing[@]}"; do

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Installs what is missing, builds, and runs the tests. Ends with ctest's own summary, and the steps that failed.
 #
-#   scripts/test.sh                  the release build and its quick tests (all but those labelled full)
-#   scripts/test.sh --ci             with warnings as errors; also linters, and sanitizers on what reads outside bytes
+#   scripts/test.sh                  the core tests: unit tests, short simulations, and the main job end to end
+#   scripts/test.sh --ci             all quick tests (not labelled full), with warnings as errors; also linters, and
+#                                    sanitizers on what reads outside bytes
 #   scripts/test.sh --full           all parts, one after the other: long tests, sanitizers, fuzzers and more
 #   scripts/test.sh --full PART...   only these parts
 #   scripts/test.sh --list           the parts
@@ -12,14 +13,15 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/test_parts.sh
 source scripts/test_parts.sh
+# shellcheck source=scripts/steps.sh
+source scripts/steps.sh
 
-JOBS=$(nproc)
 FUZZ_SECONDS=${CAFNODE_FUZZ_SECONDS:-30}
 OTP_SCRIPTS=${CAFNODE_OTP_SCRIPTS:-300}
-export NINJA_STATUS="[%f/%t, %es] " CLICOLOR_FORCE=0
+# Sockets, disks, exchanges' frames and configuration files.
+SANITIZED_READERS=(net_tests store_tests venues_tests bybit_tests okx_tests binance_tests conf_tests)
+export CLICOLOR_FORCE=0
 failed=()
-linters=""
-strict=(-DCAFNODE_WERROR=ON)
 
 headline() { printf '\n==== %s ====\n' "$*"; }
 
@@ -34,40 +36,33 @@ step() {
   fi
 }
 
-configure() {
-  mkdir -p build
-  cmake --preset "$@" >"build/configure-$1.log" 2>&1 || {
-    cat "build/configure-$1.log"
-    return 1
-  }
-}
-
 # build PRESET [TARGET...]
-build() {
-  configure "$1" ${strict[@]+"${strict[@]}"} || return
-  cmake --build --preset "$1" --parallel "$JOBS" ${2:+--target "${@:2}"}
-}
+build() { configure "$1" -DCAFNODE_WERROR=ON && compile "$@"; }
 
-# run_tests PRESET CTEST_OPTION...
-run_tests() { ctest --preset "$1" --parallel "$JOBS" "${@:2}"; }
-
-# Sockets, disks, exchanges' frames and configuration files.
 sanitized_readers() {
-  local -a tests=(net_tests store_tests venues_tests bybit_tests okx_tests binance_tests conf_tests)
-  build asan-ubsan "${tests[@]}" && run_tests asan-ubsan -R "^($(IFS='|' && echo "${tests[*]}"))\$"
+  build asan-ubsan "${SANITIZED_READERS[@]}" &&
+    run_tests asan-ubsan -R "^($(IFS='|' && echo "${SANITIZED_READERS[*]}"))\$"
 }
 
-# Many tests wait more than they compute, so the linters run beside them, on what they leave of the cores.
-start_linters() {
-  (chrt --idle 0 python3 scripts/lint.py && chrt --idle 0 python3 scripts/lint_test.py) >build/lint.log 2>&1 &
-  linters=$!
+# Many tests wait more than they compute, so this work runs beside them, on what they leave of the cores.
+start_idle_work() {
+  set -m # a process group of its own, which can be ended as a whole
+  (
+    chrt --idle --pid 0 "$BASHPID" || true
+    build asan-ubsan "${SANITIZED_READERS[@]}" &>/dev/null || true # sanitized_readers reports a failure
+    python3 scripts/lint.py && python3 scripts/lint_test.py
+  ) </dev/null >build/lint.log 2>&1 &
+  idle_work=$!
+  set +m
+  trap 'kill -- "-$idle_work" 2>/dev/null || true' EXIT
 }
 
-await_linters() {
-  wait "$linters" && return
-  headline "FAILED: linters"
+await_idle_work() {
+  local status=0
+  wait "$idle_work" || status=$?
+  trap - EXIT
   cat build/lint.log
-  return 1
+  return $status
 }
 
 has_libfuzzer() {
@@ -119,7 +114,7 @@ build_fuzzers() {
     printf 'no fuzz targets are configured\n'
     return 1
   }
-  ninja -C build/fuzz -j "$JOBS" "${targets[@]}"
+  ninja -C build/fuzz "${targets[@]}"
 }
 
 fuzz_all() {
@@ -163,7 +158,10 @@ run_part() {
     build-sanitized-tests) build asan-ubsan ;;
     linters) build release page && python3 scripts/lint.py && python3 scripts/lint_test.py ;;
     otp) held_against_otp ;;
-    threads) build release programs && scripts/build_sanitized_caf.sh && build tsan caf-node && scripts/find_races.sh ;;
+    threads)
+      build release cafctl exchange-sim caf-chaos && scripts/build_sanitized_caf.sh && build tsan caf-node &&
+        scripts/find_races.sh
+      ;;
     fuzzers) fuzz_all ;;
     *) select_tests "$1" && build "$preset" && run_tests "$preset" "${selection[@]}" ;;
   esac
@@ -201,16 +199,31 @@ $(list_parts)"
   printf '%-26s%3d:%02d\n' "${took[@]}"
 }
 
+run_core() {
+  print_estimate "${TEST_SECONDS[core]}" core_tests
+  scripts/setup.sh --core
+  configure release
+  compile release page
+  compile release core_tests
+  select_tests core
+  resume_tests release "${selection[@]}"
+}
+
 # Leaves ctest's exit code in `status`.
-run_quick() {
+run_ci() {
+  print_estimate "${TEST_SECONDS[ci]}" all
+  scripts/setup.sh --ci
   headline "release: build"
   build release
   headline "release: tests"
-  [[ $1 == alone ]] || start_linters
+  start_idle_work
   select_tests quick
   run_tests release "${selection[@]}" || status=$?
   [[ $status -eq 0 ]] || failed+=("release: tests")
-  [[ -z $linters ]] || await_linters || failed+=(linters)
+  step linters await_idle_work
+  step "sanitizers: what reads outside bytes" sanitized_readers
+  headline "release: summary"
+  print_test_summary release
 }
 
 main() {
@@ -219,16 +232,8 @@ main() {
     "" | --ci | --list) [[ $# -le 1 ]] || refuse "'$2' cannot follow '$1'" ;;
   esac
   case "${1:-}" in
-    "")
-      strict=()
-      scripts/setup.sh --test
-      run_quick alone
-      ;;
-    --ci)
-      scripts/setup.sh --full
-      step "sanitizers: what reads outside bytes" sanitized_readers
-      run_quick with_linters
-      ;;
+    "") run_core ;;
+    --ci) run_ci ;;
     --full) run_full "${@:2}" ;;
     --list) list_parts ;;
     --help | -h) printf '%s\n' "$USAGE" ;;

@@ -30,6 +30,9 @@ PARTS=(
   "fuzzers:each fuzz target for 30 s"
 )
 
+# shellcheck source=scripts/estimate.sh
+source "$(dirname "${BASH_SOURCE[0]}")/estimate.sh"
+
 # Sets `preset`, and `selection` to ctest's options. Fails for a part that has no tests of ctest.
 select_tests() {
   local mutants='mutants$' pools='pool|hedge|etcd|spare' headers='^tree\.' etcd='^etcd_'
@@ -39,7 +42,9 @@ select_tests() {
   preset=release
   [[ $1 != sanitized-* ]] || preset=asan-ubsan
   case $1 in
-    quick) selection=(-LE '^full$' --parallel $((2 * $(nproc)))) ;; # a test of real processes takes a fifth of a core
+    # A test of real processes takes a fifth of a core. `core` is no part: it is the plain test.sh, and within `quick`.
+    quick) selection=(-LE '^full$' --parallel $((2 * $(usable_cores)))) ;;
+    core) select_tests quick && selection+=(-L '^(unit|core)$') ;;
     extended | sanitized-extended) selection=(-L '^extended$') ;;
     node-sweeps) selection=("${simulated[@]}" -E "$mutants|$pools") ;;
     pool-sweeps) selection=("${simulated[@]}" -R "$pools" -E "$mutants") ;;

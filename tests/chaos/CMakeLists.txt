@@ -242,3 +242,7 @@ foreach(recording IN LISTS recordings)
   add_test(NAME replay_${name} COMMAND caf-chaos replay "${recording}")
   set_tests_properties(replay_${name} PROPERTIES LABELS chaos TIMEOUT 60)
 endforeach()
+
+# The unit tests simulate membership, consensus and market data.
+cafnode_core(some_okx_lives some_pools some_deribit_direct_pools some_binance_halts_in_pools some_bybit_stops
+  some_etcd some_hedges some_proxies)

@@ -96,6 +96,11 @@ if(CAFNODE_PAGE AND CAFNODE_NODE AND CAFNODE_NPM)
   cafnode_extended(page_all)
   add_test(NAME dashboard_bench COMMAND caf-bench dashboard --changes 3 --rounds 5000)
   set_tests_properties(dashboard_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300)
+else()
+  set(no_page "the page is not built: it needs Node.js, npm and CAFNODE_PAGE")
+  cafnode_skipped(unit "${no_page}" page_units)
+  cafnode_skipped(e2e "${no_page}" page page_supervision egress_page)
+  cafnode_skipped("e2e;full" "${no_page}" page_all page_at_scale dashboard_bench)
 endif()
 
 add_test(NAME run_smoke COMMAND "${PROJECT_SOURCE_DIR}/scripts/run.sh" --smoke)
@@ -150,3 +155,6 @@ cafnode_script_test(service_kills ${CAFNODE_CLIENT_PYTHON}
 include(stops.cmake)
 include(losses.cmake)
 include(exits.cmake)
+
+# The main job: a cluster from three commands, a push, a chaos script, and orders through a failover.
+cafnode_core(local_trial config_set remote_chaos strategy_failover)

@@ -140,6 +140,7 @@ def main(story):
     if os.getpid() != 1 or sys.argv[2:] != ["inside"]:
         probe = "ip link add one type bridge; ip link add two type veth; nft add table ip t; setpriv --reuid=4001 true"
         if subprocess.run([*ALONE, "sh", "-ec", probe], check=False).returncode != 0:
+            print("skipped: it needs iproute2, nftables and the right to make namespaces")
             sys.exit(77)
         sys.exit(subprocess.run([*ALONE, sys.executable, *sys.argv[:2], "inside"], check=False).returncode)
     os.umask(0o022)

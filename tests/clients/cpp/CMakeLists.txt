@@ -5,7 +5,7 @@ cafnode_program(market-maker PRECOMPILED net_unoptimized
 set_target_properties(client-driver market-maker PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
 
 add_test(NAME cpp_client_rules COMMAND ${CAFNODE_CLIENT_PYTHON} "${PROJECT_SOURCE_DIR}/tests/e2e/client_rules.py")
-set_tests_properties(cpp_client_rules PROPERTIES LABELS unit TIMEOUT 120)
+set_tests_properties(cpp_client_rules PROPERTIES LABELS clients TIMEOUT 120)
 cafnode_script_test(cpp_client ${CAFNODE_CLIENT_PYTHON}
   EXTENDED the_client_leaves_a_frozen_node the_client_renews_only_for_a_live_loop
     the_client_is_current_and_cancels_without_a_majority the_client_cancels_all_truly_and_spares_the_exit

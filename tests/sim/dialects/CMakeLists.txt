@@ -7,7 +7,8 @@ target_link_libraries(sim_dialect_bench PUBLIC cafnode::sim_virtual doctest::doc
 function(cafnode_dialect_test venue)
   cafnode_test(sim_${venue}_tests SOURCES ${ARGN} DEPS cafnode::sim_${venue} sim_dialect_bench LABELS unit)
   add_test(NAME sim_${venue}_frames
-    COMMAND sh -c [[test -d "$CAFNODE_FRAMES/$1" && exec "$0" --no-skip -ts=frames || exit 77]]
+    COMMAND sh -c [[test -d "$CAFNODE_FRAMES/$1" && exec "$0" --no-skip -ts=frames
+                    echo "CAFNODE_FRAMES names no folder with recorded frames of $1" && exit 77]]
             $<TARGET_FILE:sim_${venue}_tests> ${venue})
   set_tests_properties(sim_${venue}_frames PROPERTIES LABELS unit SKIP_RETURN_CODE 77)
 endfunction()
