@@ -2,7 +2,7 @@
 # About how long a build and its tests take on this machine. Needs neither Python nor a compiler.
 
 # The calibration, for the Xeon of docs/internals/benchmarks.md. `probe_ms` prints PROBE_MS there.
-PROBE_MS=265
+PROBE_MS=195
 # Processor seconds to build a target from nothing. caf-node stands for the demo, which the others include.
 declare -A COLD_SECONDS=([caf-node]=1450 [caf-chaos]=2100 [programs]=2400 [core_tests]=2800 [all]=3000)
 # Seconds on the clock, with two cores.
