@@ -4,8 +4,10 @@
 #include "apps/node/own_machine.hpp"
 #include "conf/endpoint_url.hpp"
 #include "conf/loopback.hpp"
+#include "control/config/config_version.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/members/address.hpp"
+#include "runtime/identity/key_files.hpp"
 
 #include <fmt/format.h>
 
@@ -19,14 +21,26 @@ bool is_local(const std::string& host) {
   return conf::is_loopback_address(host) || host == "localhost";
 }
 
+/// Each phase of a push asks, and decoding a key takes milliseconds. The file is read each time, but the same bytes are
+/// decoded only once.
 base::result<identity::node_name, std::string> name_in(const std::string& file) {
-  const auto own = identity::load_credential(file);
+  thread_local std::string last_hash;
+  thread_local identity::node_name last_name;
+  const auto text = identity::read_secret_file(file);
+  if (!text)
+    return base::failure{text.fault().message + "; " + text.fault().hint};
+  const auto hash = control::config_hash(text.value());
+  if (hash == last_hash)
+    return last_name;
+  const auto own = identity::read_credential(text.value(), file);
   if (!own)
     return base::failure{own.fault().message + "; " + own.fault().hint};
   const auto name = identity::parse_node_name(own.value().shown.uris.empty() ? "" : own.value().shown.uris.front());
   if (!name)
     return base::failure{file + ": " + name.fault().message};
-  return name.value();
+  last_name = name.value();
+  last_hash = hash;
+  return last_name;
 }
 
 std::optional<std::string> why_not_its_certificate(const conf::node_config& config) {

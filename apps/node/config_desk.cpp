@@ -41,16 +41,48 @@ std::shared_ptr<control::config_store> open_store(const node_options& options, s
   return control::make_memory_config_store();
 }
 
-/// The node's file with the cluster's document over it, where the node has one.
+/// A push reads the same text for its plan, its change and each check for drift. This parses it once.
+class parse_cache {
+public:
+  conf::loaded load(std::string name, std::string text) {
+    if (text_ != text || (name_ != name && !loaded_.faults.empty())) { // only faults contain the name
+      loaded_ = conf::load_text(name, text);
+      name_ = std::move(name);
+      text_ = std::move(text);
+    }
+    return loaded_;
+  }
+
+private:
+  std::string name_;
+  std::optional<std::string> text_;
+  conf::loaded loaded_;
+};
+
+conf::loaded parse_host_file(const node_options& options, std::string text) {
+  thread_local parse_cache cache;
+  return options.config_file.empty() ? conf::load_built_in() : cache.load(options.config_file, std::move(text));
+}
+
+/// The node's file with the cluster's document over it, where the node has one. The file is read each time.
 std::optional<std::string> composed_text(const node_options& options,
                                          const control::rollout::applied_document& document, std::string& why) {
-  if (document.hash.empty())
-    return config_text(options, why);
-  auto text = control::rollout::compose_text(host_file(options), "the cluster's configuration", document);
-  if (text)
-    return std::move(text).value();
-  why = text.fault();
-  return std::nullopt;
+  thread_local std::vector<std::string> last_inputs;
+  thread_local std::string last_text;
+  auto file = config_text(options, why);
+  if (!file || document.hash.empty())
+    return file;
+  std::vector<std::string> inputs{*file, document.text, document.node, document.region};
+  if (inputs == last_inputs)
+    return last_text;
+  auto text = control::rollout::compose_text(parse_host_file(options, *file), "the cluster's configuration", document);
+  if (!text) {
+    why = text.fault();
+    return std::nullopt;
+  }
+  last_inputs = std::move(inputs);
+  last_text = std::move(text).value();
+  return last_text;
 }
 
 /// What the node begins with in place of its file; none: it has no document of a cluster that it can use.
@@ -86,11 +118,19 @@ std::optional<std::string> config_text(const node_options& options, std::string&
 }
 
 conf::loaded host_file(const node_options& options) {
-  return options.config_file.empty() ? conf::load_built_in() : conf::load_file(options.config_file);
+  if (options.config_file.empty())
+    return conf::load_built_in();
+  auto text = conf::read_text_file(options.config_file);
+  if (text)
+    return parse_host_file(options, std::move(text).value());
+  conf::loaded unreadable;
+  unreadable.faults.push_back(text.fault());
+  return unreadable;
 }
 
 conf::loaded read_config(const node_options& options, std::string name, std::string text) {
-  auto read = conf::load_text(std::move(name), std::move(text));
+  thread_local parse_cache cache;
+  auto read = cache.load(std::move(name), std::move(text));
   add_overrides(read, options);
   return read;
 }
