@@ -120,24 +120,34 @@ std::string egress_note_since(const options& chosen, bool cluster, std::int64_t 
   return changes ? egress_change_text(changes.value()) : "";
 }
 
+ctl_fault with_hint_on_set(ctl_fault fault) {
+  if (fault.word == "bad_request" && fault.message.find("'set'") != std::string::npos)
+    fault.hint = "this node's release has no `config set`: ask an upgraded node, or apply a file";
+  return fault;
+}
+
 exit_code send_to_cluster(const options& chosen, target where, const apply_options& how, std::string body) {
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status --cluster\n"};
   auto with = patient(chosen);
-  const auto own_version = running_version(chosen);
+  const auto own_version = how.settings.empty() ? running_version(chosen) : 0;
   answer done = client{with.where, with.timeout}.change("POST", where.add("wait_ms", "1000").text(), std::move(body));
+  if (done && !chosen.as_json && is_so(done.value(), "/plan/ok"))
+    put(settings_plan_text(done.value().at("plan"), chosen.how) + egress_change_text(done.value().at("plan")));
   if (chosen.timeout == options{}.timeout) // the longest that a stage may take
     with.timeout += 2 * parse_span(how.healthy_within).value_or(std::chrono::seconds{30});
   if (done && text_at(done.value(), "/result") == "rolling")
     done = await_rollout(with, std::move(done).value());
   if (!done)
-    return fail(chosen, done.fault());
+    return fail(chosen, with_hint_on_set(done.fault()));
   put(chosen.as_json ? json_line(done.value()) : cluster_report_text(done.value()));
-  if (!chosen.as_json && text_at(done.value(), "/result") != "unchanged") {
+  if (chosen.as_json || text_at(done.value(), "/result") == "unchanged")
+    return exit_code::ok;
+  if (how.settings.empty()) {
     // The cluster's first version has none before it, and a section may concern other nodes alone.
     const auto note = egress_note_since(chosen, false, own_version);
     put(note.empty() ? egress_note_since(chosen, true, count_at(done.value(), "/version") - 1) : note);
-    if (!how.settings.empty())
-      put(fmt::format("to undo it: cafctl config rollback {} --cluster\n", count_at(done.value(), "/version") - 1));
+  } else {
+    put(fmt::format("to undo it: cafctl config rollback {} --cluster\n", count_at(done.value(), "/version") - 1));
   }
   return exit_code::ok;
 }
@@ -222,16 +232,12 @@ exit_code set_config(const options& chosen, const apply_options& how) {
   std::string lines;
   for (const auto& each : how.settings)
     lines += each + "\n";
-  if (how.only_plans || !chosen.as_json) {
+  if (how.only_plans || (!chosen.as_json && !how.cluster)) { // a rollout's response has its plan
     target where{config_path(how.cluster, "/plan")};
     where.add("set", "1").add("who", user_name()).add("force", how.cluster && how.force ? "1" : "");
     const answer plan = client{chosen.where, patient(chosen).timeout}.change("POST", where.text(), lines);
-    if (!plan) {
-      auto fault = plan.fault();
-      if (fault.word == "bad_request" && fault.message.find("'set'") != std::string::npos)
-        fault.hint = "this node's release has no `config set`: ask an upgraded node, or apply a file";
-      return fail(chosen, fault);
-    }
+    if (!plan)
+      return fail(chosen, with_hint_on_set(plan.fault()));
     if (const auto refusals = cluster_refusals_text(plan.value()); !refusals.empty())
       return fail(chosen, {exit_code::failed, "unavailable", refusals, "nothing was changed on any node"});
     put(chosen.as_json ? json_line(plan.value()) : settings_plan_text(plan.value(), chosen.how));

@@ -263,6 +263,9 @@ std::string config_report_text(const value& report) {
 }
 
 std::string egress_change_text(const value& changes) {
+  for (const value& node : list_at(changes, "/nodes")) // of a cluster's plan
+    if (is_so(node, "/plan/changes") && plans_egress_change(node.at("plan")))
+      return egress_change_note;
   return has_egress_change(list_at(changes, "/changes")) ? egress_change_note : "";
 }
 

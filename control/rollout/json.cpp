@@ -137,11 +137,13 @@ std::string plan_json(std::uint64_t index, std::string_view hash, std::span<cons
 }
 
 std::string report_json(std::string_view result, std::uint64_t number, std::span<const member> members,
-                        const cluster_state& state, base::duration took) {
-  return api::to_json(api::cluster_config_result{.result = result,
-                                                 .version = number,
-                                                 .took_us = took / std::chrono::microseconds{1},
-                                                 .nodes = api::list_of(members, describe_node, state)});
+                        const cluster_state& state, base::duration took, std::string_view plan) {
+  return api::to_json(
+      api::cluster_config_result{.result = result,
+                                 .version = number,
+                                 .took_us = took / std::chrono::microseconds{1},
+                                 .nodes = api::list_of(members, describe_node, state),
+                                 .plan = plan.empty() ? std::nullopt : std::optional{api::verbatim{plan}}});
 }
 
 plan_summary summarize_plan(std::string_view json) {

@@ -20,9 +20,9 @@ struct trial_result {
 [[nodiscard]] std::string version_json(const version& which, std::string_view text);
 [[nodiscard]] std::string plan_json(std::uint64_t index, std::string_view hash, std::span<const trial_result> results,
                                     const std::vector<conf::fault>& warnings);
-/// `result` is "applied", "unchanged" or "rolling".
+/// `result` is "applied", "unchanged" or "rolling". `plan` is from plan_json, or empty.
 [[nodiscard]] std::string report_json(std::string_view result, std::uint64_t number, std::span<const member> members,
-                                      const cluster_state& state, base::duration took);
+                                      const cluster_state& state, base::duration took, std::string_view plan);
 
 /// A node's plan, with its lists cut to fit one value of the log; its counts stay whole.
 struct plan_summary {

@@ -15,4 +15,10 @@ struct member_findings {
 [[nodiscard]] member_findings check_members(const conf::cluster_document& document, std::span<const member> members,
                                             const std::string& file);
 
+/// Whether a program of this version may not know the section `supervisors`. Builds with and without it report 0.3.0.
+[[nodiscard]] bool may_lack_supervisors(std::string_view program) noexcept;
+
+/// Where such a node writes its life's ID into the log if it knows the section. A downgrade is a new life.
+[[nodiscard]] std::string supervisors_support_key(std::string_view node);
+
 } // namespace cafnode::control::rollout

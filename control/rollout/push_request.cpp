@@ -42,6 +42,20 @@ void refuse_removal_while_away(std::vector<trial_result>& all) {
                       may_be_forced)};
 }
 
+/// A node that cannot read the section `supervisors` would return to a version that it refuses, and stay unready.
+void refuse_supervisors_while_away(std::vector<trial_result>& all, const log_copy& log, const std::string& text) {
+  for (auto& [node, answer] : all) {
+    if (answer || !may_lack_supervisors(node.program) ||
+        log.bytes(supervisors_support_key(node.name)) == std::to_string(node.life_id))
+      continue;
+    if (!conf::cluster_document{{}, text}.resolve({node.name, node.region}).config.supervisors.empty())
+      answer = {0, verdict::nack,
+                fmt::format("it is away, and its caf-node {} is not known to have the section `supervisors`: start it "
+                            "upgraded, or run `cafctl node forget`{}",
+                            node.program, may_be_forced)};
+  }
+}
+
 /// Nodes with the same reason are named together. Empty: all agree.
 std::string refusals_text(const std::vector<trial_result>& all) {
   std::map<std::string, std::vector<std::string>> nodes_by_reason;
@@ -237,6 +251,7 @@ void push_request::add_objections(std::vector<trial_result>& all) const {
       answer = {id_, verdict::nack, why + std::string{may_be_forced}};
   }
   refuse_removal_while_away(all);
+  refuse_supervisors_while_away(all, context_.log(), wanted_.text);
 }
 
 void push_request::collect_answers() {
@@ -271,9 +286,13 @@ void push_request::decide(const std::vector<trial_result>& all) {
     return finish(std::move(*refused));
   if (!refusals.empty() && !CAFNODE_MUTANT(config_nack_ignored))
     return finish(not_done(config_outcome::unavailable, refusals, "nothing was changed on any node"));
+  if (wanted_.edits)
+    plan_ = plan_json(base_number_, version_.text.hash, all, warnings_);
   if (const auto* head = head_of(state); !changes && head != nullptr && head->text.hash == version_.text.hash)
-    return finish(
-        {config_outcome::done, {}, {}, report_json("unchanged", head->number, context_.members(), state, age())});
+    return finish({config_outcome::done,
+                   {},
+                   {},
+                   report_json("unchanged", head->number, context_.members(), state, age(), plan_)});
   stage_ = stage::writing;
   write_due_ = {};
   version_.time_ms = base::to_unix_ms(context_.now().wall);
@@ -314,10 +333,11 @@ void push_request::await_rollout() {
           fmt::format("version {} has the configuration of before; cafctl config status --cluster shows each node",
                       own->number + 1)));
   } else if (now != progress::rolling || is_late) {
-    finish({config_outcome::done,
-            {},
-            {},
-            report_json(now == progress::rolling ? "rolling" : "applied", version_.number, members, state, age())});
+    finish(
+        {config_outcome::done,
+         {},
+         {},
+         report_json(now == progress::rolling ? "rolling" : "applied", version_.number, members, state, age(), plan_)});
   }
 }
 

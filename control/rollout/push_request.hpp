@@ -68,6 +68,7 @@ private:
   std::uint64_t base_number_ = 0; // the version that the trial was made against
   std::vector<conf::fault> warnings_;
   std::string obstacle_; // that holds for all nodes, unless it is forced
+  std::string plan_;     // JSON for the response to single keys, which need no separate plan
   bool has_trial_ = false;
   base::time_point write_due_{};
   std::string log_trouble_;

@@ -224,7 +224,8 @@ CLUSTER_RESULT = Object(
           "`unchanged`: the latest version has this text, and no node would change; `rolling`: the rollout goes on"),
     Field("version", INTEGER, "the new version; if `unchanged`, the latest version"),
     Field("took_us", INTEGER, "the time from the request to this response"),
-    ROLLOUT_NODES)
+    ROLLOUT_NODES,
+    optional("plan", CLUSTER_PLAN, "the plan that the nodes agreed to; only with `set`"))
 
 # Parameters
 

@@ -201,6 +201,7 @@ export interface ClusterConfigResult {
   version: number;
   took_us: number;
   nodes: RolloutNode[];
+  plan?: ClusterConfigPlan;
 }
 
 export interface ClusterConfigStatus {
