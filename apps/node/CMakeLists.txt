@@ -25,4 +25,4 @@ cafnode_module(daemon PRECOMPILED caf
   PRIVATE_DEPS cafnode::api_structs)
 target_compile_definitions(cafnode_daemon PRIVATE CAFNODE_VERSION="${PROJECT_VERSION}")
 
-cafnode_program(caf-node INSTALL node SOURCES main.cpp ${caf_node_sources} DEPS cafnode::daemon)
+cafnode_program(caf-node INSTALL node SOURCES main.cpp supervisor_check.cpp ${caf_node_sources} DEPS cafnode::daemon)

@@ -3,6 +3,7 @@
 #include "apps/node/demo_command.hpp"
 #include "apps/node/options.hpp"
 #include "apps/node/own_machine.hpp"
+#include "apps/node/supervisor_check.hpp"
 #include "conf/egress_check.hpp"
 #include "conf/variables.hpp"
 #include "runtime/base/standard_output.hpp"
@@ -104,6 +105,8 @@ int run(const node_options& options) {
   auto config = load(options);
   if (options.what != node_options::what::print_config)
     conf::check_egress_files(config, options.what == node_options::what::check_config);
+  if (options.what == node_options::what::check_config && config.usable())
+    check_supervisors(config, options.config_file);
   print_faults(config, options.json);
   if (!config.usable())
     return static_cast<int>(exit_code::bad_config);

@@ -1,6 +1,7 @@
 """`cafctl config set` on three real nodes: live supervisors, refusals, rivals and the way back."""
 import concurrent.futures
 import json
+import subprocess
 from typing import Any
 
 from cluster_config import Cluster, with_cluster
@@ -25,10 +26,33 @@ def start_times(nodes: Cluster) -> list[tuple[str, str]]:
     return [(path, row["since"]) for name in ALL for path, row in tree_of(nodes, name).items()]
 
 
+def check_config(nodes: Cluster, rules: dict[str, Any]) -> tuple[int, str]:
+    """What `--check-config` says of Tokyo's configuration with these supervisors."""
+    file = nodes.folder / "checked.yaml"
+    file.write_text(f"{nodes.runs(TOKYO)}\nsupervisors: {json.dumps(rules)}\n")
+    done = subprocess.run([nodes.plan.binaries / "caf-node", "--check-config", "--config", file, "--region", "tokyo"],
+                          capture_output=True, text=True, check=False)
+    return done.returncode, done.stderr
+
+
+def expect_offline_check_to_match_tree(nodes: Cluster) -> None:
+    live = [path for path, row in tree_of(nodes, TOKYO).items() if row["type"] == "supervisor"]
+    code, said = check_config(nodes, dict.fromkeys([*live, "egres"], {"intensity": 9}))
+    expect(code == 0 and said.count("matches no") == 1 and "did you mean 'egress'" in said, said)
+    for strategy in ("one_for_one", "one_for_all"):
+        code, said = check_config(nodes, dict.fromkeys(live, {"strategy": strategy}))
+        expect(code == 78, said)
+        for path in live:
+            key = f"supervisors.{path}.strategy"
+            planned = nodes.ask(TOKYO, "config", "set", "--plan", f"{key}={strategy}")[1]
+            expect((key in said) == ("is not safe" in planned), f"the node says {planned}, and the check {said}")
+
+
 def every_supervisor_takes_a_push(nodes: Cluster) -> None:
     nodes.config("apply", nodes.document(connections="{name: quotes, count: 3, pool: {lost_after: 1s, rebalance: "
                                                      "false}}, {name: prices, auth: {method: none}}"))
     book, started = nodes.place_orders(), start_times(nodes)
+    expect_offline_check_to_match_tree(nodes)
     said = nodes.config("set", "restart.intensity=8")
     expect("restart.intensity: 5 -> 8" in said and "interrupts no connection" in said, said)
     expect(in_force(nodes, "restarts_allowed", "/prices") == [8], "a node's own connections do not have it")
@@ -49,8 +73,8 @@ def every_supervisor_takes_a_push(nodes: Cluster) -> None:
                                  ("supervisors.all.backoff.first=2s", 1, "after a single crash"),
                                  ("restart.strategy=one_for_one", 1, "depend on the earlier"),
                                  ("supervisors.exchanges.strategy=one_for_all", 1, "close the sockets")):
-        for output in ("table", "json"):  # the second goes straight to the apply
-            said = nodes.config("set", setting, "-o", output, code=code)
+        for flags in (["--plan"], []):
+            said = nodes.config("set", setting, *flags, code=code)
             expect(cause in said, said)
     nodes.config("set", "--plan", "restart.intensity=1")
     expect(nodes.wait_synced() == 3, "a refusal or a plan made a version")
@@ -69,6 +93,7 @@ def every_supervisor_takes_a_push(nodes: Cluster) -> None:
         ended, said = nodes.ask(other, "sup", *words.split())
         expect(ended == code and text in said, f"sup {words} ended with {ended}: {said}")
     nodes.kill(FRANKFURT)
+    nodes.config("set", "supervisors.egress.intensity=21")  # the absent node is known to have the section
     nodes.begin(FRANKFURT)
     wait_for("the pool is whole", lambda: nodes.ask(TOKYO, "pool", "ls")[0] == 0)
     wait_for("restarted supervisors and nodes have the settings", lambda: in_force(nodes, "window_ms") == [90_000])
@@ -94,6 +119,10 @@ def rival_pushes_all_count_and_can_be_undone(nodes: Cluster) -> None:
 
     nodes.config("rollback", 0)
     expect(in_force(nodes, "restarts_allowed") == before and "drain_timeout: 9s" in nodes.runs(TOKYO), "not undone")
+
+    file = nodes.folder / f"{TOKYO}.yaml"
+    file.write_text(file.read_text().replace("9s", "8s"))
+    expect("9s -> 8s" in nodes.ask(TOKYO, "config", "status")[1], "a cached text hides an edit of the node's file")
 
 
 if __name__ == "__main__":
