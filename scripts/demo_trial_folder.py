@@ -194,7 +194,5 @@ class TrialFolder:
                              "another folder in all terminals")
         reserved = {*self.simulator_ports(), *(port for each in members.values() for port in each.ports)}
         link, control, gateway = (take_port(reserved, each) for each in (earlier.ports if earlier else (0, 0, 0)))
-        socket = self.path.parent / f"{name}.sock"
-        if demo_paths.is_listening(socket):  # the demo's node, for example
-            socket = socket.with_name(f"trial.{name}.sock")
+        socket = self.path.parent / f"trial.{name}.sock"  # NAME.sock is for a real node, even if that starts later
         return Member(name, region, link, control, gateway, str(socket), os.getpid())

@@ -25,6 +25,7 @@ namespace cafnode::ctl {
 namespace {
 
 constexpr std::string_view ending = ".sock";
+constexpr const char* trial_prefix = "trial."; // of a local trial's sockets
 constexpr int looked_at_max = 10'000;
 constexpr std::size_t local_nodes_max = 64;                // each is asked on a thread of its own
 constexpr std::chrono::milliseconds local_patience{1'000}; // what a frozen node adds to a command
@@ -79,9 +80,10 @@ std::vector<std::string> with_demo_folders(const std::vector<std::string>& folde
 
 found where_is(const std::string& address, const std::vector<std::string>& folders) {
   if (address.find_first_of("/:") == std::string::npos) {
-    for (auto& path : live_sockets(with_demo_folders(folders)))
-      if (name_in(path) == address)
-        return at_socket(std::move(path));
+    const auto live = live_sockets(with_demo_folders(folders));
+    for (const auto& name : {address, trial_prefix + address})
+      if (const auto path = std::ranges::find(live, std::string_view{name}, name_in); path != live.end())
+        return at_socket(*path);
     // A name server would make another machine of a node's name.
     if (address != "localhost" && !conf::is_address(address))
       return base::failure{ctl_fault{exit_code::unreachable, "no_node",
@@ -150,8 +152,9 @@ struct local_view {
 
   /// Two clusters may use the same names, but not the same addresses. Of a silent node only the name is known.
   [[nodiscard]] bool knows(const local_view& other) const {
-    return &other == this || std::ranges::any_of(peers, [&other](const member& peer) {
-      return other.self ? peer == *other.self : peer.first == name_in(other.socket);
+    const std::string prefix = name_in(socket).starts_with(trial_prefix) ? trial_prefix : "";
+    return &other == this || std::ranges::any_of(peers, [&other, &prefix](const member& peer) {
+      return other.self ? peer == *other.self : prefix + peer.first == name_in(other.socket);
     });
   }
 };

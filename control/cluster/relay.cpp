@@ -2,6 +2,7 @@
 
 #include "control/api_call.hpp"
 #include "control/request_text.hpp"
+#include "runtime/base/actor_names.hpp"
 #include "runtime/base/record_codec.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 
@@ -45,6 +46,18 @@ private:
   std::function<void(std::string)> answered_;
 };
 
+/// People often type a region for its node.
+std::string unknown_node_hint(const cluster::cluster_view& view, const std::string& name) {
+  std::vector<std::string> names;
+  for (const auto& row : view.rows) {
+    if (row.about.region == name)
+      return "did you mean '" + row.about.node + "'? `cafctl node ls` shows all";
+    names.push_back(row.about.node);
+  }
+  const auto nearest = base::resolve_actor_name(name, names).nearest;
+  return (nearest.empty() ? "" : "did you mean '" + nearest + "'? ") + "`cafctl node ls` shows all";
+}
+
 } // namespace
 
 bool is_relayed_write(const net::http_request& request) {
@@ -62,7 +75,8 @@ void forward_to_node(const api_call& call, const std::string& node) {
     return call.fail(
         {501, "not_implemented", "this node is in no cluster", "see cluster.identity in its configuration"});
   if (call.views.cluster && call.views.cluster->latest()->find(node) == nullptr)
-    return call.fail({404, "not_found", "no node has the name " + shown(node), "`cafctl node ls` shows all"});
+    return call.fail({404, "not_found", "no node has the name " + shown(node),
+                      unknown_node_hint(*call.views.cluster->latest(), node)});
   call.actions.ask_node(node, question_text(call.request), relay_patience,
                         [reply = call.reply, node, is_write = is_relayed_write(call.request)](
                             const base::result<std::string, action_failure>& outcome) {

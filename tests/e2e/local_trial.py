@@ -117,6 +117,8 @@ def occupy(port):
 
 def three_commands_are_a_cluster(binaries, _):
     with Trial(binaries) as trial:
+        said = trial.cafctl("--addr", trial.folder / "none.sock", "sup", "kill", "order_gate", code=3)
+        expect("is the root" not in said, said)
         first = trial.start("singapore")
         first.says(r"local trial.*real hosts.*the map is at http://127.*2 more nodes.*tokyo\n.*frankfurt\n")
         second = trial.start("Tokyo")
@@ -128,6 +130,9 @@ def three_commands_are_a_cluster(binaries, _):
         expect(time.monotonic() - began < 5, "that is too late")
         expect(f"pid {third.process.pid}" in trial.cafctl("status", code=None), "the process is not the node")
         expect(trial.cafctl("config", "status", "--cluster").count("synced") == 3, "it has no cluster configuration")
+        for typed in ("tokyo", "tokio-1"):
+            said = trial.cafctl("--node", typed, "sup", "tree", code=5)
+            expect("did you mean 'tokyo-1'" in said, said)
         expect("a single node" in trial.cafctl("log", "recover", code=2), "cafctl chose a node to recover")
         expect("local trial" in trial.cafctl("order", "cancel", "--all"), "a cancel does not say where it goes")
         trial.cafctl("log", "put", "user/mark", "1")
@@ -217,7 +222,7 @@ def two_users_have_two_trials(binaries, _):
         theirs.start_cluster()
         expect(set(mine.nodes()) == {"tokyo-1"} and len(theirs.nodes()) == 3, "the trials are mixed")
         expect(mine.state.parent.stat().st_mode & 0o077 == 0, "others can enter the trial's folder")
-        host, port = (mine.folder / "caf-node/tokyo-1.sock.exchange").read_text().split()[0].split(":")
+        host, port = (mine.folder / "caf-node/trial.tokyo-1.sock.exchange").read_text().split()[0].split(":")
         login = "/api/v2/public/auth?grant_type=client_credentials&client_id=sim-key-1&client_secret=sim-secret-1"
         control_port = mine.terminals[0].says(r"the map is at http://[\d.]+:(\d+)")[1]
         for where, target, refusal in ((port, "/status", b" 401 "), (control_port, "/api/v1/orders", b" 401 "),
@@ -252,8 +257,13 @@ def other_calls_are_no_trial(binaries, market):
         trial.start("tokyo", *flags, str(market.port), **key).says("in use; --control-port")
         trial.start("tokyo", *flags, "0", "--insecure-dev", "--cluster-port", str(market.port), **key).says(
             "in use; --cluster-port")
-        trial.start("tokyo", *flags, "0", **key).says("the node is up")
-        trial.start("tokyo").says("export CAF_ADDR=.*waiting for 2 more")
+        trial.start("tokyo").says("waiting for 2 more")
+        real = trial.start("tokyo", *flags, "0", **key)
+        real.says("the node is up")
+        for address in ("tokyo-1", trial.folder / "caf-node/tokyo-1.sock"):
+            said = trial.cafctl("--addr", address, "status", code=None)
+            expect(f"pid {real.process.pid}" in said, f"the trial has taken {address}: {said}")
+        trial.start("singapore").says("export CAF_ADDR=.*waiting for 1 more")
         expect("one cluster" in trial.cafctl("node", "ls", code=2), "cafctl chose between a trial and another node")
 
 
