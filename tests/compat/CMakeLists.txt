@@ -18,5 +18,7 @@ cafnode_compat_test(legacy_orders)
 cafnode_compat_test(roll)
 cafnode_compat_test(levels)
 cafnode_compat_test(cancel_all)
-set_tests_properties(compat_roll compat_levels compat_cancel_all
+cafnode_compat_test(supervisors)
+cafnode_compat_test(released_client)
+set_tests_properties(compat_roll compat_levels compat_cancel_all compat_supervisors compat_released_client
   PROPERTIES LABELS "e2e;full" TIMEOUT 600 SKIP_RETURN_CODE 77)
