@@ -23,7 +23,7 @@ namespace cafnode::ctl {
 /// `changes` is the body of /api/v1/config/diff.
 [[nodiscard]] std::string config_diff_text(const value& changes, const look& how);
 
-/// What a change of proxies does to connections; empty if `changes`, the body of a diff, has none.
+/// What a change of proxies does to connections; empty if `changes`, a diff or a cluster's plan, has none.
 [[nodiscard]] std::string egress_change_text(const value& changes);
 
 } // namespace cafnode::ctl
