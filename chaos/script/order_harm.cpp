@@ -71,6 +71,18 @@ bool was_open(const order_fact& moment, const std::vector<order_fact>& facts) {
   });
 }
 
+/// A cancel that finds its placement still on the way to the exchange is answered `in_doubt`, with no fault at all.
+bool overtook_placement(const std::string& id, std::int64_t cancel_us, const std::vector<pool_order>& orders) {
+  constexpr std::int64_t reordering_max_us = 50'000;  // the two responses are read by different threads
+  constexpr std::int64_t round_trip_max_us = 500'000; // a later confirmation may have been delayed by a fault
+  for (const auto& order : orders)
+    for (const auto& answer : order.answers)
+      if (order.id == id && answer.act == user_act::place && answer.what == last_word::done &&
+          answer.at_us > cancel_us - reordering_max_us && answer.at_us < cancel_us + round_trip_max_us)
+        return true;
+  return false;
+}
+
 void add_pool_answers(const std::vector<pool_order>& orders, std::vector<order_fact>& facts) {
   for (const auto& order : orders) {
     // The workload sends some IDs twice at once. The second request is rightly refused, or told to wait.
@@ -80,6 +92,8 @@ void add_pool_answers(const std::vector<pool_order>& orders, std::vector<order_f
       auto& fact = facts.emplace_back(order_fact{order.id, at_us, at_us});
       const bool is_place = act == user_act::place;
       if (is_place && was_placed && (order.place != last_word::done || what >= last_word::refused))
+        continue;
+      if (act == user_act::cancel && what == last_word::promised && overtook_placement(order.id, at_us, orders))
         continue;
       if (what == last_word::unknown || what == last_word::promised)
         fact.what = harm::in_doubt;

@@ -1,6 +1,6 @@
 cafnode_test(chaos_script_tests PRECOMPILED caf
   SOURCES course_test.cpp read_script_test.cpp run_again_test.cpp write_script_test.cpp proxy_checks_test.cpp
-          "${PROJECT_SOURCE_DIR}/chaos/run_again.cpp"
+          order_harm_test.cpp "${PROJECT_SOURCE_DIR}/chaos/run_again.cpp"
   DEPS cafnode::chaos_script fmt::fmt LABELS unit)
 
 cafnode_test(chaos_play_tests PRECOMPILED caf
