@@ -99,10 +99,14 @@ base::result<hold_table::number, no_way> hold_table::acquire(const way_request& 
         one->budget->ask_for_more(now);
   if (!chosen)
     return wait(set->why_none(request));
-  // A proxy that has been banned since the node's start has had no check yet.
+  // A proxy that has been banned since the node's start has had no check yet. Its keys are checked after that.
   const auto comes_back = [&](const auto& each) {
-    const auto* over = bans_.latest(each.second->budget_name);
-    return each.second->state == proxy_state::checking && over != nullptr && now < over->tries_from + check_awaited;
+    const route& proxy = *each.second;
+    const auto* over = bans_.latest(proxy.budget_name);
+    const bool awaits_login = proxy.tier < tier::backup && !request.login.empty() && !proxy.accepts(request.login) &&
+                              !proxy.refuses(request.login);
+    return (proxy.state == proxy_state::checking || awaits_login) && over != nullptr &&
+           now < over->tries_from + check_awaited;
   };
   if (chosen->tier >= tier::backup && known.waits_since && std::ranges::any_of(set->routes(), comes_back))
     return wait(fmt::format("a proxy of the group {} is being checked after its ban", request.group));
