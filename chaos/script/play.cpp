@@ -136,15 +136,28 @@ run_history history_of(stage& on, conf::venue venue, std::int64_t began_us, std:
   return made;
 }
 
+/// Gives whether a connection has changed its phase meanwhile.
+bool let_rest(stage& on, const play_options& options) {
+  bool has_changed = false;
+  for (const auto until_us = on.now_us() + rest_us; on.now_us() < until_us && !options.is_hurried();) {
+    on.wait_until(until_us);
+    for (const auto& event : on.news())
+      has_changed = has_changed || event.what.kind == "phase_changed";
+  }
+  return has_changed;
+}
+
+bool lists_a_doubt(const run_history& history) {
+  return history.pool && std::ranges::any_of(history.pool->lists, [](const pool_lists& lists) {
+           return std::ranges::any_of(lists.attempts, &shown_order::in_doubt);
+         });
+}
+
 /// The same judge as that of the simulation's lives: what the exchange logged, and what the nodes told.
 void judge_run(stage& on, conf::venue venue, run_record& record, std::int64_t began_us, const play_options& options) {
-  const auto until_us = on.now_us() + rest_us;
-  while (on.now_us() < until_us) {
-    if (options.is_hurried())
-      return;
-    on.wait_until(until_us);
-    static_cast<void>(on.news());
-  }
+  const bool was_moving = let_rest(on, options);
+  if (options.is_hurried())
+    return;
   recorded_check all;
   all.phase = run_phase::rest;
   all.id = "orders";
@@ -152,7 +165,10 @@ void judge_run(stage& on, conf::venue venue, run_record& record, std::int64_t be
   all.result = finding::passed;
   all.at_us = on.now_us() - began_us;
   std::string log;
-  const auto history = history_of(on, venue, began_us, log);
+  auto history = history_of(on, venue, began_us, log);
+  // The rules hold for lists at rest. A pool may move a connection just as they are read, as off a slow proxy.
+  if (lists_a_doubt(history) && (let_rest(on, options) || was_moving))
+    history = history_of(on, venue, began_us, log);
   const auto& pool = history.pool;
   if (auto none = pool ? std::nullopt : judge_workload(history.written.told, all.at_us))
     record.checks.push_back(std::move(*none));
