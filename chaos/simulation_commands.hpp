@@ -6,7 +6,7 @@
 #include <functional>
 
 namespace CLI {
-class App;
+class App; // NOLINT(readability-identifier-naming): CLI11 names it
 } // namespace CLI
 
 namespace cafnode::chaos {

@@ -16,7 +16,7 @@ from typing import Callable, Iterator
 PROJECT = pathlib.Path(__file__).resolve().parents[1]
 sys.path[:0] = [str(PROJECT / "scripts/checks"), str(PROJECT / "cmake")]
 
-from lint_cpp import ClangTidy  # noqa: E402
+from lint_cpp import CLANG_TIDY, ClangTidy  # noqa: E402
 from new_files import new_files  # noqa: E402
 
 Check = Callable[[], bool]
@@ -88,7 +88,7 @@ def main() -> int:
         parser.error(f"no such file: {', '.join(absent)}")
     tools = options.only or list(TOOLS)
     os.environ["PATH"] = f"{PROJECT / 'web/node_modules/.bin'}{os.pathsep}{os.environ['PATH']}"
-    if missing := [tool for tool in tools if shutil.which(tool) is None]:
+    if missing := [tool for tool in tools if shutil.which(CLANG_TIDY if tool == "clang-tidy" else tool) is None]:
         sys.exit(f"lint: {', '.join(missing)} not found; scripts/setup.sh --full and the build install them")
     root = options.root.resolve()
     with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as workers:

@@ -5,6 +5,7 @@ import os
 import pathlib
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -12,6 +13,8 @@ import tempfile
 from batches import headers_of, sort_into_batches, text_of
 
 CONFIG = pathlib.Path(__file__).resolve().parents[1] / ".clang-tidy"
+# Version 22 does not search the libraries' headers for findings, which more than halves its time.
+CLANG_TIDY = shutil.which("clang-tidy-22") or "clang-tidy"
 BATCH_LINES_MAX = 8000  # most of a unit's time goes to the libraries' headers, so units are large
 TEST_AREAS = ("tests/apps/", "tests/control/", "tests/runtime/")  # within each, no two fixtures share a name
 
@@ -33,7 +36,7 @@ class ClangTidy:
         self.root, self.files, self.flags = root, set(files), compile_flags(build)
         self.cache = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache", "caf-node/lint")
         self.cache.mkdir(parents=True, exist_ok=True)
-        self.settings = subprocess.check_output(["clang-tidy", "--version"]) + CONFIG.read_bytes()
+        self.settings = subprocess.check_output([CLANG_TIDY, "--version"]) + CONFIG.read_bytes()
 
     def clean_mark(self, path: str) -> pathlib.Path:
         digest = hashlib.sha256(self.settings)
@@ -77,7 +80,7 @@ class ClangTidy:
             unit.writelines(f'#include "{path}"\n' for path in batch)
             unit.flush()
             done = subprocess.run(
-                ["clang-tidy", "--quiet", f"--config-file={CONFIG}", f"--header-filter={pattern}", unit.name, "--",
+                [CLANG_TIDY, "--quiet", f"--config-file={CONFIG}", f"--header-filter={pattern}", unit.name, "--",
                  "-std=c++20", "-w", f"-I{self.root}", *self.flags],
                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         if done.returncode == 0:

@@ -54,7 +54,8 @@ test_packages() {
 # Where the archive has no such package, the step that needs it is skipped and says so.
 ci_packages() {
   test_packages
-  printf '%s\n' clang-format-14 iproute2 nftables libraft-dev clang-tidy flake8 mypy shellcheck
+  printf '%s\n' clang-format-14 iproute2 nftables libraft-dev flake8 mypy shellcheck
+  if available clang-tidy-22; then printf '%s\n' clang-tidy-22; else printf '%s\n' clang-tidy; fi
   printf '%s\n' systemd zsh fish libtcmalloc-minimal4 valgrind
   printf '%s\n' etcd-server etcd-client # the tests start their own members; the package's service is not used
   if ! command -v promtool >/dev/null; then
