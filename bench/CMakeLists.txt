@@ -1,4 +1,4 @@
-cafnode_program(caf-bench PRECOMPILED caf
+cafnode_program(caf-bench PRECOMPILED node
   SOURCES bare_client.cpp bare_disk.cpp bare_writer.cpp bench_main.cpp cluster_bench.cpp config_bed.cpp
           config_bench.cpp connections_bench.cpp contestant.cpp decode_bench.cpp decode_machine.cpp
           heartbeat_bench.cpp ledger_bench.cpp

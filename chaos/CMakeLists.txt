@@ -22,7 +22,7 @@ add_subdirectory(hedges)
 add_subdirectory(market)
 add_subdirectory(remote)
 
-cafnode_program(caf-chaos POINTS PRECOMPILED caf
+cafnode_program(caf-chaos COLD POINTS PRECOMPILED node
   SOURCES life_script.cpp main.cpp members_command.cpp report_command.cpp run_again.cpp run_command.cpp
           script_command.cpp script_line.cpp shim_command.cpp
           sim_command.cpp sim_line.cpp simulation_commands.cpp

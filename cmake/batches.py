@@ -1,22 +1,27 @@
 #!/usr/bin/env python3
 """Sorts the sources of each target into batches, each of which is compiled as one unit.
 
-    batches.py ROOT TARGETS WRAPPERS
+    batches.py ROOT TARGETS WRAPPERS [LINES]
 
-TARGETS is a file with a line for each target: "name;folder;a.cpp;b.cpp". All targets are sorted in one run, so that
-each header is read once. The output is CMake code: a call of cafnode_batch(target number sources...) for each batch.
+TARGETS is a file with a line for each target: "name;folder;<precompiled.hpp>;a.cpp;b.cpp". All targets are sorted in
+one run, so that each header is read once. The output is CMake code: a call of cafnode_batch(target number sources...)
+for each batch.
+
+With fewer LINES, the same batches are cut into pieces. So a small machine joins no sources that others keep apart.
 
 Two sources share a batch only if neither has a private name (one in an unnamed namespace) that the other, or a header
 that the other includes, uses for something else. Most such names are renamed by a macro instead: the batch then has a
 wrapper of the source, which is written to the folder WRAPPERS and announced by cafnode_wrap(target source wrapper).
 """
 import functools
+import math
 import os
 import re
 import sys
-from dataclasses import dataclass, field
+import zlib
+from dataclasses import dataclass
 
-BATCH_LINES_MAX = 5000  # larger batches save little more, and each edit compiles its whole batch again
+BATCH_LINES_MAX = 12_000  # larger batches save little more, and each edit compiles its whole batch again
 TYPE = re.compile(r"(?:template.*>\s*)?(?:struct|class|enum class|enum)\s+(\w+)")
 ALIAS = re.compile(r"(?:using|namespace)\s+(\w+)\s*=")
 OTHER = re.compile(r"[\w\[:<][^(={;]*?[\s*&>](\w+)\s*(?:\(|=|\{|;|\[)")
@@ -28,8 +33,13 @@ NOT_CODE = re.compile(r'//.*|"(?:[^"\\\n]|\\.)*"')
 WORD = re.compile(r"\w+")
 QUALIFIED = re.compile(r"(?:\.|->|::)(\w+)")
 CALLED = re.compile(r"(?<![\w.>:])(\w+)\(")
+USING_NAMESPACE = re.compile(r"^using namespace (?!std::)", re.M)
+UNQUALIFIED = re.compile(r"(?<![\w.>:])\w+")
+ANY_AREA = ""
+OVERLOADED = {"fields", "word_of"}  # each type has its own, so they may meet
 
 Names = dict[str, str]  # a name, and what it stands for: the same alias twice is no clash
+Meanings = dict[str, set[tuple[str, str]]]  # the same for several files, each meaning with its area
 
 
 @functools.cache
@@ -42,8 +52,15 @@ def text_of(path: str) -> str:
 def names_in(path: str) -> Names:
     """What a header declares, or what a source has in its unnamed namespaces."""
     is_header = path.endswith(".hpp")
-    names, inside = {}, is_header
+    names, inside, nested = {}, is_header, ""
     for line in text_of(path).splitlines():
+        if nested:
+            nested = "" if line == f"}} // namespace {nested}" else nested
+            continue
+        if inside and not is_header and (found := NAMESPACE.match(line)):
+            nested = found[1]
+            names[nested] = f"{path}: {line}"
+            continue
         if line == "namespace {":
             inside = True
         elif line == "} // namespace":
@@ -87,37 +104,68 @@ def headers_of(root: str, source: str) -> list[str]:
     return sorted(found, key=lambda path: path.split("/"))
 
 
-def clash(ours: Names, theirs: Names) -> bool:
-    return any(theirs.get(name, what) != what for name, what in ours.items())
+@functools.cache
+def area_of(path: str) -> str:
+    """What all namespaces of a file begin with. Names meet only if the area of one lies in that of the other."""
+    if USING_NAMESPACE.search(text_of(path)):
+        return ANY_AREA
+    return os.path.commonprefix([f"{name}::" for name in namespaces_in(path) if name.startswith("cafnode")])
+
+
+def meanings_of(names: Names, area: str) -> Meanings:
+    return {name: {(area, what)} for name, what in names.items() if name not in OVERLOADED}
+
+
+def merge(into: Meanings, more: Meanings) -> None:
+    for name, meanings in more.items():
+        into.setdefault(name, set()).update(meanings)
+
+
+def contested(ours: Meanings, theirs: Meanings) -> set[str]:
+    return {name for name in ours.keys() & theirs.keys() for area, what in ours[name]
+            for their_area, other in theirs[name]
+            if what != other and (area.startswith(their_area) or their_area.startswith(area))}
 
 
 @dataclass
-class Batch:
-    sources: list[str] = field(default_factory=list)
-    lines: int = 0
-    private: Names = field(default_factory=dict)
-    declared: Names = field(default_factory=dict)
+class Source:
+    path: str
+    lines: int
+    private: Meanings
+    declared: Meanings  # by its headers
+    words: frozenset[str]
+    has_unlisted_names: bool  # as `using enum` brings them
 
-    def fits(self, other: "Batch", lines_max: int) -> bool:
-        return self.lines + other.lines <= lines_max and not (
-            clash(other.private, self.private) or clash(other.private, self.declared)
-            or clash(self.private, other.declared))
-
-    def take(self, other: "Batch") -> None:
-        self.sources += other.sources
-        self.lines += other.lines
-        self.private |= other.private
-        self.declared |= other.declared
+    def disturbs(self, other: "Source") -> bool:
+        """Whether one of its private names could change or lose its meaning, or the other's, in one unit."""
+        return self.has_unlisted_names or bool(contested(self.private, other.private)) or any(
+            name.removesuffix("::") in other.words or not other.declared[name] <= self.declared.get(name, set())
+            for name in contested(self.private, other.declared))
 
 
-def batch_of(root: str, source: str) -> Batch:
-    folder = os.path.dirname(source)
-    declared: Names = {}
-    for header in headers_of(root, source):
-        declared |= namespace_names_in(header)
-        if os.path.dirname(header) == folder or namespaces_in(source) & namespaces_in(header):
-            declared |= names_in(header)
-    return Batch([source], text_of(source).count("\n"), dict(names_in(source)), declared)
+def read_sources(root: str, paths: list[str], precompiled: list[str]) -> list[Source]:
+    folders = {os.path.dirname(path) for path in paths}
+    namespaces = {namespace for path in paths for namespace in namespaces_in(path)}
+    common = {header for first in precompiled for header in [first, *headers_of(root, first)]}
+    private = {name for path in paths for name in names_in(path)}
+
+    @functools.cache
+    def declared_in(header: str) -> Meanings:
+        """A namespace can be hidden from anywhere, and other names only from near by."""
+        names = meanings_of(namespace_names_in(header), ANY_AREA)
+        if os.path.dirname(header) in folders or namespaces & namespaces_in(header):
+            merge(names, meanings_of(names_in(header), area_of(header)))
+        return {name: names[name] for name in private.intersection(names)}
+
+    sources = []
+    for path in paths:
+        declared: Meanings = {}
+        for header in common.union(headers_of(root, path)):
+            merge(declared, declared_in(header))
+        own = meanings_of(names_in(path), area_of(path))
+        text, words = text_of(path), words_in(path, UNQUALIFIED)
+        sources.append(Source(path, text.count("\n"), own, declared, words, "\nusing enum " in text))
+    return sources
 
 
 @functools.cache
@@ -137,21 +185,21 @@ def can_rename(root: str, source: str, name: str) -> bool:
     return True
 
 
-def wrap(root: str, single: Batch, others: list[Batch], wrapper: str, suffix: str) -> bool:
-    """Replaces the source by a wrapper that adds the suffix to its contested names. False if there is none."""
-    source, = single.sources
-    directives = DIRECTIVE.findall(text_of(source))
-    names = [name for name, what in single.private.items() if not name.endswith("::") and any(
-        theirs.get(key, what) != what for other in others for theirs in (other.private, other.declared)
-        for key in (name, f"{name}::") if key in single.private) and can_rename(root, source, name)]
+def wrap(root: str, source: Source, contested_names: set[str], folder: str) -> bool:
+    """Replaces the source by a wrapper that renames its contested names. False if it can rename none."""
+    directives = DIRECTIVE.findall(text_of(source.path))
+    names = [name for name in sorted({name.removesuffix("::") for name in contested_names})
+             if can_rename(root, source.path, name)]
     if not names or not all(line.startswith("#include") for line in directives):
         return False
+    # The same in each checkout, and whatever sources are added: the compiler cache depends on it.
+    tag = f"{zlib.crc32(os.path.relpath(source.path, root).encode()):08x}"
     # Its headers come first, where the macros cannot reach them.
-    lines = [*directives, *(f"#define {name} {name}{suffix}" for name in names), f'#include "{source}"',
+    lines = [*directives, *(f"#define {name} {name}_in_{tag}" for name in names), f'#include "{source.path}"',
              *(f"#undef {name}" for name in names)]
-    write_if_changed(wrapper, "".join(f"{line}\n" for line in lines))
-    single.sources = [wrapper]
-    single.private = {name: what for name, what in single.private.items() if name.removesuffix("::") not in names}
+    source.path = os.path.join(folder, f"{tag}_{os.path.basename(source.path)}")
+    source.private = {name: what for name, what in source.private.items() if name.removesuffix("::") not in names}
+    write_if_changed(source.path, "".join(f"{line}\n" for line in lines))
     return True
 
 
@@ -163,31 +211,52 @@ def write_if_changed(path: str, text: str) -> None:
 
 
 def sort_into_batches(root: str, sources: list[str], lines_max: int) -> list[list[str]]:
-    return join([batch_of(root, source) for source in sources], lines_max)
+    return [[source.path for source in batch] for batch in join(read_sources(root, sources, []), lines_max)]
 
 
-def join(singles: list[Batch], lines_max: int) -> list[list[str]]:
-    batches: list[Batch] = []
-    for single in singles:
-        home = next((batch for batch in batches if batch.fits(single, lines_max)), None)
-        if home is None:
-            batches.append(single)
+def lines_of(batch: list[Source]) -> int:
+    return sum(source.lines for source in batch)
+
+
+def join(sources: list[Source], lines_max: int) -> list[list[Source]]:
+    batches: list[list[Source]] = []
+    for source in sources:
+        for batch in batches:
+            if lines_of(batch) + source.lines <= lines_max and not any(
+                    source.disturbs(other) or other.disturbs(source) for other in batch):
+                batch.append(source)
+                break
         else:
-            home.take(single)
-    return [batch.sources for batch in batches]
+            batches.append([source])
+    return batches
 
 
-def main(root: str, targets: str, wrappers: str) -> None:
+def cut(batch: list[Source], lines_max: int) -> list[list[str]]:
+    """The sources of a batch, in pieces of about the same size."""
+    total = max(lines_of(batch), 1)
+    count = math.ceil(total / lines_max)
+    pieces: dict[int, list[str]] = {}
+    for place, source in enumerate(batch):
+        pieces.setdefault(lines_of(batch[:place]) * count // total, []).append(source.path)
+    return list(pieces.values())
+
+
+def main(root: str, targets: str, wrappers: str, lines_max: str = str(BATCH_LINES_MAX)) -> None:
     for line in text_of(targets).splitlines():
         target, folder, *names = line.split(";")
-        sources = [os.path.join(folder, name) for name in names if name]
-        singles = [batch_of(root, source) for source in sources]
-        for number, (source, single) in enumerate(zip(sources, singles)):
-            wrapper = os.path.join(wrappers, target, f"{number}_{os.path.basename(source)}")
-            if wrap(root, single, singles[:number] + singles[number + 1:], wrapper, f"_in_{number}"):
-                print(f"cafnode_wrap({target} [[{source}]] [[{wrapper}]])")
-        for number, batch in enumerate(join(singles, BATCH_LINES_MAX)):
-            print(f"cafnode_batch({target} {number}", *(f"[[{source}]]" for source in batch), ")")
+        paths = [os.path.join(folder, name) for name in names if name.endswith(".cpp")]
+        precompiled = [os.path.join(root, name[1:-1]) for name in names if name.startswith("<")]
+        sources = read_sources(root, paths, list(filter(os.path.isfile, precompiled)))
+        meanings: Meanings = {}
+        for source in sources:
+            merge(meanings, source.private)
+            merge(meanings, source.declared)
+        for path, source in zip(paths, sources):
+            if wrap(root, source, contested(source.private, meanings), os.path.join(wrappers, target)):
+                print(f"cafnode_wrap({target} [[{path}]] [[{source.path}]])")
+        pieces = [piece for batch in join(sources, BATCH_LINES_MAX) for piece in cut(batch, int(lines_max))]
+        for number, piece in enumerate(pieces):
+            print(f"cafnode_batch({target} {number}", *(f"[[{path}]]" for path in piece), ")")
 
 
 if __name__ == "__main__":

@@ -16,14 +16,15 @@ def source(name, value, use="limit", header="part/empty.hpp"):
 
 
 class Batches(unittest.TestCase):
-    def sort(self, **files):
+    def sort(self, *lines_max, **files):
         """The sources of each batch."""
         root = self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         (root / "part").mkdir()
         for name, text in (files | {"empty_hpp": ""}).items():
             (root / "part" / name.replace("_", ".")).write_text(text)
-        (root / "targets").write_text(f"part;{root}/part;a.cpp;b.cpp\n")
-        printed = subprocess.check_output([sys.executable, BATCHES, root, root / "targets", root / "out"], text=True)
+        (root / "targets").write_text(f"part;{root}/part;<part/common.hpp>;a.cpp;b.cpp\n")
+        command = [sys.executable, BATCHES, root, root / "targets", root / "out", *lines_max]
+        printed = subprocess.check_output(command, text=True)
         return [re.findall(r"\[\[(.*?)]]", line) for line in printed.splitlines() if line.startswith("cafnode_batch")]
 
     def test_each_source_of_a_batch_keeps_its_own_value(self):
@@ -45,6 +46,27 @@ class Batches(unittest.TestCase):
     def test_a_source_with_conditions_is_not_wrapped(self):
         guard = "#ifdef X\n#endif\n"
         self.assertEqual(len(self.sort(a_cpp=guard + source("a", 1), b_cpp=guard + source("b", 2))), 2)
+
+    def test_names_meet_only_in_the_same_or_a_nested_namespace(self):
+        def within(namespace):
+            return f"namespace cafnode::{namespace} {{\n{source('f', 1, 'limit + other().limit')}}}\n"
+
+        self.assertEqual(len(self.sort(a_cpp=within("pool"), b_cpp=within("pools"))), 1)
+        self.assertEqual(len(self.sort(a_cpp=within("pool"), b_cpp=within("pool::plan"))), 2)
+        self.assertEqual(len(self.sort(a_cpp=within("pool"), b_cpp="using namespace pool;\n" + within("pools"))), 2)
+
+    def test_a_name_of_a_precompiled_header_is_renamed(self):
+        (wrapper, _), = self.sort(common_hpp="constexpr int limit = 3;\n", a_cpp=source("a", 1), b_cpp="\n")
+        self.assertIn("#define limit ", pathlib.Path(wrapper).read_text())
+
+    def test_a_private_overload_stays_away_from_sources_that_call_the_public_one(self):
+        include = '#include "part/base.hpp"\n'
+        files = {"base_hpp": "int size(long);\n", "a_cpp": include + "namespace {\nint size(int);\n} // namespace\n"}
+        self.assertEqual(len(self.sort(**files, b_cpp=include + "int b = size(1);\n")), 2)
+        self.assertEqual(len(self.sort(**files, b_cpp=include + "int b = 1;\n")), 1)
+
+    def test_fewer_lines_cut_a_batch(self):
+        self.assertEqual(len(self.sort("6", a_cpp=source("a", 1), b_cpp=source("b", 2))), 2)
 
 
 if __name__ == "__main__":

@@ -26,6 +26,7 @@ cafnode_check(tree.points ${Python3_EXECUTABLE} scripts/checks/points.py)
 cafnode_check(tree.pages ${Python3_EXECUTABLE} scripts/checks/pages.py)
 cafnode_check(tree.checks_can_fail ${Python3_EXECUTABLE} scripts/checks/checks_test.py)
 cafnode_check(tree.batches ${Python3_EXECUTABLE} cmake/batches_test.py)
+cafnode_check(tree.resources ${Python3_EXECUTABLE} -B cmake/resources_test.py)
 if(NOT CAFNODE_SANITIZE) # that build lacks some tests
   cafnode_check(tree.parts "${PROJECT_SOURCE_DIR}/scripts/checks/parts.sh" "${PROJECT_BINARY_DIR}")
 endif()

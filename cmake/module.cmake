@@ -1,6 +1,6 @@
 # One call a folder.
 #
-#   cafnode_module(base HEADERS a.hpp SOURCES a.cpp DEPS fmt::fmt)      library cafnode_base, alias cafnode::base
+#   cafnode_module(base HEADERS a.hpp SOURCES a.cpp DEPS fmt::fmt)      target cafnode::base
 #   cafnode_program(caf-node SOURCES main.cpp DEPS cafnode::host)  binary build/<preset>/bin/caf-node
 #   cafnode_test(base_tests SOURCES a_test.cpp DEPS cafnode::base LABELS unit)
 #
@@ -8,63 +8,122 @@
 # installs a program with that component. What an installed module depends on is installed in the same component, or
 # found by cafnode-config.cmake.
 #
-# PRECOMPILED caf|net (std where it is not said): the libraries' headers that most of its sources read
+# PRECOMPILED caf|net|node (std where it is not said): the headers that most of its sources read
 # (cmake/precompiled.cmake).
 #
-# POINTS of a module: its sources that have named points or mutants; of a program or a test: they are on in it
-# (cmake/points.cmake).
+# COLD: no order, tick, heartbeat or commit spends its time there (cmake/optimization.cmake).
+#
+# APART of a module: those of its sources that are in no batch (cmake/unity.cmake).
+#
+# POINTS of a module: its sources that have named points or mutants (runtime/base/points.hpp). They are compiled twice,
+# and only a program or a test with POINTS links the copy that has them.
 #
 # EXTENDED of a test: patterns of its long cases, without commas. They are the test NAME_extended of the full run.
 #
 # Of an installed module's HEADERS, only those in cmake/installed_headers.txt are installed. Sources are listed, never
 # globbed.
+#
+# Most modules are parts of larger libraries, and cmake/libraries.cmake says how those are compiled.
+
+add_library(cafnode_version INTERFACE)
+target_compile_definitions(cafnode_version INTERFACE CAFNODE_VERSION="${PROJECT_VERSION}")
+
+function(cafnode_library name)
+  cmake_parse_arguments(arg "" "" "MODULES" ${ARGN})
+  set(cafnode_options_of_${name} ${arg_UNPARSED_ARGUMENTS} PARENT_SCOPE)
+  set(cafnode_modules_of_${name} ${arg_MODULES} PARENT_SCOPE)
+  set(cafnode_libraries ${cafnode_libraries} ${name} PARENT_SCOPE)
+  set(cafnode_joined_modules ${cafnode_joined_modules} ${arg_MODULES} PARENT_SCOPE)
+endfunction()
 
 function(cafnode_module name)
-  cmake_parse_arguments(arg "" "INSTALL;PRECOMPILED" "HEADERS;SOURCES;POINTS;DEPS;PRIVATE_DEPS" ${ARGN})
-  set(target cafnode_${name})
-  if(arg_POINTS)
-    cafnode_twofold_library(${target} PRECOMPILED "${arg_PRECOMPILED}" SOURCES ${arg_SOURCES} POINTS ${arg_POINTS}
-      DEPS ${arg_DEPS} PRIVATE_DEPS ${arg_PRIVATE_DEPS})
-    cafnode_either_of(${target} arg_DEPS)
-    unset(arg_SOURCES)
-    unset(arg_PRIVATE_DEPS)
-  endif()
-  if(arg_SOURCES)
-    add_library(${target} STATIC ${arg_SOURCES})
-    set(scope PUBLIC)
-    # Taken over rather than linked: a static library hands on what it links.
-    target_compile_options(${target} PRIVATE $<TARGET_PROPERTY:cafnode_warnings,INTERFACE_COMPILE_OPTIONS>)
-    cafnode_precompile(${target} "${arg_PRECOMPILED}")
-    cafnode_unite(${target})
+  list(TRANSFORM ARGN PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/" REGEX "^[^/].*\\.[ch]pp$" OUTPUT_VARIABLE arguments)
+  if(name IN_LIST cafnode_joined_modules)
+    set_property(GLOBAL PROPERTY CAFNODE_ARGUMENTS_OF_${name} ${arguments})
   else()
-    add_library(${target} INTERFACE)
-    set(scope INTERFACE)
+    cafnode_add_library(${name} ${ARGN} MODULES ${name})
   endif()
-  add_library(cafnode::${name} ALIAS ${target})
+endfunction()
+
+# Once, when all modules are known. A library gets the arguments of all its modules.
+function(cafnode_add_joined_libraries)
+  foreach(library IN LISTS cafnode_libraries)
+    set(arguments ${cafnode_options_of_${library}})
+    foreach(module IN LISTS cafnode_modules_of_${library})
+      get_property(module_arguments GLOBAL PROPERTY CAFNODE_ARGUMENTS_OF_${module})
+      list(APPEND arguments ${module_arguments} MODULES ${module})
+    endforeach()
+    list(TRANSFORM cafnode_modules_of_${library} PREPEND cafnode:: OUTPUT_VARIABLE own_modules)
+    list(REMOVE_ITEM arguments ${own_modules})
+    cafnode_add_library(${library} ${arguments})
+  endforeach()
+endfunction()
+
+# As add_library. It has the precompiled headers and the dependencies of the calling cafnode_add_library.
+function(cafnode_add_part part level)
+  add_library(${part} ${ARGN})
+  cafnode_compile(${part} ${level} "${arg_PRECOMPILED}")
+  target_compile_features(${part} PUBLIC cxx_std_20)
+  target_link_libraries(${part} PUBLIC ${arg_DEPS} PRIVATE ${arg_PRIVATE_DEPS})
+endfunction()
+
+function(cafnode_add_library name)
+  cmake_parse_arguments(arg "COLD" "INSTALL;PRECOMPILED"
+    "MODULES;HEADERS;SOURCES;POINTS;APART;DEPS;PRIVATE_DEPS" ${ARGN})
+  set(target cafnode_${name})
+  set(level hot)
+  if(arg_COLD)
+    set(level cold)
+  endif()
+  list(REMOVE_DUPLICATES arg_DEPS)
+  list(REMOVE_DUPLICATES arg_PRIVATE_DEPS)
+  set_property(SOURCE ${arg_APART} PROPERTY SKIP_UNITY_BUILD_INCLUSION ON)
+  set(shared_objects "")
+  if(NOT arg_COLD)
+    cafnode_take_cold_sources(arg_SOURCES cold_sources)
+  endif()
+  if(cold_sources)
+    cafnode_add_part(${target}_cold cold OBJECT ${cold_sources})
+    set(shared_objects $<TARGET_OBJECTS:${target}_cold>)
+  endif()
+  if(arg_POINTS)
+    cafnode_add_part(${target}_rest ${level} OBJECT ${arg_SOURCES})
+    list(PREPEND shared_objects $<TARGET_OBJECTS:${target}_rest>)
+    cafnode_add_part(${target}_plain ${level} STATIC ${shared_objects} ${arg_POINTS})
+    cafnode_add_part(${target}_points cold STATIC EXCLUDE_FROM_ALL ${shared_objects} ${arg_POINTS})
+    target_compile_definitions(${target}_points PRIVATE CAFNODE_POINTS)
+    # The property is that of the program that is linked, so no program has both.
+    add_library(${target} INTERFACE)
+    target_link_libraries(${target} INTERFACE
+      $<IF:$<BOOL:$<TARGET_PROPERTY:CAFNODE_POINTS>>,${target}_points,${target}_plain>)
+    set(scope INTERFACE)
+  else()
+    cafnode_add_part(${target} ${level} STATIC ${arg_SOURCES} ${shared_objects})
+    set(scope PUBLIC)
+  endif()
+  foreach(module IN LISTS arg_MODULES)
+    add_library(cafnode::${module} ALIAS ${target})
+  endforeach()
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name})
-  target_compile_features(${target} ${scope} cxx_std_20)
   if(arg_INSTALL)
     cafnode_keep_installed_headers(arg_HEADERS)
   endif()
   target_sources(${target} ${scope} FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}" FILES ${arg_HEADERS})
-  target_link_libraries(${target} ${scope} ${arg_DEPS})
-  if(arg_PRIVATE_DEPS)
-    target_link_libraries(${target} PRIVATE ${arg_PRIVATE_DEPS})
-  endif()
   if(arg_INSTALL)
     cafnode_install_module(${target} ${arg_INSTALL})
   endif()
 endfunction()
 
 function(cafnode_program name)
-  cmake_parse_arguments(arg "POINTS" "INSTALL;PRECOMPILED" "SOURCES;DEPS" ${ARGN})
+  cmake_parse_arguments(arg "COLD;POINTS" "INSTALL;PRECOMPILED" "SOURCES;DEPS" ${ARGN})
   add_executable(${name} ${arg_SOURCES})
   set_target_properties(${name} PROPERTIES CAFNODE_POINTS ${arg_POINTS})
-  cafnode_precompile(${name} "${arg_PRECOMPILED}")
-  cafnode_unite(${name})
-  target_link_libraries(${name} PRIVATE cafnode_warnings ${arg_DEPS})
-  target_include_directories(${name} PRIVATE "${PROJECT_SOURCE_DIR}")
-  target_compile_definitions(${name} PRIVATE CAFNODE_VERSION="${PROJECT_VERSION}")
+  set(level hot)
+  if(arg_COLD)
+    set(level cold)
+  endif()
+  cafnode_compile(${name} ${level} "${arg_PRECOMPILED}")
+  target_link_libraries(${name} PRIVATE cafnode_version ${arg_DEPS})
   if(arg_INSTALL AND CAFNODE_INSTALL)
     install(TARGETS ${name} RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}" COMPONENT ${arg_INSTALL})
   endif()
@@ -79,13 +138,8 @@ function(cafnode_test name)
     math(EXPR arg_TIMEOUT "4 * ${arg_TIMEOUT}")
   endif()
   add_executable(${name} ${arg_SOURCES})
-  if(NOT arg_PRECOMPILED)
-    set(arg_PRECOMPILED std)
-  endif()
-  cafnode_precompile(${name} ${arg_PRECOMPILED}_test)
-  cafnode_unite(${name})
-  target_link_libraries(${name} PRIVATE cafnode_warnings cafnode_test_main ${arg_DEPS})
-  target_include_directories(${name} PRIVATE "${PROJECT_SOURCE_DIR}")
+  cafnode_compile(${name} test "${arg_PRECOMPILED}")
+  target_link_libraries(${name} PRIVATE cafnode_test_main ${arg_DEPS})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests"
     CAFNODE_POINTS ${arg_POINTS})
   # One entry a binary: a run of the whole suite starts dozens of processes, not a thousand.

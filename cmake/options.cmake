@@ -17,5 +17,7 @@ option(CAFNODE_WERROR "Warnings are errors" OFF)
 cmake_dependent_option(CAFNODE_TESTS "Build the tests" ON
   "PROJECT_IS_TOP_LEVEL;NOT CAFNODE_LIBRARY_ONLY;NOT CAFNODE_CLIENT_ONLY" OFF)
 set(CAFNODE_SANITIZE "" CACHE STRING "Sanitizers to build with, for example address,undefined")
+set(CAFNODE_JOBS "" CACHE STRING "Compilers that run at once; empty for as many as memory and cores allow")
+set(CAFNODE_BATCH_LINES "" CACHE STRING "Lines that are compiled as one unit; empty for as many as memory allows")
 
 list(PREPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake") # FindCAF.cmake

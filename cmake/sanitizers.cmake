@@ -11,11 +11,11 @@ if(CAFNODE_SANITIZE)
   endif()
 endif()
 
-# UBSan's checks of each pointer take half of the time of generating code. They stay in the folders that work on raw
+# UBSan's checks of each pointer take half of the time of generating code. They stay in the libraries that work on raw
 # bytes; elsewhere ASan guards the accesses.
-function(cafnode_narrow_sanitizers target folder)
-  set(raw_bytes "^(conf|gateway|actors/venues|runtime/(base|net|store|identity|cluster|consensus))")
-  if(CAFNODE_SANITIZE MATCHES "address" AND NOT folder MATCHES "${raw_bytes}")
+function(cafnode_narrow_sanitizers target)
+  set(raw_bytes "^cafnode_(base|conf|etcd_gateway|gateway|hosting|identity|net|replication|store|venues)($|_)")
+  if(CAFNODE_SANITIZE MATCHES "address" AND NOT target MATCHES "${raw_bytes}")
     target_compile_options(${target} PRIVATE -fno-sanitize=alignment,pointer-overflow,object-size)
   endif()
 endfunction()

@@ -26,20 +26,14 @@ if(CMAKE_BUILD_TYPE MATCHES "Rel" AND NOT CAFNODE_SANITIZE)
   add_compile_options(-fstack-protector-strong -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2)
 endif()
 
-# GCC saves time if it collects its garbage only from 1 GB on. A machine with little memory keeps the default.
-cmake_host_system_information(RESULT cafnode_machine QUERY TOTAL_PHYSICAL_MEMORY NUMBER_OF_LOGICAL_CORES)
-list(JOIN cafnode_machine " / " cafnode_machine)
-math(EXPR cafnode_megabytes_per_core "${cafnode_machine}")
-if(cafnode_megabytes_per_core GREATER 3000)
-  add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
-endif()
+include(cmake/resources.cmake)
 
 find_program(CAFNODE_CCACHE ccache)
 if(CAFNODE_CCACHE)
   # Without the folder in the hash, the same source compiled in two build folders or two clones is one cache entry.
   set(CMAKE_CXX_COMPILER_LAUNCHER
     "${CMAKE_COMMAND};-E;env;CCACHE_NOHASHDIR=1;CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}"
-    "CCACHE_IGNOREOPTIONS=-fmacro-prefix-map=* --param=ggc-min-heapsize=*"
+    "CCACHE_IGNOREOPTIONS=-fmacro-prefix-map=* --param=ggc-*"
     "CCACHE_SLOPPINESS=pch_defines,time_macros" # as ccache asks for precompiled headers
     "${CAFNODE_CCACHE}")
   set(CMAKE_C_COMPILER_LAUNCHER "${CMAKE_CXX_COMPILER_LAUNCHER}")

@@ -1,4 +1,4 @@
-cafnode_module(conf
+cafnode_module(conf COLD
   HEADERS control_check.hpp decoder.hpp diff.hpp document.hpp excerpt.hpp fault.hpp field.hpp fingerprint.hpp
           loader.hpp loopback.hpp
           node_config.hpp scalar.hpp schema.hpp secret_source.hpp

@@ -4,7 +4,7 @@ endforeach()
 
 set(generated "${CAFNODE_GENERATED}/control/generated")
 
-cafnode_module(control PRECOMPILED caf
+cafnode_module(control COLD PRECOMPILED node
   HEADERS access.hpp api_call.hpp api_fault.hpp body_fields.hpp chaos/chaos_json.hpp cluster/relay.hpp
           cluster/cluster_metrics.hpp cluster/member_event.hpp control_actions.hpp
           cluster/exchange_latencies.hpp cluster/log_settings.hpp cluster/placement_price.hpp cluster/role_event.hpp
@@ -57,14 +57,12 @@ cafnode_module(control PRECOMPILED caf
           dashboard/page_routes.cpp dashboard/tree_outline.cpp dashboard/tree_outline_route.cpp
           accounts/account_json.cpp api_value.cpp
           strategies/rule_requests.cpp strategies/strategy_json.cpp strategies/strategy_routes.cpp ${control_sources}
-          push/tuning_plan.cpp
+          push/tuning_plan.cpp "${generated}/routes.cpp" "${generated}/writers.cpp"
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process cafnode::stream
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
     cafnode::pool_plan cafnode::pool_topology cafnode::pool cafnode::egress_core cafnode::trading
   PRIVATE_DEPS cafnode::api_structs fmt::fmt)
-
-target_sources(cafnode_control PRIVATE "${generated}/routes.cpp" "${generated}/writers.cpp")
 
 add_subdirectory(rollout)
 add_subdirectory(stream)

@@ -4,7 +4,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${description}")
 file(READ "${description}" openrpc_text)
 configure_file(native/openrpc_document.cpp.in openrpc_document.cpp @ONLY)
 
-cafnode_module(gateway PRECOMPILED caf
+cafnode_module(gateway PRECOMPILED node
   HEADERS
     client_socket.hpp directory.hpp event_loop.hpp gateway.hpp gateway_context.hpp market/exchange_market.hpp
     market/exchange_read.hpp market/exchange_source.hpp market/market_json.hpp market/market_service.hpp

@@ -1,7 +1,7 @@
 add_subdirectory(pools)
 
 # What the gateway and the control API call: the order service, cancel-all, the strategies' rules, profit and flatten.
-cafnode_module(trading PRECOMPILED caf
+cafnode_module(trading
   HEADERS answer_once.hpp cancel_all.hpp cancel_all_job.hpp cancel_all_tally.hpp held_orders.hpp order_dispatcher.hpp
     order_service.hpp own_rules.hpp request_counts.hpp strategy_service.hpp
     account_service.hpp own_profits.hpp position_guard.hpp dispatch_queue.hpp lease_monitor.hpp

@@ -13,7 +13,7 @@ cafnode_module(egress_core
   PRIVATE_DEPS cafnode::api_structs fmt::fmt)
 
 # Their processes.
-cafnode_module(egress PRECOMPILED caf
+cafnode_module(egress
   HEADERS egress_inputs.hpp egress_tree.hpp link_timers.hpp proxy_checker.hpp proxy_supplier.hpp share_agent.hpp
   SOURCES egress_tree.cpp proxy_checker.cpp proxy_supplier.cpp
   POINTS share_agent.cpp

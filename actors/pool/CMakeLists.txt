@@ -4,7 +4,7 @@ add_subdirectory(plan)
 add_subdirectory(topology)
 
 # A node's copy of the log, its sessions, and the controller. The path of orders is in trading/pools.
-cafnode_module(pool PRECOMPILED caf
+cafnode_module(pool
   HEADERS berth.hpp block_holder.hpp cancel_quota.hpp controller_context.hpp health_monitor.hpp keeper_context.hpp
     key_checker.hpp key_rotation.hpp key_verdict.hpp key_watch.hpp move_desk.hpp offer_board.hpp offer_follower.hpp
     offer_messages.hpp order_quota.hpp pool_board.hpp pool_controller.hpp pool_inputs.hpp pool_log.hpp pool_master.hpp

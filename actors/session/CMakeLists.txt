@@ -6,7 +6,7 @@ cafnode_module(machine_runner
     recording/recorder.cpp recording/recording_file.cpp recording/redactor.cpp
   DEPS cafnode::base cafnode::conf cafnode::net cafnode::venues)
 
-cafnode_module(session PRECOMPILED caf
+cafnode_module(session
   HEADERS
     gate/admission_queue.hpp gate/block_sweeper.hpp gate/cancel_queue.hpp gate/commit_barrier.hpp gate/edit_echoes.hpp
     gate/edit_table.hpp gate/gate_core.hpp gate/in_flight_table.hpp gate/ledger_writer.hpp gate/outcomes.hpp

@@ -37,8 +37,7 @@ cafnode_module(venues
     bybit/decode_account.cpp bybit/errors.cpp bybit/order_requests.cpp bybit/paged_list.cpp
     okx/cancel_timer.cpp okx/decode_account.cpp okx/errors.cpp okx/order_requests.cpp okx/repeat_finder.cpp
     rest/subscriptions.cpp
+  # In one batch with these, a flattened decoder would take in their slow paths too, and compile for minutes.
+  APART wire/json_reader.cpp wire/exact_number.cpp wire/json_index.cpp wire/json_tree.cpp rest/fields.cpp
   DEPS cafnode::base
   PRIVATE_DEPS simdjson::simdjson OpenSSL::Crypto)
-# In one batch with these, a flattened decoder would take in their slow paths too, and compile for minutes.
-set_source_files_properties(wire/json_reader.cpp wire/exact_number.cpp wire/json_index.cpp rest/fields.cpp
-                            wire/json_tree.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -2,7 +2,7 @@ foreach(part IN ITEMS backup egress setup check init rotate manual topology)
   include(${part}.cmake OPTIONAL)
 endforeach()
 
-cafnode_module(ctl PRECOMPILED net
+cafnode_module(ctl
   HEADERS client.hpp commands.hpp completion.hpp config_commands.hpp config_offline.hpp config_views.hpp fault.hpp
           find.hpp grammar.hpp instrument_views.hpp last_words.hpp node_views.hpp order_commands.hpp order_views.hpp
           all_nodes.hpp master_commands.hpp master_views.hpp pool_commands.hpp pool_views.hpp output.hpp
@@ -24,7 +24,7 @@ cafnode_module(ctl PRECOMPILED net
   PRIVATE_DEPS fmt::fmt)
 
 
-cafnode_program(cafctl INSTALL node
+cafnode_program(cafctl COLD INSTALL node
   SOURCES app_grammar.cpp chaos_line.cpp config_line.cpp instrument_line.cpp line.cpp main.cpp node_line.cpp
           alarm_line.cpp master_line.cpp order_line.cpp
           position_line.cpp tls_line.cpp ui_line.cpp strategy_line.cpp ${cafctl_sources}

@@ -1,5 +1,5 @@
 # `exchange check`: a venue's own machine, without the actor runtime.
-cafnode_module(exchange_check PRECOMPILED net
+cafnode_module(exchange_check
   HEADERS check/assessment.hpp check/blocking_connection.hpp check/book_check.hpp check/check_session.hpp
           check/command.hpp check/io_machine_runner.hpp check/order_tracker.hpp check/procedure.hpp check/target.hpp
           check/stop_check.hpp check/timer_check.hpp

@@ -1,5 +1,5 @@
 # `init`: the files of `cluster init` for one node, and then `exchange check`.
-cafnode_module(testnet_init PRECOMPILED net
+cafnode_module(testnet_init
   HEADERS init/command.hpp init/hidden_input.hpp
   SOURCES init/command.cpp init/hidden_input.cpp
   DEPS cafnode::exchange_check

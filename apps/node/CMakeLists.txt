@@ -2,27 +2,29 @@ foreach(part IN ITEMS backup service)
   include(${part}.cmake OPTIONAL)
 endforeach()
 
+# Without actors, since `cafctl doctor` needs it too.
+cafnode_module(file_plan COLD HEADERS file_plan.hpp SOURCES file_plan.cpp PRIVATE_DEPS fmt::fmt)
+
 # What a node is made of, for the daemon, the benchmarks and the end-to-end tests.
-cafnode_module(node PRECOMPILED caf
-  HEADERS actions.hpp control.hpp ending_bell.hpp file_plan.hpp listeners.hpp node_faults.hpp rehearsal.hpp
-  SOURCES actions.cpp control.cpp file_plan.cpp health_port.cpp listeners.cpp node_faults.cpp pool_actions.cpp
+cafnode_module(node
+  HEADERS actions.hpp control.hpp ending_bell.hpp listeners.hpp node_faults.hpp rehearsal.hpp
+  SOURCES actions.cpp control.cpp health_port.cpp listeners.cpp node_faults.cpp pool_actions.cpp
           rehearsal.cpp
   DEPS cafnode::base cafnode::conf cafnode::control cafnode::faults cafnode::host cafnode::session cafnode::supervision
-       cafnode::trading
+       cafnode::file_plan cafnode::trading
   PRIVATE_DEPS cafnode::tcp_links cafnode::venues cafnode::net cafnode::observe fmt::fmt)
 
 # All of the daemon but its command line.
-cafnode_module(daemon PRECOMPILED caf
+cafnode_module(daemon
   HEADERS app.hpp options.hpp
   SOURCES app.cpp cluster_news.cpp cluster_part.cpp cluster_settings.cpp config_desk.cpp end_limit.cpp machine_watch.cpp
           master_part.cpp options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
           alert_sink.cpp gateway_part.cpp document_file.cpp rollout_part.cpp egress_events.cpp
-          etcd_part.cpp ${daemon_sources}
+          etcd_part.cpp supervisor_check.cpp ${daemon_sources}
   DEPS cafnode::node cafnode::assembly cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host
        cafnode::net
        cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway
        cafnode::rollout cafnode::etcd_access fmt::fmt ${daemon_deps}
-  PRIVATE_DEPS cafnode::api_structs)
-target_compile_definitions(cafnode_daemon PRIVATE CAFNODE_VERSION="${PROJECT_VERSION}")
+  PRIVATE_DEPS cafnode::api_structs cafnode_version)
 
-cafnode_program(caf-node INSTALL node SOURCES main.cpp supervisor_check.cpp ${caf_node_sources} DEPS cafnode::daemon)
+cafnode_program(caf-node COLD INSTALL node SOURCES main.cpp ${caf_node_sources} DEPS cafnode::daemon)

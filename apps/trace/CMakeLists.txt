@@ -1,10 +1,10 @@
 # Runs a supervision script in virtual time and gives its trace, for sup-trace and for the tests.
-cafnode_module(trace PRECOMPILED caf
+cafnode_module(trace COLD PRECOMPILED caf
   HEADERS runner.hpp script.hpp
   SOURCES runner.cpp script.cpp
   DEPS cafnode::base cafnode::supervision
   PRIVATE_DEPS cafnode::process cafnode::virtual_time Boost::json fmt::fmt)
 
-cafnode_program(sup-trace INSTALL node
+cafnode_program(sup-trace COLD INSTALL node
   SOURCES main.cpp
   DEPS cafnode::trace fmt::fmt)

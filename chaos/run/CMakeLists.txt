@@ -1,5 +1,5 @@
 # Nodes and exchanges in one virtual time, with their users and faults. Tests and strategies use it by itself.
-cafnode_module(chaos_fixture PRECOMPILED caf
+cafnode_module(chaos_fixture
   HEADERS exchange_desk.hpp node_text.hpp observer.hpp other_people.hpp point_table.hpp prices.hpp workload.hpp
           world.hpp world_faults.hpp
   SOURCES exchange_desk.cpp node_text.cpp observer.cpp other_people.cpp point_table.cpp workload.cpp world.cpp
@@ -16,7 +16,7 @@ cafnode_module(chaos_checker
        cafnode::chaos_strategy_checker)
 
 # The runner, and the plans of runs with pools.
-cafnode_module(chaos_run PRECOMPILED caf
+cafnode_module(chaos_run
   HEADERS aimed_plan.hpp cancel_clock.hpp etcd_plan.hpp hedge_load.hpp hedge_plan.hpp pool_monitor.hpp pool_plan.hpp
           stop_plan.hpp
           direct_plan.hpp proxy_operator.hpp push_load.hpp replay.hpp simulation_run.hpp

@@ -1,5 +1,5 @@
 # The scripts that people write: their grammar, and the course that one takes.
-cafnode_module(chaos_script PRECOMPILED caf
+cafnode_module(chaos_script
   HEADERS check_script.hpp course.hpp draw.hpp fault_book.hpp healing.hpp layout.hpp map_reader.hpp play.hpp
           read_check.hpp read_script.hpp read_step.hpp scene.hpp script.hpp stage_plan.hpp standing.hpp steady_gate.hpp
           step_run.hpp watch.hpp words.hpp write_script.hpp node_targets.hpp remote_rules.hpp

@@ -3,7 +3,7 @@ cafnode_module(chaos_stage HEADERS stage.hpp
   DEPS cafnode::base cafnode::chaos_judge cafnode::chaos_plan cafnode::chaos_pool cafnode::observe)
 
 # The simulation's.
-cafnode_module(chaos_simulation PRECOMPILED caf
+cafnode_module(chaos_simulation
   HEADERS virtual_stage.hpp
   SOURCES virtual_stage.cpp
   DEPS cafnode::chaos_run cafnode::chaos_script cafnode::chaos_stage cafnode::control)

@@ -1,9 +1,9 @@
-cafnode_module(chaos_disk
+cafnode_module(chaos_disk COLD
   HEADERS virtual_disk.hpp virtual_folder.hpp
   SOURCES virtual_disk.cpp virtual_folder.cpp
   DEPS cafnode::base cafnode::store)
 
-cafnode_module(chaos_world PRECOMPILED caf
+cafnode_module(chaos_world
   HEADERS computer.hpp disk_files.hpp disk_vfs.hpp exchange_party.hpp kept_config.hpp life_trail.hpp memory_link.hpp
           party.hpp skewed_clock.hpp timeline.hpp told_log.hpp virtual_journal.hpp virtual_node.hpp
           memory_http.hpp pen_pal.hpp pool_tap.hpp virtual_member.hpp virtual_log.hpp memory_socket.hpp

@@ -1,14 +1,20 @@
+# The simulation's strategies use the client's table of orders, and need none of its sockets.
+cafnode_module(client_orders PRECOMPILED net
+  SOURCES decode.cpp order_merger.cpp order_table.cpp records.cpp
+  DEPS cafnode::base Boost::json)
+
 cafnode_module(client INSTALL client PRECOMPILED net
   HEADERS client.hpp error.hpp options.hpp records.hpp requests.hpp task.hpp
           address.hpp connection.hpp decode.hpp inbox.hpp lease_renewer.hpp login.hpp market_buffer.hpp node_list.hpp
           order_calls.hpp order_merger.hpp order_table.hpp params.hpp position_table.hpp recent_map.hpp
           record_fields.hpp request_tries.hpp session.hpp wakeup.hpp web_socket.hpp
-  SOURCES address.cpp client.cpp connection.cpp decode.cpp inbox.cpp lease_renewer.cpp login.cpp market_buffer.cpp
-          node_list.cpp options.cpp order_calls.cpp order_merger.cpp order_table.cpp params.cpp position_table.cpp
-          records.cpp request_tries.cpp session.cpp wakeup.cpp web_socket.cpp
+  SOURCES address.cpp client.cpp connection.cpp inbox.cpp lease_renewer.cpp login.cpp market_buffer.cpp
+          node_list.cpp options.cpp order_calls.cpp params.cpp position_table.cpp
+          request_tries.cpp session.cpp wakeup.cpp web_socket.cpp $<TARGET_OBJECTS:cafnode_client_orders>
+  # Beast takes most of the time.
+  APART web_socket.cpp
   DEPS $<BUILD_INTERFACE:cafnode::base> Boost::json Threads::Threads
   PRIVATE_DEPS OpenSSL::SSL)
-set_source_files_properties(web_socket.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON) # Beast takes most of the time
 # g++ pairs the new and the delete of Asio's coroutine frames wrongly once it inlines one of them.
 target_compile_options(cafnode_client INTERFACE $<BUILD_INTERFACE:$<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>>)
 

@@ -58,7 +58,7 @@ struct order_filter {
       return orders::wants_again(each);
     if (state == live_word)
       return !orders::is_settled(each);
-    return !orders::is_in_doubt(each) && state == word_of(state_of(each));
+    return !orders::is_in_doubt(each) && state == control::word_of(state_of(each));
   }
 };
 

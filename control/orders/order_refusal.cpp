@@ -14,7 +14,7 @@ std::string refusal_details(const session::order_outcome& of) {
                       : of.code != 0                             ? session::refusal_reason::exchange_refused
                                                                  : session::refusal_reason::other;
   api::refusal_details details{.reason = venues::to_string(reason),
-                               .sent = word_of(of.sent),
+                               .sent = control::word_of(of.sent),
                                .exchange_code = api::unless_zero(of.code),
                                .order = std::nullopt};
   if (!of.order.label.empty())

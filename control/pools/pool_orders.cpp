@@ -55,8 +55,8 @@ std::optional<held_order> whole_of(const pool::pool_picture& picture, const std:
         add_part(found->order, *part);
       else
         found = held_order{holder_at(picture, claim->parts[at].connection, now), *part};
-      told.push_back(fmt::format("{} {}, {} of {} filled", name, word_of(state_of(*part)), part->filled.to_string(),
-                                 part->amount.to_string()));
+      told.push_back(fmt::format("{} {}, {} of {} filled", name, control::word_of(state_of(*part)),
+                                 part->filled.to_string(), part->amount.to_string()));
     } else if (const auto filled = picture.state.forgotten_part(pool, name)) {
       old_amount = old_amount + std::max(claim->parts[at].amount, *filled);
       old_filled = old_filled + *filled;

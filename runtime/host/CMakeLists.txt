@@ -1,4 +1,4 @@
-cafnode_module(host PRECOMPILED caf
+cafnode_module(host
   HEADERS
     actor_host.hpp clock.hpp io_engine.hpp io_timers.hpp io_unit.hpp last_words.hpp process_files.hpp signals.hpp
     thread_rehearsal.hpp timed_signals.hpp child_processes.hpp

@@ -1,6 +1,6 @@
 # Who a node is: names, certificates, and the TLS of links between nodes. Pure but for key_files, link_tls_source (which
 # looks at files) and link_handshake (which is given a socket).
-cafnode_module(identity
+cafnode_module(identity COLD
   HEADERS certificate.hpp credential.hpp fault.hpp issuing.hpp key_files.hpp link_handshake.hpp link_tls.hpp
           node_name.hpp server_certificate.hpp trust.hpp
           trial_cluster.hpp

@@ -14,11 +14,11 @@ cafnode_module(net PRECOMPILED net
           tcp_listener.cpp tls_context.cpp tls_fault.cpp tls_session.cpp tls_source.cpp upgrade_head.cpp
           resolver_config.cpp signing.cpp ws_accept.cpp ws_request.cpp connect_handshake.cpp proxy_tunnel.cpp
           socks5_handshake.cpp idle_connections.cpp http_stream.cpp ws_codec.cpp ws_outbox.cpp ws_stream.cpp
+  # Beast's WebSocket needs as much memory as a batch.
+  APART ws_codec.cpp
   DEPS cafnode::base
   PRIVATE_DEPS Boost::headers c-ares::cares OpenSSL::SSL OpenSSL::Crypto fmt::fmt)
-# Beast's WebSocket takes as long to compile as a batch.
-set_source_files_properties(ws_codec.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # Apart, since no node needs it.
-cafnode_module(net_blocking PRECOMPILED net HEADERS blocking_pool.hpp SOURCES blocking_pool.cpp
+cafnode_module(net_blocking COLD PRECOMPILED net HEADERS blocking_pool.hpp SOURCES blocking_pool.cpp
   DEPS cafnode::net PRIVATE_DEPS Boost::headers Threads::Threads)

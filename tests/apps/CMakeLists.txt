@@ -17,7 +17,7 @@ target_compile_definitions(ctl_egress_tests PRIVATE CAFNODE_CAFCTL="$<TARGET_FIL
 cafnode_test(setup_tests SOURCES setup/exchange_check_test.cpp setup/findings_test.cpp setup/host_list_test.cpp
   DEPS cafnode::exchange_check cafnode::setup LABELS unit)
 
-cafnode_test(node_tests PRECOMPILED caf
+cafnode_test(node_tests PRECOMPILED node
   SOURCES node/control_test.cpp node/ending_bell_test.cpp node/file_plan_test.cpp node/rehearsal_test.cpp
   DEPS cafnode::node cafnode_net_peer
   LABELS unit)

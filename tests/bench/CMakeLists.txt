@@ -3,7 +3,7 @@ set(bench_sources contest contestant order_exchange order_wire processor report 
   supervise_bare supervise_bed supervise_bench supervise_otp supervise_ours wire_socket)
 list(TRANSFORM bench_sources PREPEND "${PROJECT_SOURCE_DIR}/bench/")
 list(TRANSFORM bench_sources APPEND ".cpp")
-cafnode_test(bench_tests PRECOMPILED caf
+cafnode_test(bench_tests PRECOMPILED node
   SOURCES contest_test.cpp contestant_test.cpp report_test.cpp sim_bench_test.cpp stub_exchange_test.cpp
           supervise_bench_test.cpp ${bench_sources}
   DEPS cafnode::chaos_group cafnode::chaos_run cafnode::host cafnode::supervision fmt::fmt OpenSSL::SSL

@@ -1,5 +1,5 @@
 # The real node against the real simulator, over loopback and in real time.
-cafnode_test(e2e_tests PRECOMPILED caf
+cafnode_test(e2e_tests PRECOMPILED node
   SOURCES config_e2e_test.cpp config_orders_test.cpp config_world.cpp connection_e2e_test.cpp node_world.cpp
           orders_e2e_test.cpp
           "${PROJECT_SOURCE_DIR}/bench/config_bed.cpp" "${PROJECT_SOURCE_DIR}/bench/simulator.cpp"

@@ -1,3 +1,3 @@
-cafnode_test(service_tests PRECOMPILED caf
+cafnode_test(service_tests PRECOMPILED node
   SOURCES cancel_all_tally_test.cpp order_service_test.cpp own_rules_test.cpp request_counts_test.cpp waiting_test.cpp
   DEPS cafnode::trading cafnode::virtual_time LABELS unit)

@@ -1,5 +1,5 @@
 # The path of an order in a pool: from the node that is asked to the gate at the connection's owner, and back.
-cafnode_module(pool_orders PRECOMPILED caf
+cafnode_module(pool_orders
   HEADERS bulk_canceller.hpp cancel_monitor.hpp cancel_relay.hpp cover_holder.hpp edit_guard.hpp edit_retry.hpp
     hedge_announcer.hpp hedge_context.hpp hedge_placer.hpp order_desk.hpp order_parcels.hpp order_router.hpp
     part_answers.hpp pool_keeper.hpp pool_tree.hpp rule_writer.hpp wait_list.hpp ../../actors/old_formats/requests.hpp

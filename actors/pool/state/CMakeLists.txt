@@ -8,5 +8,5 @@ cafnode_module(pool_state
     queue_reader.cpp queue_rescue.cpp takeover_edits.cpp hedge_amount.cpp forecast.cpp forecast_events.cpp
     ../../old_formats/pool.cpp
   POINTS hedge_book.cpp pool_state.cpp pool_state_orders.cpp pool_tables.cpp reserve_book.cpp
-  DEPS cafnode::orders cafnode::observe cafnode::session fmt::fmt
+  DEPS cafnode::orders cafnode::observe cafnode::risk fmt::fmt
   PRIVATE_DEPS cafnode::api_structs)

@@ -15,7 +15,7 @@ namespace cafnode::pool {
 
 namespace {
 
-using hedge_rules = std::vector<conf::hedge_rule>;
+using rule_list = std::vector<conf::hedge_rule>;
 
 /// Whether amounts of one can stand in the balance of the other.
 bool has_same_ends(const conf::hedge_rule& one, const conf::hedge_rule& other) {
@@ -94,7 +94,7 @@ std::vector<conf::hedge_rule> hedge_rules_offered(const hedge_tables& tables, st
 }
 
 std::vector<conf::hedge_rule> hedge_rules_of(const hedge_tables& tables, std::string_view pool) {
-  hedge_rules rules;
+  rule_list rules;
   for (const auto& each : tables.rows)
     if (!each.is_retired && each.pool == pool)
       rules.push_back(each.rule);
@@ -268,7 +268,7 @@ void hedge_book::offer(const std::string& sender, const hedge_command::offer& wh
 /// As with the pool's other settings: the rules of most nodes that have the pool count, and a tie changes nothing.
 /// A pool that no node has keeps its rules while its orders can trade.
 void hedge_book::follow_votes(const std::string& pool) {
-  std::vector<hedge_rules> votes;
+  std::vector<rule_list> votes;
   for (const auto& [name, node] : tables_.nodes)
     if (node.offer(pool) != nullptr)
       votes.push_back(hedge_rules_offered(tables_.hedges, name, pool));

@@ -8,6 +8,7 @@ cafnode_module(beats
           urgent_thread.hpp beat_bell.hpp master_watch.hpp beat_dispatcher.hpp spsc_ring.hpp triple_buffer.hpp
           loss_watch.hpp
   SOURCES ${sources}
+  APART beat_seal.cpp
   DEPS cafnode::base Threads::Threads
   PRIVATE_DEPS OpenSSL::Crypto)
 

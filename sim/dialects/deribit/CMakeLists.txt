@@ -1,4 +1,4 @@
-cafnode_module(sim_deribit
+cafnode_module(sim_deribit COLD
   HEADERS account_registry.hpp channel.hpp credit_ledger.hpp encode.hpp exchange.hpp faults.hpp feed_publisher.hpp
     front_core.hpp inspection.hpp instruments.hpp local_exchange.hpp make_exchange.hpp market_feeds.hpp
     matching_queue.hpp methods.hpp option_model.hpp params.hpp request_handler.hpp rpc_text.hpp session.hpp

@@ -37,7 +37,7 @@ std::vector<std::string_view> words_of(std::string_view text) {
   return words;
 }
 
-std::int64_t whole(std::string_view text) {
+std::int64_t integer_in(std::string_view text) {
   return text.empty() || text.size() > 15 || text.find_first_not_of("0123456789") != std::string_view::npos
              ? -1
              : std::strtoll(std::string{text}.c_str(), nullptr, 10);
@@ -100,7 +100,7 @@ verdict account_registry::by_signature(const boost::json::object& params, base::
     return refuse(failed(12003, "login_over_limit"));
   const std::string stamp = named(params, "timestamp");
   const account_entry* account = keys_->find(id);
-  const std::int64_t skew = base::to_unix_ms(now.wall) - whole(stamp);
+  const std::int64_t skew = base::to_unix_ms(now.wall) - integer_in(stamp);
   if (account == nullptr || std::abs(skew) > rules_->signature_window_ms)
     return base::failure{note_failure(id, now.steady)};
   const std::string text = stamp + "\n" + named(params, "nonce") + "\n" + named(params, "data");
@@ -123,7 +123,7 @@ verdict account_registry::check_signed_call(std::string_view header, std::string
       fields[part.substr(0, equals)] = part.substr(equals + 1);
   }
   const account_entry* account = keys_->find(fields["id"]);
-  const std::int64_t skew = base::to_unix_ms(now.wall) - whole(fields["ts"]);
+  const std::int64_t skew = base::to_unix_ms(now.wall) - integer_in(fields["ts"]);
   if (account == nullptr || std::abs(skew) > rules_->signature_window_ms)
     return base::failure{note_failure(fields["id"], now.steady)};
   const std::string payload =
@@ -223,8 +223,8 @@ void account_registry::apply_scope(login& who, std::string_view scope, std::uint
   for (const std::string_view word : words_of(who.scope)) {
     if (word.starts_with("session:"))
       who.session = word.substr(8);
-    if (word.starts_with("expires:") && whole(word.substr(8)) > 0)
-      who.expires_in_s = whole(word.substr(8));
+    if (word.starts_with("expires:") && integer_in(word.substr(8)) > 0)
+      who.expires_in_s = integer_in(word.substr(8));
   }
   if (!who.session.empty())
     who.connection = 0; // a named session survives its socket

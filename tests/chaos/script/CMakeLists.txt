@@ -3,7 +3,7 @@ cafnode_test(chaos_script_tests PRECOMPILED caf
           order_harm_test.cpp "${PROJECT_SOURCE_DIR}/chaos/run_again.cpp"
   DEPS cafnode::chaos_script fmt::fmt LABELS unit)
 
-cafnode_test(chaos_play_tests PRECOMPILED caf
+cafnode_test(chaos_play_tests PRECOMPILED node
   SOURCES simulated_scripts_test.cpp
   DEPS cafnode::chaos_script cafnode::chaos_simulation fmt::fmt LABELS unit TIMEOUT 300
   EXTENDED "*every shipped script that the simulation can play*")

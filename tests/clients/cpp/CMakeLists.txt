@@ -1,6 +1,6 @@
 # The C++ client passes the scenarios of the Python client, which reach it through client-driver.
-cafnode_program(client-driver PRECOMPILED net_unoptimized SOURCES driver.cpp DEPS cafnode::client)
-cafnode_program(market-maker PRECOMPILED net_unoptimized
+cafnode_program(client-driver COLD PRECOMPILED net SOURCES driver.cpp DEPS cafnode::client)
+cafnode_program(market-maker COLD PRECOMPILED net
   SOURCES "${PROJECT_SOURCE_DIR}/clients/cpp/examples/market_maker.cpp" DEPS cafnode::client)
 set_target_properties(client-driver market-maker PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
 
