@@ -1,10 +1,15 @@
+# A batch of their own: their names clash with using-declarations, which cmake/batches.py does not see.
+cafnode_module(bench_parts PRECOMPILED node
+  SOURCES decode_bench.cpp decode_machine.cpp
+          supervise_bare.cpp supervise_bed.cpp supervise_bench.cpp supervise_otp.cpp supervise_ours.cpp
+  DEPS cafnode::node cafnode::chaos_run cafnode_version Boost::json simdjson::simdjson fmt::fmt)
+
 cafnode_program(caf-bench PRECOMPILED node
   SOURCES bare_client.cpp bare_disk.cpp bare_writer.cpp bench_main.cpp cluster_bench.cpp config_bed.cpp
-          config_bench.cpp connections_bench.cpp contestant.cpp decode_bench.cpp decode_machine.cpp
+          config_bench.cpp connections_bench.cpp contestant.cpp
           heartbeat_bench.cpp ledger_bench.cpp
           order_exchange.cpp order_source.cpp order_wire.cpp orders_bench.cpp place_bench.cpp processor.cpp report.cpp
           scratch_folder.cpp session_bed.cpp sim_bench.cpp simulator.cpp storm_bench.cpp stub_exchange.cpp
-          supervise_bare.cpp supervise_bed.cpp supervise_bench.cpp supervise_otp.cpp supervise_ours.cpp
           cluster_bed.cpp cluster_talk.cpp detection_bench.cpp failover_bench.cpp voter_trio.cpp write_load.cpp
           bulk_bench.cpp flatten_bench.cpp pool_bed.cpp pools_bench.cpp contest.cpp guarded_run.cpp run_sizes.cpp
           dashboard_bench.cpp stream_viewers.cpp cluster_config_bench.cpp
@@ -15,10 +20,10 @@ cafnode_program(caf-bench PRECOMPILED node
           gateway_exchange.cpp gateway_nodes.cpp strategy_seat.cpp strategy_bench.cpp launched_nodes.cpp
   DEPS cafnode::chaos_run cafnode::cluster cafnode::node cafnode::control cafnode::conf cafnode::host cafnode::session
        cafnode::chaos_group cafnode::chaos_processes cafnode::egress_core cafnode::pool_topology cafnode::sim_wire
-       cafnode::client
+       cafnode::client cafnode::bench_parts
        cafnode::venues cafnode::net cafnode::orders cafnode::store Boost::json simdjson::simdjson fmt::fmt)
 if(CAFNODE_SANITIZE) # there it would measure the sanitizers
-  set_target_properties(caf-bench PROPERTIES EXCLUDE_FROM_ALL ON)
+  set_target_properties(caf-bench cafnode_bench_parts PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()
 
 # For `caf-bench counts`, which finds it beside itself.

@@ -2,6 +2,7 @@
 # Private names that would clash are renamed, or their sources go to different batches (batches.py sorts them).
 if(CMAKE_UNITY_BUILD)
   find_package(Python3 REQUIRED COMPONENTS Interpreter)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cmake/batches.py)
 endif()
 
 # cafnode_unite(TARGET [<precompiled header>...])
