@@ -90,15 +90,12 @@ answer get_actor(const client& node, const std::string& name) {
 }
 
 /// A name of one level, such as `quotes-2`, may also mean an actor further down.
-std::optional<ctl_fault> confirm_if_root(const options& chosen, const std::string& name) {
+bool may_be_root(const options& chosen, const std::string& name) {
   if (!is_root(name))
-    return std::nullopt;
+    return false;
   const auto found = get_actor(client{chosen.where, chosen.timeout}, name);
-  if (found)
-    return is_root(text_at(found.value(), "/row/path")) ? ask_about_root(name) : std::nullopt;
-  if (found.fault().code == exit_code::not_found || found.fault().code == exit_code::conflict)
-    return std::nullopt; // the kill looks at the other nodes, or says what is wrong with the name
-  return found.fault();
+  return found ? is_root(text_at(found.value(), "/row/path"))
+               : found.fault().code != exit_code::not_found && found.fault().code != exit_code::conflict;
 }
 
 /// Adds the node to the first line, if another one has answered.
@@ -201,8 +198,8 @@ exit_code restart_path(const options& chosen, const std::string& path, std::stri
 exit_code kill_path(const options& chosen, const std::string& path, bool ask, bool sure) {
   auto name = path;
   const auto there = at_named_node(chosen, name);
-  if (!sure)
-    if (const auto why_not = confirm_if_root(there, name))
+  if (!sure && may_be_root(there, name))
+    if (const auto why_not = ask_about_root(name))
       return fail(chosen, *why_not);
   return change_actor(there, name, "/api/v1/tree/kill", ask ? "stop" : "kill", [&](const value& done) {
     const auto whole = text_at(done, "/path");
