@@ -31,14 +31,14 @@ TEST_CASE("a ban is waited out on the same address, with an alert, whatever an o
   CHECK(rig.refusal("alpha") == "it has p1");
 }
 
-TEST_CASE("after a ban a connection waits briefly for the check of its key, before it takes a backup") {
+TEST_CASE("after a lift a connection waits briefly for the check of its key, before it takes a backup") {
   egress_rig rig{2};
   rig.configs[1].role = conf::proxy_role::backup;
   rig.start();
   ban_alpha(rig, 429, 60s);
   rig.route_of("p1").logins.clear(); // as after a restart
-  rig.pass(59s);
   CHECK(says(rig.refusal("alpha"), "has banned the address"));
+  REQUIRE(rig.state().bans.lift(rig.route_of("p1").budget_name, rig.clock.at));
   rig.pass(1s);
   CHECK(says(rig.refusal("alpha"), "is being checked after its ban"));
   SUBCASE("the check passes") {
