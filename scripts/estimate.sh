@@ -1,11 +1,11 @@
 # shellcheck shell=bash
 # About how long a build and its tests take on this machine. Needs neither Python nor a compiler.
 
-# The calibration, for the Xeon of docs/internals/benchmarks.md. `probe_ms` prints PROBE_MS there.
-PROBE_MS=195
+# The calibration, for the Xeon of docs/internals/benchmarks.md. `probe_ms` prints PROBE_MS there, on busy cores.
+PROBE_MS=250
 # Processor seconds to build a target from nothing. caf-node stands for the demo, which the others include.
-declare -A COLD_SECONDS=([caf-node]=1450 [caf-chaos]=2100 [programs]=2400 [core_tests]=2800 [all]=3000)
-# Seconds on the clock, with two cores.
+declare -A COLD_SECONDS=([caf-node]=1830 [caf-chaos]=2520 [programs]=2930 [core_tests]=3730 [all]=4190)
+# Rough seconds on the clock, with two cores.
 INSTALL_SECONDS=180
 # shellcheck disable=SC2034 # for test.sh
 declare -A TEST_SECONDS=([core]=240 [ci]=1300)
