@@ -249,6 +249,25 @@ TEST_CASE("a proxy's address keeps to its share of requests and sockets, and che
   CHECK(rig.route_of("p1").check_at > rig.now() + 10s);
 }
 
+TEST_CASE("after a lift a connection waits briefly for the check of its key, before it takes a backup") {
+  guard_rig rig{2};
+  rig.configs[1].role = conf::proxy_role::backup;
+  rig.start();
+  rig.open(rig.guard(rig.take("alpha")))->end(net::close_cause::upgrade_refused, 403);
+  rig.route_of("p1").logins.clear(); // as after a restart
+  CHECK(says(rig.refusal("alpha"), "the proxy p1 with status 403"));
+  CHECK(rig.proxies->lift("p1") == 1);
+  CHECK(rig.refusal("alpha") == "a proxy of the group default is being checked after its ban");
+  SUBCASE("the check passes") {
+    rig.route_of("p1").logins["key"].is_accepted = true;
+    CHECK(rig.refusal("alpha") == "it has p1");
+  }
+  SUBCASE("the check takes too long") {
+    rig.pass(2s);
+    CHECK(rig.refusal("alpha") == "it has p2");
+  }
+}
+
 TEST_CASE("format 2 of bans and claims stays readable, and what is written of bans is bounded") {
   const base::moment at{base::time_point{1h}, base::wall_time{1s}};
   ban_table bans;

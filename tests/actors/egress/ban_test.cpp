@@ -31,26 +31,6 @@ TEST_CASE("a ban is waited out on the same address, with an alert, whatever an o
   CHECK(rig.refusal("alpha") == "it has p1");
 }
 
-TEST_CASE("after a lift a connection waits briefly for the check of its key, before it takes a backup") {
-  egress_rig rig{2};
-  rig.configs[1].role = conf::proxy_role::backup;
-  rig.start();
-  ban_alpha(rig, 429, 60s);
-  rig.route_of("p1").logins.clear(); // as after a restart
-  CHECK(says(rig.refusal("alpha"), "has banned the address"));
-  REQUIRE(rig.state().bans.lift(rig.route_of("p1").budget_name, rig.clock.at));
-  rig.pass(1s);
-  CHECK(says(rig.refusal("alpha"), "is being checked after its ban"));
-  SUBCASE("the check passes") {
-    rig.route_of("p1").logins["key"].is_accepted = true;
-    CHECK(rig.refusal("alpha") == "it has p1");
-  }
-  SUBCASE("the check takes too long") {
-    rig.pass(2s);
-    CHECK(rig.refusal("alpha") == "it has p2");
-  }
-}
-
 TEST_CASE("nothing without a login leaves a banned address, and its connections do not rotate away") {
   egress_rig rig{2};
   rig.start();
