@@ -54,9 +54,8 @@ class Exchange(NamedTuple):
                 str(control_port), *self.settings]
 
 
-# While a strategy trades at a direct pool's home, each other node keeps about 6 % of this rate. That part must carry a
-# chaos script's orders, or their waits for quota would be reported as the harm of a fault.
-DERIBIT_PER_SECOND, DERIBIT_BURST = 100, 200
+# The demo's own programs would use up Deribit's lowest tier, and a user's first strategy would wait for credits.
+DERIBIT_PER_SECOND, DERIBIT_BURST = 20, 50
 DERIBIT_TIER = ("--set", f"matching_per_second={DERIBIT_PER_SECOND}", "--set", f"matching_burst={DERIBIT_BURST}")
 # All nodes dial from one address here, so OKX's limit on that is off.
 EXCHANGES = (Exchange("Deribit", "exchange", "quotes", "", DERIBIT_TIER), Exchange("Bybit", "singapore", "usdt"),
