@@ -82,8 +82,7 @@ void block_holder::want(const std::string& key, const std::string& instrument) {
 
 bool block_holder::enter(const std::string& key, const std::string& instrument) {
   const auto covers = [&](const auto& report) { return report.second.covers(key, instrument); };
-  if ((!asked_.covers(key, instrument) || !std::ranges::all_of(under_way_, covers)) &&
-      !CAFNODE_MUTANT(ahead_under_later_block))
+  if (!asked_.covers(key, instrument) || !std::ranges::all_of(under_way_, covers))
     return false;
   want(key, instrument); // so that it is not dropped as idle meanwhile
   ++entered_;

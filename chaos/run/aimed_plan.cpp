@@ -3,6 +3,7 @@
 #include "chaos/plan/chance.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run/direct_plan.hpp"
+#include "chaos/run/pool_plan.hpp"
 
 #include <array>
 
@@ -178,6 +179,19 @@ void die_with_home(aimed_script& script) {
   script.lose_home(script.between(50ms, 300ms), 40s);
 }
 
+/// The home reconnects, so it takes its block back and asks for another. Its log lags, and still shows the first block
+/// when an order comes. That order waits at the gate until the next block, and is repeated elsewhere meanwhile.
+void wait_between_blocks(aimed_script& script) {
+  const auto lag = script.between(250ms, 450ms);
+  const auto placed_at = script.between(lag + 150ms, 2 * lag + 100ms);
+  script.fault(-1s, {"net_delay", std::string{old_home_target}, {{"ms", std::to_string(lag.count())}}, 4s});
+  script.fault(-10ms, {"refuse_dials", std::string{old_home_target}, {}, 200ms});
+  script.fault(0ms, {"cut_link", pool_connection(0)});
+  script.fault(placed_at - 10ms, {"freeze_actor", pool_connection(0) + "/order_gate", {}, 2 * lag + 400ms});
+  script.at_home(placed_at, place);
+  script.at_home(placed_at + 10ms, move);
+}
+
 constexpr std::array aimed_scripts{&end_between_lists, &cancel_lost_orders,    &cancel_unlogged,
                                    &refuse_unlogged,   &edit_behind_successor, &edit_beside_home,
                                    &share_last_room,   &halt_before_records,   &die_with_home};
@@ -190,6 +204,8 @@ void make_aimed_run(run_plan& plan, std::uint64_t which) {
   plan.faults.clear();
   plan.world.pool->rules.when_unavailable = conf::pool_wait::hold;
   aimed_script script{plan};
+  if (plan.seed >= reconnect_seeds_from)
+    return wait_between_blocks(script);
   aimed_scripts.at(which % aimed_scripts.size())(script);
 }
 

@@ -4,7 +4,7 @@
 
 namespace cafnode::chaos {
 
-/// Replaces the plan's requests, rules and faults by one hard interleaving around the loss of a direct pool's home.
+/// Replaces the plan's requests, rules and faults by one hard interleaving around a direct pool's home.
 /// Random plans meet these too rarely. `which` counts through them; the seed varies times, nodes and clocks.
 void make_aimed_run(run_plan& plan, std::uint64_t which);
 

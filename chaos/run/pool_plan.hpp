@@ -11,8 +11,10 @@ inline constexpr std::uint64_t strategy_seeds_from = 10'000'000;
 /// Among those, each run from this seed to halt_seeds_from has a direct pool, and loses its home or times its
 /// answers. Elsewhere a third of the runs with strategies has a direct pool, and one in eight is such a run.
 inline constexpr std::uint64_t direct_seeds_from = 12'000'000;
-/// Among those, each run from this seed to the next constant is an aimed one, as is one in eight before.
+/// Among those, each run from this seed to halt_seeds_from is an aimed one, as is one in eight before.
 inline constexpr std::uint64_t aimed_seeds_from = 14'000'000;
+/// Among the aimed runs, the home reconnects in each from this seed on, and is not lost.
+inline constexpr std::uint64_t reconnect_seeds_from = 14'500'000;
 /// Among the runs with strategies, each from this seed on has one fault, which meets a halt or a cancel timer at the
 /// worst moment.
 inline constexpr std::uint64_t halt_seeds_from = 15'000'000;

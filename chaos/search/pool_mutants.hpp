@@ -242,10 +242,10 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"own_cancel_is_alarm", "actors/session/gate/cancel_explainer.cpp",
                 "raises an alarm for a cancel that another node has sent", "alarm_unfounded"}
         .on("binance"),
-    pool_mutant{"ahead_under_later_block", "actors/pool/block_holder.cpp",
+    pool_mutant{"ahead_under_later_block", "trading/pools/order_desk.cpp",
                 "sends an order ahead that has waited while its home had no block", "I1_one_id_two_orders"}
         .on("deribit")
-        .from_seed(direct_seeds_from + 13'766), // it is rare
+        .from_seed(reconnect_seeds_from),
     pool_mutant{"obstacles_unwatched", "actors/session/obstacle_watch.cpp",
                 "calls a connection healthy that can send no order", "healthy_untrue"}
         .on("okx")

@@ -204,7 +204,7 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
           claim == nullptr ? beyond_older_nodes(at_, pool.account, request.terms, order.amount) : std::nullopt)
     return answer(one, *why);
   order.may_go_ahead = claim == nullptr && may_go_ahead(here, one.wanted, order);
-  if (order.may_go_ahead && !order.origin.key.empty())
+  if (order.may_go_ahead && !order.origin.key.empty() && !CAFNODE_MUTANT(ahead_under_later_block))
     order.may_go_ahead = one.holds_block = here.block().enter(order.origin.key, order.instrument);
   if (const auto waited_ms = one.wanted.edit.age_ms; waited_ms > 0) // at the node that routed it
     order.asked_ms = base::to_unix_ms(at_.self.now().wall) - waited_ms;
