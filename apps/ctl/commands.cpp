@@ -90,12 +90,19 @@ answer get_actor(const client& node, const std::string& name) {
 }
 
 /// A name of one level, such as `quotes-2`, may also mean an actor further down.
-bool may_be_root(const options& chosen, const std::string& name) {
+std::optional<ctl_fault> confirm_if_root(const options& chosen, const std::string& name) {
   if (!is_root(name))
-    return false;
+    return std::nullopt;
   const auto found = get_actor(client{chosen.where, chosen.timeout}, name);
-  return found ? is_root(text_at(found.value(), "/row/path"))
-               : found.fault().code != exit_code::not_found && found.fault().code != exit_code::conflict;
+  if (found)
+    return is_root(text_at(found.value(), "/row/path")) ? ask_about_root(name) : std::nullopt;
+  const auto& fault = found.fault();
+  if (fault.code == exit_code::not_found || fault.code == exit_code::conflict)
+    return std::nullopt; // the kill looks at the other nodes, or says what is wrong with the name
+  // It may be the root. Scripts know this exit code and word for a kill that was not confirmed.
+  return ctl_fault{exit_code::usage, "not_confirmed",
+                   fmt::format("cannot tell whether '{}' is the root of the tree: {}", printable(name), fault.message),
+                   "add --yes to kill it in either case"};
 }
 
 /// Adds the node to the first line, if another one has answered.
@@ -198,8 +205,8 @@ exit_code restart_path(const options& chosen, const std::string& path, std::stri
 exit_code kill_path(const options& chosen, const std::string& path, bool ask, bool sure) {
   auto name = path;
   const auto there = at_named_node(chosen, name);
-  if (!sure && may_be_root(there, name))
-    if (const auto why_not = ask_about_root(name))
+  if (!sure)
+    if (const auto why_not = confirm_if_root(there, name))
       return fail(chosen, *why_not);
   return change_actor(there, name, "/api/v1/tree/kill", ask ? "stop" : "kill", [&](const value& done) {
     const auto whole = text_at(done, "/path");

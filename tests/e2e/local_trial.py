@@ -117,6 +117,8 @@ def occupy(port):
 
 def three_commands_are_a_cluster(binaries, _):
     with Trial(binaries) as trial:
+        said = trial.cafctl("--addr", trial.folder / "none.sock", "sup", "kill", "order_gate", code=2)
+        expect("cannot tell whether" in said and "none.sock" in said, said)
         first = trial.start("singapore")
         first.says(r"local trial.*real hosts.*the map is at http://127.*2 more nodes.*tokyo\n.*frankfurt\n")
         second = trial.start("Tokyo")
