@@ -105,33 +105,37 @@ SCENARIO("a crowd that comes and goes, and leaves much work behind each time, do
   std::string many;
   for (int i = 0; i < 200; ++i)
     many += "GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n";
-  std::atomic<int> worked{0};
+  std::atomic<int> worked{0}, worked_at_probe{0};
   const net::http_handler busy = [&](const net::http_request& request, const std::shared_ptr<net::http_reply>& reply) {
     const auto over = std::chrono::steady_clock::now() + (request.path == "/livez" ? 0us : 500us);
     while (std::chrono::steady_clock::now() < over)
       continue;
-    worked += request.path == "/livez" ? 0 : 1;
+    if (request.path == "/livez")
+      worked_at_probe = worked.load();
+    else
+      ++worked;
     reply->send({200, "text/plain", "well"});
   };
   const net_served server{busy, small(256, 8)};
-  std::atomic<bool> over{false};
-  std::atomic<int> came{0};
-  std::thread flood{[&] {
-    std::deque<std::unique_ptr<net_raw_client>> there;
-    while (!over) {
+  std::deque<std::unique_ptr<net_raw_client>> there;
+  const auto flood = [&] {
+    for (int i = 0; i < 500; ++i) {
       there.push_back(std::make_unique<net_raw_client>(server.port));
       there.back()->write(many);
-      ++came;
       if (there.size() > 300)
         there.pop_front();
     }
-  }};
-  while (came < 1'000)
-    std::this_thread::yield();
-  for (int i = 0; i < 10; ++i)
-    CHECK(is_well(server.port));
-  over = true;
-  flood.join();
+  };
+  // In rounds, since an endless flood fills the kernel's queue, which then drops the probe before the server sees it.
+  for (int round = 0; round < 10; ++round) {
+    flood();
+    const net_raw_client probe{server.port};
+    probe.write(livez);
+    const int worked_before = worked;
+    flood();
+    CHECK(probe.read_to_end().find("well") != std::string::npos);
+    CHECK(worked_at_probe - worked_before < 200); // less than a single client leaves behind
+  }
   CHECK(worked > 0);
 }
 
