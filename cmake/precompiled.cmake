@@ -34,6 +34,8 @@ function(cafnode_add_precompiled target set level)
     list(APPEND libraries doctest::doctest)
   endif()
   file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/precompiled.cpp" CONTENT "// A target needs a source.\n")
+  # Nobody links its object, and compiling it would instantiate the headers' templates.
+  set_source_files_properties("${CMAKE_BINARY_DIR}/precompiled.cpp" PROPERTIES COMPILE_OPTIONS -E)
   add_library(${target} OBJECT EXCLUDE_FROM_ALL "${CMAKE_BINARY_DIR}/precompiled.cpp")
   set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")

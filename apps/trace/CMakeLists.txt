@@ -1,5 +1,5 @@
 # Runs a supervision script in virtual time and gives its trace, for sup-trace and for the tests.
-cafnode_module(trace COLD PRECOMPILED caf
+cafnode_module(trace COLD PRECOMPILED node
   HEADERS runner.hpp script.hpp
   SOURCES runner.cpp script.cpp
   DEPS cafnode::base cafnode::supervision
