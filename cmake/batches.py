@@ -11,7 +11,8 @@ With fewer LINES, the same batches are cut into pieces. So a small machine joins
 
 Two sources share a batch only if neither has a private name (one in an unnamed namespace) that the other, or a header
 that the other includes, uses for something else. Most such names are renamed by a macro instead: the batch then has a
-wrapper of the source, which is written to the folder WRAPPERS and announced by cafnode_wrap(target source wrapper).
+wrapper of the source, which is written to the folder WRAPPERS and announced by a call of cafnode_wrap.
+The wrapper of a test puts it into a namespace of its own, which also confines its using-directives.
 """
 import functools
 import math
@@ -21,7 +22,7 @@ import sys
 import zlib
 from dataclasses import dataclass
 
-BATCH_LINES_MAX = 12_000  # larger batches save little more, and each edit compiles its whole batch again
+BATCH_LINES_MAX = 15_000  # larger batches save little more, and each edit compiles its whole batch again
 TYPE = re.compile(r"(?:template.*>\s*)?(?:struct|class|enum class|enum)\s+(\w+)")
 ALIAS = re.compile(r"(?:using|namespace)\s+(\w+)\s*=")
 OTHER = re.compile(r"[\w\[:<][^(={;]*?[\s*&>](\w+)\s*(?:\(|=|\{|;|\[)")
@@ -35,6 +36,7 @@ QUALIFIED = re.compile(r"(?:\.|->|::)(\w+)")
 CALLED = re.compile(r"(?<![\w.>:])(\w+)\(")
 USING_NAMESPACE = re.compile(r"^using namespace (?!std::)", re.M)
 UNQUALIFIED = re.compile(r"(?<![\w.>:])\w+")
+GLOBAL_ONLY = re.compile(r"^(CAF_|CAFNODE_|TYPE_TO_STRING|template ?<>|extern )", re.M)
 ANY_AREA = ""
 OVERLOADED = {"fields", "word_of"}  # each type has its own, so they may meet
 
@@ -135,6 +137,7 @@ class Source:
     declared: Meanings  # by its headers
     words: frozenset[str]
     has_unlisted_names: bool  # as `using enum` brings them
+    is_enclosed: bool = False
 
     def disturbs(self, other: "Source") -> bool:
         """Whether one of its private names could change or lose its meaning, or the other's, in one unit."""
@@ -185,20 +188,30 @@ def can_rename(root: str, source: str, name: str) -> bool:
     return True
 
 
+def can_enclose(source: str) -> bool:
+    """Whether it is a test that declares nothing for other files, and so may stand in a namespace of its own."""
+    return source.endswith("_test.cpp") and not namespaces_in(source) and not GLOBAL_ONLY.search(text_of(source))
+
+
 def wrap(root: str, source: Source, contested_names: set[str], folder: str) -> bool:
-    """Replaces the source by a wrapper that renames its contested names. False if it can rename none."""
+    """Replaces the source by a wrapper that hides or renames its private names. False if it can do neither."""
     directives = DIRECTIVE.findall(text_of(source.path))
-    names = [name for name in sorted({name.removesuffix("::") for name in contested_names})
-             if can_rename(root, source.path, name)]
-    if not names or not all(line.startswith("#include") for line in directives):
+    if not all(line.startswith("#include") for line in directives):
         return False
     # The same in each checkout, and whatever sources are added: the compiler cache depends on it.
     tag = f"{zlib.crc32(os.path.relpath(source.path, root).encode()):08x}"
-    # Its headers come first, where the macros cannot reach them.
-    lines = [*directives, *(f"#define {name} {name}_in_{tag}" for name in names), f'#include "{source.path}"',
-             *(f"#undef {name}" for name in names)]
+    if can_enclose(source.path):
+        before, after = [f"namespace test_{tag} {{"], ["}"]
+        source.private, source.has_unlisted_names, source.is_enclosed = {}, False, True
+    elif names := [name for name in sorted({name.removesuffix("::") for name in contested_names})
+                   if can_rename(root, source.path, name)]:
+        before, after = [f"#define {name} {name}_in_{tag}" for name in names], [f"#undef {name}" for name in names]
+        source.private = {name: what for name, what in source.private.items() if name.removesuffix("::") not in names}
+    else:
+        return False
+    # Its headers come first, where neither the macros nor the namespace reach them.
+    lines = [*directives, *before, f'#include "{source.path}"', *after]
     source.path = os.path.join(folder, f"{tag}_{os.path.basename(source.path)}")
-    source.private = {name: what for name, what in source.private.items() if name.removesuffix("::") not in names}
     write_if_changed(source.path, "".join(f"{line}\n" for line in lines))
     return True
 
@@ -253,7 +266,8 @@ def main(root: str, targets: str, wrappers: str, lines_max: str = str(BATCH_LINE
             merge(meanings, source.declared)
         for path, source in zip(paths, sources):
             if wrap(root, source, contested(source.private, meanings), os.path.join(wrappers, target)):
-                print(f"cafnode_wrap({target} [[{path}]] [[{source.path}]])")
+                place = "PREPEND" if source.is_enclosed else "APPEND"  # at the front no private name is in sight
+                print(f"cafnode_wrap({target} [[{path}]] [[{source.path}]] {place})")
         pieces = [piece for batch in join(sources, BATCH_LINES_MAX) for piece in cut(batch, int(lines_max))]
         for number, piece in enumerate(pieces):
             print(f"cafnode_batch({target} {number}", *(f"[[{path}]]" for path in piece), ")")

@@ -16,23 +16,36 @@ def source(name, value, use="limit", header="part/empty.hpp"):
 
 
 class Batches(unittest.TestCase):
-    def sort(self, *lines_max, **files):
+    def sort(self, *lines_max, sources="a.cpp;b.cpp", **files):
         """The sources of each batch."""
         root = self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         (root / "part").mkdir()
         for name, text in (files | {"empty_hpp": ""}).items():
-            (root / "part" / name.replace("_", ".")).write_text(text)
-        (root / "targets").write_text(f"part;{root}/part;<part/common.hpp>;a.cpp;b.cpp\n")
+            (root / "part" / ".".join(name.rsplit("_", 1))).write_text(text)
+        (root / "targets").write_text(f"part;{root}/part;<part/common.hpp>;{sources}\n")
         command = [sys.executable, BATCHES, root, root / "targets", root / "out", *lines_max]
         printed = subprocess.check_output(command, text=True)
         return [re.findall(r"\[\[(.*?)]]", line) for line in printed.splitlines() if line.startswith("cafnode_batch")]
 
-    def test_each_source_of_a_batch_keeps_its_own_value(self):
-        batch, = self.sort(a_cpp=source("a", 1), b_cpp=source("b", 2))
-        unit = "".join(f'#include "{path}"\n' for path in batch) + "int main() { return 10 * a() + b(); }\n"
+    def run_unit(self, batch, result):
+        unit = "".join(f'#include "{path}"\n' for path in batch) + f"int main() {{ return {result}; }}\n"
         subprocess.run(["c++", "-x", "c++", "-", f"-I{self.root}", "-o", self.root / "run"], input=unit, text=True,
                        check=True)
-        self.assertEqual(subprocess.call([self.root / "run"]), 12)
+        return subprocess.call([self.root / "run"])
+
+    def test_each_source_of_a_batch_keeps_its_own_value(self):
+        batch, = self.sort(a_cpp=source("a", 1), b_cpp=source("b", 2))
+        self.assertEqual(self.run_unit(batch, "10 * a() + b()"), 12)
+
+    def test_tests_keep_their_own_using_directives(self):
+        def test(namespace):
+            return (f'#include "part/base.hpp"\nusing namespace {namespace};\n'
+                    f"const int registered = total += limit;\n")
+
+        header = "#pragma once\nint total;\nnamespace one { int limit = 10; }\nnamespace two { int limit = 2; }\n"
+        batch, = self.sort(sources="a_test.cpp;b_test.cpp", base_hpp=header, a_test_cpp=test("one"),
+                           b_test_cpp=test("two"))
+        self.assertEqual(self.run_unit(batch, "total"), 12)
 
     def test_a_name_that_is_also_a_member_is_not_renamed(self):
         use = "limit + other().limit"

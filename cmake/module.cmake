@@ -23,7 +23,8 @@
 # Of an installed module's HEADERS, only those in cmake/installed_headers.txt are installed. Sources are listed, never
 # globbed.
 #
-# Most modules are parts of larger libraries, and cmake/libraries.cmake says how those are compiled.
+# Most modules are parts of larger libraries, and cmake/libraries.cmake says how those are compiled. Likewise most
+# tests are parts of larger programs (tests/programs.cmake), which then have their PRECOMPILED and POINTS.
 
 add_library(cafnode_version INTERFACE)
 target_compile_definitions(cafnode_version INTERFACE CAFNODE_VERSION="${PROJECT_VERSION}")
@@ -129,21 +130,42 @@ function(cafnode_program name)
   endif()
 endfunction()
 
+function(cafnode_test_program program)
+  cmake_parse_arguments(arg "POINTS" "PRECOMPILED" "TESTS" ${ARGN})
+  add_executable(${program})
+  cafnode_compile(${program} test "${arg_PRECOMPILED}")
+  target_link_libraries(${program} PRIVATE cafnode_test_main)
+  set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests"
+    CAFNODE_POINTS ${arg_POINTS})
+  foreach(test IN LISTS arg_TESTS)
+    set(cafnode_program_of_${test} ${program} PARENT_SCOPE)
+  endforeach()
+endfunction()
+
+# Sets NAME_command in the caller's scope: the program, and the option that selects the cases of these sources.
 function(cafnode_test name)
-  cmake_parse_arguments(arg "POINTS" "TIMEOUT;PRECOMPILED" "SOURCES;DEPS;LABELS;EXTENDED" ${ARGN})
+  cmake_parse_arguments(arg "" "TIMEOUT" "SOURCES;DEPS;LABELS;EXTENDED" ${ARGN})
   if(NOT arg_TIMEOUT)
     set(arg_TIMEOUT 120)
   endif()
   if(CAFNODE_SANITIZE)
     math(EXPR arg_TIMEOUT "4 * ${arg_TIMEOUT}")
   endif()
-  add_executable(${name} ${arg_SOURCES})
-  cafnode_compile(${name} test "${arg_PRECOMPILED}")
-  target_link_libraries(${name} PRIVATE cafnode_test_main ${arg_DEPS})
-  set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests"
-    CAFNODE_POINTS ${arg_POINTS})
-  # One entry a binary: a run of the whole suite starts dozens of processes, not a thousand.
-  set(command ${name} --no-intro=true --order-by=rand)
+  if(NOT cafnode_program_of_${name})
+    cafnode_test_program(${name} ${arg_UNPARSED_ARGUMENTS} TESTS ${name})
+  endif()
+  set(program ${cafnode_program_of_${name}})
+  target_link_libraries(${program} PRIVATE ${arg_DEPS})
+  set(patterns "")
+  foreach(source IN LISTS arg_SOURCES)
+    cmake_path(ABSOLUTE_PATH source NORMALIZE)
+    target_sources(${program} PRIVATE "${source}")
+    cmake_path(RELATIVE_PATH source BASE_DIRECTORY "${PROJECT_SOURCE_DIR}")
+    list(APPEND patterns "*${source}")
+  endforeach()
+  list(JOIN patterns "," patterns)
+  set(command $<TARGET_FILE:${program}> "--source-file=${patterns}" --no-intro=true --order-by=rand)
+  set(${name}_command ${command} PARENT_SCOPE)
   if(arg_EXTENDED)
     list(JOIN arg_EXTENDED "," cases)
     add_test(NAME ${name}_extended COMMAND ${command} "--test-case=${cases}")
@@ -153,7 +175,8 @@ function(cafnode_test name)
     list(APPEND command "--test-case-exclude=${cases}")
   endif()
   add_test(NAME ${name} COMMAND ${command})
-  set_tests_properties(${name} PROPERTIES LABELS "${arg_LABELS}" TIMEOUT ${arg_TIMEOUT})
+  set_tests_properties(${name} PROPERTIES LABELS "${arg_LABELS}" TIMEOUT ${arg_TIMEOUT}
+    FAIL_REGULAR_EXPRESSION "test cases: +0 ")
 endfunction()
 
 # Leaves these tests to the full run, which runs them with sanitizers, too.

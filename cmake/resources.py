@@ -18,7 +18,7 @@ class Profile(NamedTuple):
     collect_at_growth_percent: int
 
 
-ROOMY = Profile(job_mb=3500, batch_lines=12_000, collect_from_mb=1500, collect_at_growth_percent=100)
+ROOMY = Profile(job_mb=3500, batch_lines=15_000, collect_from_mb=1500, collect_at_growth_percent=100)
 TIGHT = Profile(job_mb=1700, batch_lines=6000, collect_from_mb=700, collect_at_growth_percent=30)
 
 

@@ -19,7 +19,8 @@ source scripts/steps.sh
 FUZZ_SECONDS=${CAFNODE_FUZZ_SECONDS:-30}
 OTP_SCRIPTS=${CAFNODE_OTP_SCRIPTS:-300}
 # Sockets, disks, exchanges' frames and configuration files.
-SANITIZED_READERS=(net_tests store_tests venues_tests bybit_tests okx_tests binance_tests conf_tests)
+SANITIZED_READERS=(net_tests store_tests venues_tests venue_stops_tests bybit_tests okx_tests binance_tests conf_tests)
+READER_PROGRAMS=(net_tests reader_tests bybit_tests okx_tests binance_tests)
 export CLICOLOR_FORCE=0
 failed=()
 
@@ -40,7 +41,7 @@ step() {
 build() { configure "$1" -DCAFNODE_WERROR=ON && compile "$@"; }
 
 sanitized_readers() {
-  build asan-ubsan "${SANITIZED_READERS[@]}" &&
+  build asan-ubsan "${READER_PROGRAMS[@]}" &&
     run_tests asan-ubsan -R "^($(IFS='|' && echo "${SANITIZED_READERS[*]}"))\$"
 }
 
@@ -49,7 +50,7 @@ start_idle_work() {
   set -m # a process group of its own, which can be ended as a whole
   (
     chrt --idle --pid 0 "$BASHPID" || true
-    build asan-ubsan "${SANITIZED_READERS[@]}" &>/dev/null || true # sanitized_readers reports a failure
+    build asan-ubsan "${READER_PROGRAMS[@]}" &>/dev/null || true # sanitized_readers reports a failure
     python3 scripts/lint.py && python3 scripts/lint_test.py
   ) </dev/null >build/lint.log 2>&1 &
   idle_work=$!

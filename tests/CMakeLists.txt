@@ -25,6 +25,8 @@ function(cafnode_skipped labels reason)
   endforeach()
 endfunction()
 
+include(programs.cmake)
+
 # The folders mirror the source tree.
 foreach(folder IN ITEMS
     runtime/base runtime/terminal runtime/observe runtime/store conf actors/venues actors/orders runtime/process

@@ -1,23 +1,18 @@
-cafnode_test(ctl_tests PRECOMPILED net
+cafnode_test(ctl_tests
   SOURCES ctl/client_test.cpp ctl/config_test.cpp ctl/config_views_test.cpp ctl/fake_node.cpp ctl/fault_test.cpp
           ctl/order_program_test.cpp ctl/order_views_test.cpp ctl/position_views_test.cpp
           ctl/program_test.cpp ctl/tls_program_test.cpp ctl/tree_test.cpp
           ctl/address_list_test.cpp ctl/views_test.cpp ctl/words_test.cpp program_run.cpp trace/program_test.cpp
   DEPS cafnode::conf cafnode::ctl fmt::fmt
   LABELS unit)
-add_dependencies(ctl_tests cafctl sup-trace)
-target_compile_definitions(ctl_tests PRIVATE CAFNODE_CAFCTL="$<TARGET_FILE:cafctl>"
-                                             CAFNODE_SUP_TRACE="$<TARGET_FILE:sup-trace>")
 
-cafnode_test(ctl_egress_tests PRECOMPILED net
+cafnode_test(ctl_egress_tests
   SOURCES ctl/egress_test.cpp ctl/fake_node.cpp program_run.cpp DEPS cafnode::ctl fmt::fmt LABELS unit)
-add_dependencies(ctl_egress_tests cafctl)
-target_compile_definitions(ctl_egress_tests PRIVATE CAFNODE_CAFCTL="$<TARGET_FILE:cafctl>")
 
 cafnode_test(setup_tests SOURCES setup/exchange_check_test.cpp setup/findings_test.cpp setup/host_list_test.cpp
   DEPS cafnode::exchange_check cafnode::setup LABELS unit)
 
-cafnode_test(node_tests PRECOMPILED node
+cafnode_test(node_tests
   SOURCES node/control_test.cpp node/ending_bell_test.cpp node/file_plan_test.cpp node/rehearsal_test.cpp
   DEPS cafnode::node cafnode_net_peer
   LABELS unit)
@@ -39,7 +34,7 @@ cafnode_test(node_parts_tests
   SOURCES node/end_limit_test.cpp node/program_output_test.cpp program_run.cpp
           "${PROJECT_SOURCE_DIR}/apps/node/end_limit.cpp"
   LABELS unit)
-add_dependencies(node_parts_tests caf-node exchange-sim sup-trace)
-target_compile_definitions(node_parts_tests PRIVATE CAFNODE_NODE="$<TARGET_FILE:caf-node>"
-                                                    CAFNODE_SIM="$<TARGET_FILE:exchange-sim>"
-                                                    CAFNODE_SUP_TRACE="$<TARGET_FILE:sup-trace>")
+add_dependencies(command_tests cafctl caf-node exchange-sim sup-trace)
+target_compile_definitions(command_tests PRIVATE
+  CAFNODE_CAFCTL="$<TARGET_FILE:cafctl>" CAFNODE_NODE="$<TARGET_FILE:caf-node>"
+  CAFNODE_SIM="$<TARGET_FILE:exchange-sim>" CAFNODE_SUP_TRACE="$<TARGET_FILE:sup-trace>")

@@ -3,7 +3,7 @@ add_subdirectory(judge)
 add_subdirectory(members)
 add_subdirectory(report)
 
-cafnode_test(chaos_tests POINTS PRECOMPILED node
+cafnode_test(chaos_tests
   SOURCES account_test.cpp life_plan_test.cpp life_test.cpp life_trail_test.cpp
     memory_link_test.cpp point_table_test.cpp skewed_clock_test.cpp timeline_test.cpp virtual_disk_test.cpp
     virtual_journal_test.cpp world_test.cpp search/job_pool_test.cpp
@@ -11,7 +11,7 @@ cafnode_test(chaos_tests POINTS PRECOMPILED node
     bybit_reports_test.cpp late_arrivals_test.cpp venue_reports_test.cpp pool_run_test.cpp
   DEPS cafnode::chaos_judge cafnode::chaos_run cafnode::chaos_search cafnode::chaos_world Boost::json fmt::fmt
   LABELS unit TIMEOUT 400 EXTENDED "*goes on from chapter to chapter*")
-cafnode_test(virtual_gateway_tests PRECOMPILED node
+cafnode_test(virtual_gateway_tests
   SOURCES gateway_test.cpp DEPS cafnode::chaos_fixture Boost::json fmt::fmt LABELS unit)
 add_subdirectory(script)
 add_subdirectory(stage)

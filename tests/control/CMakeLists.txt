@@ -1,4 +1,4 @@
-cafnode_test(control_tests PRECOMPILED node
+cafnode_test(control_tests
   SOURCES api_structs_test.cpp cluster/placement_price_test.cpp
           access_test.cpp api_rig.cpp chaos/chaos_routes_test.cpp events/event_followers_test.cpp http_api_test.cpp
           json_writer_test.cpp orders/instrument_routes_test.cpp orders/order_list_test.cpp
@@ -14,7 +14,7 @@ cafnode_test(control_tests PRECOMPILED node
   DEPS cafnode::api_structs cafnode::control cafnode::faults cafnode::virtual_time fmt::fmt
   LABELS unit)
 
-cafnode_test(control_egress_tests PRECOMPILED node
+cafnode_test(control_egress_tests
   SOURCES api_rig.cpp egress/egress_routes_test.cpp egress/egress_views_test.cpp
   DEPS cafnode::api_structs cafnode::control cafnode::faults fmt::fmt
   LABELS unit)

@@ -5,7 +5,7 @@ foreach(part IN ITEMS contract operator outage quota restore_of_etcd restore_wit
   add_test(NAME etcd_${part} COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/etcd.py"
                                      --bin $<TARGET_FILE_DIR:caf-node> --only ${part})
   set_tests_properties(etcd_${part} PROPERTIES LABELS "e2e;full" TIMEOUT 900 SKIP_RETURN_CODE 77
-    ENVIRONMENT "CAFNODE_LOG_TESTS=$<TARGET_FILE:log_tests>")
+    ENVIRONMENT "CAFNODE_LOG_TESTS=$<TARGET_FILE:runtime_tests>")
 endforeach()
 # Its eight processes need more than a core, and its scripts bound the time of a takeover.
 set_tests_properties(etcd_chaos_scripts PROPERTIES RUN_SERIAL TRUE)

@@ -28,7 +28,8 @@ SCRIPTS = ("pool-smoke", "pool-lose-a-node", "pool-lose-the-master", "pool-lose-
 def contract(_binaries, _):
     with Etcd() as etcd:
         ports = " ".join(map(str, etcd.plan.client_ports))
-        done = subprocess.run([os.environ["CAFNODE_LOG_TESTS"], "--test-case-exclude=*embedded*"],
+        done = subprocess.run([os.environ["CAFNODE_LOG_TESTS"], "--source-file=*/cluster/log/*",
+                               "--test-case-exclude=*embedded*"],
                               env={**os.environ, "CAFNODE_TEST_ETCD_PORTS": ports})
         expect(done.returncode == 0, "the log's tests pass on real members")
         expect(etcd.control("get", "--prefix", "--keys-only", "/test-"), "they have used them")

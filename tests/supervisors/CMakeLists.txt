@@ -1,4 +1,4 @@
-cafnode_test(supervision_tests PRECOMPILED caf
+cafnode_test(supervision_tests
   SOURCES announcer_test.cpp budgets_test.cpp change_test.cpp change_undo_test.cpp child_driver_test.cpp
           child_phase_test.cpp child_table_test.cpp circuits_test.cpp command_judge_test.cpp commands_test.cpp
           conformance_test.cpp hot_change_test.cpp inbox_test.cpp job_runner_test.cpp machine_rig.cpp

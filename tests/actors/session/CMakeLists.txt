@@ -1,4 +1,4 @@
-cafnode_test(session_tests PRECOMPILED node
+cafnode_test(session_tests
   SOURCES
     connection_test.cpp credit_pool_test.cpp depot_test.cpp dial_pace_test.cpp drawn_link.cpp drawn_order_test.cpp
     fake_exchange.cpp from_config_test.cpp gap_model_test.cpp gate_policy_test.cpp heartbeat_watch_test.cpp
@@ -16,7 +16,7 @@ cafnode_test(session_tests PRECOMPILED node
   EXTENDED "*no living link is ever taken for dead*")
 
 # A second venue, so that the contract of venues is no portrait of the first.
-cafnode_test(toy_venue_tests PRECOMPILED node
+cafnode_test(toy_venue_tests
   SOURCES fake_exchange.cpp session_world.cpp toy_key_test.cpp toy_socket_test.cpp toy_venue_test.cpp toy_world.cpp
           recording_test.cpp
           toy_runner_test.cpp ../venues/toy/toy_exchange.cpp ../venues/toy/toy_machine.cpp ../venues/toy/toy_wire.cpp

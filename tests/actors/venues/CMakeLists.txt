@@ -58,7 +58,7 @@ endforeach()
 # The same tests once more over the frames in $CAFNODE_FRAMES; skipped without that variable.
 set_tests_properties(venues_tests PROPERTIES ENVIRONMENT_MODIFICATION "CAFNODE_FRAMES=unset:")
 add_test(NAME venues_other_frames
-  COMMAND sh -c [[test -n "$CAFNODE_FRAMES" && exec "$0" --no-intro=true || echo "CAFNODE_FRAMES is not set"]]
-          $<TARGET_FILE:venues_tests>)
+  COMMAND sh -c [[test -n "$CAFNODE_FRAMES" && exec "$0" "$@" || echo "CAFNODE_FRAMES is not set"]]
+          ${venues_tests_command})
 set_tests_properties(venues_other_frames PROPERTIES LABELS unit TIMEOUT 480
   SKIP_REGULAR_EXPRESSION "CAFNODE_FRAMES is not set")

@@ -5,7 +5,7 @@ cafnode_test(cluster_tests
   LABELS unit)
 
 # Agents with CAF's real broker, in virtual time.
-cafnode_test(agent_tests PRECOMPILED caf SOURCES agent_test.cpp log_desk_test.cpp
+cafnode_test(agent_tests SOURCES agent_test.cpp log_desk_test.cpp
   DEPS cafnode::chaos_fixture LABELS unit)
 
 # Both backends of the log; etcd is the model here, and real in the test etcd_contract.

@@ -1,4 +1,4 @@
-cafnode_test(process_tests PRECOMPILED caf
+cafnode_test(process_tests
   SOURCES dead_letters_test.cpp end_watch_test.cpp fence_test.cpp mailbox_bound_test.cpp mailbox_length_test.cpp
           mailbox_restart_test.cpp mailbox_stash_test.cpp mailbox_stress_test.cpp messages_test.cpp
           name_registry_test.cpp process_base_test.cpp process_life_test.cpp process_threads_test.cpp
