@@ -10,7 +10,7 @@ using namespace consensus;
 
 namespace {
 
-std::uint64_t sum_of(const value& one) {
+std::uint64_t sum_of(const consensus::value& one) {
   return one.bytes ? store::crc32c(bytes_of(one)) : 0;
 }
 
