@@ -1,11 +1,8 @@
-# The levels at which sources are compiled. Hot code keeps the level of the build type. Cold code of the release build
+# The levels at which sources are compiled. Hot code keeps the flags of the build type. Cold code of the release build
 # gets -Og, which compiles as quickly as -O0 and runs four times as fast.
 set(cafnode_options_cold -Og)
 set(cafnode_options_test -O0 -fno-stack-protector -DDOCTEST_CONFIG_SUPER_FAST_ASSERTS)
-if(PROJECT_IS_TOP_LEVEL AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # These passes of -O2 take time to compile, and find little to do in code that branches and calls as ours does.
-  set(cafnode_options_hot -fno-schedule-insns2 -fno-gcse -fno-rerun-cse-after-loop -fno-cse-follow-jumps -fno-tree-vrp
-    -fno-ipa-icf -fno-devirtualize-speculatively)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   list(APPEND cafnode_options_test -ffold-simple-inlines) # or each std::move of each type is a function
 endif()
 if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL "Release")
