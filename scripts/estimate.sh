@@ -1,12 +1,12 @@
 # shellcheck shell=bash
 # About how long a build and its tests take on this machine. Needs neither Python nor a compiler.
 
-# The calibration, for the Xeon of docs/internals/benchmarks.md. `probe_ms` prints PROBE_MS there, on busy cores.
-PROBE_MS=250
+# The calibration, for the Xeon of docs/internals/benchmarks.md. `probe_ms` prints about PROBE_MS there.
+PROBE_MS=780
 # Processor seconds to build a target from nothing. caf-node stands for the demo, which the others include.
-declare -A COLD_SECONDS=([caf-node]=1830 [caf-chaos]=2520 [programs]=2930 [core_tests]=3730 [all]=4190)
+declare -A COLD_SECONDS=([caf-node]=1420 [caf-chaos]=1840 [programs]=2090 [core_tests]=2380 [all]=2680)
 # Rough seconds on the clock, with two cores.
-INSTALL_SECONDS=180
+INSTALL_SECONDS=150
 # shellcheck disable=SC2034 # for test.sh
 declare -A TEST_SECONDS=([core]=240 [ci]=1300)
 
@@ -15,7 +15,7 @@ CGROUPS=/sys/fs/cgroup
 # Processor time, so that a busy moment does not count.
 probe_ms() {
   local LC_ALL=C TIMEFORMAT=%3U took round
-  took=$({ time for ((round = 0; round < 50000; round++)); do :; done; } 2>&1)
+  took=$({ time for ((round = 0; round < 200000; round++)); do :; done; } 2>&1)
   echo $((10#${took//[!0-9]/}))
 }
 
