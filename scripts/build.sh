@@ -5,6 +5,14 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+USAGE="usage: scripts/build.sh [TARGET...]    such as caf-chaos; the default is all that gets installed"
+for target in "$@"; do
+  case $target in
+    --help | -h) printf '%s\n' "$USAGE" && exit 0 ;;
+    -*) printf "build.sh: there is no option '%s'\n%s\n" "$target" "$USAGE" >&2 && exit 2 ;;
+  esac
+done
+
 # shellcheck source=scripts/steps.sh
 source scripts/steps.sh
 
@@ -14,3 +22,4 @@ is_configured release || configure release
 # First, so that trouble with npm shows at once and not after minutes of compiling.
 compile release page
 compile release "${@:-programs}"
+printf 'The programs are in build/release/bin.\n' >&2

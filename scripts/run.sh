@@ -11,6 +11,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+USAGE="usage: scripts/run.sh [--nodes N | --etcd | --smoke]"
+
 programs=(caf-node exchange-sim)
 case "${1:-}" in
   "" | --nodes | --etcd) programs+=(cafctl demo-shim) ;;
@@ -19,11 +21,14 @@ case "${1:-}" in
     [[ $# -eq 2 ]] || { printf 'usage: scripts/run.sh %s MINUTES\n' "$1" >&2; exit 2; }
     programs+=(caf-chaos)
     ;;
-  *)
-    printf 'usage: scripts/run.sh [--nodes N | --etcd | --smoke]\n' >&2
-    exit 2
-    ;;
+  --help | -h) printf '%s\n' "$USAGE" && exit 0 ;;
+  *) printf '%s\n' "$USAGE" >&2 && exit 2 ;;
 esac
+# The demo checks the range, but only after the build.
+if [[ ${1:-} =~ ^--(nodes|soak|orders|pool-soak)$ && ! ${2:-} =~ ^[0-9.]*[1-9][0-9.]*$ ]]; then
+  printf "run.sh: '%s' is not a number above 0\n" "${2:-}" >&2
+  exit 2
+fi
 
 [[ -n "${CAFNODE_BIN:-}" ]] || scripts/build.sh "${programs[@]}"
 CAFNODE_DEMO_SCRIPTS=$PWD/scripts exec "${CAFNODE_BIN:-build/release/bin}/caf-node" demo --dir var "$@"

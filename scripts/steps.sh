@@ -26,7 +26,7 @@ configure() {
 # compile PRESET [TARGET...]: prints warnings and errors in full.
 compile() {
   local log=build/compile-$1.log status=0
-  NINJA_STATUS='[%f/%t] ' with_progress building "$log" "$NINJA_PROGRESS" \
+  NINJA_STATUS='[%f/%t] last finished: ' with_progress building "$log" "$NINJA_PROGRESS" \
     cmake --build --preset "$1" ${2:+--target "${@:2}"} || status=$?
   grep -avE "$NINJA_PROGRESS|^ninja: no work|^-- |^\$" "$log" >&2 || true
   return $status

@@ -99,11 +99,17 @@ class StepsTest(unittest.TestCase):
         self.assertIn("the whole error", self.shell("scripts/build.sh caf-node", 1))
 
     def test_ci_runs_all_quick_tests_and_fails_with_its_linters(self):
-        self.write("CMakeLists.txt", PROJECT + "foreach(name net store venues bybit okx binance conf)\n"
+        self.write("CMakeLists.txt", PROJECT + "foreach(name net reader bybit okx binance)\n"
                    "add_custom_target(${name}_tests)\nendforeach()\nadd_test(net_tests true)\n")
         self.write("scripts/lint.py", "raise SystemExit('a finding')\n")
         self.assertRegex(self.shell("scripts/test.sh --ci", 1),
                          "(?s)a finding.* 0 tests failed out of 1.* 0 tests failed out of 6.*\nFAILED: linters\n$")
+
+    def test_help_and_bad_input_build_nothing(self):
+        for command, code in (("build.sh --help", 0), ("build.sh caf-node -j4", 2), ("run.sh --help", 0),
+                              ("run.sh --nodes abc", 2), ("run.sh --nodes 0", 2), ("soak.sh --bogus", 2)):
+            self.assertRegex(self.shell(f"scripts/{command}", code), "usage: |is not a number")
+        self.assertEqual([], list((self.root / "build").iterdir()))
 
     def test_a_quota_limits_the_cores(self):
         for quota, wanted in (("50000", 500), ("max", 1000 * int(self.shell("nproc")))):
