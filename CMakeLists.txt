@@ -43,7 +43,7 @@ foreach(folder IN LISTS cafnode_folders)
 endforeach()
 
 cafnode_add_joined_libraries()
-foreach(program IN ITEMS caf-node caf-chaos caf-bench chaos_tests)
+foreach(program IN ITEMS caf-node caf-chaos caf-bench simulation_tests)
   cafnode_link_first(${program} base process gateway core actors venues net hosting replication store)
 endforeach()
 cafnode_link_first(exchange-sim exchange exchange_server)
