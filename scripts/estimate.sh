@@ -4,7 +4,7 @@
 # The calibration, for the Xeon of docs/internals/benchmarks.md. `probe_ms` prints about PROBE_MS there.
 PROBE_MS=780
 # Processor seconds to build a target from nothing. caf-node stands for the demo, which the others include.
-declare -A COLD_SECONDS=([caf-node]=1420 [caf-chaos]=1840 [programs]=2090 [core_tests]=2380 [all]=2680)
+declare -A COLD_SECONDS=([caf-node]=1330 [caf-chaos]=1760 [programs]=2000 [core_tests]=2290 [all]=2600)
 # Rough seconds on the clock, with two cores.
 INSTALL_SECONDS=150
 # shellcheck disable=SC2034 # for test.sh
