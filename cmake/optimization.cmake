@@ -4,6 +4,7 @@ set(cafnode_options_cold -Og)
 set(cafnode_options_test -O0 -fno-stack-protector -DDOCTEST_CONFIG_SUPER_FAST_ASSERTS)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   list(APPEND cafnode_options_test -ffold-simple-inlines) # or each std::move of each type is a function
+  list(APPEND cafnode_options_test -Wno-misleading-indentation) # in large batches it gives up, with many notes
 endif()
 if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL "Release")
   set(cafnode_has_cold_code ON)
