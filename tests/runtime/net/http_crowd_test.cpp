@@ -118,8 +118,8 @@ SCENARIO("a crowd that comes and goes, and leaves much work behind each time, do
   };
   const net_served server{busy, small(256, 8)};
   std::deque<std::unique_ptr<net_raw_client>> there;
-  const auto flood = [&] {
-    for (int i = 0; i < 500; ++i) {
+  const auto flood = [&](int count) {
+    for (int i = 0; i < count; ++i) {
       there.push_back(std::make_unique<net_raw_client>(server.port));
       there.back()->write(many);
       if (there.size() > 300)
@@ -128,13 +128,13 @@ SCENARIO("a crowd that comes and goes, and leaves much work behind each time, do
   };
   // In rounds, since an endless flood fills the kernel's queue, which then drops the probe before the server sees it.
   for (int round = 0; round < 10; ++round) {
-    flood();
+    flood(500);
     const net_raw_client probe{server.port};
     probe.write(livez);
     const int worked_before = worked;
-    flood();
+    flood(round % 2 == 0 ? 500 : 20); // many may take its place; few leave those before it in theirs
     CHECK(probe.read_to_end().find("well") != std::string::npos);
-    CHECK(worked_at_probe - worked_before < 200); // less than a single client leaves behind
+    CHECK(worked_at_probe - worked_before < 50); // one request a pass, and 16 passes accept a whole round
   }
   CHECK(worked > 0);
 }
