@@ -68,7 +68,9 @@ extern "C" {
 
 int clock_gettime(clockid_t which, timespec* into) noexcept {
   cafnode::chaos::must_not("clock_gettime");
-  return static_cast<int>(::syscall(SYS_clock_gettime, which, into));
+  // The library's needs no system call. One for each reading of the clock would be in every figure of caf-bench.
+  static auto* const next = cafnode::chaos::next_of<decltype(clock_gettime)>("clock_gettime");
+  return next(which, into);
 }
 
 int gettimeofday(timeval* into, void*) noexcept {
