@@ -414,9 +414,11 @@ void order_router::conclude(job& one, order_outcome answer) {
   if (is_edit && is_refused && claim == nullptr && what.reason == refusal_reason::not_found && one.home_epoch &&
       !std::exchange(one.is_unknown_at_home, true))
     return; // another connection may have it
-  if (is_cancel && !is_refused && what.order.label.empty() && claim != nullptr && !is_barred)
-    if (const auto known = at_.picture.state.ledger(one.connection)->find(name); known && known->is_wanted)
-      return; // it took back a request that waited, and a retry of that got into the log before the ID was barred
+  // It took back a request that waited, and a retry of that got into the log before the ID was barred. That order may
+  // be on its way, even if another cancel has marked it meanwhile.
+  if (is_cancel && !is_refused && what.order.label.empty() && claim != nullptr && !is_barred &&
+      at_.picture.state.ledger(one.connection)->find(name))
+    return;
   const auto is_being_cancelled = [&] {
     const auto known = at_.picture.state.ledger(one.connection)->find(name);
     return known && !orders::is_settled(*known) && (!known->is_wanted || what.code == 0) &&
