@@ -76,14 +76,15 @@ add_test(NAME lives_of_pools COMMAND caf-chaos pools --seeds 3000)
 add_test(NAME pool_mutants COMMAND caf-chaos pools --mutants)
 add_test(NAME some_pools COMMAND caf-chaos pools --seeds 30) # with sanitizers, too
 # Stuck actors, and lives that once broke a rule.
-foreach(seed IN ITEMS 209 309 1007836 1015285 1022557 1025498 2002043 2041330 2060436 4018868 7002313
-    7994191 10000170 10002392)
+foreach(seed IN ITEMS 209 309 1294 1007836 1015285 1022557 1025498 2002043 2041330 2060436 4018868 7002313
+    7994191 10000170 10002392 30000292)
   add_test(NAME pool_life_${seed} COMMAND caf-chaos pools --first ${seed} --seeds 1)
   set_tests_properties(pool_life_${seed} PROPERTIES LABELS chaos TIMEOUT 300)
 endforeach()
 set_tests_properties(some_pools PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(lives_of_pools pool_mutants lives lives_of_clusters lives_of_three lives_of_logs long_life
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+set_tests_properties(long_life PROPERTIES TIMEOUT 2400) # it has one process, beside sweeps that have one for each core
 add_test(NAME some_etcd COMMAND caf-chaos etcd --seeds 20)
 add_test(NAME etcd_claim_not_seen COMMAND caf-chaos etcd --first 661 --seeds 1)
 add_test(NAME halted_before_its_entry COMMAND caf-chaos etcd --first 47 --seeds 1)

@@ -22,6 +22,7 @@ constexpr std::chrono::milliseconds budget_retry_min{25};
 constexpr std::chrono::seconds price_holds_for{5};
 constexpr std::chrono::seconds ticker_pause_min{1};
 constexpr std::chrono::seconds ticker_pause_max{60};
+constexpr std::chrono::milliseconds unsent_ticker_pause{500};
 constexpr std::int64_t ticker_overdue_ms = 1000; // after its marker was due
 constexpr std::chrono::seconds marker_warning_every{60};
 
@@ -170,6 +171,8 @@ bool marker_sender::take(const order_news& news) {
       ticker.token = 0;
       if (const auto* price = std::get_if<venues::market_price>(&news.what))
         ticker.price = *price;
+      else if (std::holds_alternative<not_sent>(news.what)) // the exchange was not asked, so it need not be spared
+        ticker.pause = unsent_ticker_pause;
       return true;
     }
   auto one = sent_.extract(news.token);
