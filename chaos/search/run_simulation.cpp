@@ -61,6 +61,11 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
   return all;
 }
 
+/// By chance, a lease runs out without a master about once in a thousand runs. A sweep of that size must not miss it.
+bool borrows_halt_plan(std::uint64_t seed) {
+  return seed < 1'000'000 && seed % 200 == 121; // make_halt_run lets leases run out at 1 modulo 8
+}
+
 run_plan draw_plan(const run_choice& choice, const driver::trial& wanted) {
   if (choice.kind == run_kind::hedges)
     return draw_hedge_plan(wanted.seed, choice.hedge_from, choice.hedge_to);
@@ -69,6 +74,8 @@ run_plan draw_plan(const run_choice& choice, const driver::trial& wanted) {
   size.venue = venue_named(wanted.venue).value_or(size.venue);
   if (choice.kind == run_kind::stops)
     return draw_stop_plan(wanted.seed, size.venue);
+  if (choice.kind == run_kind::pools && borrows_halt_plan(wanted.seed))
+    return draw_pool_plan(halt_seeds_from + wanted.seed, size.venue);
   auto plan = choice.kind == run_kind::nodes ? plan_of(wanted.seed, size) : draw_pool_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::nodes && has_proxies(wanted.seed))
     add_proxies(plan);
