@@ -84,7 +84,7 @@ public:
   [[nodiscard]] decode_fault read_fills(std::vector<venues::fill_report>& to, bool& has_more);
   [[nodiscard]] decode_fault read_positions(std::vector<venues::position_report>& to);
   [[nodiscard]] decode_fault read_instruments(std::vector<venues::instrument_rules>& to);
-  [[nodiscard]] decode_fault read_balances(std::vector<venues::balance_report>& to);
+  [[nodiscard]] decode_fault read_balances(venues::balances_listed& to);
 
   // The data of a notification.
   [[nodiscard]] bool content_is_array() const noexcept;                 // orders come alone or in an array,

@@ -330,7 +330,7 @@ bool read_fill_array(reader& in, std::vector<venues::fill_report>& to) {
 
 } // namespace
 
-decode_fault frame_decoder::read_balances(std::vector<venues::balance_report>& to) {
+decode_fault frame_decoder::read_balances(venues::balances_listed& to) {
   return state_->content([&] { return read_summaries(state_->in, to); });
 }
 

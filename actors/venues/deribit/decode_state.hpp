@@ -67,6 +67,6 @@ struct frame_decoder::state {
 };
 
 /// The result of private/get_account_summaries.
-bool read_summaries(json::reader& in, std::vector<venues::balance_report>& to);
+bool read_summaries(json::reader& in, venues::balances_listed& to);
 
 } // namespace cafnode::deribit

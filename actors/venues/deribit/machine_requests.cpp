@@ -300,7 +300,7 @@ decode_fault protocol_machine::read_answer(const pending_request& request, venue
     return decoder.read_instruments(listed.instruments);
   }
   case request_kind::balances:
-    return decoder.read_balances(to.emplace<venues::balances_listed>(venues::balances_listed{request.id, {}}).balances);
+    return decoder.read_balances(to.emplace<venues::balances_listed>(venues::balances_listed{request.id, {}}));
   case request_kind::any_read:
     return decoder.read_raw(to.emplace<venues::read_answered>(venues::read_answered{request.id, {}}).result);
   default: {

@@ -33,6 +33,14 @@ TEST_CASE("deribit: the figures of a position, of an account and of an option") 
              R"({"summaries":[{"currency":"BTC","balance":1,"equity":50,"available_funds":1,)"
              R"("initial_margin":40,"maintenance_margin":1}]})");
   CHECK(has_margins(one.out.all<balances_listed>().at(0).balances.at(0)));
+  CHECK(!one.out.all<balances_listed>().at(0).total);
+  one.answer(one.machine->list_balances(one.now, one.out),
+             R"({"summaries":[{"currency":"ETH","balance":0,"equity":0,"available_funds":5,"initial_margin":20,)"
+             R"("maintenance_margin":0.5,"total_equity_usd":55,"total_margin_balance_usd":50,)"
+             R"("total_initial_margin_usd":40,"total_maintenance_margin_usd":1}]})");
+  const auto cross_collateral = one.out.all<balances_listed>().back().total;
+  REQUIRE(has_margins(cross_collateral));
+  CHECK(cross_collateral->available == number("10"));
   one.answer(one.machine->list_instruments({}, one.now, one.out),
              R"([{"instrument_name":"X","tick_size":1,"strike":9e4,"option_type":"put"}])");
   const auto rules = one.out.all<instruments_listed>().at(0).instruments.at(0);
