@@ -46,14 +46,16 @@ ticker_fields fields_of(const ticker_row& row, bool with_best_prices) {
                        {"lowPrice24h", price(row.low)},
                        {"turnover24h", row.turnover.to_string()},
                        {"volume24h", row.volume.to_string()}};
+  const auto both_sides = row.open_interest + row.open_interest;
   if (row.on->group == category::spot)
     fields.emplace_back("usdIndexPrice", price(row.index));
   else
     fields.insert(fields.end(), {{"markPrice", price(row.mark)},
                                  {"indexPrice", price(row.index)},
                                  {"prevPrice1h", price(row.open)},
-                                 {"openInterest", row.open_interest.to_string()},
-                                 {"openInterestValue", value_of(*row.on, row.open_interest, row.mark).to_string()},
+                                 {"openInterest", both_sides.to_string()},
+                                 {"openInterestValue", value_of(*row.on, both_sides, row.mark).to_string()},
+                                 {"singleOpenInterest", row.open_interest.to_string()},
                                  {"fundingIntervalHour", "8"},
                                  {"fundingCap", "0.005"},
                                  {"fundingRate", row.funding_rate.to_string()},

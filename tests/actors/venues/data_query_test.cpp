@@ -31,7 +31,7 @@ TEST_CASE("stats are in the same words at every venue") {
   };
   const instrument_stats same{number("-0.01"), 8, number("5")};
   CHECK(stats_of("bybit", {R"({"list":[{"symbol":"X","fundingRate":"-0.01","nextFundingTime":"8",)"
-                           R"("openInterest":"5"}]})"}) == same);
+                           R"("openInterest":"10"}]})"}) == same);
   CHECK(stats_of("okx", {R"([{"instId":"X","fundingRate":"-0.01","fundingTime":"8","nextFundingTime":"16"}])",
                          R"([{"instId":"X","oi":"5"}])"}) == same);
   CHECK(stats_of("binance", {R"({"symbol":"X","lastFundingRate":"-0.01","nextFundingTime":8})",

@@ -21,7 +21,8 @@ TEST_CASE("margin follows the leverage, and funding is in the transaction log") 
   CHECK(text_at(held, "/0/liqPrice") == "40201"); // 100 - 97.99 = 0.5 % of 402.01
   b.fault("funding");
   CHECK(column(b.list("/v5/account/transaction-log?type=SETTLEMENT"), "/funding") == texts{"-0.06"});
-  CHECK(text_at(b.list("/v5/market/tickers?category=linear&symbol=BTCUSDT"), "/0/openInterest") == "1190.01");
+  CHECK(text_at(b.list("/v5/market/tickers?category=linear&symbol=BTCUSDT"), "/0/singleOpenInterest") == "1190.01");
+  CHECK(text_at(b.list("/v5/market/tickers?category=linear&symbol=BTCUSDT"), "/0/openInterest") == "2380.02");
 }
 
 TEST_CASE("the books have entry price, profit, fees and funding of linear, inverse and spot") {
