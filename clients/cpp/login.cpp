@@ -29,7 +29,8 @@ std::string signature_of(std::string_view secret, const std::string& text) {
   return hex_of(digest);
 }
 
-json::object signed_login(const client_options& as, bool is_early) {
+json::object signed_login(const client_options& as) {
+  constexpr int api_version = 2;
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   const std::int64_t now_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
   const auto nonce = random_name(8);
@@ -37,14 +38,21 @@ json::object signed_login(const client_options& as, bool is_early) {
       {"key", as.key},
       {"session", as.session},
       {"cancel_on_disconnect", as.cancel_on_disconnect},
+      {"api_version", api_version},
       {"timestamp_ms", now_ms},
       {"nonce", nonce},
       {"signature", signature_of(base::trim_blanks(as.secret), std::to_string(now_ms) + "\n" + nonce + "\n")}};
   if (as.lease)
     params["lease_ms"] = as.lease->count();
-  if (is_early)
+  if (as.early)
     params["early"] = true;
   return params;
+}
+
+/// An older node refuses the first parameter that it does not know, by its name. False: the fault is another one.
+bool drop_refused_parameter(json::object& login, std::string_view fault) {
+  const std::string name{fault.substr(0, fault.find(' '))};
+  return (name == "api_version" || name == "early") && login.erase(name) != 0;
 }
 
 } // namespace
@@ -60,10 +68,10 @@ task<outcome<welcome>> log_in(connection& at, const client_options& as) {
   if (!is_open)
     co_return base::failure{error{error_kind::refused, "not_live", at.close_reason()}};
   auto limit = time_limit::patient(login_wait);
-  for (bool is_early = as.early;; is_early = false) {
-    connection::request login{at, "login", signed_login(as, is_early)};
+  for (auto params = signed_login(as);;) {
+    connection::request login{at, "login", params};
     const auto result = co_await login.response(limit);
-    if (result || !is_early || !result.fault().text.starts_with("early ")) // as a node of an older version says
+    if (result || !drop_refused_parameter(params, result.fault().text))
       co_return read_result(result, read_as<welcome>);
   }
 }

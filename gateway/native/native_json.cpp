@@ -169,6 +169,17 @@ void write_positions(json_writer& out, const std::vector<orders::key_position>& 
     write_list("keyless_positions", true);
 }
 
+void write_net_positions(json_writer& out, const std::vector<orders::key_position>& positions) {
+  out.key("positions").open_array();
+  for (const auto& row : positions)
+    out.open_object()
+        .field("key", row.key)
+        .field("instrument", row.instrument)
+        .field("size", row.size.to_string())
+        .close_object();
+  out.close_array();
+}
+
 void write_instrument(json_writer& out, const venues::instrument_rules& rules) {
   constexpr std::array<std::string_view, 3> states{"open", "paused", "over"};
   out.open_object().field("name", rules.name).field("kind", rules.kind).field("currency", rules.currency);

@@ -24,6 +24,8 @@ constexpr std::size_t order_name_max = 256; // an ID with its key, or an order_i
 /// For this node to read the log as far as the last one had. A node that is cut off counts as current for 2.5 s more,
 /// so one that is still current after this time has read all that the client can know.
 constexpr milliseconds resume_patience{2'600};
+/// For the `status.subscribe` that tells a client's version. It is sent without waiting for `orders.subscribe`.
+constexpr milliseconds version_patience{250};
 constexpr milliseconds lease_end_patience{2'000}; // for the log to end a lease whose countdown has run out here
 
 milliseconds read_timeout(params& in) {
@@ -403,29 +405,47 @@ std::string early_notification(gateway_context& context, const orders::order_eve
   return std::move(out.close_object().close_object()).take();
 }
 
-void write_logged_fill(json_writer& out, gateway_context& context, const orders::order_event& event) {
+bool is_shown(const orders::order_view& order, api_version version) {
+  return !order.key.empty() || version != api_version::net_positions;
+}
+
+void write_logged_fill(json_writer& out, gateway_context& context, const risk::strategy_key& reader,
+                       const orders::order_event& event, api_version version) {
   const auto pool = context.names.pool_of(event.order.connection);
-  const auto position = position_after(context, event);
+  const auto position = version == api_version::net_positions ? net_position_after(context, reader, event)
+                                                              : position_after(context, event);
   write_fill(out, event, pool, context.names.exchange_of(pool), position);
 }
 
-void follow(client_socket& socket, std::uint64_t stream, std::uint64_t after, side_notices notices, bool is_early) {
+void write_snapshot_positions(json_writer& out, gateway_context& context, const orders::stream_scope& scope,
+                              const orders::stream_snapshot& snapshot, api_version version) {
+  if (version == api_version::net_positions)
+    write_net_positions(out, net_positions(snapshot.positions));
+  else
+    write_positions(out, corrected_positions(context, scope, snapshot.positions), *context.rules());
+}
+
+void follow(client_socket& socket, const native_state& state, std::uint64_t stream, std::uint64_t after,
+            side_notices notices) {
   socket.follow_orders(
       "#orders", stream, after,
-      [&context = socket.context(), sees_all = !socket.key()->may_trade, is_early,
+      [&context = socket.context(), reader = *socket.key(), is_early = state.is_early, version = state.version,
        seq = after](const orders::order_event& event) mutable {
         if (is_early && event.number == 0)
           return early_notification(context, event);
+        seq = reader.may_trade ? event.number : seq + 1;
+        if (!is_shown(event.order, version))
+          return std::string{};
         auto out = begin_notification(event.fill ? "fill" : "order");
-        out.open_object().field("seq", sees_all ? ++seq : event.number);
+        out.open_object().field("seq", seq);
         if (is_early)
           write_version(out, event.order);
         write_order(out.key("order"), event.order, context.names.pool_of(event.order.connection));
         if (event.fill)
-          write_logged_fill(out.key("fill"), context, event);
+          write_logged_fill(out.key("fill"), context, reader, event, version);
         return std::move(out.close_object().close_object()).take();
       },
-      std::move(notices), is_early);
+      std::move(notices), state.is_early);
 }
 
 struct resume_point {
@@ -434,24 +454,26 @@ struct resume_point {
 };
 
 /// `from` is none for a snapshot. A node that has caught up by a checkpoint meanwhile may have another stream.
-void begin_stream(client_socket& socket, std::optional<resume_point> from, bool is_early,
+void begin_stream(client_socket& socket, const native_state& state, std::optional<resume_point> from,
                   const rpc_responder& respond) {
   auto& context = socket.context();
   const auto stream = context.stream();
   const auto scope = scope_of(*socket.key());
   const bool resumes = from && stream->id(scope) == from->stream && stream->after(scope, from->after, 0);
-  auto notices = position_notices(socket, resumes); // before the snapshot, so that no change falls between
+  // Before the snapshot, so that no change falls between.
+  auto notices = state.version == api_version::net_positions ? side_notices{} : position_notices(socket, resumes);
   const auto snapshot = resumes ? orders::stream_snapshot{from->stream, from->after, {}, {}} : stream->snapshot(scope);
   json_writer out;
   out.open_object()
-      .field("stream", std::to_string(snapshot.stream))
+      .field("stream", std::to_string(public_stream_id(snapshot.stream, state.version)))
       .field("seq", snapshot.number)
       .field("resumed", resumes);
   if (!resumes) {
     out.key("orders").open_array();
     for (const auto& each : snapshot.orders)
-      write_order(out, each, context.names.pool_of(each.connection));
-    write_positions(out.close_array(), corrected_positions(context, scope, snapshot.positions), *context.rules());
+      if (is_shown(each, state.version))
+        write_order(out, each, context.names.pool_of(each.connection));
+    write_snapshot_positions(out.close_array(), context, scope, snapshot, state.version);
   }
   respond(finished(out));
   auto first = snapshot.number;
@@ -459,7 +481,28 @@ void begin_stream(client_socket& socket, std::optional<resume_point> from, bool 
     first = stream->last(scope);
   if (resumes && first != 0 && CAFNODE_MUTANT(resume_repeats_last))
     --first;
-  follow(socket, snapshot.stream, first, std::move(notices), is_early);
+  follow(socket, state, snapshot.stream, first, std::move(notices));
+}
+
+/// `name` and `after` are where the client wants to resume. Both are none for a snapshot.
+void resume_or_begin_stream(const std::shared_ptr<client_socket>& socket, const std::shared_ptr<native_state>& state,
+                            const std::optional<std::string>& name, std::optional<std::int64_t> after,
+                            const rpc_responder& respond) {
+  auto& context = socket->context();
+  const auto scope = scope_of(*socket->key());
+  const auto id = context.stream()->id(scope);
+  state->has_order_stream = true;
+  if (!after || *name != std::to_string(public_stream_id(id, state->version)))
+    return begin_stream(*socket, *state, std::nullopt, respond);
+  const auto number = static_cast<std::uint64_t>(*after);
+  const auto has_read = [&context, scope, number] { return context.stream()->last(scope) >= number; };
+  const auto resume = [socket, state, id, number, respond](bool is_read) {
+    if (!is_read && !socket->context().inputs.strategies->is_current()) // its snapshot would take the client back
+      return respond(base::failure{native_refusal(refusal_reason::not_master,
+                                                  "this node has not read the cluster's log that far: go to another")});
+    begin_stream(*socket, *state, resume_point{id, number}, respond);
+  };
+  context.waits.add(orders::keyed_id({}, socket->key()->name), has_read, context.loop.now() + resume_patience, resume);
 }
 
 void subscribe_orders(native_call& call) {
@@ -468,25 +511,14 @@ void subscribe_orders(native_call& call) {
   const auto after = call.in.whole("after", 0, INT64_MAX);
   if (name.has_value() != after.has_value())
     call.in.fail(name ? "after" : "stream", "is missing: a stream is resumed by its name and a number");
-  const auto stream = stream_for(call);
-  if (!stream)
+  if (!stream_for(call))
     return;
-  const auto id = stream->id(scope_of(call.key()));
-  if (!after || *name != std::to_string(id))
-    return begin_stream(*call.socket, std::nullopt, call.state->is_early, call.respond);
   auto& context = call.context();
-  const auto number = static_cast<std::uint64_t>(*after);
-  const auto has_read = [&context, scope = scope_of(call.key()), number] {
-    return context.stream()->last(scope) >= number;
-  };
-  const auto resume = [socket = call.socket, id, number, is_early = call.state->is_early,
-                       respond = call.respond](bool is_read) {
-    if (!is_read && !socket->context().inputs.strategies->is_current()) // its snapshot would take the client back
-      return respond(base::failure{native_refusal(refusal_reason::not_master,
-                                                  "this node has not read the cluster's log that far: go to another")});
-    begin_stream(*socket, resume_point{id, number}, is_early, respond);
-  };
-  context.waits.add(orders::keyed_id({}, call.key().name), has_read, context.loop.now() + resume_patience, resume);
+  const auto is_version_known = [state = call.state] { return !state->is_version_guessed; };
+  context.waits.add(wait_table::next_tick, is_version_known, context.loop.now() + version_patience,
+                    [socket = call.socket, state = call.state, name, after, respond = call.respond](bool) {
+                      resume_or_begin_stream(socket, state, name, after, respond);
+                    });
 }
 
 void list_fills(native_call& call) {
@@ -496,7 +528,8 @@ void list_fills(native_call& call) {
   json_writer out;
   out.open_object().key("fills").open_array();
   for (const auto& each : stream->fills(scope_of(call.key())))
-    write_logged_fill(out, call.context(), *each);
+    if (is_shown(each->order, call.state->version))
+      write_logged_fill(out, call.context(), call.key(), *each, call.state->version);
   call.respond(finished(out.close_array()));
 }
 
@@ -506,8 +539,7 @@ void list_positions(native_call& call) {
     return;
   json_writer out;
   const auto scope = scope_of(call.key());
-  write_positions(out.open_object(), corrected_positions(call.context(), scope, stream->snapshot(scope).positions),
-                  *call.context().rules());
+  write_snapshot_positions(out.open_object(), call.context(), scope, stream->snapshot(scope), call.state->version);
   call.respond(finished(out));
 }
 

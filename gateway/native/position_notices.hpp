@@ -18,4 +18,8 @@ namespace cafnode::gateway {
 /// The position after that fill, corrected likewise.
 [[nodiscard]] base::numeric position_after(gateway_context& context, const orders::order_event& event);
 
+/// The position after that fill of a key, summed over the pools of `reader`.
+[[nodiscard]] base::numeric net_position_after(gateway_context& context, const risk::strategy_key& reader,
+                                               const orders::order_event& event);
+
 } // namespace cafnode::gateway

@@ -15,6 +15,8 @@ if(CAFNODE_SANITIZE) # it asks caf-bench too, which is not built there
 endif()
 cafnode_compat_test(stored)
 cafnode_compat_test(legacy_orders)
+cafnode_compat_test(released_positions)
+set_tests_properties(compat_released_positions PROPERTIES SKIP_RETURN_CODE 77)
 cafnode_compat_test(roll)
 cafnode_compat_test(levels)
 cafnode_compat_test(cancel_all)

@@ -265,8 +265,8 @@ class ScriptedNode:
         with contextlib.suppress(websockets.ConnectionClosed):
             async for text in socket:
                 request = json.loads(text)
-                if self.is_old and "early" in request["params"]:
-                    await self.refuse(request, 1, "bad_request", "early is no parameter")
+                if self.is_old and (unknown := request["params"].keys() & {"api_version", "early"}):
+                    await self.refuse(request, 1, "bad_request", f"{min(unknown)} is no parameter")
                 elif request["method"] in results:
                     await self.answer(request, results[request["method"]])
                 else:

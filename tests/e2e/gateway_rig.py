@@ -22,7 +22,10 @@ sys.path.append(str(ROOT / "clients/python"))
 os.environ.update(CAF_DERIBIT_CLIENT_ID="sim-key", CAF_DERIBIT_CLIENT_SECRET="sim-secret")
 
 BTC = "BTC-PERPETUAL"
-DOCUMENT = json.loads((ROOT / "gateway/native/openrpc.json").read_text())
+# The document allows the fields of later versions. Here a field that it does not describe is a fault.
+DOCUMENT = json.loads(
+    (ROOT / "gateway/native/openrpc.json").read_text(),
+    object_hook=lambda each: each | {"additionalProperties": False} if "properties" in each else each)
 METHODS = {each["name"]: each for each in DOCUMENT["methods"]}
 
 

@@ -16,6 +16,7 @@ from .inbox import Inbox, Topic
 from .patience import patience
 from .records import Order, Stale
 
+API_VERSION = 2
 LOGIN_SECONDS = 3.0
 PAUSE_SECONDS = 0.25  # between two tries of a request, and two rounds over the nodes
 MOVE_WAIT_SECONDS = 3.0  # for the responses to new orders, before a change of nodes; the budget may take 2 s
@@ -295,14 +296,16 @@ class Session:
         return None
 
     async def _log_in(self, connection: Connection) -> Fields:
-        try:
-            return await connection.call("login", self._signed_login())
-        except Error as why:
-            if not why.text.startswith("early "):
-                raise
-        login = self._signed_login()
-        del login["early"]  # a node of an older version
-        return await connection.call("login", login)
+        """An older node refuses the first parameter that it does not know, by its name."""
+        login = self._signed_login() | {"api_version": API_VERSION}
+        while True:
+            try:
+                return await connection.call("login", login)
+            except Error as why:
+                refused = why.text.partition(" ")[0]
+                if refused not in login.keys() & {"api_version", "early"}:
+                    raise
+                del login[refused]
 
     async def _subscribe(self, connection: Connection, welcome: Fields) -> None:
         self.inbox.homes = {each["name"]: each.get("home") for each in welcome["pools"]}
