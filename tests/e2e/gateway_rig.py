@@ -22,15 +22,16 @@ sys.path.append(str(ROOT / "clients/python"))
 os.environ.update(CAF_DERIBIT_CLIENT_ID="sim-key", CAF_DERIBIT_CLIENT_SECRET="sim-secret")
 
 BTC = "BTC-PERPETUAL"
+DOCUMENT = json.loads((ROOT / "gateway/native/openrpc.json").read_text())
 # The document allows the fields of later versions. Here a field that it does not describe is a fault.
-DOCUMENT = json.loads(
-    (ROOT / "gateway/native/openrpc.json").read_text(),
-    object_hook=lambda each: each | {"additionalProperties": False} if "properties" in each else each)
-METHODS = {each["name"]: each for each in DOCUMENT["methods"]}
+CLOSED = json.loads(
+    json.dumps(DOCUMENT),
+    object_hook=lambda schema: schema | {"additionalProperties": False} if "properties" in schema else schema)
+METHODS = {each["name"]: each for each in CLOSED["methods"]}
 
 
 def validate(value, schema):
-    jsonschema.Draft7Validator({**schema, "components": DOCUMENT["components"]}).validate(value)
+    jsonschema.Draft7Validator({**schema, "components": CLOSED["components"]}).validate(value)
 
 
 class Nodes(ground):
@@ -140,7 +141,7 @@ class Socket:
             raise failed("the node sends nothing") from None
         if isinstance(message, list) or "method" not in message:
             return message
-        validate(message["params"], DOCUMENT["x-notifications"][message["method"]])
+        validate(message["params"], CLOSED["x-notifications"][message["method"]])
         self.seen.add(message["method"])
         self.notices.append((message["method"], message["params"]))
         return None
