@@ -56,10 +56,17 @@ void read_accounts(gateway_context& context) {
     const auto pool = context.names.login_of(each.account);
     if (!pool)
       accounts.set_report(each.account, {.trouble = "this node's configuration has no login for it"});
-    else if (!each.funding_since_ms)
+    else if (!each.since_ms)
       read_report(context, each.account, *pool);
+    else if (!each.delivered_in.empty())
+      context.market.read_deliveries(accounts_caller, *pool, each.delivered_in, *each.since_ms,
+                                     [board = context.risk, account = each.account](const auto& list) {
+                                       if (list) // else it is asked for again
+                                         for (const auto& delivered : list.value())
+                                           board->accounts().add_delivery(account, delivered);
+                                     });
     else
-      context.market.read_funding(accounts_caller, *pool, *each.funding_since_ms,
+      context.market.read_funding(accounts_caller, *pool, *each.since_ms,
                                   [board = context.risk, account = each.account](const auto& page) {
                                     if (page) // else the next reading covers this time too
                                       board->accounts().add_funding(account, page.value());

@@ -4,6 +4,7 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "actors/risk/due_bookings.hpp"
 #include "actors/risk/flatten_run.hpp"
 #include "actors/session/depot.hpp"
 #include "trading/held_orders.hpp"
@@ -100,6 +101,7 @@ std::vector<venues::funding_payment> merged_payments(const std::vector<venues::f
 
 risk::holdings account_service::read(risk::which_orders which) {
   risk::holdings held{inputs_.risk->rules()};
+  held.started_ms = started_ms_;
   if (inputs_.pools)
     read_pools(held, which);
   else
@@ -123,6 +125,7 @@ void account_service::read_pools(risk::holdings& to, risk::which_orders which) c
     const auto& tables = picture.tables();
     to.is_current = picture.has_caught_up && inputs_.clock->now().steady < picture.lease_until;
     to.is_counted = tables.pools.empty() || tables.agreed_level >= orders::features::profits.level;
+    to.stores_values = tables.agreed_level >= orders::features::market_values.level;
     to.entry = tables.applied;
     add_tables(to.tables, picture.instruments);
     for (const auto& [name, row] : tables.pools) {
@@ -207,11 +210,25 @@ risk::mark_source account_service::marks(bool* is_loading) const {
   };
 }
 
+risk::heard_marks account_service::heard_marks(bool* is_loading) const {
+  const auto latest = [board = inputs_.risk,
+                       now = inputs_.clock->now()](const std::string& exchange,
+                                                   const std::string& instrument) -> std::optional<risk::dated_price> {
+    const auto read = board->marks().ask({exchange, instrument}, now.steady);
+    const auto mark = read.mark ? read.mark : read.old_mark;
+    if (!mark)
+      return std::nullopt;
+    return risk::dated_price{*mark, base::to_unix_ms(now.wall) -
+                                        std::chrono::floor<std::chrono::milliseconds>(read.age).count()};
+  };
+  return {marks(is_loading), latest};
+}
+
 risk::account_view account_service::view(const risk::account_query& query) {
   const auto now = inputs_.clock->now();
   const auto held = read(risk::which_orders::stops);
   bool is_loading = false;
-  auto made = risk::value_holdings(held, query, *rates_of(held), marks(&is_loading), base::to_unix_ms(now.wall));
+  auto made = risk::value_holdings(held, query, *rates_of(held), heard_marks(&is_loading), base::to_unix_ms(now.wall));
   for (auto& each : made.accounts) {
     const auto report = inputs_.risk->accounts().report_of(each.name, now.steady);
     is_loading = is_loading || !report;
@@ -226,7 +243,8 @@ risk::account_view account_service::view(const risk::account_query& query) {
 
 risk::day_loss account_service::loss_of(const risk::holdings& held, const std::string& scope,
                                         const std::string& currency) {
-  return risk::loss_of(held, scope, currency, *rates_of(held), marks(), base::to_unix_ms(inputs_.clock->now().wall));
+  return risk::loss_of(held, scope, currency, *rates_of(held), heard_marks(),
+                       base::to_unix_ms(inputs_.clock->now().wall));
 }
 
 std::vector<risk::position_left> account_service::outside_pools(const std::string& scope) const {
@@ -254,29 +272,26 @@ void account_service::keep_books() {
       !all || (all->latest_fills(1).empty() && inputs_.risk->rules()->positions().rows().empty()))
     return;
   if (const auto held = read(risk::which_orders::none); held.is_current && held.is_counted) {
-    book_prices(held, now);
+    book_market(held, now);
     book_funding(held, now);
     if (inputs_.pools)
       keep_marks_ready(held, marks());
   }
 }
 
-void account_service::book_prices(const risk::holdings& held, base::moment now) const {
-  const auto now_ms = base::to_unix_ms(now.wall);
+void account_service::book_market(const risk::holdings& held, base::moment now) {
+  auto& board = inputs_.risk->accounts();
+  const auto rates = rates_of(held);
+  const risk::market_sources market{heard_marks(), rates.get(),
+                                    std::bind_front(&risk::account_board::delivery_of, &board)};
   for (const auto& pool : held.pools) {
-    std::map<std::string, bool> waiting; // whether all of it is closed
-    for (const auto& [holder, size] : pool.sizes)
-      if (const auto* row = pool::row_of(pool.profits.rows, holder);
-          row == nullptr || risk::needs_price(*row, size, now_ms / risk::day_ms))
-        waiting.try_emplace(holder.first, true).first->second &= size.is_zero();
-    for (const auto& [instrument, is_closed] : waiting) {
-      const auto* listed = pool.rules_of(instrument);
-      const bool has_ended = pool.ended.contains(instrument) ||
-                             (listed != nullptr && listed->expires_ms != 0 && listed->expires_ms <= now_ms);
-      const auto mark = has_ended ? std::nullopt : marks()(pool.exchange, instrument);
-      if (mark || (has_ended && is_closed))
-        book({pool.name, instrument, now_ms, mark});
-    }
+    auto due = risk::find_due_bookings(held, pool, market, base::to_unix_ms(now.wall));
+    for (const auto& each : due.changes)
+      book(pool.name, each);
+    if (!due.values.empty())
+      book(pool.name, risk::command::book_values{pool.name, std::move(due.values)});
+    for (const auto& [currency, since_ms] : due.undelivered)
+      board.want_deliveries(pool.account, currency, since_ms, now.steady);
   }
 }
 
@@ -300,7 +315,7 @@ void account_service::book_funding(const risk::holdings& held, base::moment now)
     const auto fills = payments.empty() ? std::vector<risk::pool_fill>{} : latest_fills();
     for (const auto& payment : payments)
       for (const auto& each : risk::funding_shares(held, account, payment, fills))
-        book(each);
+        book(each.pool, each);
   }
 }
 
@@ -314,10 +329,10 @@ std::vector<risk::pool_fill> account_service::latest_fills() const {
   return fills;
 }
 
-void account_service::book(const risk::command::book_profit& what) const {
+void account_service::book(const std::string& pool, const risk::command::any& what) const {
   if (inputs_.pools) // what the log does not take is found waiting again
     return inputs_.orders->change_rules(what, books_every, [](const session::order_outcome&) {});
-  const auto connection = inputs_.board->find(what.pool);
+  const auto connection = inputs_.board->find(pool);
   if (const auto ledger = connection ? connection->orders() : nullptr)
     inputs_.profits->book(*ledger, *inputs_.risk->rules(), what);
 }

@@ -32,7 +32,8 @@ public:
   static constexpr std::chrono::minutes funding_every{1};
   static constexpr std::chrono::minutes idle_funding_every{10};
 
-  explicit account_service(account_inputs inputs) : inputs_{std::move(inputs)} {}
+  explicit account_service(account_inputs inputs)
+      : inputs_{std::move(inputs)}, started_ms_{base::to_unix_ms(inputs_.clock->now().wall)} {}
 
   [[nodiscard]] risk::holdings read(risk::which_orders which);
   [[nodiscard]] risk::account_view view(const risk::account_query& query);
@@ -45,7 +46,7 @@ public:
   /// In a cluster: what this node's own connections hold of the scope. The log knows nothing of it.
   [[nodiscard]] std::vector<risk::position_left> outside_pools(const std::string& scope) const;
 
-  /// Books the prices and the funding that positions wait for, once a second at most.
+  /// Books the contracts, prices, rates and funding that the pools lack, once a second at most.
   void keep_books();
 
 private:
@@ -55,11 +56,13 @@ private:
   [[nodiscard]] std::shared_ptr<const orders::order_records> records() const;
   [[nodiscard]] std::shared_ptr<const risk::rate_table> rates_of(const risk::holdings& held);
   [[nodiscard]] std::vector<risk::pool_fill> latest_fills() const;
-  void book_prices(const risk::holdings& held, base::moment now) const;
+  [[nodiscard]] risk::heard_marks heard_marks(bool* is_loading = nullptr) const;
+  void book_market(const risk::holdings& held, base::moment now);
   void book_funding(const risk::holdings& held, base::moment now) const;
-  void book(const risk::command::book_profit& what) const;
+  void book(const std::string& pool, const risk::command::any& what) const;
 
   account_inputs inputs_;
+  std::int64_t started_ms_;
   std::mutex mutex_;
   base::time_point books_due_{};
   risk::instrument_tables rated_; // what `rates_` was made from

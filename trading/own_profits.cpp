@@ -93,7 +93,7 @@ void own_profits::read(const orders::kept_ledger& ledger, const risk::rule_book&
 }
 
 void own_profits::book(const orders::kept_ledger& ledger, const risk::rule_book& rules,
-                       const risk::command::book_profit& what) {
+                       const risk::command::any& what) {
   const std::lock_guard guard{mutex_};
   risk::pool_holdings now;
   auto& kept = catch_up(ledger, rules, risk::which_orders::none, now);

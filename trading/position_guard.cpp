@@ -2,6 +2,7 @@
 
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/flatten_run.hpp"
+#include "actors/risk/loss_watch.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
 #include "trading/account_service.hpp"
@@ -33,7 +34,6 @@ using flatten_answer = std::shared_ptr<answer_once<flatten_result>>;
 
 constexpr std::chrono::milliseconds flatten_look_every{10};
 constexpr std::chrono::milliseconds loss_check_every{250};
-constexpr std::chrono::seconds loss_unknown_after{15};
 constexpr std::chrono::milliseconds guard_request_max{4'000};
 constexpr std::chrono::seconds idle_look_every{1};
 // After a longer outage a flatten begins anew, as at another node. Otherwise the outage would use up its patience.
@@ -139,9 +139,8 @@ private:
   using run = guard_state::run;
 
   struct watched_limit {
-    base::time_point known_at{};
+    risk::loss_watch decisions;
     base::time_point rests_until{}; // that it is reached is on the way to the rules
-    bool is_told = false;           // that its loss is unknown
   };
 
   caf::behavior behave() override {
@@ -210,8 +209,10 @@ private:
   }
 
   void check_limits() {
+    auto& board = *inputs_.strategies->board();
+    const auto gaps_before = board.gaps();
     auto before = std::exchange(limits_, {});
-    std::map<std::string, std::string> unknown;
+    risk::loss_gaps gaps;
     if (has_loss_limit(*rules())) {
       const auto held = inputs_.accounts->read(risk::which_orders::none);
       for (const auto& [scope, limits] : held.rules->limits()) {
@@ -221,43 +222,47 @@ private:
         const auto lost = loss_of(held, scope, limits.loss->currency);
         if (limits.is_loss_reached)
           continue;
-        auto& watched = limits_[scope] = before.try_emplace(scope, watched_limit{now().steady}).first->second;
-        check_limit(lost, scope, *limits.loss, watched);
-        if (watched.is_told)
-          unknown[scope] = lost.missing;
+        const risk::loss_watch fresh{now().steady, gaps_before && gaps_before->contains(scope)};
+        auto& watched =
+            limits_.emplace(scope, before.try_emplace(scope, watched_limit{fresh}).first->second).first->second;
+        if (auto gap = check_limit(lost, scope, *limits.loss, watched))
+          gaps[scope] = std::move(*gap);
       }
     }
-    inputs_.strategies->board()->accounts().set_unknown_losses(std::move(unknown));
+    board.publish_gaps(std::move(gaps));
   }
 
   [[nodiscard]] risk::day_loss loss_of(const risk::holdings& held, const std::string& scope,
                                        const std::string& currency) const {
+    auto lost = inputs_.accounts->loss_of(held, scope, currency);
     // A ledger that is not read yet may have the other leg of a trade.
     for (const auto& each : held.pools)
-      if (!inputs_.is_clustered && !each.is_complete && risk::reaches(scope, each.name))
-        return {std::nullopt, "the fills of " + each.name};
-    return inputs_.accounts->loss_of(held, scope, currency);
+      if (!inputs_.is_clustered && !each.is_complete && risk::reaches(scope, each.name)) {
+        lost.gap.lacks = "the fills of " + each.name;
+        lost.gap.is_whole_scope = true;
+      }
+    return lost;
   }
 
-  void check_limit(const risk::day_loss& lost, const std::string& scope, const risk::loss_limit& limit,
-                   watched_limit& watched) {
+  std::optional<risk::loss_gap> check_limit(const risk::day_loss& lost, const std::string& scope,
+                                            const risk::loss_limit& limit, watched_limit& watched) {
     const auto at = now();
-    if (!lost.loss) {
-      if (at.steady - watched.known_at >= loss_unknown_after && !std::exchange(watched.is_told, true) && inputs_.tell)
-        inputs_.tell({0,
-                      at,
-                      std::string{risk::happened::loss_unknown},
-                      scope,
-                      fmt::format("{} cannot check its loss limit without {}", inputs_.node, lost.missing),
-                      {},
-                      {}});
-      return;
+    auto verdict = watched.decisions.check(lost, limit.amount, at.steady);
+    if (verdict.raises_alert && inputs_.tell)
+      inputs_.tell({0,
+                    at,
+                    std::string{risk::happened::loss_unknown},
+                    scope,
+                    fmt::format("{} lacks {}: the loss limit goes by what is known, and what it cannot value is "
+                                "reduce-only",
+                                inputs_.node, lost.gap.lacks),
+                    {},
+                    {}});
+    if (verdict.is_reached && at.steady >= watched.rests_until) {
+      watched.rests_until = at.steady + 2 * loss_check_every;
+      write(risk::command::loss_reached{scope, limit, lost.loss, base::to_unix_ms(at.wall)});
     }
-    watched = {at.steady, watched.rests_until};
-    if (*lost.loss <= limit.amount || at.steady < watched.rests_until)
-      return;
-    watched.rests_until = at.steady + 2 * loss_check_every;
-    write(risk::command::loss_reached{scope, limit, *lost.loss, base::to_unix_ms(at.wall)});
+    return std::move(verdict.gap);
   }
 
   [[nodiscard]] bool is_mine(const risk::flatten_rule& rule) const {

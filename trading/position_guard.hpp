@@ -37,8 +37,8 @@ struct guard_inputs {
   std::function<void(observe::event)> tell{}; // may be empty
 };
 
-/// Watches the loss limits, and carries out the flattens that the rules give to this node. It also books the
-/// day's first prices and funding. Both limits and flattens are rules, so they outlive its process. Any thread.
+/// Watches the loss limits, and carries out the flattens that the rules give to this node. It also books
+/// prices and funding. Both limits and flattens are rules, so they outlive its process. Any thread.
 class position_guard {
 public:
   /// `system` outlives it.

@@ -14,7 +14,7 @@ struct feature {
 };
 
 /// Of this build. Raise it by one for the features that a release adds.
-inline constexpr std::uint32_t newest_level = 8;
+inline constexpr std::uint32_t newest_level = 9;
 
 /// Those that are no single kind of command. Each kind has its row beside its `fields`.
 namespace features {
@@ -40,6 +40,7 @@ inline constexpr feature direct_pools{8, "durability direct"};
 inline constexpr feature order_shares{8, "quotas of orders that follow the demand"};
 inline constexpr feature stops{8, "stops or pairs of exits"};
 inline constexpr feature profits{8, "profit and loss, loss limits or flatten"};
+inline constexpr feature market_values{9, "stored prices, contracts and rates, or fees of liquidations"};
 } // namespace features
 
 } // namespace cafnode::orders

@@ -69,6 +69,9 @@ std::vector<account_board::due_read> account_board::take_due(base::time_point no
     }
     if (known.funding_due_ms)
       due.push_back({account, std::exchange(known.funding_due_ms, std::nullopt)});
+    for (auto& [currency, wanted] : known.wanted)
+      if (wanted.due_since_ms)
+        due.push_back({account, std::exchange(wanted.due_since_ms, std::nullopt), currency});
   }
   return due;
 }
@@ -91,14 +94,28 @@ void account_board::add_funding(const std::string& account, const venues::fundin
   known.funding_read_ms = std::max(known.funding_read_ms, page.until_ms - (page.has_more ? 0 : overlap_ms));
 }
 
-std::map<std::string, std::string> account_board::unknown_losses() const {
+void account_board::want_deliveries(const std::string& account, const std::string& currency, std::int64_t since_ms,
+                                    base::time_point now) {
   const std::lock_guard guard{mutex_};
-  return unknown_losses_;
+  const auto [wanted, is_new] = rows_[account].wanted.try_emplace(currency);
+  if (is_new || now - wanted->second.asked >= deliveries_every)
+    wanted->second = {now, since_ms};
 }
 
-void account_board::set_unknown_losses(std::map<std::string, std::string> all) {
+void account_board::add_delivery(const std::string& account, const venues::delivery& delivered) {
   const std::lock_guard guard{mutex_};
-  unknown_losses_ = std::move(all);
+  auto& all = rows_[account].deliveries;
+  if (auto& known = all[delivered.instrument]; delivered.at_ms >= known.at_ms)
+    known = {delivered.price, delivered.at_ms};
+  if (all.size() > deliveries_max)
+    all.erase(std::ranges::min_element(all, {}, [](const auto& each) { return each.second.at_ms; }));
+}
+
+std::optional<dated_price> account_board::delivery_of(const std::string& account, const std::string& instrument) const {
+  const std::lock_guard guard{mutex_};
+  const auto* known = entry_of(rows_, account);
+  const auto* price = known != nullptr ? entry_of(known->deliveries, instrument) : nullptr;
+  return price != nullptr ? std::optional{*price} : std::nullopt;
 }
 
 } // namespace cafnode::risk

@@ -19,13 +19,16 @@ public:
   static constexpr std::chrono::seconds wanted_for{90};
   static constexpr std::chrono::seconds first_within{3};
   static constexpr std::size_t payments_max = 1'024; // of an account, that wait; the others are read again
+  static constexpr std::chrono::seconds deliveries_every{30};
+  static constexpr std::size_t deliveries_max = 4'096; // of an account; the oldest is forgotten
 
   using viewer = std::function<account_view(const account_query&)>;
 
   /// What the gateway has to ask an exchange.
   struct due_read {
     std::string account;
-    std::optional<std::int64_t> funding_since_ms{}; // none: positions and balances
+    std::optional<std::int64_t> since_ms{}; // of funding or deliveries; none: positions and balances
+    std::string delivered_in{};             // the currency of the deliveries; empty: funding
   };
 
   /// From memory. It reads all open orders, so call it a few times a second at most, and under no lock of a ledger or
@@ -42,9 +45,12 @@ public:
   void want_funding(const std::string& account, std::int64_t since_ms, base::duration every, base::time_point now);
   [[nodiscard]] std::vector<venues::funding_payment> take_funding(const std::string& account);
 
-  /// The scopes whose loss limits this node has long been unable to check, and what it lacks for each.
-  [[nodiscard]] std::map<std::string, std::string> unknown_losses() const;
-  void set_unknown_losses(std::map<std::string, std::string> all);
+  /// The deliveries in this currency since then are to be read, unless they were within `deliveries_every`.
+  void want_deliveries(const std::string& account, const std::string& currency, std::int64_t since_ms,
+                       base::time_point now);
+  /// From such a list, or from a trade of the exchange.
+  void add_delivery(const std::string& account, const venues::delivery& delivered);
+  [[nodiscard]] std::optional<dated_price> delivery_of(const std::string& account, const std::string& instrument) const;
 
   // For the gateway.
   [[nodiscard]] std::vector<due_read> take_due(base::time_point now);
@@ -53,6 +59,11 @@ public:
   void add_funding(const std::string& account, const venues::funding_page& page);
 
 private:
+  struct wanted_deliveries {
+    base::time_point asked{};
+    std::optional<std::int64_t> due_since_ms{};
+  };
+
   struct row {
     account_report report{};
     base::time_point wanted_from{};
@@ -63,11 +74,12 @@ private:
     std::optional<std::int64_t> funding_due_ms{};
     std::int64_t funding_read_ms = 0; // all payments before it were read
     std::vector<venues::funding_payment> payments{};
+    std::map<std::string, wanted_deliveries> wanted{}; // by currency
+    std::map<std::string, dated_price> deliveries{};   // by instrument
   };
 
   mutable std::mutex mutex_;
   viewer source_;
-  std::map<std::string, std::string> unknown_losses_;
   std::map<std::string, row> rows_; // by account; bounded by the configuration
 };
 

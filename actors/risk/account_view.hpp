@@ -36,7 +36,7 @@ struct position_view {
   figure coins{};         // `size` in the base coin; none for options and combinations
   figure value{};         // of `coins`, in the view's currency
   figure entry_price{};
-  figure mark_price{};
+  figure mark_price{};            // none without a fresh one; `profit` is then by the last known price
   figure liquidation_price{};     // of the account's position
   base::numeric protected_size{}; // under protective stop-losses that rest at the exchange; at most the position
   bool is_certain = true;         // see position_entry
@@ -93,7 +93,7 @@ struct account_view {
   std::vector<scope_view> pools{};
   std::vector<exchange_account> accounts{};
   std::vector<coin_exposure> exposure{};
-  std::vector<std::string> missing{}; // why figures are none: "a mark price of BTCUSDT at bybit"
+  std::vector<std::string> missing{}; // why figures are none or old: "a mark price of BTCUSDT at bybit"
   bool is_loading = false;            // something was first asked for a moment ago: look again soon
 };
 

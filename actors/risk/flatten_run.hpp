@@ -1,11 +1,10 @@
 #pragma once
 
 #include "actors/risk/holdings.hpp"
+#include "actors/risk/loss_gap.hpp"
 #include "runtime/base/time.hpp"
 
 namespace cafnode::risk {
-
-using position_place = std::pair<std::string, std::string>; // pool and instrument
 
 /// A reduce-only limit order that trades at once or not at all.
 struct closing_order {

@@ -74,6 +74,7 @@ std::vector<command::book_profit> funding_shares(const holdings& held, const std
     auto parts = divide(share, keys->second);
     parts[{}] = share;
     shares.push_back({pool, payment.instrument, payment.at_ms, {}, {parts.begin(), parts.end()}, payment.currency});
+    shares.back().is_fee = payment.is_fee && held.stores_values; // as funding, it still counts against a loss limit
   }
   return shares;
 }

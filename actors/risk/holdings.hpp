@@ -53,9 +53,11 @@ struct holdings {
   std::shared_ptr<const rule_book> rules; // never null
   std::vector<pool_holdings> pools{};
   instrument_tables tables{};
-  bool is_current = true;  // false: the node is out of touch with the cluster's log
-  bool is_counted = true;  // false: not every node knows features::profits
-  std::uint64_t entry = 0; // the latest of the pools' log
+  bool is_current = true;      // false: the node is out of touch with the cluster's log
+  bool is_counted = true;      // false: not every node knows features::profits
+  bool stores_values = true;   // false: not every node knows features::market_values
+  std::int64_t started_ms = 0; // when this node did
+  std::uint64_t entry = 0;     // the latest of the pools' log
 };
 
 /// The fresh mark price of an instrument at an exchange.

@@ -17,8 +17,9 @@ mark_board::reading mark_board::ask(const instrument& which, base::time_point no
   auto& known = found->second;
   known.last_asked = now;
   if (known.mark && now - known.set_at <= fresh_for)
-    return {known.mark};
-  return {std::nullopt, now - known.first_asked < first_within, now - known.first_asked < new_for};
+    return {.mark = known.mark, .age = now - known.set_at};
+  return {std::nullopt, now - known.first_asked < first_within, now - known.first_asked < new_for, known.mark,
+          now - known.set_at};
 }
 
 void mark_board::set(const instrument& which, base::numeric mark, base::time_point now) {

@@ -24,9 +24,11 @@ public:
   using instrument = std::pair<std::string, std::string>; // exchange and name
 
   struct reading {
-    std::optional<base::numeric> mark; // none: there is no fresh one
-    bool is_coming = false;            // it was first asked for a moment ago
-    bool is_new = false;               // likewise, by `new_for`
+    std::optional<base::numeric> mark;       // none: there is no fresh one
+    bool is_coming = false;                  // it was first asked for a moment ago
+    bool is_new = false;                     // likewise, by `new_for`
+    std::optional<base::numeric> old_mark{}; // the latest, where there is no fresh one
+    base::duration age{};                    // of either
   };
 
   /// Also keeps the instrument wanted.

@@ -280,6 +280,29 @@ verdict check_rules(const rule_book& rules, const checked_request& request) {
   });
 }
 
+verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_request& request) {
+  const auto& terms = request.terms;
+  if (terms.reduce_only || request.is_hedge || request.growth.is_zero())
+    return std::nullopt;
+  const position_place place{request.pool, terms.instrument};
+  for (const auto& scope : scopes_of(request.pool, request.origin)) {
+    const auto* gap = entry_of(gaps, scope);
+    const auto* limits = entry_of(rules.limits(), scope);
+    if (gap == nullptr || limits == nullptr || !limits->loss ||
+        !(gap->is_whole_scope || gap->positions.contains(place)))
+      continue;
+    if (const auto* held = entry_of(gap->spot, place);
+        held != nullptr && terms.amount <= (terms.side == venues::side::sell ? *held : -*held))
+      continue;
+    return risk_refusal{refusal_reason::stale_mark,
+                        fmt::format("{} is reduce-only{}, since its loss limit lacks {}; that ends when the node has "
+                                    "it, or with `cafctl limit set --max-loss off`",
+                                    scope_words(scope), gap->is_whole_scope ? "" : " in " + terms.instrument,
+                                    gap->lacks)};
+  }
+  return std::nullopt;
+}
+
 bool needs_mark(const rule_book& rules, const checked_request& request) {
   return for_limits(rules, request,
                     [&request](const std::string&, const applied_limits& all) {

@@ -2,6 +2,7 @@
 
 #include "actors/orders/command.hpp"
 #include "actors/orders/exposure_book.hpp"
+#include "actors/risk/loss_gap.hpp"
 #include "actors/risk/rate_meters.hpp"
 #include "actors/risk/reserve.hpp"
 #include "actors/risk/rule_book.hpp"
@@ -99,6 +100,8 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
                                        bool needs_lease = true);
 /// The key, its lease, halts, and the size of the order.
 [[nodiscard]] verdict check_rules(const rule_book& rules, const checked_request& request);
+/// Refuses what adds to a risk that a loss limit cannot see. Orders that rest already can be moved and restored.
+[[nodiscard]] verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_request& request);
 /// Whether `check_prices` needs a mark price in the request's evidence.
 [[nodiscard]] bool needs_mark(const rule_book& rules, const checked_request& request);
 /// Value and collar.

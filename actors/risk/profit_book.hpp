@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/risk/market_values.hpp"
 #include "runtime/base/numeric.hpp"
 #include "runtime/base/unknown_fields.hpp"
 
@@ -10,7 +11,7 @@
 // What is stored of profit and loss. profit_rules.hpp changes it.
 namespace cafnode::risk {
 
-/// What amounts are worth at their prices. The log does not know an instrument's contract, so it keeps both sums.
+/// What amounts are worth at their prices. A fill can come before its contract is known, so both sums are kept.
 struct worth {
   base::numeric linear{};  // of amount * price
   base::numeric inverse{}; // of -amount / price
@@ -41,7 +42,7 @@ struct forced_trades {
 
 struct profit_row {
   profit_tally total{};
-  profit_tally today{}; // what was held at midnight enters at the day's first price
+  profit_tally today{}; // what was held at midnight enters at the last stored price, or else at the day's first
   std::int64_t day = 0; // of `today`, in days of UTC since 1970
   base::numeric last_price{};
   bool is_cost_known = true; // false until it is flat: a part of the position came without a fill
@@ -57,6 +58,7 @@ struct profit_book {
   std::map<std::string, std::int64_t, std::less<>> funded_ms{};     // by instrument: its latest payment, or first price
   std::uint64_t last_fill = 0;                                      // without a cluster: the latest that it has
   base::unknown_fields unknown{};
+  market_values values{}; // of the instruments of `rows`
 };
 
 } // namespace cafnode::risk

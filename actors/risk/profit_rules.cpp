@@ -38,11 +38,61 @@ void add_money(money& to, const std::string& currency, numeric amount) {
     to[to.size() < currencies_max || to.contains(currency) ? currency : "other currencies"] += amount;
 }
 
-void begin_day(profit_row& row, std::int64_t day) {
-  if (day <= row.day)
+template<class Change>
+void for_rows_of(profit_book& book, const std::string& instrument, Change change) {
+  for (auto row = book.rows.lower_bound({instrument, {}}); row != book.rows.end() && row->first.first == instrument;
+       ++row)
+    change(row->first, row->second);
+}
+
+bool has_rows_of(const profit_book& book, const std::string& instrument) {
+  const auto first = book.rows.lower_bound({instrument, {}});
+  return first != book.rows.end() && first->first.first == instrument;
+}
+
+/// All holders begin a day at the same price, so that the keys add up to their pool.
+void begin_open_days(profit_book& book, const std::string& instrument, std::int64_t day) {
+  if (const auto* last = entry_of(book.values.prices, instrument))
+    for_rows_of(book, instrument, [&](const holder_name&, profit_row& row) {
+      if (!row.total.size.is_zero())
+        begin_day(row, day, last);
+    });
+}
+
+void store_price(profit_book& book, const std::string& instrument, const dated_price& price) {
+  const auto* known = entry_of(book.values.prices, instrument);
+  if (known != nullptr && known->is_final && price.at_ms <= known->at_ms)
     return;
-  row.day = day;
-  row.today = {};
+  begin_open_days(book, instrument, price.at_ms / day_ms);
+  book.values.prices[instrument] = price;
+}
+
+/// The sums count contracts. An exchange that changes their size converts the positions, and no money changes.
+void store_contract(profit_book& book, const std::string& instrument, const contract_terms& terms) {
+  const auto before = std::exchange(book.values.contracts[instrument], terms).unit_size;
+  if (before == terms.unit_size || before.is_zero() || terms.unit_size.is_zero())
+    return;
+  for_rows_of(book, instrument, [&](const holder_name&, profit_row& row) {
+    for (auto* tally : {&row.total, &row.today})
+      for (auto* sum :
+           {&tally->size, &tally->cost.linear, &tally->cost.inverse, &tally->realised.linear, &tally->realised.inverse})
+        *sum = multiply_divide(*sum, before, terms.unit_size, base::rounding::nearest);
+  });
+}
+
+void store_values(profit_book& book, const market_values& values) {
+  for (const auto& [instrument, terms] : values.contracts)
+    if (has_rows_of(book, instrument))
+      store_contract(book, instrument, terms);
+  for (const auto& [instrument, price] : values.prices)
+    if (has_rows_of(book, instrument))
+      store_price(book, instrument, price);
+  auto& rates = book.values.rates;
+  for (const auto& [currencies, rate] : values.rates) {
+    rates[currencies] = rate;
+    if (rates.size() > stored_rates_max)
+      rates.erase(std::ranges::min_element(rates, {}, [](const auto& each) { return each.second.at_ms; }));
+  }
 }
 
 void forget_oldest(profit_book& book, const std::string& besides) {
@@ -55,9 +105,11 @@ void forget_oldest(profit_book& book, const std::string& besides) {
   if (rank(*oldest).first)
     return;
   const auto instrument = book.rows.extract(oldest).key().first;
-  if (const auto next = book.rows.lower_bound({instrument, {}});
-      next == book.rows.end() || next->first.first != instrument)
-    book.funded_ms.erase(instrument);
+  if (has_rows_of(book, instrument))
+    return;
+  book.funded_ms.erase(instrument);
+  book.values.contracts.erase(instrument);
+  book.values.prices.erase(instrument);
 }
 
 profit_row& open_row(profit_book& book, const holder_name& holder, std::int64_t at_ms) {
@@ -76,10 +128,12 @@ void book_funding(profit_book& book, const command::book_profit& what) {
   funded->second = what.at_ms;
   for (const auto& [key, amount] : what.funding) {
     auto& row = open_row(book, {what.instrument, key}, what.at_ms);
-    begin_day(row, what.at_ms / day_ms);
-    add_money(row.total.funding, what.currency, amount);
-    if (row.day == what.at_ms / day_ms)
-      add_money(row.today.funding, what.currency, amount);
+    const auto sum = what.is_fee ? &profit_tally::fees : &profit_tally::funding;
+    begin_day(row, what.at_ms / day_ms, nullptr);
+    add_money(row.total.*sum, what.currency, what.is_fee ? -amount : amount);
+    // With a stored price the days add up, so what was paid before midnight and is read after it counts today.
+    if (row.day == what.at_ms / day_ms || book.values.prices.contains(what.instrument))
+      add_money(row.today.*sum, what.currency, what.is_fee ? -amount : amount);
   }
 }
 
@@ -102,7 +156,8 @@ numeric share_of(numeric amount, numeric own, numeric of_all) {
   return own <= numeric{} ? numeric{} : multiply_divide(own, std::min(amount, of_all), of_all, base::rounding::nearest);
 }
 
-void add_forced(profit_row& row, numeric size, numeric amount, const command::position_moved& what) {
+void add_forced(profit_row& row, numeric size, numeric amount, const command::position_moved& what,
+                bool has_stored_price) {
   constexpr auto nearest = base::rounding::nearest;
   const auto day = what.at_ms / day_ms;
   const auto whole = what.change.magnitude();
@@ -118,7 +173,7 @@ void add_forced(profit_row& row, numeric size, numeric amount, const command::po
     add_trade(*tally, change, what.price);
     add_money(tally->fees, what.fee_currency, multiply_divide(what.fee, amount, whole, nearest));
   }
-  if (day < row.day) { // it was found late, and is no loss of this day
+  if (day < row.day && !has_stored_price) { // it was found late, and this day has begun at a price after it
     row.today.realised = before.realised;
     row.today.fees = before.fees;
   }
@@ -142,7 +197,8 @@ void book_forced(const pool_profits& pool, numeric amount, const command::positi
   for (const auto& key : keys)
     if (const auto row = pool.book->rows.find({what.instrument, key}); row != pool.book->rows.end())
       add_forced(row->second, size_in(pool.sizes, row->first),
-                 key.empty() ? amount : share_of(amount, exposed_to(what, pool, key), of_all), what);
+                 key.empty() ? amount : share_of(amount, exposed_to(what, pool, key), of_all), what,
+                 pool.book->values.prices.contains(what.instrument));
 }
 
 /// An operator may divide the day's forced trades in another way. Any other change waits for the next price.
@@ -151,6 +207,7 @@ void book_set(profit_book& book, const command::set_position& what) {
   if (what.size.is_zero() && !book.rows.contains(holder))
     return;
   auto& row = open_row(book, holder, what.at_ms);
+  begin_open_days(book, what.instrument, what.at_ms / day_ms);
   row.since_ms = what.at_ms;
   const auto forced = std::exchange(row.forced, {});
   const auto change = std::clamp(what.size - row.total.size, -forced.amount, forced.amount);
@@ -161,7 +218,28 @@ void book_set(profit_book& book, const command::set_position& what) {
     add_trade(*tally, change, forced.price);
 }
 
+void book_change(profit_book& book, const holder_sizes& sizes, const command::book_profit& what) {
+  for (const auto& [holder, size] : sizes)
+    if (holder.first == what.instrument && !size.is_zero() && what.mark)
+      open_row(book, holder, what.at_ms);
+  const auto* last = entry_of(book.values.prices, what.instrument);
+  const bool is_delivery = last != nullptr && last->is_final && what.mark == last->value;
+  for_rows_of(book, what.instrument, [&](const holder_name& holder, profit_row& row) {
+    if (const auto size = size_in(sizes, holder); needs_price(row, size, what.at_ms / day_ms))
+      give_price(row, size, what.mark.value_or(row.last_price), what.at_ms / day_ms, is_delivery);
+  });
+}
+
 } // namespace
+
+void begin_day(profit_row& row, std::int64_t day, const dated_price* last) {
+  if (day <= row.day)
+    return;
+  row.day = day;
+  row.today = {};
+  if (last != nullptr)
+    add_trade(row.today, row.total.size, last->value);
+}
 
 worth worth_at(numeric size, numeric price) noexcept {
   return {product(size, price, base::rounding::nearest), -quotient(size, price, base::rounding::nearest)};
@@ -172,11 +250,11 @@ bool needs_price(const profit_row& row, numeric size, std::int64_t day) noexcept
   return row.total.size != size || (row.day < day ? numeric{} : row.today.size) != size;
 }
 
-void give_price(profit_row& row, numeric size, numeric price, std::int64_t day) {
-  begin_day(row, day);
+void give_price(profit_row& row, numeric size, numeric price, std::int64_t day, bool is_traded) {
+  begin_day(row, day, nullptr);
   size += row.forced.share;
   if (const auto before = row.total.size; before != size) {
-    row.is_exact = false;
+    row.is_exact = row.is_exact && is_traded;
     row.is_cost_known =
         size.is_zero() || (row.is_cost_known && !are_opposed(before, size) && size.magnitude() < before.magnitude());
   }
@@ -189,6 +267,13 @@ void book_fill(profit_book& book, const holder_name& holder, numeric size_after,
                const orders::fill& fill) {
   auto& row = open_row(book, holder, fill.at_ms);
   const auto change = fill.position_change(side);
+  constexpr auto outdated_ms = 2 * std::chrono::milliseconds{price_stored_every}.count();
+  // No price is stored while nothing is held, so the stored one can be days old.
+  if (const auto* last = entry_of(book.values.prices, holder.first);
+      last != nullptr && fill.at_ms > last->at_ms + outdated_ms)
+    store_price(book, holder.first, {fill.price, fill.at_ms});
+  if (row.day < fill.at_ms / day_ms)
+    begin_open_days(book, holder.first, fill.at_ms / day_ms);
   give_price(row, size_after - change, fill.price, fill.at_ms / day_ms);
   const auto after = row.total.size + change;
   row.is_cost_known = row.is_cost_known || after.is_zero() || are_opposed(row.total.size, after);
@@ -203,17 +288,22 @@ void book_fill(profit_book& book, const holder_name& holder, numeric size_after,
   }
 }
 
-void book_command(profit_book& book, const holder_sizes& sizes, const command::book_profit& what) {
-  if (!what.funding.empty())
-    return book_funding(book, what);
-  for (const auto& [holder, size] : sizes)
-    if (holder.first == what.instrument && !size.is_zero() && what.mark)
-      open_row(book, holder, what.at_ms);
-  for (auto& [holder, row] : book.rows) {
-    const auto size = size_in(sizes, holder);
-    if (holder.first == what.instrument && needs_price(row, size, what.at_ms / day_ms))
-      give_price(row, size, what.mark.value_or(row.last_price), what.at_ms / day_ms);
-  }
+const std::string* booked_pool(const command::any& what) noexcept {
+  if (const auto* booked = std::get_if<command::book_profit>(&what))
+    return &booked->pool;
+  const auto* values = std::get_if<command::book_values>(&what);
+  return values != nullptr ? &values->pool : nullptr;
+}
+
+void book_command(profit_book& book, const holder_sizes& sizes, const command::any& what) {
+  if (const auto* stored = std::get_if<command::book_values>(&what))
+    return store_values(book, stored->values);
+  const auto& booked = std::get<command::book_profit>(what);
+  begin_open_days(book, booked.instrument, booked.at_ms / day_ms);
+  if (booked.funding.empty())
+    book_change(book, sizes, booked);
+  else
+    book_funding(book, booked);
 }
 
 std::vector<std::string> pools_of_position(const command::any& what) {
@@ -239,6 +329,7 @@ void book_position(const std::vector<pool_profits>& pools, const command::any& w
         if (holder.first == moved->instrument)
           row.forced = {};
     } else if (moved->price > numeric{} && !moved->change.is_zero()) {
+      begin_open_days(*pool.book, moved->instrument, moved->at_ms / day_ms);
       book_forced(pool, share_of(moved->change.magnitude(), exposed_to(*moved, pool, {}), of_all), *moved);
     }
 }

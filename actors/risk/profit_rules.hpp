@@ -4,6 +4,8 @@
 #include "actors/risk/profit_book.hpp"
 #include "actors/risk/rule_command.hpp"
 
+#include <chrono>
+
 // How fills, prices and funding change a profit_book. Sizes come from the ledgers and their corrections: whatever a
 // row lacks of its position came without a fill, and enters at the next price. Pure.
 namespace cafnode::risk {
@@ -11,6 +13,9 @@ namespace cafnode::risk {
 inline constexpr std::int64_t day_ms = 86'400'000;
 /// Of a pool. Beyond it, the closed position that has rested longest is forgotten.
 inline constexpr std::size_t profit_rows_max = 2'000;
+/// Of a pool. Beyond it, the oldest rate is forgotten.
+inline constexpr std::size_t stored_rates_max = 64;
+inline constexpr std::chrono::seconds price_stored_every{60};
 
 using holder_name = std::pair<std::string, std::string>; // instrument and key; no key: the whole pool
 using holder_sizes = std::map<holder_name, base::numeric>;
@@ -21,8 +26,10 @@ using holder_sizes = std::map<holder_name, base::numeric>;
 void book_fill(profit_book& book, const holder_name& holder, base::numeric size_after, venues::side side,
                const orders::fill& fill);
 
-/// The same command again changes nothing.
-void book_command(profit_book& book, const holder_sizes& sizes, const command::book_profit& what);
+/// The pool whose profit book the command is for; null: it is for the rules.
+[[nodiscard]] const std::string* booked_pool(const command::any& what) noexcept;
+/// Carries out such a command. The same command again changes nothing.
+void book_command(profit_book& book, const holder_sizes& sizes, const command::any& what);
 
 struct pool_profits {
   std::string name;
@@ -37,8 +44,12 @@ struct pool_profits {
 /// divided by size among those who held what it has closed. Setting a position replaces its share.
 void book_position(const std::vector<pool_profits>& pools, const command::any& what);
 
+/// A day begins at the price at which the day before has ended, so the days add up to the total. Without a `last`
+/// price, what is held waits for the day's first price.
+void begin_day(profit_row& row, std::int64_t day, const dated_price* last);
 /// Whether a position of this size waits for a price on that day.
 [[nodiscard]] bool needs_price(const profit_row& row, base::numeric size, std::int64_t day) noexcept;
-void give_price(profit_row& row, base::numeric size, base::numeric price, std::int64_t day);
+/// `is_traded`: the exchange has really closed it at this price, so the row stays exact.
+void give_price(profit_row& row, base::numeric size, base::numeric price, std::int64_t day, bool is_traded = false);
 
 } // namespace cafnode::risk

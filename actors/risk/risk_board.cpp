@@ -82,6 +82,20 @@ void risk_board::drop_position_reports(std::size_t count) {
   reports_.erase(reports_.begin(), reports_.begin() + static_cast<std::ptrdiff_t>(std::min(count, reports_.size())));
 }
 
+std::shared_ptr<const loss_gaps> risk_board::gaps() const {
+  if (!has_gaps_)
+    return nullptr;
+  const std::lock_guard guard{mutex_};
+  return gaps_;
+}
+
+void risk_board::publish_gaps(loss_gaps gaps) {
+  auto next = gaps.empty() ? nullptr : std::make_shared<const loss_gaps>(std::move(gaps));
+  const std::lock_guard guard{mutex_};
+  gaps_.swap(next);
+  has_gaps_ = gaps_ != nullptr;
+}
+
 void risk_board::on_change(const std::string& listener, std::function<void()> wake) {
   const std::lock_guard guard{mutex_};
   listeners_[listener] = std::move(wake);

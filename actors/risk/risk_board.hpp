@@ -1,10 +1,12 @@
 #pragma once
 
 #include "actors/risk/lease_timers.hpp"
+#include "actors/risk/loss_gap.hpp"
 #include "actors/risk/mark_board.hpp"
 #include "actors/risk/rate_meters.hpp"
 #include "actors/risk/rule_book.hpp"
 
+#include <atomic>
 #include <functional>
 #include <map>
 #include <memory>
@@ -54,6 +56,10 @@ public:
   /// The rules have the oldest `count` of them.
   void drop_position_reports(std::size_t count);
 
+  /// Null: there is none, and asking has taken no lock.
+  [[nodiscard]] std::shared_ptr<const loss_gaps> gaps() const;
+  void publish_gaps(loss_gaps gaps);
+
   /// `wake` is called after each change, and must return at once. An empty one ends that.
   void on_change(const std::string& listener, std::function<void()> wake);
 
@@ -88,6 +94,8 @@ private:
   std::shared_ptr<const rule_book> rules_ = published_; // the two together
   std::shared_ptr<orders::order_stream> stream_;
   std::vector<command::position_moved> reports_;
+  std::shared_ptr<const loss_gaps> gaps_;
+  std::atomic<bool> has_gaps_{false};
   std::map<std::string, std::function<void()>> listeners_;
 };
 

@@ -177,6 +177,7 @@ public:
   rule_result take(const command::flatten_progress& what);
   rule_result take(const command::loss_reached& what);
   rule_result take(const command::book_profit& what);
+  rule_result take(const command::book_values& what);
   /// If the key has asked for that, and has no lease left.
   void flatten_deserted(const std::string& key, rule_result& result);
   [[nodiscard]] std::string why_unknown(const std::string& scope) const;
@@ -476,6 +477,10 @@ rule_result rule_book::editor::take(const command::loss_reached& what) {
 
 rule_result rule_book::editor::take(const command::book_profit& /*what*/) {
   return {"prices and funding are no part of the rules"};
+}
+
+rule_result rule_book::editor::take(const command::book_values& /*what*/) {
+  return take(command::book_profit{});
 }
 
 void rule_book::editor::flatten_deserted(const std::string& key, rule_result& result) {

@@ -76,7 +76,12 @@ void fields(Archive& all, loss_reached& of) {
 
 template<class Archive>
 void fields(Archive& all, book_profit& of) {
-  all(of.pool, of.instrument, of.at_ms, of.mark, of.funding, of.currency);
+  all(of.pool, of.instrument, of.at_ms, of.mark, of.funding, of.currency, of.is_fee);
+}
+
+template<class Archive>
+void fields(Archive& all, book_values& of) {
+  all(of.pool, of.values);
 }
 
 } // namespace command
@@ -112,9 +117,13 @@ std::optional<orders::feature> missing_feature(const command::any& what, std::ui
                                                                 {8, "flatten"},
                                                                 {8, "flatten_progress"},
                                                                 {8, "loss_reached"},
-                                                                {8, "book_profit"}});
+                                                                {8, "book_profit"},
+                                                                {9, "book_values"}});
   if (level < orders::features::profits.level && needs_profits(what))
     return orders::features::profits;
+  if (const auto* booked = std::get_if<command::book_profit>(&what);
+      booked != nullptr && booked->is_fee && level < orders::features::market_values.level)
+    return orders::features::market_values;
   return orders::missing_feature_of(what, level, kinds);
 }
 

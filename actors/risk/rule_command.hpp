@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/risk/market_values.hpp"
 #include "runtime/base/numeric.hpp"
 #include "runtime/base/secret.hpp"
 #include "runtime/base/unknown_fields.hpp"
@@ -210,8 +211,8 @@ struct loss_reached {
   std::int64_t at_ms = 0;
 };
 
-/// For a pool's profit_book; the rules do not change. It gives a price to what was held at midnight or came without a
-/// fill, or it books a funding payment.
+/// For a pool's profit_book; the rules do not change. It gives a price to what came or went without a fill, or it
+/// books a funding payment.
 struct book_profit {
   std::string pool;
   std::string instrument{};
@@ -219,10 +220,17 @@ struct book_profit {
   std::optional<base::numeric> mark{}; // none, and no funding: the instrument has ended, and its last price counts
   std::vector<std::pair<std::string, base::numeric>> funding{}; // received, by key; no key: by the whole pool
   std::string currency{};                                       // of that
+  bool is_fee = false; // `funding` is what a liquidation has cost beside its trades; needs features::market_values
+};
+
+/// For a pool's profit_book too. The values replace those that it has of the same instruments and currencies.
+struct book_values {
+  std::string pool;
+  market_values values{};
 };
 
 using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,
-                         set_position, flatten, flatten_progress, loss_reached, book_profit>;
+                         set_position, flatten, flatten_progress, loss_reached, book_profit, book_values>;
 
 } // namespace command
 

@@ -110,8 +110,24 @@ void fields(Archive& all, profit_row& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, contract_terms& of) {
+  all(of.unknown, of.kind, of.unit_size, of.is_inverse, of.is_spread, of.coin, of.quote_currency, of.profit_currency,
+      of.expires_ms);
+}
+
+template<class Archive>
+void fields(Archive& all, dated_price& of) {
+  all(of.unknown, of.value, of.at_ms, of.is_final);
+}
+
+template<class Archive>
+void fields(Archive& all, market_values& of) {
+  all(of.unknown, of.contracts, of.prices, of.rates);
+}
+
+template<class Archive>
 void fields(Archive& all, profit_book& of) {
-  all(of.unknown, of.rows, of.funded_ms, of.last_fill);
+  all(of.unknown, of.rows, of.funded_ms, of.last_fill, of.values);
 }
 
 } // namespace cafnode::risk

@@ -1,7 +1,5 @@
 #include "actors/risk/valuation.hpp"
 
-#include "actors/orders/instrument_table.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -34,25 +32,23 @@ void add_figures(profit_figures& to, const profit_figures& more) {
     to.*field = plus(to.*field, more.*field);
 }
 
-const std::string& profit_currency(const venues::instrument_rules& listed) {
-  return listed.settlement_currency.empty() ? listed.quote_currency : listed.settlement_currency;
+numeric times_unit(numeric value, const contract_terms& terms) {
+  return terms.unit_size.is_zero() ? value : product(value, terms.unit_size, to_nearest);
 }
 
-numeric times_unit(numeric value, const venues::instrument_rules& listed) {
-  return listed.unit_size.is_zero() ? value : product(value, listed.unit_size, to_nearest);
+numeric amount_of(const worth& sums, const contract_terms& terms) {
+  return times_unit(terms.is_inverse ? sums.inverse : sums.linear, terms);
 }
 
-numeric amount_of(const worth& sums, const venues::instrument_rules& listed) {
-  return times_unit(listed.is_inverse ? sums.inverse : sums.linear, listed);
+numeric open_profit(const profit_tally& tally, numeric price, const contract_terms& terms) {
+  if (tally.size.is_zero())
+    return {};
+  return (amount_of(worth_at(tally.size, price), terms) - amount_of(tally.cost, terms)).rounded(figure_places);
 }
 
-bool has_coins(const venues::instrument_rules* listed) {
-  return listed != nullptr && (listed->kind == "future" || listed->kind == "spot");
-}
-
-numeric entry_of(const profit_tally& tally, const venues::instrument_rules& listed) {
-  const auto price = listed.is_inverse ? -quotient(tally.size, tally.cost.inverse, to_nearest)
-                                       : quotient(tally.cost.linear, tally.size, to_nearest);
+numeric entry_price_of(const profit_tally& tally, const contract_terms& terms) {
+  const auto price = terms.is_inverse ? -quotient(tally.size, tally.cost.inverse, to_nearest)
+                                      : quotient(tally.cost.linear, tally.size, to_nearest);
   return price.rounded(price >= numeric::whole(1) ? converted_places : figure_places + 2);
 }
 
@@ -78,9 +74,9 @@ std::string usual_currency(const holdings& held, const account_query& query) {
   std::set<std::string> quotes;
   for (const auto& pool : held.pools)
     for (const auto& [holder, size] : pool.sizes)
-      if (const auto* listed = pool.rules_of(holder.first);
-          listed != nullptr && holder.second == query.key && is_asked_for(query, pool))
-        quotes.insert(listed->quote_currency);
+      if (const auto terms = contract_of(pool, holder.first);
+          terms && holder.second == query.key && is_asked_for(query, pool))
+        quotes.insert(terms->quote_currency);
   quotes.erase("");
   for (const auto* each : {"USD", "USDT", "USDC"})
     if (quotes.contains(each) || quotes.empty())
@@ -91,8 +87,8 @@ std::string usual_currency(const holdings& held, const account_query& query) {
 /// Values positions at one moment, and notes what it lacks.
 class valuer {
 public:
-  valuer(const holdings& held, const rate_table& rates, const mark_source& marks, std::int64_t now_ms)
-      : held_{held}, rates_{rates}, marks_{marks}, today_{now_ms / day_ms} {}
+  valuer(const holdings& held, const rate_table& rates, const heard_marks& marks, std::int64_t now_ms)
+      : held_{held}, rates_{rates}, marks_{marks}, now_ms_{now_ms}, today_{now_ms / day_ms} {}
 
   /// Whether it is closed, and nothing has happened to it today.
   [[nodiscard]] bool is_past(const pool_holdings& pool, const holder_name& holder) const {
@@ -111,13 +107,8 @@ public:
     made.protected_size = protected_size(
         held_, pool, holder,
         std::clamp(made.size + made.forced_share, std::min(numeric{}, made.size), std::max(numeric{}, made.size)));
-    const auto* listed = pool.rules_of(instrument);
-    if (listed == nullptr || profit_currency(*listed).empty())
-      missing_.insert(fmt::format("the contract of {} at {}", instrument, pool.exchange));
-    else if (listed->is_spread && listed->is_inverse)
-      missing_.insert("the prices of the legs of " + instrument);
-    else
-      add_prices(made, pool.profits.rows.contains(holder) ? pool.profits.rows.at(holder) : profit_row{}, *listed);
+    if (const auto priced = price_row(pool, holder))
+      add_prices(made, pool, *priced);
     if (!held_.is_counted)
       made.profit = unknown_profit;
     else if (is_past(pool, holder))
@@ -125,74 +116,149 @@ public:
     return made;
   }
 
-  figure convert(figure amount, const std::string& from, const std::string& to, const std::string& exchange) {
+  /// What is known of the day's profit. A fee without a rate does not hide the rest.
+  numeric known_day(const pool_holdings& pool, const holder_name& holder, const std::string& currency) {
+    const auto priced = price_row(pool, holder);
+    if (!priced)
+      return {};
+    const auto& today = priced->row.today;
+    const auto& own = priced->terms.profit_currency;
+    auto sum = amount_of(today.realised, priced->terms).rounded(figure_places) +
+               open_profit(today, priced->price.value_or(priced->row.last_price), priced->terms);
+    for (const auto& [paid_in, amount] : today.funding)
+      sum += convert(amount, paid_in.empty() ? own : paid_in, own, pool).value_or(numeric{});
+    for (const auto& [paid_in, amount] : today.fees)
+      sum += -convert(amount, paid_in.empty() ? own : paid_in, own, pool).value_or(numeric{});
+    return convert(sum, own, currency, pool).value_or(numeric{});
+  }
+
+  figure convert(figure amount, const std::string& from, const std::string& to, const pool_holdings& pool) {
     if (!amount || amount->is_zero() || from == to)
       return amount;
-    const auto converted = rates_.convert(*amount, from, to, exchange, marks_);
-    if (!converted)
-      missing_.insert(fmt::format("a rate from {} to {}", from, to));
+    auto converted = rates_.convert(*amount, from, to, pool.exchange, marks_.fresh);
+    if (!converted) {
+      converted = convert_by_old_rate(*amount, from, to, pool);
+      if (converted)
+        note_stale(fmt::format("a fresh rate from {} to {}", from, to));
+      else
+        unvalued_.insert(fmt::format("a rate from {} to {}", from, to));
+    }
     return converted ? figure{converted->rounded(converted_places)} : std::nullopt;
   }
 
-  [[nodiscard]] const std::set<std::string>& missing() const noexcept { return missing_; }
+  /// What has never had a value.
+  [[nodiscard]] const std::set<std::string>& unvalued() const noexcept { return unvalued_; }
+
+  /// What counts at its last known value.
+  [[nodiscard]] const std::set<std::string>& stale() const noexcept { return stale_; }
+
+  /// Rises whenever such a value is used.
+  [[nodiscard]] std::size_t stale_uses() const noexcept { return stale_uses_; }
 
 private:
-  void add_prices(position_view& made, profit_row row, const venues::instrument_rules& listed) {
-    const auto size = made.size;
-    made.coin = listed.base_currency;
-    made.currency = profit_currency(listed);
-    made.unit = !listed.unit_size.is_zero() ? "contracts" : listed.is_inverse ? listed.quote_currency : made.coin;
+  /// A row as it will be once today's prices are booked.
+  struct priced_row {
+    contract_terms terms;
+    profit_row row;
+    figure price{};
+    bool is_fresh = false;
+    bool needs_mark = false;  // for its profit
+    bool lacks_price = false; // for a change without a fill
+  };
+
+  void note_stale(std::string what) {
+    stale_.insert(std::move(what));
+    ++stale_uses_;
+  }
+
+  [[nodiscard]] figure convert_by_old_rate(numeric amount, const std::string& from, const std::string& to,
+                                           const pool_holdings& pool) const {
+    if (const auto* stored = entry_of(pool.profits.values.rates, currency_pair{from, to}))
+      return product(amount, stored->value, to_nearest);
+    return rates_.convert(amount, from, to, pool.exchange, [this](const auto& exchange, const auto& instrument) {
+      const auto heard = marks_.latest(exchange, instrument);
+      return heard ? figure{heard->value} : std::nullopt;
+    });
+  }
+
+  /// None: its profit cannot be computed.
+  std::optional<priced_row> price_row(const pool_holdings& pool, const holder_name& holder) {
+    const auto& instrument = holder.first;
+    auto terms = contract_of(pool, instrument);
+    if (!terms || (terms->is_spread && terms->is_inverse)) {
+      unvalued_.insert(terms ? "the prices of the legs of " + instrument
+                             : fmt::format("the contract of {} at {}", instrument, pool.exchange));
+      return std::nullopt;
+    }
+    const auto* booked = entry_of(pool.profits.rows, holder);
+    priced_row made{std::move(*terms), booked != nullptr ? *booked : profit_row{}};
+    auto& row = made.row;
+    const auto size = pool.sizes.at(holder);
+    begin_day(row, today_, entry_of(pool.profits.values.prices, instrument));
     const bool waits = needs_price(row, size, today_);
-    const bool needs_mark = waits || !row.total.size.is_zero(); // for its profit
-    const auto mark = made.mark_price =
-        needs_mark || !size.is_zero() ? marks_(made.exchange, made.instrument) : std::nullopt;
-    if ((needs_mark || !size.is_zero()) && !mark)
-      missing_.insert(fmt::format("a mark price of {} at {}", made.instrument, made.exchange));
-    const bool lacks_price = !mark && row.total.size != size + row.forced.share;
-    if (!waits && row.day < today_)
-      row.today = {};
-    if (waits) // as it is about to be booked
-      give_price(row, size, mark.value_or(row.last_price), today_);
+    made.needs_mark = waits || !row.total.size.is_zero();
+    if (!made.needs_mark && size.is_zero())
+      return made;
+    const auto known = price_of(pool, instrument, made.terms, marks_, now_ms_);
+    if (!known)
+      unvalued_.insert(fmt::format("a mark price of {} at {}", instrument, pool.exchange));
+    else if (!known->is_fresh && !has_ended(pool, instrument, now_ms_))
+      note_stale(fmt::format("a fresh mark price of {} at {}", instrument, pool.exchange));
+    made.price = known ? figure{known->price.value} : std::nullopt;
+    made.is_fresh = known && known->is_fresh;
+    made.lacks_price = !known && row.total.size != size + row.forced.share;
+    if (waits)
+      give_price(row, size, made.price.value_or(row.last_price), today_, known && known->price.is_final);
+    return made;
+  }
+
+  void add_prices(position_view& made, const pool_holdings& pool, const priced_row& priced) {
+    const auto& [terms, row, price, is_fresh, needs_mark, lacks_price] = priced;
+    const auto size = made.size;
+    made.coin = terms.coin;
+    made.currency = terms.profit_currency;
+    made.unit = !terms.unit_size.is_zero() ? "contracts" : terms.is_inverse ? terms.quote_currency : made.coin;
+    made.mark_price = is_fresh ? price : std::nullopt;
     made.is_cost_known = row.is_cost_known;
     made.is_exact = row.is_exact;
     if (row.is_cost_known && !row.total.size.is_zero())
-      made.entry_price = entry_of(row.total, listed);
-    if (has_coins(&listed) && (!listed.is_inverse || size.is_zero()))
-      made.coins = times_unit(size, listed);
-    else if (has_coins(&listed) && mark)
-      made.coins = quotient(times_unit(size, listed), *mark, to_nearest).rounded(figure_places);
-    made.profit = figures_of(row.total, made, listed);
-    made.profit.day = needs_mark && !mark ? std::nullopt : figures_of(row.today, made, listed).net;
+      made.entry_price = entry_price_of(row.total, terms);
+    if (has_coins(terms.kind) && (!terms.is_inverse || size.is_zero()))
+      made.coins = times_unit(size, terms);
+    else if (has_coins(terms.kind) && made.mark_price)
+      made.coins = quotient(times_unit(size, terms), *made.mark_price, to_nearest).rounded(figure_places);
+    made.profit = figures_of(row.total, pool, priced);
+    made.profit.day = needs_mark && !price ? std::nullopt : figures_of(row.today, pool, priced).net;
     if (!row.is_cost_known)
       made.profit.open = made.profit.net = std::nullopt;
     if (lacks_price)
       made.profit.realised = made.profit.net = std::nullopt;
   }
 
-  profit_figures figures_of(const profit_tally& tally, const position_view& of,
-                            const venues::instrument_rules& listed) {
+  profit_figures figures_of(const profit_tally& tally, const pool_holdings& pool, const priced_row& priced) {
+    const auto& own = priced.terms.profit_currency;
     const auto sum = [&](const money& amounts) {
       figure all = numeric{};
       for (const auto& [currency, amount] : amounts)
-        all = plus(all, convert(amount, currency.empty() ? of.currency : currency, of.currency, of.exchange));
+        all = plus(all, convert(amount, currency.empty() ? own : currency, own, pool));
       return all;
     };
-    profit_figures made{amount_of(tally.realised, listed).rounded(figure_places), std::nullopt, sum(tally.fees),
+    profit_figures made{amount_of(tally.realised, priced.terms).rounded(figure_places), std::nullopt, sum(tally.fees),
                         sum(tally.funding)};
-    if (tally.size.is_zero())
-      made.open = numeric{};
-    else if (of.mark_price)
-      made.open = (amount_of(worth_at(tally.size, *of.mark_price), listed) - amount_of(tally.cost, listed))
-                      .rounded(figure_places);
+    if (tally.size.is_zero() || priced.price)
+      made.open = open_profit(tally, priced.price.value_or(numeric{}), priced.terms);
     made.net = plus(plus(made.realised, made.open), minus(made.funding, made.fees));
     return made;
   }
 
   const holdings& held_;
   const rate_table& rates_;
-  const mark_source& marks_;
+  const heard_marks& marks_;
+  std::int64_t now_ms_;
   std::int64_t today_;
-  std::set<std::string> missing_;
+  std::set<std::string> unvalued_;
+  std::set<std::string> stale_;
+  std::size_t stale_uses_ = 0;
 };
 
 /// The row of that name in a list that is sorted by name.
@@ -205,25 +271,25 @@ Row& row_named(std::vector<Row>& rows, const std::string& name, std::string Row:
 void add_position(account_view& view, valuer& values, const pool_holdings& pool, const holder_name& holder,
                   bool is_summed) {
   auto one = values.position(pool, holder);
-  const auto* listed = pool.rules_of(one.instrument);
+  const auto terms = contract_of(pool, one.instrument);
   if (one.size.is_zero())
     one.value = numeric{};
   else if (one.coins && one.mark_price)
     one.value = values.convert(
-        times_unit(listed->is_inverse ? one.size : product(one.size, *one.mark_price, to_nearest), *listed),
-        listed->quote_currency, view.currency, pool.exchange);
+        times_unit(terms->is_inverse ? one.size : product(one.size, *one.mark_price, to_nearest), *terms),
+        terms->quote_currency, view.currency, pool);
   profit_figures converted;
   for (const auto field : profit_fields)
-    converted.*field = values.convert(one.profit.*field, one.currency, view.currency, pool.exchange);
+    converted.*field = values.convert(one.profit.*field, one.currency, view.currency, pool);
   if (is_summed) {
     add_figures(view.profit, converted);
     add_figures(row_named(view.accounts, pool.account).profit, converted);
   }
-  if (is_summed && has_coins(listed) && (!one.size.is_zero() || !one.is_certain)) {
+  if (is_summed && terms && has_coins(terms->kind) && (!one.size.is_zero() || !one.is_certain)) {
     auto& coin = row_named(view.exposure, one.coin, &coin_exposure::coin);
     coin = {one.coin, plus(coin.size, one.coins), plus(coin.value, one.value), coin.is_certain && one.is_certain};
   }
-  if (is_summed && listed != nullptr && !has_coins(listed) && !one.size.is_zero())
+  if (is_summed && terms && !has_coins(terms->kind) && !one.size.is_zero())
     view.missing.push_back(
         fmt::format("the delta of {}, which the exposure leaves out", position_name(one.instrument, pool.name)));
   if (!one.is_cost_known)
@@ -247,75 +313,33 @@ scope_view* scope_in(account_view& view, const holdings& held, const account_que
 
 } // namespace
 
-rate_table::rate_table(const instrument_tables& tables) {
-  constexpr std::int64_t never_ms = 4'102'444'800'000; // some exchanges let a perpetual expire in 2100 or later
-  constexpr std::int64_t perpetual = 0, spot = 1;      // a dated future ranks by its expiry
-  std::multimap<std::int64_t, std::pair<std::string, const venues::instrument_rules*>> ranked;
-  for (const auto& [exchange, table] : tables)
-    for (const auto& each : table->all())
-      if (has_coins(&each) && each.state == venues::instrument_state::open)
-        ranked.emplace(each.kind == "spot"           ? spot
-                       : each.expires_ms >= never_ms ? perpetual
-                                                     : each.expires_ms,
-                       std::pair{exchange, &each});
-  for (const auto& [rank, listing] : ranked) {
-    const auto& [exchange, each] = listing;
-    if (auto& known = sources_[{each->base_currency, each->quote_currency}]; rank <= spot || known.empty()) {
-      known.push_back({exchange, each->name, false});
-      sources_[{each->quote_currency, each->base_currency}].push_back({exchange, each->name, true});
-    }
-  }
-}
-
-figure rate_table::convert_once(figure amount, const std::pair<std::string, std::string>& currencies,
-                                const std::string& exchange, const mark_source& marks) const {
-  constexpr std::size_t tries_max = 4; // each is a subscription
-  const auto found = sources_.find(currencies);
-  if (found == sources_.end())
-    return std::nullopt;
-  std::set<std::string_view> tried;
-  for (const bool is_own : {true, false})
-    for (const auto& by : found->second) {
-      if ((by.exchange == exchange) != is_own || tried.size() >= tries_max || !tried.insert(by.exchange).second)
-        continue;
-      const auto mark = marks(by.exchange, by.instrument).value_or(numeric{});
-      if (mark <= numeric{})
-        continue;
-      if (!amount)
-        return std::nullopt;
-      return by.divides ? quotient(*amount, mark, to_nearest) : product(*amount, mark, to_nearest);
-    }
-  return std::nullopt;
-}
-
-figure rate_table::convert(numeric amount, const std::string& from, const std::string& to, const std::string& exchange,
-                           const mark_source& marks) const {
-  auto made = convert_once(amount, {from, to}, exchange, marks);
-  for (const std::string between : {"BTC", "USDT", "USDC", "USD"})
-    if (!made && sources_.contains({from, between}) && sources_.contains({between, to}))
-      made = convert_once(convert_once(amount, {from, between}, exchange, marks), {between, to}, exchange, marks);
-  return made;
-}
-
 day_loss loss_of(const holdings& held, const std::string& scope, const std::string& currency, const rate_table& rates,
-                 const mark_source& marks, std::int64_t now_ms) {
+                 const heard_marks& marks, std::int64_t now_ms) {
   valuer values{held, rates, marks, now_ms};
   const auto key = key_in(scope);
-  figure loss = numeric{};
+  day_loss lost;
   for (const auto& pool : held.pools) {
     if (key.empty() && scope != pool_scope(pool.name))
       continue;
-    for (const auto& [holder, size] : pool.sizes)
-      if (holder.second == key && !values.is_past(pool, holder)) {
-        const auto one = values.position(pool, holder);
-        loss = minus(loss, values.convert(one.profit.day, one.currency, currency, pool.exchange));
-      }
+    for (const auto& [holder, size] : pool.sizes) {
+      if (holder.second != key || values.is_past(pool, holder))
+        continue;
+      const auto stale_before = values.stale_uses();
+      lost.loss += -values.known_day(pool, holder, currency);
+      if (values.stale_uses() != stale_before)
+        lost.gap.positions.emplace(pool.name, holder.first);
+      if (const auto* listed = pool.rules_of(holder.first); listed != nullptr && listed->kind == "spot")
+        lost.gap.spot[{pool.name, holder.first}] = size;
+    }
   }
-  return {loss, loss || values.missing().empty() ? std::string{} : *values.missing().begin()};
+  lost.gap.is_whole_scope = !values.unvalued().empty();
+  if (const auto& lacks = lost.gap.is_whole_scope ? values.unvalued() : values.stale(); !lacks.empty())
+    lost.gap.lacks = *lacks.begin();
+  return lost;
 }
 
 account_view value_holdings(const holdings& held, const account_query& query, const rate_table& rates,
-                            const mark_source& marks, std::int64_t now_ms) {
+                            const heard_marks& marks, std::int64_t now_ms) {
   account_view view{query.currency.empty() ? usual_currency(held, query) : query.currency, now_ms / day_ms * day_ms};
   valuer values{held, rates, marks, now_ms};
   const auto* key = held.rules->find_key(query.key);
@@ -331,14 +355,15 @@ account_view value_holdings(const holdings& held, const account_query& query, co
           !(pool.ended.contains(holder.first) && values.is_past(pool, holder)))
         add_position(view, values, pool, holder, holder.second == query.key);
   }
-  auto missing = values.missing();
+  auto missing = values.unvalued();
+  missing.insert(values.stale().begin(), values.stale().end());
   for (const auto& [scope, limits] : held.rules->limits())
     if (auto* shown = limits.loss ? scope_in(view, held, query, scope) : nullptr) {
       const auto lost = loss_of(held, scope, limits.loss->currency, rates, marks, now_ms);
       shown->limit = limits.loss;
       shown->is_limit_reached = limits.is_loss_reached;
-      shown->loss = lost.loss;
-      missing.insert(lost.missing);
+      shown->loss = lost.gap.is_whole_scope || !held.is_counted ? std::nullopt : figure{lost.loss};
+      missing.insert(lost.gap.lacks);
     }
   missing.erase("");
   view.missing.insert(view.missing.end(), missing.begin(), missing.end());

@@ -2,6 +2,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/risk/account_board.hpp"
 #include "actors/risk/position_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "runtime/base/points.hpp"
@@ -139,6 +140,8 @@ void report_uncounted_fill(const session_context& context, const venues::fill_re
 void report_forced_trade(const session_context& context, const venues::fill_report& trade, base::moment now) {
   if (trade.forced == venues::forced_by::none || is_before_ledgers(context, trade, now))
     return;
+  if (trade.forced == venues::forced_by::settlement && trade.price > base::numeric{} && context.outside.risk)
+    context.outside.risk->accounts().add_delivery(context.config.account, {trade.instrument, trade.price, trade.at_ms});
   report(context, {.instrument = trade.instrument,
                    .cause = trade.forced == venues::forced_by::liquidation    ? position_cause::liquidation
                             : trade.forced == venues::forced_by::deleveraging ? position_cause::deleveraging

@@ -110,4 +110,16 @@ funding_page funding_reading::result() const {
   return {std::move(all), at_.until_ms, at_.until_ms < at_.now_ms};
 }
 
+std::optional<data_call> delivery_reading::next() const {
+  const bool has_all = page_.empty() || deliveries_.empty() || deliveries_.back().at_ms < since_ms_;
+  if (dialect_->delivery_call == nullptr || (pages_ != 0 && has_all) || pages_ >= pages_max)
+    return std::nullopt;
+  return dialect_->delivery_call(currency_, page_);
+}
+
+std::string_view delivery_reading::take(std::string_view answer) {
+  ++pages_;
+  return dialect_->read_deliveries(json::tree_of(answer), page_, deliveries_) ? "" : unreadable_data;
+}
+
 } // namespace cafnode::venues

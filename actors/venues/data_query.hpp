@@ -7,8 +7,8 @@
 #include <initializer_list>
 #include <utility>
 
-/// Statistics, candles and funding payments come by `machine::read`. A query here says what to read next, and takes the
-/// answer. Pure.
+/// Statistics, candles, funding payments and deliveries come by `machine::read`. A query here says what to read next,
+/// and takes the answer. Pure.
 namespace cafnode::venues {
 
 /// The arguments of `machine::read`.
@@ -46,6 +46,10 @@ struct data_dialect {
   bool (*read_funding)(const json::tree& result, funding_cursor& at, std::vector<funding_payment>& to) = nullptr;
   /// Why this leverage cannot be set; empty: the exchange decides.
   std::string_view (*why_no_leverage)(base::numeric leverage, const venue_settings& own) = nullptr;
+  /// The newest first. Null: a delivery is a trade, and comes with the account's other trades.
+  data_call (*delivery_call)(const std::string& currency, const std::string& page) = nullptr;
+  /// Sets `page` to the next page, or clears it.
+  bool (*read_deliveries)(const json::tree& result, std::string& page, std::vector<delivery>& to) = nullptr;
 };
 
 /// For dialects: rows that begin with the time, open, high, low and close.
@@ -115,6 +119,27 @@ private:
   funding_cursor at_;
   std::size_t pages_ = 0;
   std::vector<funding_payment> payments_;
+};
+
+class delivery_reading {
+public:
+  static constexpr std::size_t pages_max = 16;
+
+  delivery_reading(const data_dialect& dialect, std::string currency, std::int64_t since_ms)
+      : dialect_{&dialect}, currency_{std::move(currency)}, since_ms_{since_ms} {}
+
+  [[nodiscard]] std::optional<data_call> next() const;
+  [[nodiscard]] std::string_view take(std::string_view answer);
+
+  [[nodiscard]] std::vector<delivery> result() const { return deliveries_; }
+
+private:
+  const data_dialect* dialect_;
+  std::string currency_;
+  std::int64_t since_ms_;
+  std::string page_;
+  std::size_t pages_ = 0;
+  std::vector<delivery> deliveries_;
 };
 
 } // namespace cafnode::venues

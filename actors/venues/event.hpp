@@ -182,6 +182,7 @@ struct ticker {
   /// Where several streams make a ticker, the times of these parts; 0: not known. None: it is `at_ms`.
   std::optional<std::int64_t> quote_at_ms{};
   std::optional<std::int64_t> mark_at_ms{};
+  bool states_mark = false; // so a `mark` of zero is a price, as of a worthless option, and not the lack of one
 };
 
 enum class level_change : std::uint8_t { set, removed };

@@ -77,6 +77,14 @@ struct funding_payment {
   std::string currency;
   base::numeric amount{}; // positive: the account has received it
   std::int64_t at_ms = 0;
+  bool is_fee = false; // no funding: what a liquidation has cost beside the fees of its trades
+};
+
+/// The exchange has closed the positions of an instrument that has ended.
+struct delivery {
+  std::string instrument;
+  base::numeric price{};
+  std::int64_t at_ms = 0;
 };
 
 /// All payments from the time that was asked for until `until_ms`, the oldest first.

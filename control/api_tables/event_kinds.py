@@ -132,7 +132,7 @@ STRATEGIES = (
                            "old and the new size."},
           Field("orders_cancelled", INTEGER, "the orders whose cancels begin because of it"),
           REPLAYED),
-    Event({"loss_unknown": "This node cannot check the loss limit of the `subject`, and `cause` says what it lacks."}),
+    Event({"loss_unknown": "The loss limit of the `subject` lacks a fresh value at this node, and `cause` names it."}),
     Event({"login_refused": "The gateway has refused a login. A key has "
                             "[one such event a minute at most](limits.md#the-gateway). `subject` is `key:NAME`, or "
                             "`gateway` for all unknown keys."},

@@ -3,7 +3,6 @@
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_records.hpp"
 #include "actors/orders/order_stream.hpp"
-#include "actors/risk/account_board.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/accounts/account_json.hpp"
 #include "control/generated/node.hpp"
@@ -173,8 +172,10 @@ std::vector<std::string> risk_troubles(const node_views& views) {
           fmt::format("the flatten of {} is running: `cafctl account show` shows what is left", in_words(scope)));
     else if (!flatten.left.empty())
       all.push_back(fmt::format("the flatten of {} has failed: {}", in_words(scope), risk::left_text(flatten.left)));
-  for (const auto& [scope, missing] : views.risk->accounts().unknown_losses())
-    all.push_back(fmt::format("the loss limit of {} cannot be checked without {}", in_words(scope), missing));
+  if (const auto gaps = views.risk->gaps())
+    for (const auto& [scope, gap] : *gaps)
+      all.push_back(fmt::format("the loss limit of {} lacks {}: only reduce-only orders pass{}", in_words(scope),
+                                gap.lacks, gap.is_whole_scope ? "" : " where a value is old"));
   if (const auto count = risk::restrictions(*rules).size(); count != 0)
     all.push_back(fmt::format("{} uncertain: only reduce-only orders pass there until `cafctl position set`",
                               count == 1 ? "a limited position is" : fmt::format("{} limited positions are", count)));

@@ -92,7 +92,7 @@ std::optional<api_fault> why_no_currency(const node_views& views, const std::str
     if (table ? !table->complete() || std::ranges::any_of(table->all(), has_it) : trades_at(views, pools, exchange))
       return std::nullopt;
     fault = {404, "not_found", "no exchange of this node lists an instrument in " + currency + ", so it has no rate",
-             "name the currency in which your instruments settle; USD, USDT and USDC are three currencies"};
+             "name the currency in which your instruments settle"};
   }
   return fault;
 }

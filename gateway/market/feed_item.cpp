@@ -36,6 +36,7 @@ void add_ticker(std::vector<feed_item>& items, const venues::ticker& ticker, std
   update.at_ms = ticker.at_ms;
   update.quote_at_ms = ticker.quote_at_ms.value_or(ticker.at_ms);
   update.mark_at_ms = ticker.mark_at_ms.value_or(ticker.at_ms);
+  update.states_mark = ticker.states_mark;
   update.has_mark_stream = ticker.mark_at_ms.has_value();
   update.frame = std::string{frame};
 }

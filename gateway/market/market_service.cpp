@@ -61,6 +61,12 @@ auto public_reader(market_service& service, const std::string& exchange, const s
   };
 }
 
+auto private_reader(market_service& service, const trading_pool& pool, const std::string& caller) {
+  return [&service, pool, caller](exchange_read wanted, on_read done) {
+    service.read_private(pool, std::move(wanted), {{}, caller}, std::move(done));
+  };
+}
+
 std::optional<venues::instrument_stats> stats_in_frame(const venues::data_dialect* dialect, std::string_view frame) {
   venues::instrument_stats stats;
   const bool is_read = dialect->stats_in_ticker != nullptr &&
@@ -258,13 +264,16 @@ void market_service::read_candles(const std::string& caller, std::string_view ex
 
 void market_service::read_funding(const std::string& caller, const trading_pool& pool, std::int64_t since_ms,
                                   on_data<venues::funding_page> done) {
-  const auto read = [this, pool, caller](exchange_read wanted, on_read answered) {
-    read_private(pool, std::move(wanted), {{}, caller}, std::move(answered));
-  };
   const auto& config = *pool.exchange;
   run_query(venues::funding_reading{*session::venue_of(config).data, session::venue_settings_of(config), since_ms,
                                     loop_.unix_ms()},
-            read, std::move(done));
+            private_reader(*this, pool, caller), std::move(done));
+}
+
+void market_service::read_deliveries(const std::string& caller, const trading_pool& pool, const std::string& currency,
+                                     std::int64_t since_ms, on_data<std::vector<venues::delivery>> done) {
+  run_query(venues::delivery_reading{*session::venue_of(*pool.exchange).data, currency, since_ms},
+            private_reader(*this, pool, caller), std::move(done));
 }
 
 void market_service::set_leverage(const std::string& caller, const trading_pool& pool, const std::string& instrument,
@@ -289,7 +298,7 @@ void market_service::take_news(const topic* changed) {
 }
 
 void market_service::take_mark(const topic& ticker, base::time_point now) {
-  if (ticker.is_live() && !ticker.latest()->ticker.mark.is_zero())
+  if (ticker.is_live() && (ticker.latest()->states_mark || !ticker.latest()->ticker.mark.is_zero()))
     marks_.set({ticker.exchange(), ticker.name().name}, ticker.latest()->ticker.mark,
                std::min<base::time_point>(now, ticker.latest()->mark_expires - risk::mark_board::fresh_for));
 }

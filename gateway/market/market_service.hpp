@@ -58,6 +58,9 @@ public:
   /// Of the pool's account. Exchanges list a payment late, so let lists overlap and compare the IDs.
   void read_funding(const std::string& caller, const trading_pool& pool, std::int64_t since_ms,
                     on_data<venues::funding_page> done);
+  /// Of the pool's account. Empty where the exchange reports a delivery as a trade.
+  void read_deliveries(const std::string& caller, const trading_pool& pool, const std::string& currency,
+                       std::int64_t since_ms, on_data<std::vector<venues::delivery>> done);
   /// After `no_answer` the leverage may have been set.
   void set_leverage(const std::string& caller, const trading_pool& pool, const std::string& instrument,
                     base::numeric leverage, on_read done);

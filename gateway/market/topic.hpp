@@ -71,6 +71,7 @@ struct market_update {
   std::int64_t quote_at_ms = 0;    // of a ticker's best prices; 0: not known
   std::int64_t mark_at_ms = 0;     // of its mark price; likewise
   bool has_mark_stream = false;    // the mark price comes apart from the other fields
+  bool states_mark = false;        // see venues::ticker
   base::time_point mark_expires{}; // price limits may use it until then
   numeric bid_edge{};              // see order_book::set_edges
   numeric ask_edge{};

@@ -41,7 +41,7 @@ def wide_numbers_wait_for_the_last_node(binaries, _):
             code, said = cluster.ask(TOKYO, *line.split())
             expect(code != 0 and LACKS in said, f"`{line}` ends with {code}: {said}")
         expect(len(cluster.book()) == 1, "nothing was sent")
-        says(cluster, TOKYO, "pool show quotes", f"level 6 of 8; the switch waits for {FRANKFURT}\n")
+        says(cluster, TOKYO, "pool show quotes", f"level 6 of 9; the switch waits for {FRANKFURT}\n")
 
         expect(end(cluster, FRANKFURT, signal.SIGTERM) == 0, "the release has met nothing that it cannot read")
         cluster.start(FRANKFURT)
@@ -54,7 +54,7 @@ def wide_numbers_wait_for_the_last_node(binaries, _):
         end(cluster, FRANKFURT, signal.SIGTERM)
         start_release(cluster)
         wait_for("it says why", lambda: "a later version wrote" in cluster.log(FRANKFURT))
-        says(cluster, TOKYO, "pool show quotes", "level 8,", f"not reading the pools' log: {FRANKFURT};")
+        says(cluster, TOKYO, "pool show quotes", "level 9,", f"not reading the pools' log: {FRANKFURT};")
         cluster.place(TOKYO, "second")
         ends_with(cluster, TOKYO, "order cancel --all --pool quotes --timeout 20s", 0, "2 orders cancelled")
 

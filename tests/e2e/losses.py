@@ -213,13 +213,45 @@ def a_flatten_needs_market_data(binaries: Path, _: object) -> None:
         expect("no fresh mark price" in rig.ctl("flatten --all", 1), "the answer does not name the cause")
         expect("not known: a mark price of BTCUSDT" in rig.ctl("account show"), "a profit was guessed")
         wait_for("the blind limit is told", lambda: rig.events("loss_unknown"))
-        expect("pool orders cannot be checked without a mark" in refusal(rig, "status"), "the status hides it")
+        expect("pool orders lacks a mark price" in refusal(rig, "status"), "the status hides it")
         expect_logged_as_error(rig, "loss_unknown")
         expect("its loss is not known" in rig.ctl("resume --pool orders"), "a resume does not warn")
         rig.ctl("resume --all")
+        rig.refused("stale_mark", "blind")
         rig.ctl("limit set --pool orders --max-loss off")
         wait_for("all is well", lambda: rig.get("/status")["state"] == "ok")
         rig.expect_placed(1)
+
+
+def lose_without_prices(binaries: Path, is_cluster: bool) -> None:
+    with trading(binaries, BYBIT, is_cluster=is_cluster) as (rig, market):
+        def has_loss() -> bool:
+            day = holding(rig)["profit"]["day"]
+            return day is not None and -41 < Decimal(day) < -39
+        move(rig, 60_000)
+        rig.ctl("limit set --pool orders --max-loss 100 --loss-currency USDT")
+        rig.place("entry", 60_100, 10)
+        rig.wait_for_order("entry", "filled", 10)
+        move(rig, 56_000)
+        wait_for("the loss shows", has_loss)
+        market.fault("mute_channel", params={"channel": "all"})
+        for _ in range(3):  # a price has to grow old, and then to stay so for 15 s
+            with contextlib.suppress(failed):
+                wait_for("the old price is told", lambda: rig.events("loss_unknown"))
+        expect("lacks a fresh mark price of BTCUSDT" in refusal(rig, "status"), "the status hides it")
+        if not is_cluster:  # there it is for the node of the connection to say, which may be a moment behind
+            rig.refused("stale_mark", "more")
+        for name in ALL if is_cluster else [TOKYO]:
+            rig.kill(name)
+        rig.start_all()
+        expect(has_loss() and holding(rig)["mark_price"] is None, f"the last price is gone: {holding(rig)}")
+        rig.ctl("limit set --pool orders --max-loss 30 --loss-currency USDT")
+        wait_for("the limit acts on the last price", lambda: rig.events("loss_limit_reached"))
+
+
+def a_loss_limit_outlives_its_prices_and_its_nodes(binaries: Path, _: object) -> None:
+    with concurrent.futures.ThreadPoolExecutor(2) as threads:
+        list(threads.map(lambda is_cluster: lose_without_prices(binaries, is_cluster), (False, True)))
 
 
 def a_restarted_node_flattens_a_key_that_had_a_lease(binaries: Path, _: object) -> None:
@@ -487,4 +519,5 @@ if __name__ == "__main__":
                      a_liquidation_before_the_first_start_is_not_told, an_operator_closes_for_a_key,
                      the_history_of_a_stop_has_its_triggers, an_automatic_flatten_follows_the_market,
                      a_liquidated_key_takes_nothing_from_the_next, an_operator_is_told_of_a_stop_that_does_not_protect,
-                     a_flatten_asks_the_exchange_before_it_cancels_a_stop], at_once=2)
+                     a_flatten_asks_the_exchange_before_it_cancels_a_stop,
+                     a_loss_limit_outlives_its_prices_and_its_nodes], at_once=2)

@@ -360,9 +360,9 @@ void pool_state::take(const command::rule& what) {
     news_.ruled.emplace_back(what.ticket, "the log has set this change aside");
     return;
   }
-  if (const auto* booked = std::get_if<risk::command::book_profit>(&*wanted)) {
-    if (auto* pool = row_of(is_.pools, booked->pool))
-      risk::book_command(pool->profits, sizes_of_pool(*this, booked->pool), *booked);
+  if (const auto* name = risk::booked_pool(*wanted)) {
+    if (auto* pool = row_of(is_.pools, *name))
+      risk::book_command(pool->profits, sizes_of_pool(*this, *name), *wanted);
     news_.ruled.emplace_back(what.ticket, "");
     return;
   }

@@ -86,6 +86,9 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
                            (origin.lease > rules->last_lease() || !rules->keys().contains(origin.key));
     return {std::move(refused), is_behind};
   }
+  if (const auto gaps = outside.risk->gaps())
+    if (auto refused = risk::check_gaps(*rules, *gaps, request))
+      return {std::move(refused)};
   const bool is_coming = add_evidence(*rules, request);
   auto refused = risk::check_prices(*rules, request);
   if (!refused) // a reducing order waits a moment for its collar

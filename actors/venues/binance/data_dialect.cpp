@@ -38,11 +38,14 @@ bool read_candles(const tree& result, const venues::venue_settings& /*own*/, std
   return read_candle_rows(result, 5, to);
 }
 
+// The second is the clearance fee of a liquidation, which is no part of its trades' commission.
+constexpr std::array<std::string_view, 2> income_types{"FUNDING_FEE", "INSURANCE_CLEAR"};
+
 std::optional<data_call> funding_call(const venues::funding_cursor& at, const venues::venue_settings& /*own*/) {
-  if (at.part != 0)
+  if (at.part >= income_types.size())
     return std::nullopt;
   return data_call{"/fapi/v1/income"}
-      .with("incomeType", "FUNDING_FEE")
+      .with("incomeType", income_types.at(at.part))
       .with("startTime", at.page.empty() ? std::to_string(at.from_ms) : at.page)
       .with("endTime", at.until_ms)
       .with("limit", payments_per_page);
@@ -50,7 +53,13 @@ std::optional<data_call> funding_call(const venues::funding_cursor& at, const ve
 
 bool read_funding(const tree& result, venues::funding_cursor& at, std::vector<venues::funding_payment>& to) {
   at.page = std::ssize(result.items) < payments_per_page ? "" : result.items.back()["time"].text;
-  return read_payment_rows(result, {"tranId", "symbol", "asset", "income", "time"}, to);
+  const auto known = to.size();
+  const bool is_read = read_payment_rows(result, {"tranId", "symbol", "asset", "income", "time"}, to);
+  for (auto added = known; added < to.size() && at.part != 0; ++added) {
+    to[added].is_fee = true;
+    to[added].id += "/fee"; // an ID is unique only within its type
+  }
+  return is_read;
 }
 
 std::string_view why_no_leverage(base::numeric leverage, const venues::venue_settings& /*own*/) {

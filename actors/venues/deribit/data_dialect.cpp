@@ -80,13 +80,31 @@ bool read_funding(const tree& result, venues::funding_cursor& at, std::vector<ve
   return is_read;
 }
 
+data_call delivery_call(const std::string& currency, const std::string& page) {
+  return data_call{"private/get_settlement_history_by_currency"}
+      .with("currency", currency)
+      .with("type", "delivery")
+      .with("count", 200)
+      .with("continuation", page);
+}
+
+bool read_deliveries(const tree& result, std::string& page, std::vector<venues::delivery>& to) {
+  for (const auto& row : result["settlements"].items)
+    // Its `index_price` is that of the coin, also for an option.
+    if (const auto price = row["mark_price"].rounded(); price && row["type"].text == "delivery")
+      to.push_back({row["instrument_name"].text, *price, row["timestamp"].whole()});
+  page = result["continuation"].text == "none" ? "" : result["continuation"].text;
+  return result["settlements"].is_list;
+}
+
 std::string_view why_no_leverage(base::numeric /*leverage*/, const venues::venue_settings& /*own*/) {
   return "Deribit has no setting for leverage: its margin follows the size of the position";
 }
 
 } // namespace
 
-const venues::data_dialect dialect_of_data{&stats_calls,  &read_stats,   &stats_in_ticker, &candles_call,
-                                           &read_candles, &funding_call, &read_funding,    &why_no_leverage};
+const venues::data_dialect dialect_of_data{&stats_calls,   &read_stats,     &stats_in_ticker, &candles_call,
+                                           &read_candles,  &funding_call,   &read_funding,    &why_no_leverage,
+                                           &delivery_call, &read_deliveries};
 
 } // namespace cafnode::deribit

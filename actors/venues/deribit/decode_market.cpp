@@ -37,6 +37,7 @@ bool read_ticker_field(reader& in, std::size_t key, std::string_view name, venue
     return in.exact_or_null(name, to.last);
   // Computed by the exchange, and never sent back as a price.
   case 7:
+    to.states_mark = !in.is_null();
     return in.rounded_or_null(name, to.mark);
   default:
     return in.rounded_or_null(name, to.index);

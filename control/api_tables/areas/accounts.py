@@ -90,7 +90,7 @@ ACCOUNTS = Object(
     Field("pools", ListOf(HOLDER)),
     Field("accounts", ListOf(ACCOUNT)),
     Field("exposure", ListOf(EXPOSURE)),
-    Field("missing", ListOf(TEXT), "the prices, rates and costs for lack of which figures are null"),
+    Field("missing", ListOf(TEXT), "the prices, rates and costs for lack of which figures are null or old"),
     Field("loading", BOOLEAN, "the node has only just asked an exchange for something: ask again in a moment"))
 
 FLATTEN_REQUEST = Object(

@@ -69,14 +69,26 @@ struct holdings_rig {
     };
   }
 
+  [[nodiscard]] heard_marks heard() const {
+    return {marks(), [this](const std::string&, const std::string& instrument) {
+              return old_prices.contains(instrument) ? std::optional{old_prices.at(instrument)} : std::nullopt;
+            }};
+  }
+
+  /// Of the key "a".
+  [[nodiscard]] day_loss loss(const std::string& currency) const {
+    return loss_of(held, "key:a", currency, rate_table{held.tables}, heard(), now_ms);
+  }
+
   [[nodiscard]] account_view view(const account_query& query = {}) const {
-    return value_holdings(held, query, rate_table{held.tables}, marks(), now_ms);
+    return value_holdings(held, query, rate_table{held.tables}, heard(), now_ms);
   }
 
   [[nodiscard]] position_view position() const { return view().pools.at(0).positions.at(0); }
 
   holdings held{std::make_shared<rule_book>(), {{"p", "x", "x/main"}}};
   std::map<std::string, std::string> prices;
+  std::map<std::string, dated_price> old_prices;
   std::int64_t now_ms = 20'000 * day_ms + day_ms / 2;
 };
 

@@ -51,18 +51,18 @@ TEST_CASE_FIXTURE(holdings_rig, "a sum without one of its prices or rates is unk
   CHECK(!view().profit.day);
   CHECK(view().missing.at(0) == "a mark price of LINEAR at x");
   prices["LINEAR"] = "110";
-  const auto loss = [this] { return loss_of(held, "key:a", "USD", rate_table{held.tables}, marks(), now_ms); };
-  CHECK(!loss().loss);
-  CHECK(loss().missing == "a rate from USDT to USD");
+  CHECK(!view({.currency = "EUR"}).profit.day);
+  CHECK(loss("EUR").gap.lacks == "a rate from USDT to EUR");
   prices["INVERSE"] = "99";
-  CHECK(loss().loss == dec("-9"));
+  CHECK(loss("USD").loss == dec("-9"));
 }
 
-TEST_CASE_FIXTURE(holdings_rig, "a day begins at its first price, and a second price changes nothing") {
+TEST_CASE_FIXTURE(holdings_rig,
+                  "without a stored price, a day begins at its first price, and a second price changes nothing") {
   trade("LINEAR", "2", "100", "a", "5");
   now_ms += day_ms;
   for (const auto* mark : {"150", "170"})
-    book_command(pool().profits, pool().sizes, {"p", "LINEAR", now_ms, dec(mark)});
+    book_command(pool().profits, pool().sizes, command::book_profit{"p", "LINEAR", now_ms, dec(mark)});
   prices["LINEAR"] = "140";
   CHECK(view().keys.at(0).profit.day == dec("-20"));
   CHECK(view().profit.net == dec("75"));
@@ -90,7 +90,7 @@ TEST_CASE_FIXTURE(holdings_rig, "a position that is set to zero counts as closed
   trade("LINEAR", "2", "100", "");
   pool().sizes[{"LINEAR", ""}] = {};
   CHECK(!view().profit.net);
-  book_command(pool().profits, pool().sizes, {"p", "LINEAR", now_ms, dec("60")});
+  book_command(pool().profits, pool().sizes, command::book_profit{"p", "LINEAR", now_ms, dec("60")});
   CHECK(view().profit.day == dec("-80"));
 }
 
@@ -171,7 +171,7 @@ TEST_CASE_FIXTURE(holdings_rig, "a liquidation costs only what was held then, an
   }
   SUBCASE("found on the next day") {
     now_ms += day_ms;
-    book_command(pool().profits, pool().sizes, {"p", "LINEAR", now_ms, dec("90")});
+    book_command(pool().profits, pool().sizes, command::book_profit{"p", "LINEAR", now_ms, dec("90")});
     liquidate("-8", "60", day_ms);
   }
   CHECK(view().profit.net == dec("-81"));

@@ -20,7 +20,9 @@ std::vector<command::any> every_command() {
       command::flatten{"pool:r", dec("1"), "why", 4},
       command::flatten_progress{1, 5, true, {{"r", "BTC", dec("2"), "why"}}},
       command::loss_reached{"pool:r", {dec("3"), "USD", dec("1")}, dec("4"), 6},
-      command::book_profit{"r", "BTC", 7, dec("5"), {{"maker", dec("6")}}, "USD"}};
+      command::book_profit{"r", "BTC", 7, dec("5"), {{"maker", dec("6")}}, "USD", true},
+      command::book_values{
+          "r", {{{"BTC", {"future", dec("1")}}}, {{"BTC", {dec("2"), 3, true}}}, {{{"BTC", "USD"}, {dec("4"), 5}}}}}};
 }
 
 template<class Read>
@@ -38,6 +40,12 @@ TEST_CASE("each rule command is read as it was written, whole or not at all") {
   for (const auto& each : every_command())
     check_only_whole(written(each), read_command);
   CHECK_FALSE(read_command("\x07"));
+}
+
+TEST_CASE("a node of level 8 is sent neither values nor fees of liquidations") {
+  const auto all = every_command();
+  CHECK(std::ranges::count_if(all, [](const auto& each) { return missing_feature(each, 8).has_value(); }) == 2);
+  CHECK_FALSE(missing_feature(command::book_profit{"r", "BTC"}, 8));
 }
 
 TEST_CASE("a rule book is read as it was written, whole or not at all") {

@@ -72,13 +72,36 @@ TEST_CASE("funding payments have their currency at every venue, and a long time 
   const std::string none = R"({"settlements":[]})";
   const std::map<std::string, std::vector<std::string>> answers{
       {"okx", {R"([{"billId":"1","instId":"X","ccy":"ETH","pnl":"-2","ts":"20"}])", "[]"}},
-      {"binance", {R"([{"tranId":1,"symbol":"X","asset":"ETH","income":"-2","time":20}])"}},
+      {"binance", {R"([{"tranId":1,"symbol":"X","asset":"ETH","income":"-2","time":20}])", "[]"}},
       {"deribit", {none, R"({"settlements":[{"instrument_name":"X","funding":-2,"timestamp":20}]})", none, none}}};
   for (const auto& each : answers) {
     const auto page = result_of(funding_reading{dialect_of(each.first), {}, 0, 200'000'000}, each.second);
     CHECK((page.payments.at(0).currency == "ETH" && page.payments.at(0).amount == number("-2")));
     CHECK((page.has_more && page.until_ms == 172'800'000));
   }
+}
+
+TEST_CASE("the clearance fee of a liquidation at Binance comes with the funding") {
+  const std::string row = R"([{"tranId":1,"symbol":"X","asset":"USDT","income":"-2","time":20}])";
+  funding_reading reading{dialect_of("binance"), {}, 0, 100};
+  CHECK(reading.take(row) == "");
+  CHECK(has(reading.next().value_or(data_call{}).params, "INSURANCE_CLEAR"));
+  const auto all = result_of(reading, {row}).payments;
+  CHECK((all.size() == 2 && !all.at(0).is_fee && all.at(1).is_fee));
+}
+
+TEST_CASE("deliveries are read back to the time that is asked for") {
+  const auto page = [](const std::string& time) {
+    return R"({"continuation":"more","settlements":[{"type":"delivery","instrument_name":"X","mark_price":0,)"
+           R"("index_price":60000,"timestamp":)" +
+           time + "}]}";
+  };
+  const delivery_reading reading{dialect_of("deribit"), "BTC", 10};
+  const auto all = result_of(reading, {page("20"), page("9")});
+  CHECK((all.size() == 2 && all.at(0).instrument == "X" && all.at(0).price.is_zero() && all.at(0).at_ms == 20));
+  CHECK(result_of(reading, std::vector(delivery_reading::pages_max, page("20"))).size() == delivery_reading::pages_max);
+  CHECK(delivery_reading{reading}.take("{}") != "");
+  CHECK(!delivery_reading{dialect_of("bybit"), "USDT", 10}.next());
 }
 
 TEST_CASE("an answer of another shape is a failure, and never an empty list") {

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "runtime/base/numeric.hpp"
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+namespace cafnode::risk {
+
+using position_place = std::pair<std::string, std::string>; // pool and instrument
+
+/// What one node lacks to check the loss limit of a key or a pool by fresh values. Its connections send no order of
+/// that scope which would add to a risk that the limit cannot see.
+struct loss_gap {
+  std::string lacks{};                  // "a fresh mark price of ETHUSDT at bybit"
+  bool is_whole_scope = false;          // otherwise only `positions` are reduce-only
+  std::set<position_place> positions{}; // that have an old price or rate
+  std::map<position_place, base::numeric>
+      spot{}; // what the scope holds of spot pairs, which have no reduce-only orders
+};
+
+using loss_gaps = std::map<std::string, loss_gap, std::less<>>; // by scope
+
+} // namespace cafnode::risk
