@@ -104,7 +104,11 @@ async function placeOrders(node) {
       amount: "10",
       price: String(20_000 + number),
     };
-    await eventually(`${order.id} is placed`, async () => (await ask(node, "POST", "orders", order)).outcome);
+    let answer;
+    const isPlaced = async () => (answer = await ask(node, "POST", "orders", order)).outcome;
+    await eventually(`${order.id} is placed`, isPlaced).catch((cause) => {
+      throw new Error(`the last answer was ${JSON.stringify(answer)}`, {cause});
+    });
   }
 }
 
