@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <set>
 #include <utility>
 
 namespace cafnode::chaos {
@@ -126,9 +127,20 @@ disk_result<disk_done> virtual_disk::change_file(file_id id, change what) {
 }
 
 std::size_t virtual_disk::bytes() const noexcept {
+  std::set<const file*> files; // a removed file stays while it is open, or while a loss of power can bring it back
+  const auto add_files = [&files](const auto& table) {
+    for (const auto& entry : table)
+      files.insert(entry.second.get());
+  };
+  add_files(names_);
+  add_files(open_);
+  std::ranges::for_each(unsynced_names_, add_files);
   std::size_t sum = 0;
-  for (const auto& [name, one] : names_)
-    sum += one->content.capacity() + one->synced.capacity();
+  for (const auto* kept : files) {
+    sum += kept->content.capacity() + kept->synced.capacity();
+    for (const auto& unsynced : kept->unsynced)
+      sum += unsynced.bytes.capacity();
+  }
   return sum;
 }
 
