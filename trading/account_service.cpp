@@ -286,10 +286,11 @@ void account_service::book_market(const risk::holdings& held, base::moment now) 
                                     std::bind_front(&risk::account_board::delivery_of, &board)};
   for (const auto& pool : held.pools) {
     auto due = risk::find_due_bookings(held, pool, market, base::to_unix_ms(now.wall));
-    for (const auto& each : due.changes)
-      book(pool.name, each);
+    std::vector<risk::command::any> bookings{due.changes.begin(), due.changes.end()};
     if (!due.values.empty())
-      book(pool.name, risk::command::book_values{pool.name, std::move(due.values)});
+      bookings.emplace_back(risk::command::book_values{pool.name, std::move(due.values)});
+    if (!bookings.empty())
+      book(pool.name, bookings);
     for (const auto& [currency, since_ms] : due.undelivered)
       board.want_deliveries(pool.account, currency, since_ms, now.steady);
   }
@@ -315,7 +316,7 @@ void account_service::book_funding(const risk::holdings& held, base::moment now)
     const auto fills = payments.empty() ? std::vector<risk::pool_fill>{} : latest_fills();
     for (const auto& payment : payments)
       for (const auto& each : risk::funding_shares(held, account, payment, fills))
-        book(each.pool, each);
+        book(each.pool, {each});
   }
 }
 
@@ -329,12 +330,15 @@ std::vector<risk::pool_fill> account_service::latest_fills() const {
   return fills;
 }
 
-void account_service::book(const std::string& pool, const risk::command::any& what) const {
-  if (inputs_.pools) // what the log does not take is found waiting again
-    return inputs_.orders->change_rules(what, books_every, [](const session::order_outcome&) {});
+void account_service::book(const std::string& pool, const std::vector<risk::command::any>& bookings) const {
+  if (inputs_.pools) {
+    for (const auto& each : bookings) // what the log does not take is found waiting again
+      inputs_.orders->change_rules(each, books_every, [](const session::order_outcome&) {});
+    return;
+  }
   const auto connection = inputs_.board->find(pool);
   if (const auto ledger = connection ? connection->orders() : nullptr)
-    inputs_.profits->book(*ledger, *inputs_.risk->rules(), what);
+    inputs_.profits->book(*ledger, *inputs_.risk->rules(), bookings);
 }
 
 } // namespace cafnode::trading

@@ -59,7 +59,7 @@ private:
   [[nodiscard]] risk::heard_marks heard_marks(bool* is_loading = nullptr) const;
   void book_market(const risk::holdings& held, base::moment now);
   void book_funding(const risk::holdings& held, base::moment now) const;
-  void book(const std::string& pool, const risk::command::any& what) const;
+  void book(const std::string& pool, const std::vector<risk::command::any>& bookings) const;
 
   account_inputs inputs_;
   std::int64_t started_ms_;

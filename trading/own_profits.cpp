@@ -93,11 +93,12 @@ void own_profits::read(const orders::kept_ledger& ledger, const risk::rule_book&
 }
 
 void own_profits::book(const orders::kept_ledger& ledger, const risk::rule_book& rules,
-                       const risk::command::any& what) {
+                       const std::vector<risk::command::any>& bookings) {
   const std::lock_guard guard{mutex_};
   risk::pool_holdings now;
   auto& kept = catch_up(ledger, rules, risk::which_orders::none, now);
-  risk::book_command(kept.profits, now.sizes, what);
+  for (const auto& each : bookings)
+    risk::book_command(kept.profits, now.sizes, each);
   store(ledger.name(), kept);
   static_cast<void>(records_->sync_notes());
 }

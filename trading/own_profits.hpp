@@ -24,7 +24,8 @@ public:
   /// Gives `to` the sizes, the profits and the orders of one moment.
   void read(const orders::kept_ledger& ledger, const risk::rule_book& rules, risk::which_orders which,
             risk::pool_holdings& to);
-  void book(const orders::kept_ledger& ledger, const risk::rule_book& rules, const risk::command::any& what);
+  void book(const orders::kept_ledger& ledger, const risk::rule_book& rules,
+            const std::vector<risk::command::any>& bookings);
   /// The command has changed a position of the rules. The fills so far were made under those `before` it.
   void follow(const risk::rule_book& before, const risk::rule_book& after, const risk::command::any& what);
 

@@ -210,24 +210,28 @@ private:
 
   void check_limits() {
     auto& board = *inputs_.strategies->board();
+    if (!has_loss_limit(*rules())) {
+      limits_.clear();
+      return board.publish_gaps({});
+    }
+    const auto held = inputs_.accounts->read(risk::which_orders::none);
+    if (!held.is_current) // what was found stands
+      return;
     const auto gaps_before = board.gaps();
     auto before = std::exchange(limits_, {});
     risk::loss_gaps gaps;
-    if (has_loss_limit(*rules())) {
-      const auto held = inputs_.accounts->read(risk::which_orders::none);
-      for (const auto& [scope, limits] : held.rules->limits()) {
-        if (!limits.loss || !held.is_current)
-          continue;
-        // Also of a limit that is reached: this keeps the prices coming by which a resume is judged.
-        const auto lost = loss_of(held, scope, limits.loss->currency);
-        if (limits.is_loss_reached)
-          continue;
-        const risk::loss_watch fresh{now().steady, gaps_before && gaps_before->contains(scope)};
-        auto& watched =
-            limits_.emplace(scope, before.try_emplace(scope, watched_limit{fresh}).first->second).first->second;
-        if (auto gap = check_limit(lost, scope, *limits.loss, watched))
-          gaps[scope] = std::move(*gap);
-      }
+    for (const auto& [scope, limits] : held.rules->limits()) {
+      if (!limits.loss)
+        continue;
+      // Also of a limit that is reached: this keeps the prices coming by which a resume is judged.
+      const auto lost = loss_of(held, scope, limits.loss->currency);
+      if (limits.is_loss_reached)
+        continue;
+      limits_.insert(before.extract(scope));
+      const risk::loss_watch first{now().steady, gaps_before && gaps_before->contains(scope)};
+      auto& watched = limits_.try_emplace(scope, watched_limit{first}).first->second;
+      if (auto gap = check_limit(lost, scope, *limits.loss, watched))
+        gaps[scope] = std::move(*gap);
     }
     board.publish_gaps(std::move(gaps));
   }
@@ -240,6 +244,7 @@ private:
       if (!inputs_.is_clustered && !each.is_complete && risk::reaches(scope, each.name)) {
         lost.gap.lacks = "the fills of " + each.name;
         lost.gap.is_whole_scope = true;
+        lost.doubt.reset();
       }
     return lost;
   }

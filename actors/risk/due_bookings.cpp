@@ -74,8 +74,7 @@ private:
       return;
     const auto* stored = entry_of(stored_.contracts, instrument);
     // Nodes read the instrument list at different times, so only one of them may change stored terms.
-    if (const auto* listed = pool_.rules_of(instrument);
-        listed != nullptr && (pool_.is_here || (stored == nullptr && is_own_turn(positions.since_ms))))
+    if (const auto* listed = pool_.rules_of(instrument); listed != nullptr && (pool_.is_here || stored == nullptr))
       if (auto terms = terms_of(*listed);
           !terms.profit_currency.empty() && (stored == nullptr || !has_same_terms(*stored, terms)))
         due_.values.contracts[instrument] = std::move(terms);

@@ -17,8 +17,9 @@ struct loss_gap {
   std::string lacks{};                  // "a fresh mark price of ETHUSDT at bybit"
   bool is_whole_scope = false;          // otherwise only `positions` are reduce-only
   std::set<position_place> positions{}; // that have an old price or rate
-  std::map<position_place, base::numeric>
-      spot{}; // what the scope holds of spot pairs, which have no reduce-only orders
+  /// What the scope holds. It can be closed without the flag reduce-only, which spot pairs and combinations lack, and
+  /// which the exchange refuses while another key holds more of the other side.
+  std::map<position_place, base::numeric> sizes{};
 };
 
 using loss_gaps = std::map<std::string, loss_gap, std::less<>>; // by scope

@@ -5,17 +5,16 @@ namespace cafnode::risk {
 loss_watch::verdict loss_watch::check(const day_loss& lost, base::numeric limit, base::time_point now) {
   const bool is_beyond = lost.loss > limit;
   if (lost.gap.lacks.empty()) {
-    *this = loss_watch{now, false};
+    restricts_at_ = alerts_at_ = now + missing_max;
     return {is_beyond};
   }
-  beyond_since_ = is_beyond ? std::optional{beyond_since_.value_or(now)} : std::nullopt;
-  const bool has_lasted = now - complete_at_ >= missing_max;
-  verdict made{.is_reached = is_beyond && now - *beyond_since_ >= confirmed_after};
-  if (is_beyond || has_lasted) {
+  verdict made{.is_reached = lost.doubt && lost.loss - *lost.doubt > limit, .raises_alert = now >= alerts_at_};
+  if (made.raises_alert)
+    alerts_at_ = base::time_point::max();
+  if (is_beyond || now >= restricts_at_) {
     made.gap = lost.gap;
     made.gap->is_whole_scope = is_beyond || lost.gap.is_whole_scope;
   }
-  made.raises_alert = has_lasted && !std::exchange(has_alerted_, true);
   return made;
 }
 

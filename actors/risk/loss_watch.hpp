@@ -10,25 +10,26 @@ class loss_watch {
 public:
   /// A value that is missing for longer raises an alert, and makes what depends on it reduce-only.
   static constexpr std::chrono::seconds missing_max{15};
-  /// After an outage, the prices of a hedged pair return one after the other. So a loss that rests on an old value has
-  /// to last this long before the limit acts. The scope is reduce-only meanwhile.
-  static constexpr std::chrono::seconds confirmed_after{10};
+  /// The same at the start, when nobody knows for how long it has been missing.
+  static constexpr std::chrono::seconds first_within{3};
 
   struct verdict {
+    /// Whatever the missing prices have done. Otherwise a loss beyond the limit only makes the scope reduce-only at
+    /// this node: the other leg of a hedge may have gained as much, and a flatten would leave that leg alone.
     bool is_reached = false;
     std::optional<loss_gap> gap{};
     bool raises_alert = false; // once for each gap that has lasted
   };
 
   /// `had_gap`: an earlier watch has found one, which goes on.
-  loss_watch(base::time_point now, bool had_gap) : complete_at_{had_gap ? now - missing_max : now} {}
+  loss_watch(base::time_point now, bool had_gap)
+      : restricts_at_{had_gap ? now : now + first_within}, alerts_at_{now + missing_max} {}
 
   [[nodiscard]] verdict check(const day_loss& lost, base::numeric limit, base::time_point now);
 
 private:
-  base::time_point complete_at_;
-  std::optional<base::time_point> beyond_since_;
-  bool has_alerted_ = false;
+  base::time_point restricts_at_;
+  base::time_point alerts_at_;
 };
 
 } // namespace cafnode::risk

@@ -280,7 +280,8 @@ verdict check_rules(const rule_book& rules, const checked_request& request) {
   });
 }
 
-verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_request& request) {
+verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_request& request,
+                   const exposure_source& exposure) {
   const auto& terms = request.terms;
   if (terms.reduce_only || request.is_hedge || request.growth.is_zero())
     return std::nullopt;
@@ -291,8 +292,10 @@ verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_
     if (gap == nullptr || limits == nullptr || !limits->loss ||
         !(gap->is_whole_scope || gap->positions.contains(place)))
       continue;
-    if (const auto* held = entry_of(gap->spot, place);
-        held != nullptr && terms.amount <= (terms.side == venues::side::sell ? *held : -*held))
+    auto held = exposure(key_in(scope), terms.instrument);
+    const auto* size = entry_of(gap->sizes, place);
+    held.position = size != nullptr ? *size : numeric{};
+    if (held.at_worst(terms.side) + request.growth <= numeric{})
       continue;
     return risk_refusal{refusal_reason::stale_mark,
                         fmt::format("{} is reduce-only{}, since its loss limit lacks {}; that ends when the node has "

@@ -101,7 +101,9 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
 /// The key, its lease, halts, and the size of the order.
 [[nodiscard]] verdict check_rules(const rule_book& rules, const checked_request& request);
 /// Refuses what adds to a risk that a loss limit cannot see. Orders that rest already can be moved and restored.
-[[nodiscard]] verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_request& request);
+/// `exposure` has the open orders, which count against what is left to close.
+[[nodiscard]] verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_request& request,
+                                 const exposure_source& exposure);
 /// Whether `check_prices` needs a mark price in the request's evidence.
 [[nodiscard]] bool needs_mark(const rule_book& rules, const checked_request& request);
 /// Value and collar.

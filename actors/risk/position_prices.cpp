@@ -39,18 +39,21 @@ bool can_be_price(base::numeric mark, const contract_terms& terms) noexcept {
 std::optional<position_price> price_of(const pool_holdings& pool, const std::string& instrument,
                                        const contract_terms& terms, const heard_marks& marks, std::int64_t now_ms) {
   const auto* stored = entry_of(pool.profits.values.prices, instrument);
-  const bool is_over = has_ended(pool, instrument, now_ms);
-  if (is_over && stored != nullptr && stored->is_final)
+  if (stored != nullptr && stored->is_final && has_ended(pool, instrument, now_ms))
     return position_price{*stored};
-  if (const auto mark = is_over ? std::nullopt : marks.fresh(pool.exchange, instrument);
+  const bool has_expired = terms.expires_ms != 0 && terms.expires_ms <= now_ms;
+  if (const auto mark = has_expired ? std::nullopt : marks.fresh(pool.exchange, instrument);
       mark && can_be_price(*mark, terms))
-    return position_price{{*mark, now_ms}, true};
-  auto heard = marks.latest(pool.exchange, instrument);
-  if (heard && terms.expires_ms != 0) // a quiet feed keeps repeating the last price
-    heard->at_ms = std::min(heard->at_ms, terms.expires_ms);
-  if (heard && can_be_price(heard->value, terms) && (stored == nullptr || heard->at_ms > stored->at_ms))
-    return position_price{*heard};
-  return stored != nullptr ? std::optional{position_price{*stored}} : std::nullopt;
+    return position_price{.price = {*mark, now_ms}, .is_fresh = true};
+  auto latest = marks.latest(pool.exchange, instrument);
+  if (latest && has_expired) // a quiet feed keeps repeating the last price
+    latest->at_ms = std::min(latest->at_ms, terms.expires_ms);
+  if (!latest || !can_be_price(latest->value, terms) || (stored != nullptr && latest->at_ms <= stored->at_ms))
+    latest = stored != nullptr ? std::optional{*stored} : std::nullopt;
+  if (!latest)
+    return std::nullopt;
+  constexpr std::int64_t closing_ms = 5'000; // as old as a fresh mark price can be
+  return position_price{.price = *latest, .is_old = !has_expired || latest->at_ms < terms.expires_ms - closing_ms};
 }
 
 } // namespace cafnode::risk

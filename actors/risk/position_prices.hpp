@@ -22,7 +22,7 @@ struct heard_marks {
 /// The stored terms come first: the stored sums are in their unit. None: they were never known.
 [[nodiscard]] std::optional<contract_terms> contract_of(const pool_holdings& pool, std::string_view instrument);
 
-/// Whether it has expired or was delisted, so that no further price will come.
+/// Whether it has expired, or this node's list lacks it.
 [[nodiscard]] bool has_ended(const pool_holdings& pool, const std::string& instrument, std::int64_t now_ms);
 
 /// An option can be worth nothing, and a spread less than that.
@@ -30,7 +30,8 @@ struct heard_marks {
 
 struct position_price {
   dated_price price;
-  bool is_fresh = false;
+  bool is_fresh = false; // a mark price of the last seconds
+  bool is_old = false;   // the market may have moved since; not so after a delivery, or just before an expiry
 };
 
 /// The delivery price, else a fresh mark price, else the latest that this node has heard or the pool has stored.

@@ -116,20 +116,28 @@ public:
     return made;
   }
 
-  /// What is known of the day's profit. A fee without a rate does not hide the rest.
-  numeric known_day(const pool_holdings& pool, const holder_name& holder, const std::string& currency) {
+  /// Adds what is known of one position's day. A fee without a rate does not hide the rest.
+  void add_day(day_loss& to, const pool_holdings& pool, const holder_name& holder, const std::string& currency) {
     const auto priced = price_row(pool, holder);
-    if (!priced)
-      return {};
-    const auto& today = priced->row.today;
-    const auto& own = priced->terms.profit_currency;
-    auto sum = amount_of(today.realised, priced->terms).rounded(figure_places) +
-               open_profit(today, priced->price.value_or(priced->row.last_price), priced->terms);
+    if (!priced) {
+      to.doubt.reset();
+      return;
+    }
+    const auto& [terms, today] = std::tie(priced->terms, priced->row.today);
+    const auto& own = terms.profit_currency;
+    const auto price = priced->price.value_or(priced->row.last_price);
+    auto sum = amount_of(today.realised, terms).rounded(figure_places) + open_profit(today, price, terms);
     for (const auto& [paid_in, amount] : today.funding)
       sum += convert(amount, paid_in.empty() ? own : paid_in, own, pool).value_or(numeric{});
     for (const auto& [paid_in, amount] : today.fees)
       sum += -convert(amount, paid_in.empty() ? own : paid_in, own, pool).value_or(numeric{});
-    return convert(sum, own, currency, pool).value_or(numeric{});
+    const auto profit = convert(sum, own, currency, pool);
+    to.loss += -profit.value_or(numeric{});
+    if (!profit || (!priced->price && price.is_zero() && !priced->unpriced_size.is_zero()))
+      to.doubt.reset();
+    else if (!priced->unpriced_size.is_zero())
+      to.doubt = plus(
+          to.doubt, convert(amount_of(worth_at(priced->unpriced_size, price), terms).magnitude(), own, currency, pool));
   }
 
   figure convert(figure amount, const std::string& from, const std::string& to, const pool_holdings& pool) {
@@ -164,6 +172,7 @@ private:
     bool is_fresh = false;
     bool needs_mark = false;  // for its profit
     bool lacks_price = false; // for a change without a fill
+    numeric unpriced_size{};  // that has an old price, or none
   };
 
   void note_stale(std::string what) {
@@ -202,8 +211,12 @@ private:
     const auto known = price_of(pool, instrument, made.terms, marks_, now_ms_);
     if (!known)
       unvalued_.insert(fmt::format("a mark price of {} at {}", instrument, pool.exchange));
-    else if (!known->is_fresh && !has_ended(pool, instrument, now_ms_))
-      note_stale(fmt::format("a fresh mark price of {} at {}", instrument, pool.exchange));
+    else if (known->is_old)
+      note_stale(fmt::format("{} of {} at {}",
+                             has_ended(pool, instrument, now_ms_) ? "the delivery price" : "a fresh mark price",
+                             instrument, pool.exchange));
+    if (!known || known->is_old)
+      made.unpriced_size = std::max(row.total.size.magnitude(), (size + row.forced.share).magnitude());
     made.price = known ? figure{known->price.value} : std::nullopt;
     made.is_fresh = known && known->is_fresh;
     made.lacks_price = !known && row.total.size != size + row.forced.share;
@@ -213,7 +226,7 @@ private:
   }
 
   void add_prices(position_view& made, const pool_holdings& pool, const priced_row& priced) {
-    const auto& [terms, row, price, is_fresh, needs_mark, lacks_price] = priced;
+    const auto& [terms, row, price, is_fresh, needs_mark, lacks_price, unpriced_size] = priced;
     const auto size = made.size;
     made.coin = terms.coin;
     made.currency = terms.profit_currency;
@@ -325,11 +338,11 @@ day_loss loss_of(const holdings& held, const std::string& scope, const std::stri
       if (holder.second != key || values.is_past(pool, holder))
         continue;
       const auto stale_before = values.stale_uses();
-      lost.loss += -values.known_day(pool, holder, currency);
+      values.add_day(lost, pool, holder, currency);
       if (values.stale_uses() != stale_before)
         lost.gap.positions.emplace(pool.name, holder.first);
-      if (const auto* listed = pool.rules_of(holder.first); listed != nullptr && listed->kind == "spot")
-        lost.gap.spot[{pool.name, holder.first}] = size;
+      if (!size.is_zero())
+        lost.gap.sizes[{pool.name, holder.first}] = size;
     }
   }
   lost.gap.is_whole_scope = !values.unvalued().empty();

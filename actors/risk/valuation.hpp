@@ -16,6 +16,9 @@ struct day_loss {
   /// `lacks` is empty if all values are fresh. With `is_whole_scope`, something has never had a value: a position
   /// without a mark price then counts at its last fill, and anything else is left out.
   loss_gap gap{};
+  /// How much of the loss the positions without a fresh price may have made good: their whole worth, as if each price
+  /// had doubled or gone to zero. None: a position cannot be valued at all.
+  figure doubt = base::numeric{};
 };
 
 /// Of a key's or a pool's scope. It asks only for the prices that this figure needs.

@@ -175,7 +175,7 @@ std::vector<std::string> risk_troubles(const node_views& views) {
   if (const auto gaps = views.risk->gaps())
     for (const auto& [scope, gap] : *gaps)
       all.push_back(fmt::format("the loss limit of {} lacks {}: only reduce-only orders pass{}", in_words(scope),
-                                gap.lacks, gap.is_whole_scope ? "" : " where a value is old"));
+                                gap.lacks, gap.is_whole_scope ? " in any instrument" : " where a value is old"));
   if (const auto count = risk::restrictions(*rules).size(); count != 0)
     all.push_back(fmt::format("{} uncertain: only reduce-only orders pass there until `cafctl position set`",
                               count == 1 ? "a limited position is" : fmt::format("{} limited positions are", count)));

@@ -223,6 +223,10 @@ def a_flatten_needs_market_data(binaries: Path, _: object) -> None:
         rig.expect_placed(1)
 
 
+def troubles(rig: Rig) -> str:
+    return " ".join(rig.ask(TOKYO, "status")[1].split())
+
+
 def lose_without_prices(binaries: Path, is_cluster: bool) -> None:
     with trading(binaries, BYBIT, is_cluster=is_cluster) as (rig, market):
         def has_loss() -> bool:
@@ -246,7 +250,14 @@ def lose_without_prices(binaries: Path, is_cluster: bool) -> None:
         rig.start_all()
         expect(has_loss() and holding(rig)["mark_price"] is None, f"the last price is gone: {holding(rig)}")
         rig.ctl("limit set --pool orders --max-loss 30 --loss-currency USDT")
-        wait_for("the limit acts on the last price", lambda: rig.events("loss_limit_reached"))
+        wait_for("the limit goes by the last price", lambda: "any instrument" in troubles(rig))
+        expect(not rig.events("loss_limit_reached"), "it is reached although the price may have come back")
+        rig.place("less", 55_900, side="sell")
+        market.heal()
+        for _ in range(3):  # a muted channel is subscribed again after a pause
+            with contextlib.suppress(failed):
+                wait_for("a fresh price confirms it", lambda: rig.events("loss_limit_reached"))
+        expect(rig.events("loss_limit_reached"), "the limit is not reached")
 
 
 def a_loss_limit_outlives_its_prices_and_its_nodes(binaries: Path, _: object) -> None:

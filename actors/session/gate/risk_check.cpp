@@ -87,7 +87,8 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
     return {std::move(refused), is_behind};
   }
   if (const auto gaps = outside.risk->gaps())
-    if (auto refused = risk::check_gaps(*rules, *gaps, request))
+    if (auto refused =
+            risk::check_gaps(*rules, *gaps, request, std::bind_front(&orders::ledger::exposure_of, &core_.book())))
       return {std::move(refused)};
   const bool is_coming = add_evidence(*rules, request);
   auto refused = risk::check_prices(*rules, request);

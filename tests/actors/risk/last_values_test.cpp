@@ -61,7 +61,7 @@ TEST_CASE_FIXTURE(booking_rig, "a position without a fresh price counts at its l
   keep_books();
   CHECK(loss("USDT").gap.lacks.empty());
   prices = {{"LINEAR", "90"}};
-  CHECK(loss("USDT").loss == dec("104"));
+  CHECK((loss("USDT").loss == dec("104") && loss("USDT").doubt == dec("100")));
   CHECK(loss("USDT").gap.lacks == "a fresh mark price of SWAP at x");
   CHECK(loss("USDT").gap.positions == std::set<position_place>{{"p", "SWAP"}});
   CHECK_FALSE(loss("USDT").gap.is_whole_scope);
@@ -76,7 +76,7 @@ TEST_CASE_FIXTURE(booking_rig, "a position without a fresh price counts at its l
 TEST_CASE_FIXTURE(booking_rig, "what has never had a value is named, and the rest of the loss still counts") {
   prices["LINEAR"] = "90";
   trade("LINEAR", "10", "100", "a", "1", "POINTS");
-  CHECK(loss("USDT").loss == dec("100"));
+  CHECK((loss("USDT").loss == dec("100") && loss("USDT").doubt == dec("0")));
   CHECK(loss("USDT").gap.lacks == "a rate from POINTS to USDT");
   CHECK(loss("USDT").gap.is_whole_scope);
   keep_books();
@@ -177,6 +177,7 @@ TEST_CASE_FIXTURE(booking_rig, "a stored price of last week does not value a new
 }
 
 TEST_CASE_FIXTURE(booking_rig, "an expired position counts at its last price, and then at its delivery price") {
+  pool().listed["LINEAR"].expires_ms = now_ms + 5'000;
   prices["LINEAR"] = "60";
   trade("LINEAR", "2", "100");
   keep_books();
@@ -271,32 +272,59 @@ TEST_CASE("deliveries are asked for with pauses, and the oldest is forgotten") {
     const auto due = board.take_due(start + after);
     return due.size() == 1 && due[0].delivered_in == "BTC" && due[0].since_ms == 5;
   };
-  CHECK((asks_at(0s) && !asks_at(29s) && asks_at(account_board::deliveries_every)));
+  CHECK((asks_at(0s) && !asks_at(9s) && asks_at(account_board::deliveries_every)));
   for (std::size_t number = 0; number <= account_board::deliveries_max; ++number)
     board.add_delivery("x/main", {std::to_string(number), dec("2"), static_cast<std::int64_t>(number)});
   CHECK((!board.delivery_of("x/main", "0") && board.delivery_of("x/main", "1")));
 }
 
-TEST_CASE("a limit acts at once on fresh values, and on old ones when the loss has lasted") {
+TEST_CASE("a limit is reached only by a loss that no missing price can have made good") {
   const base::time_point start{1h};
   loss_watch watch{start, false};
-  const day_loss beyond{dec("11"), {"a fresh price"}}, within{dec("10"), {"a fresh price"}};
-  const auto check = [&](const day_loss& lost, base::duration after) {
-    return watch.check(lost, dec("10"), start + after);
+  const auto check = [&](const char* loss, figure doubt, base::duration after) {
+    return watch.check({dec(loss), {"a fresh price"}, doubt}, dec("10"), start + after);
   };
-  CHECK(check({dec("11")}, 0s).is_reached);
-  CHECK_FALSE(check(within, 1s).gap);
-  const auto first = check(beyond, 2s);
-  CHECK((!first.is_reached && first.gap.value().is_whole_scope));
-  CHECK_FALSE(check(within, 3s).is_reached); // the price of the other leg has returned
-  CHECK_FALSE(check(beyond, 4s).is_reached);
-  CHECK_FALSE(check(beyond, 13s).is_reached);
-  CHECK(check(beyond, 14s).is_reached);
-  const auto lasting = check(within, loss_watch::missing_max);
+  CHECK(watch.check({dec("11")}, dec("10"), start).is_reached);
+  CHECK_FALSE(check("10", dec("5"), 14s).gap);
+  for (const auto& doubt : {figure{dec("5")}, figure{}}) {
+    const auto beyond = check("15", doubt, 14s);
+    CHECK((!beyond.is_reached && beyond.gap.value().is_whole_scope && !beyond.raises_alert));
+  }
+  CHECK(check("16", dec("5"), 14s).is_reached);
+  const auto lasting = check("10", dec("5"), loss_watch::missing_max);
   CHECK((lasting.raises_alert && !lasting.gap.value().is_whole_scope));
-  CHECK_FALSE(check(within, 16s).raises_alert);
-  CHECK_FALSE(check({dec("10")}, 17s).gap);
-  CHECK(loss_watch{start, true}.check(within, dec("10"), start).gap);
+  CHECK_FALSE(check("10", dec("5"), 16s).raises_alert);
+  CHECK_FALSE(watch.check({dec("10")}, dec("10"), start + 17s).gap);
+}
+
+TEST_CASE("a restart does not lift what a missing price restricts") {
+  const base::time_point start{1h};
+  const day_loss blind{dec("1"), {"a fresh price"}};
+  CHECK(loss_watch{start, true}.check(blind, dec("10"), start).gap);
+  CHECK(loss_watch{start, false}.check(blind, dec("10"), start + loss_watch::first_within).gap);
+}
+
+TEST_CASE_FIXTURE(booking_rig, "a leg that has expired unseen is in doubt until its delivery price is read") {
+  pool().listed["LINEAR"].expires_ms = now_ms + 30'000;
+  prices = {{"LINEAR", "100"}, {"SWAP", "100"}};
+  trade("LINEAR", "1", "100");
+  trade("SWAP", "-100", "100");
+  keep_books();
+  now_ms += 60'000;
+  expire();
+  pool().sizes[{"SWAP", "a"}] = pool().sizes[{"SWAP", ""}] = dec("-100");
+  prices["SWAP"] = "130";
+  CHECK((loss("USDT").loss == dec("30") && loss("USDT").doubt == dec("100")));
+  CHECK(loss("USDT").gap.lacks == "the delivery price of LINEAR at x");
+  delivered = {dec("130"), now_ms};
+  keep_books();
+  CHECK((loss("USDT").loss == dec("0") && loss("USDT").gap.lacks.empty()));
+}
+
+TEST_CASE_FIXTURE(booking_rig, "a position without its contract may offset any loss") {
+  trade("NEW", "1", "100");
+  CHECK_FALSE(loss("USDT").doubt);
+  CHECK(loss("USDT").gap.lacks == "the contract of NEW at x");
 }
 
 // These bytes are as the first build of level 9 wrote them, and are never written again.

@@ -314,18 +314,22 @@ TEST_CASE_FIXTURE(check_fixture, "a reducing order needs no mark price, and obey
 
 TEST_CASE_FIXTURE(check_fixture, "what a loss limit cannot value is reduce-only, and can still be closed") {
   loss_gaps gaps{{"key:maker", {"a fresh mark price of BTC at x", false, {{"q", "BTC"}}}}};
-  const auto passes = [&](const checked_request& request) { return !check_gaps(rules, gaps, request); };
+  const auto open_orders = [this](std::string_view, std::string_view) { return of_key; };
+  const auto passes = [&](const checked_request& request) { return !check_gaps(rules, gaps, request, open_orders); };
   CHECK(passes(buy("1"))); // the limit has been lifted since
   accept(rules, command::set_limits{.scope = "key:maker", .loss = loss_limit{dec("5"), "USD"}});
-  CHECK(check_gaps(rules, gaps, buy("1")).value().text.find("a fresh mark price of BTC") != std::string::npos);
+  CHECK(check_gaps(rules, gaps, buy("1"), open_orders).value().text.find("a fresh mark price of BTC") !=
+        std::string::npos);
   auto closing = sell("1"), moved = buy("1"), other = buy("1");
   closing.terms.reduce_only = true;
   moved.growth = {};
   other.terms.instrument = "ETH";
   CHECK((passes(closing) && passes(moved) && passes(other) && !passes(sell("1"))));
   gaps.at("key:maker").is_whole_scope = true;
-  gaps.at("key:maker").spot[{"q", "BTC"}] = dec("2");
+  gaps.at("key:maker").sizes[{"q", "BTC"}] = dec("2");
   CHECK((!passes(other) && passes(sell("2")) && !passes(sell("3")) && !passes(buy("1"))));
+  of_key.selling = dec("1");
+  CHECK((passes(sell("1")) && !passes(sell("2"))));
 }
 
 } // namespace cafnode::risk
