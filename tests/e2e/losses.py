@@ -19,6 +19,7 @@ from real_processes import check, expect, failed, wait_for
 
 BYBIT = VENUES["bybit-linear"]
 INSIDE_SPREAD = "0.00001"  # a slippage within which nobody bids, until the market rises
+BLIND_BID = "order place orders buy 0.001 BTCUSDT --price 50000"
 ROUNDING = Decimal("0.0000001")  # the simulator rounds each fill to eight places
 
 
@@ -217,7 +218,7 @@ def a_flatten_needs_market_data(binaries: Path, _: object) -> None:
         expect_logged_as_error(rig, "loss_unknown")
         expect("its loss is not known" in rig.ctl("resume --pool orders"), "a resume does not warn")
         rig.ctl("resume --all")
-        rig.refused("stale_mark", "blind")
+        expect("loss limit lacks a mark price" in refusal(rig, BLIND_BID), "the position may grow")
         rig.ctl("limit set --pool orders --max-loss off")
         wait_for("all is well", lambda: rig.get("/status")["state"] == "ok")
         rig.expect_placed(1)
@@ -244,7 +245,7 @@ def lose_without_prices(binaries: Path, is_cluster: bool) -> None:
                 wait_for("the old price is told", lambda: rig.events("loss_unknown"))
         expect("lacks a fresh mark price of BTCUSDT" in refusal(rig, "status"), "the status hides it")
         if not is_cluster:  # there it is for the node of the connection to say, which may be a moment behind
-            rig.refused("stale_mark", "more")
+            expect("reduce-only in BTCUSDT" in refusal(rig, BLIND_BID), "the position may grow")
         for name in ALL if is_cluster else [TOKYO]:
             rig.kill(name)
         rig.start_all()
