@@ -9,6 +9,8 @@ import tempfile
 HUGE = 3 << 30
 MEGABYTES_MAX = 400  # with room for a sanitizer
 RECORDINGS = pathlib.Path(__file__).resolve().parent.parent / "frames" / "recordings"
+# The address sanitizer holds back 256 MB of freed memory, which is not the program's.
+os.environ["ASAN_OPTIONS"] = os.environ.get("ASAN_OPTIONS", "") + ":quarantine_size_mb=16"
 STARTED = b'\n{"t_us":1,"kind":"started","port":1,"control_port":9}\n'
 
 
