@@ -114,7 +114,7 @@ def differences(stored, shown, path, ignored=()):
 
 
 def compare(expected, shown):
-    orders = expected["orders"]
+    orders = expected.get("orders", {})
     for name, stored in expected.items():
         ignored = NOT_STORED.get(name, set())
         if name not in ("orders", "attempts and fills"):
@@ -144,7 +144,6 @@ def check(node, expected, secrets, source):
     with contextlib.suppress(failed):
         wait_for("all is shown", shows_all)
     expect(not found, "\n  ".join([f"{source}: {node.name} has {len(found)} differences:", *found[:20]]))
-    print(f"{source}: {node.name} has {len(expected['orders'])} orders and {len(expected['fills'])} fills as stored")
 
 
 def unpack(path, work):
@@ -178,9 +177,16 @@ def open_stored(binaries, release, kind, from_backup):
         if from_backup:
             restore_backup(binaries, work / kind / "saved.backup", [*homes.values()], recorded["backup inspect"][kind])
         nodes = [stack.enter_context(Node(binaries, home, name, *flags[name])) for name, home in homes.items()]
+        expected = after_a_restore(recorded[kind], kind) if from_backup else recorded[kind]
+        secrets = recorded.get("secrets", {}).get(kind)
+        source = f"{release.name}, {'backup' if from_backup else 'folder'}"
+        # Logins come last. One takes its key's stored lease over, whose orders are cancelled soon after it has left.
+        logins = {"logins": expected.pop("logins")} if "logins" in expected else {}
         for node in nodes:
-            check(node, after_a_restore(recorded[kind], kind) if from_backup else recorded[kind],
-                  recorded.get("secrets", {}).get(kind), f"{release.name}, {'backup' if from_backup else 'folder'}")
+            check(node, expected, secrets, source)
+            print(f"{source}: {node.name} has {len(expected['orders'])} orders and {len(expected['fills'])} fills")
+        for node in nodes:
+            check(node, logins, secrets, source)
 
 
 def open_release(binaries, release):
