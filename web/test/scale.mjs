@@ -32,8 +32,10 @@ function start(program, words, stdout = "ignore") {
 
 // An operator's browser does not share its cores with fifteen nodes. It has a session of its own, and between sessions
 // Linux heeds only the niceness of their autogroups. The nodes yield once their orders are open, which needs the cores.
+// The simulator does not yield: it answers the heartbeats of all nodes, so one node's share is too little.
 async function yieldToBrowser() {
-  for (const path of children.map(({pid}) => `/proc/${pid}/autogroup`).filter(existsSync)) {
+  const nodes = children.slice(1);
+  for (const path of nodes.map(({pid}) => `/proc/${pid}/autogroup`).filter(existsSync)) {
     // Without root, Linux takes only ten such writes a second.
     await eventually(`${path} is set`, () => spawnSync("sh", ["-c", `echo 19 >${path}`]).status === 0);
   }
