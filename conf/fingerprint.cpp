@@ -22,8 +22,8 @@ void add(std::uint64_t& sum, std::string_view text) noexcept {
 /// The keys for proxies and for further venues count only when they are set, so that a node without them has the
 /// numbers of a release that does not know these keys.
 bool is_unset_later_key(const key& which, const scopes& of) {
-  if (which.path != "egress" && which.path != hedges_path && !which.path.starts_with("rate.address.") &&
-      !is_venue_key(which.path))
+  if (which.path != "egress" && which.path != "orders.shared_account" && which.path != hedges_path &&
+      !which.path.starts_with("rate.address.") && !is_venue_key(which.path))
     return false;
   exchange_config exchange;
   connection_config connection;

@@ -122,6 +122,7 @@ struct order_config {
   bool markers = true;                    // the node may send an order of its own to prove another absent
   self_trade_rule self_trade = self_trade_rule::usual;
   bool by_rest = false;
+  bool shared_account = false; // another program trades on the account
 };
 
 /// More than `intensity` crashes of our own within `period` end the connection's supervisor. An unreachable exchange

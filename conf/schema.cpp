@@ -283,7 +283,10 @@ constexpr std::array keys{
   key{venue_, "orders.exclusive_account", form::boolean, 0, 0, live, operate, false,
       [](in o) -> field { return &o.exchange->orders.exclusive_account; },
       "Set it if only this node or cluster trades on the account. `order cancel --all` may then use the exchange's "
-      "mass cancel."},
+      "mass cancel, and a trade by anybody else comes out of the keys' positions."},
+  key{venue_, "orders.shared_account", form::boolean, 0, 0, live, operate, false,
+      [](in o) -> field { return &o.exchange->orders.shared_account; },
+      "Set it if another program trades on the account. Its trades then make no position uncertain."},
   key{venue_, "restart.intensity", form::integer, 0, 10'000, live, operate, false,
       [](in o) -> field { return &o.exchange->restart.intensity; },
       "How many actor crashes within `restart.period` a connection's supervisor restarts; one more stops the "

@@ -176,6 +176,9 @@ std::vector<fault> check_venue(const exchange_config& exchange, const std::strin
     if (const auto full = fmt::format("{}.{}", path, key.path); !hint.empty() && where.contains(full))
       faults.push_back(venue_fault(full, fmt::format("has no meaning here at {}", venue.title), hint));
   }
+  if (exchange.orders.shared_account && exchange.orders.exclusive_account)
+    faults.push_back(venue_fault(path + ".orders.shared_account", "contradicts orders.exclusive_account",
+                                 "set only the one that is true of the account"));
   check_login(exchange.auth, venue, path, faults);
   for (const auto& connection : exchange.connections) {
     const auto below = fmt::format("{}.connections.{}", path, connection.name);

@@ -122,8 +122,8 @@ key key_at(venue which, key general) noexcept {
 }
 
 bool is_unset_new_key(const key& which, const scopes& of) {
-  constexpr std::array<std::string_view, 5> paths{"orders.markers", "orders.self_trade", "orders.by_rest",
-                                                  "okx.quote_currency", "record"};
+  constexpr std::array<std::string_view, 6> paths{"orders.shared_account", "orders.markers",     "orders.self_trade",
+                                                  "orders.by_rest",        "okx.quote_currency", "record"};
   if (std::ranges::count(paths, which.path) == 0)
     return false;
   exchange_config exchange;

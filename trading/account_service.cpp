@@ -4,10 +4,14 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "actors/pool/state/verify_pools.hpp"
 #include "actors/risk/due_bookings.hpp"
 #include "actors/risk/flatten_run.hpp"
+#include "actors/risk/operator_closes.hpp"
+#include "actors/risk/verify_rules.hpp"
 #include "actors/session/depot.hpp"
 #include "trading/held_orders.hpp"
+#include "trading/state_audit.hpp"
 
 namespace cafnode::trading {
 
@@ -33,12 +37,15 @@ bool compares(const pool::pool_board& pools, const std::string& node, const std:
   });
 }
 
-void add_beside(risk::holdings& to, const orders::order_records& records) {
+bool is_of_reduce_only_order(const orders::order_records& records, const orders::told_fill& fill) {
   for (const auto* account : records.accounts())
-    for (const auto& row : account->rows())
-      for (auto& pool : to.pools)
-        if (!row.beside.is_zero() && pool.account == account->name())
-          pool.beside[row.instrument] = row.beside;
+    for (const auto* kept : account->ledgers())
+      if (kept->name() == fill.ledger)
+        return kept->read([&fill](const orders::ledger& ledger) {
+          const auto order = ledger.peek(fill.intent);
+          return order && order->asked.reduce_only && order->origin.key.empty();
+        });
+  return false;
 }
 
 void add_liquidation_prices(std::vector<risk::scope_view>& scopes, const risk::exchange_account& account) {
@@ -106,13 +113,28 @@ risk::holdings account_service::read(risk::which_orders which) {
     read_pools(held, which);
   else
     read_own(held, which);
-  if (const auto all = records())
-    add_beside(held, *all);
-  for (auto& each : held.pools)
-    if (inputs_.pools && !each.beside.empty() && !compares(*inputs_.pools, inputs_.node, each.account))
-      each.beside.clear();
   add_contracts(held);
+  risk::add_outside(held,
+                    held.stores_values ? std::map<risk::account_instrument, base::numeric>{} : compared_positions());
   return held;
+}
+
+std::map<risk::account_instrument, base::numeric> account_service::compared_positions() const {
+  std::map<risk::account_instrument, base::numeric> beside;
+  const auto all = records();
+  for (const auto* account : all->accounts())
+    for (const auto& row : account->rows())
+      if (!row.beside.is_zero() && compares(*inputs_.pools, inputs_.node, account->name()))
+        beside[{account->name(), row.instrument}] = row.beside;
+  return beside;
+}
+
+std::vector<std::string> account_service::verify() const {
+  auto findings =
+      inputs_.pools ? inputs_.pools->read([](const pool::pool_picture& picture) { return pool::verify(picture.state); })
+                    : risk::verify(*inputs_.risk->rules());
+  std::ranges::move(verify_connections(*inputs_.board), std::back_inserter(findings));
+  return findings;
 }
 
 std::shared_ptr<const orders::order_records> account_service::records() const {
@@ -274,8 +296,23 @@ void account_service::keep_books() {
   if (const auto held = read(risk::which_orders::none); held.is_current && held.is_counted) {
     book_market(held, now);
     book_funding(held, now);
+    book_operator_closes(held, now);
     if (inputs_.pools)
       keep_marks_ready(held, marks());
+  }
+}
+
+void account_service::book_operator_closes(const risk::holdings& held, base::moment now) const {
+  // The first reading of `outside` can come minutes after the fill.
+  constexpr std::size_t fills_searched = 1'000;
+  const auto since_ms = base::to_unix_ms(now.wall - std::chrono::minutes{10});
+  for (const auto& pool : held.pools) {
+    if (!held.stores_values || !pool.is_here || !risk::may_have_closed_outside(pool))
+      continue;
+    const auto all = records();
+    for (auto& close : risk::find_operator_closes(held, pool, latest_fills(fills_searched), since_ms,
+                                                  std::bind_front(is_of_reduce_only_order, std::cref(*all))))
+      inputs_.risk->report_position(std::move(close));
   }
 }
 
@@ -313,16 +350,16 @@ void account_service::book_funding(const risk::holdings& held, base::moment now)
                        now.steady);
     auto payments = merged_payments(board.take_funding(account));
     std::erase_if(payments, [known_ms = since_ms](const auto& each) { return each.at_ms <= known_ms; });
-    const auto fills = payments.empty() ? std::vector<risk::pool_fill>{} : latest_fills();
+    const auto fills = payments.empty() ? std::vector<risk::pool_fill>{} : latest_fills(pool::pool_state::fills_kept);
     for (const auto& payment : payments)
       for (const auto& each : risk::funding_shares(held, account, payment, fills))
         book(each.pool, {each});
   }
 }
 
-std::vector<risk::pool_fill> account_service::latest_fills() const {
+std::vector<risk::pool_fill> account_service::latest_fills(std::size_t count) const {
   std::vector<risk::pool_fill> fills;
-  for (auto& each : records()->latest_fills(pool::pool_state::fills_kept)) {
+  for (auto& each : records()->latest_fills(count)) {
     const auto path = each.ledger.substr(0, each.ledger.find('#'));
     const auto connection = std::string_view{path}.substr(path.rfind('/') + 1);
     fills.emplace_back(inputs_.pools ? orders::pool_of_connection(connection) : connection, std::move(each));

@@ -49,13 +49,18 @@ public:
   /// Books the contracts, prices, rates and funding that the pools lack, once a second at most.
   void keep_books();
 
+  /// Names each sum or index of this node's orders and rules that differs from what it is made of.
+  [[nodiscard]] std::vector<std::string> verify() const;
+
 private:
   void read_pools(risk::holdings& to, risk::which_orders which) const;
   void read_own(risk::holdings& to, risk::which_orders which) const;
   void add_contracts(risk::holdings& to);
   [[nodiscard]] std::shared_ptr<const orders::order_records> records() const;
   [[nodiscard]] std::shared_ptr<const risk::rate_table> rates_of(const risk::holdings& held);
-  [[nodiscard]] std::vector<risk::pool_fill> latest_fills() const;
+  [[nodiscard]] std::vector<risk::pool_fill> latest_fills(std::size_t count) const;
+  [[nodiscard]] std::map<risk::account_instrument, base::numeric> compared_positions() const;
+  void book_operator_closes(const risk::holdings& held, base::moment now) const;
   [[nodiscard]] risk::heard_marks heard_marks(bool* is_loading = nullptr) const;
   void book_market(const risk::holdings& held, base::moment now);
   void book_funding(const risk::holdings& held, base::moment now) const;

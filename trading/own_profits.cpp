@@ -103,7 +103,8 @@ void own_profits::book(const orders::kept_ledger& ledger, const risk::rule_book&
   static_cast<void>(records_->sync_notes());
 }
 
-void own_profits::follow(const risk::rule_book& before, const risk::rule_book& after, const risk::command::any& what) {
+void own_profits::follow(const risk::rule_book& before, const risk::rule_book& after, const risk::command::any& what,
+                         const risk::rule_result& result) {
   const std::lock_guard guard{mutex_};
   const auto names = risk::pools_of_position(what);
   auto ledgers = records_->opened();
@@ -114,7 +115,7 @@ void own_profits::follow(const risk::rule_book& before, const risk::rule_book& a
     auto& kept = catch_up(*each, before, risk::which_orders::none, now);
     pools.push_back({std::string{each->connection()}, &kept.profits, std::move(now.sizes)});
   }
-  risk::book_position(pools, what);
+  risk::book_position(pools, what, result.changes);
   followed_ = after;
   for (const auto& each : ledgers)
     store(each->name(), book_of(each->name()));

@@ -27,7 +27,8 @@ public:
   void book(const orders::kept_ledger& ledger, const risk::rule_book& rules,
             const std::vector<risk::command::any>& bookings);
   /// The command has changed a position of the rules. The fills so far were made under those `before` it.
-  void follow(const risk::rule_book& before, const risk::rule_book& after, const risk::command::any& what);
+  void follow(const risk::rule_book& before, const risk::rule_book& after, const risk::command::any& what,
+              const risk::rule_result& result);
 
 private:
   struct kept_book {

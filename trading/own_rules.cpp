@@ -88,6 +88,8 @@ risk::cancel_counts cancel_forbidden_orders(const own_rules_inputs& inputs) {
 } // namespace
 
 own_rules::own_rules(own_rules_inputs inputs) : inputs_{std::move(inputs)} {
+  if (inputs_.is_clustered)
+    inputs_.risk->join_cluster();
   const auto& records = inputs_.records;
   stored_ = records ? records->note(risk::rules_note(inputs_.is_clustered)) : std::string{};
   if (!stored_.empty()) {
@@ -138,9 +140,9 @@ risk::rule_result own_rules::apply(risk::command::any what) {
     return result;
   if (const auto before = inputs_.risk->rules();
       inputs_.profits && before->positions().last() != rules_.positions().last())
-    inputs_.profits->follow(*before, rules_, what);
+    inputs_.profits->follow(*before, rules_, what, result);
   if (const auto stream = inputs_.risk->stream())
-    risk::follow_position(*stream, rules_, what);
+    risk::follow_position(*stream, rules_, what, result);
   admitting = {};
   if (needs_storing(what, rules_))
     store(risk::written(rules_));
@@ -212,6 +214,10 @@ base::duration own_rules::tick() {
     if (inputs_.records)
       static_cast<void>(inputs_.records->sync_notes());
   }
+  if (!inputs_.is_clustered)
+    for (auto& report : inputs_.risk->take_outside_reports(now))
+      if (!apply(std::move(report)).changes.empty() && inputs_.records)
+        static_cast<void>(inputs_.records->sync_notes());
   if (now >= sweep_due_) {
     sweep_due_ = now + sweep_every;
     cancel_forbidden();

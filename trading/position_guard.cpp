@@ -7,6 +7,7 @@
 #include "runtime/process/tell.hpp"
 #include "trading/account_service.hpp"
 #include "trading/answer_once.hpp"
+#include "trading/state_audit.hpp"
 #include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
@@ -197,6 +198,7 @@ private:
       limits_due_ = now().steady + loss_check_every;
       inputs_.accounts->keep_books();
       check_limits();
+      audit_state();
     }
     advance_runs();
     waiters_.remove_if([this](const auto& each) { return answer(*each); });
@@ -206,6 +208,16 @@ private:
       timer_ = after(limits_due_ - now().steady, [this] { look(); });
     else
       timer_ = after(idle_look_every, [this] { look(); });
+  }
+
+  void audit_state() {
+    const auto at = now();
+    if (!audit_)
+      audit_.emplace(at.steady);
+    if (!audit_->is_due(at.steady))
+      return;
+    if (auto alert = audit_->take(inputs_.accounts->verify(), at.steady); !alert.empty() && inputs_.tell)
+      inputs_.tell({0, at, std::string{risk::happened::state_inconsistent}, inputs_.node, std::move(alert), {}, {}});
   }
 
   void check_limits() {
@@ -388,6 +400,7 @@ private:
   std::set<risk::position_place> busy_;
   std::map<std::string, watched_limit> limits_; // by scope
   base::time_point limits_due_{};
+  std::optional<state_audit> audit_;
   std::uint64_t orders_sent_ = 0;
   process::timer timer_;
 };

@@ -9,12 +9,12 @@ cafnode_module(orders
     loss_windows.hpp early_stream.hpp marker.hpp features.hpp ../old_formats/codec.hpp ../old_formats/orders.hpp
   SOURCES
     command.cpp ended_shelf.cpp fill_feed.cpp instrument_book.cpp instrument_reading.cpp
-    instrument_table.cpp kept_ledger.cpp ledger_archive.cpp ledger_written.cpp name_distance.cpp number_rules.cpp
+    instrument_table.cpp kept_ledger.cpp ledger_archive.cpp name_distance.cpp number_rules.cpp
     open_records.cpp order_names.cpp reading.cpp
     answer_worth.cpp closed_order_scans.cpp leg_book.cpp refused_questions.cpp restore_rules.cpp
     order_view.cpp rollback_check.cpp loss_windows.cpp early_stream.cpp
   POINTS
-    stop_rules.cpp exchange_clock.cpp exposure_book.cpp order_stream.cpp
+    ledger_written.cpp stop_rules.cpp exchange_clock.cpp exposure_book.cpp order_stream.cpp
     account_positions.cpp caretaker.cpp errand.cpp intent.cpp label.cpp ledger.cpp ledger_news.cpp order_records.cpp
     rollback_mark.cpp legs.cpp marker.cpp position_check.cpp ../old_formats/orders.cpp
   DEPS cafnode::base cafnode::store cafnode::venues

@@ -95,6 +95,21 @@ owner owner_of(const venues::fill_report& trade, const ledger& book, std::int64_
   return is_known ? owner::ledger : owner::will_be_ledger;
 }
 
+/// The order that a stop has become may trade before the exchange has named it. So a trade about where a stop fires is
+/// left to the comparison.
+bool may_be_of_stop(const venues::fill_report& trade, const ledger& book) {
+  return std::ranges::any_of(book.live(), [&trade](const auto& each) {
+    const auto& order = each.second;
+    const auto trigger = order.trigger();
+    if (!trigger || order.asked.side != trade.side || order.asked.instrument != trade.instrument)
+      return false;
+    const bool fires_below = (trigger->kind == venues::stop_kind::stop_loss) == (trade.side == venues::side::sell);
+    const auto distance = fires_below ? trade.price - trigger->price : trigger->price - trade.price;
+    constexpr std::int64_t parts_of_price = 500;
+    return distance <= quotient(trigger->price, numeric::whole(parts_of_price), base::rounding::nearest);
+  });
+}
+
 /// A line as it is written down.
 struct noted_line {
   std::string instrument;
@@ -374,6 +389,25 @@ std::vector<venues::fill_report> account_positions::to_learn(std::uint64_t& plac
   return {to_learn_.end() - static_cast<std::ptrdiff_t>(news), to_learn_.end()};
 }
 
+bool account_positions::take_if_foreign(const venues::fill_report& trade) {
+  constexpr std::size_t heard_max = 64;
+  auto name = trade.trade_id + ' ' + trade.order_id;
+  const std::lock_guard guard{mutex_};
+  if (std::find(heard_.rbegin(), heard_.rend(), name) != heard_.rend())
+    return false;
+  heard_.push_back(std::move(name));
+  if (heard_.size() > heard_max)
+    heard_.pop_front();
+  const auto is_not_its = [&trade](const auto& kept) {
+    return kept->read([&trade](const ledger& book) {
+      return owner_of(trade, book, trade.at_ms) == owner::others && !may_be_of_stop(trade, book);
+    });
+  };
+  // A connection that is not configured any more may have left orders.
+  return std::ranges::all_of(ledgers_, is_not_its) &&
+         (members_.size() == ledgers_.size() || std::ranges::all_of(records_->opened(), is_not_its));
+}
+
 // -- what is known ----------------------------------------------------------------------------------------------------
 
 void account_positions::each_ledger(const std::function<void(const ledger&)>& look) const {
@@ -404,7 +438,7 @@ std::vector<position_row> account_positions::rows() const {
     const bool waits = (now.unsettled.contains(instrument) || (pause_ > pause && of.differed > 0)) &&
                        of.exchange != of.ours + of.beside;
     all.push_back({instrument, held == ours.end() ? numeric{} : held->second, of.exchange, of.beside,
-                   of.agreed_ms == 0 ? 0 : check_.listed_ms(), waits ? 0 : of.since_ms});
+                   of.agreed_ms == 0 ? 0 : check_.listed_ms(), waits ? 0 : of.since_ms, of.agreed_ms});
   }
   for (const auto& [instrument, size] : ours)
     if (!size.is_zero() && !check_.lines().contains(instrument) && !expired_.contains(instrument))

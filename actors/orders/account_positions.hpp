@@ -31,6 +31,7 @@ struct position_row {
   base::numeric beside;                  // from before our first order, or by others
   std::int64_t compared_ms = 0;          // by the exchange's clock; 0: not yet
   std::int64_t agree_since_ms = 0;       // likewise; 0: they do not agree
+  std::int64_t agreed_ms = 0;            // likewise: when `beside` was last found right; 0: never
 };
 
 /// The positions of one account, shared by its connections, of which one at a time compares them with the exchange's.
@@ -79,6 +80,9 @@ public:
   /// ledger takes its own.
   [[nodiscard]] std::vector<venues::fill_report> to_learn(std::uint64_t& place) const;
 
+  /// True if a trade from the account's stream is of no order of ours, and only for the first connection that hears it.
+  [[nodiscard]] bool take_if_foreign(const venues::fill_report& trade);
+
   // -- what is known --------------------------------------------------------------------------------------------------
 
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
@@ -126,6 +130,7 @@ private:
   std::int64_t trades_from_ms_ = 0;
   std::vector<unknown_trade> trades_;
   std::set<std::pair<std::string, std::string>> seen_; // trades and their orders
+  std::deque<std::string> heard_;                      // the latest trades from the stream
   std::deque<venues::fill_report> to_learn_;
   std::uint64_t learned_ = 0; // the number of the latest of these
 };

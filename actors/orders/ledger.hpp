@@ -164,6 +164,9 @@ public:
   /// The next intent gets a higher number.
   [[nodiscard]] std::uint64_t last_number() const noexcept { return last_; }
 
+  /// Recomputes the kept sums and indexes from the unsettled orders, and names each that differs.
+  [[nodiscard]] std::vector<std::string> verify() const;
+
   /// The numbers that changed since the last call, each once.
   [[nodiscard]] std::vector<std::uint64_t> take_touched();
 

@@ -2,16 +2,72 @@
 #include "actors/orders/ledger.hpp"
 #include "actors/orders/ledger_change.hpp"
 #include "actors/orders/written.hpp"
+#include "runtime/base/points.hpp"
+
+#include <fmt/format.h>
 
 #include <utility>
 
 // The part of the ledger that keeps its books in order, and writes them down.
 namespace cafnode::orders {
 
+namespace {
+
+bool do_fills_add_up(const intent& order) {
+  numeric filled;
+  numeric traded;
+  for (const auto& fill : order.fills)
+    filled += fill.amount;
+  for (const auto& attempt : order.attempts)
+    traded += attempt.traded;
+  return filled == order.filled && traded == order.filled;
+}
+
+/// Adds a finding for each row of `book` whose open amounts are others in `other`.
+void compare_open_amounts(const exposure_book& book, const exposure_book& other, std::vector<std::string>& findings) {
+  for (const auto& [key, rows] : book.by_key())
+    for (const auto& [instrument, row] : rows)
+      if (const auto same = other.of(key, instrument); same.buying != row.buying || same.selling != row.selling)
+        findings.push_back(
+            fmt::format("the open amount of {} in {}", key.empty() ? "all orders" : "the key " + key, instrument));
+}
+
+} // namespace
+
+std::vector<std::string> ledger::verify() const {
+  std::vector<std::string> findings;
+  ledger recounted{labels_, birth_ms_, limits_};
+  for (const auto& [number, order] : live_) {
+    recounted.count(order, true);
+    recounted.remember_ids(order);
+    if (!do_fills_add_up(order))
+      findings.push_back(fmt::format("the filled amount of order {}", number));
+  }
+  compare_open_amounts(recounted.exposures_, exposures_, findings);
+  compare_open_amounts(exposures_, recounted.exposures_, findings);
+  if (recounted.open_ != open_ || recounted.in_doubt_ != in_doubt_)
+    findings.emplace_back("the counts of orders that are open and in doubt");
+  if (!std::ranges::equal(recounted.ids_, ids_, {}, &decltype(ids_)::value_type::first,
+                          &decltype(ids_)::value_type::first))
+    findings.emplace_back("the index of users' IDs");
+  const auto is_indexed = [this](const auto& wanted) {
+    const auto [first, end] = order_ids_.equal_range(wanted.first);
+    return std::any_of(first, end,
+                       [&wanted](const auto& entry) { return entry.second.intent == wanted.second.intent; });
+  };
+  if (!std::ranges::all_of(recounted.order_ids_, is_indexed) ||
+      !std::ranges::all_of(order_ids_, [this](const auto& entry) { return live_.contains(entry.second.intent); }))
+    findings.emplace_back("the index of the exchange's order IDs");
+  std::ranges::sort(findings);
+  findings.erase(std::unique(findings.begin(), findings.end()), findings.end());
+  return findings;
+}
+
 void ledger::count(const intent& one, bool adds) {
-  exposures_.count(one, adds);
+  if (adds || one.fills.empty() || !CAFNODE_MUTANT(open_amount_left_counted))
+    exposures_.count(one, adds);
   for (const auto& each : one.attempts) {
-    if (each.is_over())
+    if (each.is_over() || (!adds && each.standing == standing::in_doubt && CAFNODE_MUTANT(doubt_left_counted)))
       continue;
     auto& sum = each.standing == standing::in_doubt ? in_doubt_ : open_;
     sum = adds ? sum + 1 : sum - 1;
@@ -34,7 +90,7 @@ void ledger::shelve(std::uint64_t number) {
   for (const auto& each : one.attempts)
     for (auto [at, end] = order_ids_.equal_range(each.report.order_id); at != end;)
       at = at->second.intent == number ? order_ids_.erase(at) : std::next(at);
-  if (!one.id.empty())
+  if (!one.id.empty() && !CAFNODE_MUTANT(id_left_indexed))
     ids_.erase(one.id);
   ended_.put(std::move(found->second));
   live_.erase(found);

@@ -70,6 +70,7 @@ struct exchange_account {
   std::vector<std::string> pools{};
   profit_figures profit{}; // of those pools, or of the key that was asked for, in the view's currency
   account_report report{};
+  std::vector<std::pair<std::string, base::numeric>> outside{}; // by instrument: what it holds beyond its pools
 };
 
 struct coin_exposure {

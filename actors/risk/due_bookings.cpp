@@ -57,7 +57,7 @@ private:
       begin_day(row, now_ms_ / day_ms, entry_of(stored_.prices, holder.first));
       auto& positions = all[holder.first];
       positions.is_closed = positions.is_closed && size.is_zero();
-      positions.is_open = positions.is_open || !size.is_zero() || !row.total.size.is_zero();
+      positions.is_open = positions.is_open || !size.is_zero() || row.is_open();
       positions.is_unpriced = positions.is_unpriced || known == nullptr || needs_price(row, size, now_ms_ / day_ms);
       positions.since_ms = std::max(positions.since_ms, row.since_ms);
     }
@@ -92,15 +92,13 @@ private:
       if (add_delivery(instrument, terms, stored_ms))
         return;
     }
-    if (!is_own_turn(stored_ms))
-      return;
     const auto known = price_of(pool_, instrument, terms, market_.marks, now_ms_);
     if (!known)
       return;
     const auto at_ms = known->price.at_ms;
-    // The last price of a feed that has stopped is stored at once: no later one will replace the stored price.
-    if (stored == nullptr ||
-        (known->is_fresh ? period_of(at_ms) != period_of(stored_ms) : at_ms > stored_ms + jitter_ms))
+    // A first price, and the last of a feed that has stopped, are stored at once and by any node: no other may have it.
+    if (stored == nullptr || (known->is_fresh ? is_own_turn(stored_ms) && period_of(at_ms) != period_of(stored_ms)
+                                              : at_ms > stored_ms + jitter_ms))
       due_.values.prices[instrument] = known->price;
   }
 

@@ -64,7 +64,7 @@ numeric closed_without_key(const holdings& held, const pool_holdings& pool, cons
   const auto& instrument = order.place.second;
   const auto on_side = [&order](numeric size) { return std::max(numeric{}, closable(size, order.side)); };
   auto lacking = -closable(pool.size_of(instrument) + forced_share(pool, {instrument, {}}), order.side) -
-                 on_side(held_beside(held, pool, instrument));
+                 on_side(pool.outside_size(instrument));
   numeric of_others;
   for (const auto& [holder, size] : pool.sizes)
     if (holder.first == instrument && !holder.second.empty()) {
@@ -261,7 +261,7 @@ bool flatten_run::keeps_stops(turn& now, const pool_holdings& pool, const std::v
     return true;
   };
   const auto in_dispute = disputed(now.held, pool, holder_name{instrument, key});
-  const bool may_guard_more = guard(in_dispute) || guard(held_beside(now.held, pool, instrument)) ||
+  const bool may_guard_more = guard(in_dispute) || guard(pool.outside_size(instrument)) ||
                               std::ranges::any_of(stops, [](const held_order* each) { return each->key.empty(); });
   if (known.mark && (!key.empty() || !may_guard_more)) // they were for the keys whose positions it has closed
     return false;
@@ -379,11 +379,9 @@ std::vector<std::string> flatten_warnings(const std::string& scope, const holdin
       if (!size.is_zero() && pool.size_of(holder.first).is_zero())
         all.insert(fmt::format("the key {} still counts {} of {}, which others in that pool offset", holder.second,
                                size.to_string(), position_name(holder.first, pool.name)));
-    for (const auto& [instrument, size] : pool.beside)
-      if (const auto rest = held_beside(held, pool, instrument); !rest.is_zero())
-        all.insert(fmt::format("at its last comparison, {} also held {} {} from before these nodes or from others, "
-                               "which a flatten leaves alone",
-                               pool.account, rest.to_string(), instrument));
+    for (const auto& [instrument, size] : pool.outside)
+      all.insert(fmt::format("{} also holds {} {} from before these nodes or from others, which a flatten leaves alone",
+                             pool.account, size.to_string(), instrument));
   }
   return {all.begin(), all.end()};
 }

@@ -56,10 +56,7 @@ std::vector<command::book_profit> funding_shares(const holdings& held, const std
     if (sizes.empty() || funded == pool.profits.funded_ms.end())
       continue;
     pools[pool.name] = sizes[{}];
-    // A position that was set has taken over what was there before our fills.
-    if (const auto others = pool.beside.find(payment.instrument); others != pool.beside.end())
-      pools.try_emplace({}, others->second).first->second +=
-          -held.rules->positions().correction(pool_scope(pool.name), pool.name, payment.instrument);
+    pools[{}] = pool.outside_size(payment.instrument);
     if (funded->second < payment.at_ms)
       unpaid[pool.name] = std::move(sizes);
   }

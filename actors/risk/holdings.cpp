@@ -9,6 +9,11 @@ base::numeric pool_holdings::size_of(const std::string& instrument, std::string_
   return found == sizes.end() ? base::numeric{} : found->second;
 }
 
+base::numeric pool_holdings::outside_size(std::string_view instrument) const {
+  const auto found = outside.find(instrument);
+  return found == outside.end() ? base::numeric{} : found->second;
+}
+
 const venues::instrument_rules* pool_holdings::rules_of(std::string_view instrument) const {
   const auto found = listed.find(instrument);
   return found == listed.end() ? nullptr : &found->second;
@@ -54,15 +59,23 @@ base::numeric account_size(const holdings& held, const std::string& account, con
   return sum;
 }
 
-base::numeric held_beside(const holdings& held, const pool_holdings& pool, const std::string& instrument) {
-  const auto found = pool.beside.find(instrument);
-  if (found == pool.beside.end())
-    return {};
-  auto rest = found->second;
-  for (const auto& each : held.pools)
-    if (each.account == pool.account)
-      rest += -held.rules->positions().correction(pool_scope(each.name), each.name, instrument);
-  return rest;
+void add_outside(holdings& held, const std::map<account_instrument, base::numeric>& compared) {
+  const auto& book = held.rules->positions();
+  std::map<std::string, std::vector<std::string>> pools; // by account
+  auto places = compared;
+  for (const auto& [place, entry] : book.outside())
+    places[place] = {};
+  for (const auto& pool : held.pools) {
+    pools[pool.account].push_back(pool.name);
+    for (const auto& [instrument, listed] : pool.listed)
+      if (held.stores_values && listed.enforces_reduce_only()) // spot and combinations are not compared
+        places.try_emplace({pool.account, instrument});
+  }
+  for (const auto& [place, beside] : places)
+    if (const auto size = beside + book.outside_size(place, pools[place.first]); !size.is_zero())
+      for (auto& pool : held.pools)
+        if (pool.account == place.first && !pool.ended.contains(place.second))
+          pool.outside[place.second] = size;
 }
 
 bool is_certain(const holdings& held, const pool_holdings& pool, const holder_name& holder) {

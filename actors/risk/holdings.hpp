@@ -36,13 +36,14 @@ struct pool_holdings {
   std::vector<held_order> orders{};
   rule_book::by_name<venues::instrument_rules> listed{}; // of those instruments, as far as they are known
   std::set<std::string> ended{};                         // that the exchange lists no more
-  rule_book::by_name<base::numeric> beside{};            // what the account holds besides our fills, if this node knows
+  rule_book::by_name<base::numeric> outside{};           // what the account holds beyond all its pools; none is zero
   bool is_complete = true;                               // false: it may have orders and fills that are not here
   bool is_here = true;                                   // this node has its first connection
   /// The log has all orders that were sent ahead of it by nodes which had not read this entry.
   std::uint64_t entry_read = UINT64_MAX;
 
   [[nodiscard]] base::numeric size_of(const std::string& instrument, std::string_view key = {}) const;
+  [[nodiscard]] base::numeric outside_size(std::string_view instrument) const;
   /// Null: it is not known.
   [[nodiscard]] const venues::instrument_rules* rules_of(std::string_view instrument) const;
 };
@@ -79,8 +80,9 @@ void add_orders(std::vector<held_order>& to, const orders::ledger& book, which_o
 /// What all pools of the account count.
 [[nodiscard]] base::numeric account_size(const holdings& held, const std::string& account,
                                          const std::string& instrument);
-/// What the pool's account holds on top of that, from before these nodes or from others, as far as this node knows.
-[[nodiscard]] base::numeric held_beside(const holdings& held, const pool_holdings& pool, const std::string& instrument);
+/// Gives each pool the `outside` of its account. `compared` is what accounts hold beside our fills by this node's own
+/// comparisons, which count only while the rules cannot have that.
+void add_outside(holdings& held, const std::map<account_instrument, base::numeric>& compared);
 /// See position_entry.
 [[nodiscard]] bool is_certain(const holdings& held, const pool_holdings& pool, const holder_name& holder);
 

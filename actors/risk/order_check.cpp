@@ -350,7 +350,8 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
     const auto key = scope.starts_with(key_prefix) ? std::string_view{request.origin.key} : std::string_view{};
     auto held = exposure(key, terms.instrument);
     if (!CAFNODE_MUTANT(position_set_unchecked))
-      held.position += rules.positions().correction(scope, request.pool, terms.instrument);
+      held.position +=
+          rules.positions().correction_at_worst(scope, request.pool, terms.instrument, terms.side == venues::side::buy);
     const auto worst = held.at_worst(terms.side) + request.growth;
     const auto kept =
         reserved_of(request, scope, terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell);

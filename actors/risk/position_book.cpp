@@ -32,8 +32,8 @@ bool is_same_move(const position_book::move& known, const command::position_move
 } // namespace
 
 std::string_view to_string(position_cause cause) noexcept {
-  constexpr std::array<std::string_view, 6> words{"liquidation", "deleveraging", "settlement",
-                                                  "difference",  "settlement",   "set"};
+  constexpr std::array<std::string_view, 8> words{"liquidation", "deleveraging", "settlement", "difference",
+                                                  "settlement",  "set",          "difference", "set"};
   const auto place = static_cast<std::size_t>(cause);
   return place < words.size() ? words.at(place) : "difference";
 }
@@ -42,8 +42,12 @@ std::string position_name(std::string_view instrument, std::string_view pool) {
   return fmt::format("{} in {}", instrument, pool);
 }
 
+bool position_book::knows(const command::position_moved& what) const {
+  return std::ranges::any_of(moves_, [&what](const move& each) { return is_same_move(each, what); });
+}
+
 bool position_book::remember(const command::position_moved& what) {
-  if (std::ranges::any_of(moves_, [&what](const move& each) { return is_same_move(each, what); }))
+  if (knows(what))
     return false;
   moves_.push_back({what.account, what.instrument, what.id, what.change, what.at_ms});
   if (moves_.size() > moves_kept)
@@ -78,7 +82,7 @@ bool position_book::mark(const position_holder& holder, const command::position_
   row->change = what.change;
   row->at_ms = what.at_ms;
   if (has_expired) {
-    row->correction = {};
+    row->correction = row->doubt = {};
     drop_plain_rows();
   }
   return true;
@@ -89,12 +93,54 @@ bool position_book::correct(const command::set_position& what, base::numeric by)
   if (row == nullptr)
     return false;
   row->correction += by;
+  row->doubt = {};
   row->is_certain = true;
   row->cause = position_cause::set;
   row->change = by;
   row->at_ms = what.at_ms;
   drop_plain_rows();
   return true;
+}
+
+bool position_book::apply(const row_change& change, position_cause cause) {
+  auto* row = touch(change.holder, change.instrument);
+  if (row == nullptr)
+    return false;
+  row->correction += change.share;
+  row->doubt = change.doubt.value_or(row->doubt);
+  if (!row->restricts()) {
+    row->is_certain = row->doubt.is_zero();
+    row->cause = row->is_certain ? cause : position_cause::trade;
+    row->change = change.trade.change;
+    row->at_ms = change.trade.at_ms;
+  }
+  drop_plain_rows();
+  return true;
+}
+
+/// An entry that holds nothing only tells repeated trades from new ones, so the oldest of those makes room.
+outside_entry* position_book::open_outside(const account_instrument& place) {
+  if (const auto known = outside_.find(place); known != outside_.end())
+    return &known->second;
+  const auto is_empty = [](const auto& each) { return each.second.beside.is_zero(); };
+  if (static_cast<std::size_t>(std::ranges::count_if(outside_, is_empty)) >= plain_rows_max)
+    outside_.erase(std::ranges::min_element(outside_, {}, [&is_empty](const auto& each) {
+      return std::pair{!is_empty(each), std::max(each.second.read_ms, each.second.traded_ms)};
+    }));
+  return outside_.size() < rows_max ? &outside_[place] : nullptr;
+}
+
+base::numeric position_book::outside_size(const account_instrument& place, std::vector<std::string> pools) const {
+  base::numeric size;
+  if (const auto known = outside_.find(place); known != outside_.end()) {
+    size = known->second.beside;
+    for (const auto& pool : known->second.pools)
+      if (std::ranges::count(pools, pool) == 0)
+        pools.push_back(pool);
+  }
+  for (const auto& pool : pools)
+    size += -correction(pool_scope(pool), pool, place.second);
+  return size;
 }
 
 const position_entry* position_book::find(std::string_view scope, std::string_view pool,
@@ -107,6 +153,14 @@ base::numeric position_book::correction(std::string_view scope, std::string_view
                                         std::string_view instrument) const {
   const auto* row = find(scope, pool, instrument);
   return row != nullptr ? row->correction : base::numeric{};
+}
+
+base::numeric position_book::correction_at_worst(std::string_view scope, std::string_view pool,
+                                                 std::string_view instrument, bool is_buy) const {
+  const auto* row = find(scope, pool, instrument);
+  if (row == nullptr)
+    return {};
+  return row->correction + (is_buy ? std::max(row->doubt, base::numeric{}) : std::min(row->doubt, base::numeric{}));
 }
 
 } // namespace cafnode::risk

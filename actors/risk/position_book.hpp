@@ -19,6 +19,41 @@ struct position_entry {
   std::int64_t at_ms = 0;
   std::uint64_t number = 0; // of its latest change, among those of all entries
   base::unknown_fields unknown{};
+  base::numeric doubt{}; // what trades by others may have closed of it, as a change
+
+  /// Whether its size cannot be trusted at all. A row that is only doubted has one of two known sizes.
+  [[nodiscard]] bool restricts() const noexcept { return !is_certain && cause != position_cause::trade; }
+};
+
+/// What an account holds of one instrument beside the fills of these nodes.
+struct outside_entry {
+  base::numeric beside{};
+  std::vector<std::string> pools{};      // that have traded on the account
+  std::int64_t read_ms = 0;              // `beside` has all trades until then; 0: it is a sum of trades alone
+  std::int64_t traded_ms = 0;            // of the latest trade that was added
+  std::vector<std::string> latest_ids{}; // of the trades at that time
+  base::unknown_fields unknown{};
+};
+
+using account_instrument = std::pair<std::string, std::string>;
+
+/// A trade that is no fill, as it is booked.
+struct account_trade {
+  base::numeric change{}; // of the account's position
+  base::numeric price{};  // zero: not known
+  base::numeric fee{};
+  std::string fee_currency{};
+  std::int64_t at_ms = 0;
+};
+
+/// What such a trade has done to one position.
+struct row_change {
+  position_holder holder;
+  std::string instrument;
+  account_trade trade{};
+  base::numeric share{};                // of its change
+  std::optional<base::numeric> doubt{}; // of the row from now on; none: as before
+  bool is_newly_doubted = false;
 };
 
 /// The word that strategies and operators get.
@@ -27,7 +62,8 @@ struct position_entry {
 /// "BTCUSDT in perps".
 [[nodiscard]] std::string position_name(std::string_view instrument, std::string_view pool);
 
-/// The corrections of positions, and the positions that need one. Pure.
+/// What the positions of an account are beyond the fills. A correction is a transfer from `outside`, so the pools and
+/// `outside` always add up to the account's position. Pure.
 class position_book {
 public:
   static constexpr std::size_t rows_max = 4'096;
@@ -44,18 +80,34 @@ public:
     base::unknown_fields unknown{};
   };
 
+  [[nodiscard]] bool knows(const command::position_moved& what) const;
   /// False: it is known already.
   bool remember(const command::position_moved& what);
   /// False: there is no room for that holder.
   bool mark(const position_holder& holder, const command::position_moved& what);
   /// Makes the position certain, and changes it by so much. False: there is no room.
   bool correct(const command::set_position& what, base::numeric by);
+  /// Moves the share from `outside` to the row, or gives the row its new doubt. False: there is no room.
+  bool apply(const row_change& change, position_cause cause);
+
+  /// Null: there is no room.
+  outside_entry* open_outside(const account_instrument& place);
+
+  void drop_outside(const account_instrument& place) { outside_.erase(place); }
+
+  [[nodiscard]] const std::map<account_instrument, outside_entry>& outside() const noexcept { return outside_; }
+
+  /// What the account holds beyond the positions of its pools, of which the caller knows `pools`.
+  [[nodiscard]] base::numeric outside_size(const account_instrument& place, std::vector<std::string> pools) const;
 
   /// Null: its fills are all that is known of it.
   [[nodiscard]] const position_entry* find(std::string_view scope, std::string_view pool,
                                            std::string_view instrument) const;
   [[nodiscard]] base::numeric correction(std::string_view scope, std::string_view pool,
                                          std::string_view instrument) const;
+  /// With the doubt, if that leaves less room for orders on the side of `is_buy`.
+  [[nodiscard]] base::numeric correction_at_worst(std::string_view scope, std::string_view pool,
+                                                  std::string_view instrument, bool is_buy) const;
 
   [[nodiscard]] const std::map<std::string, position_entry, std::less<>>& rows() const noexcept { return rows_; }
 
@@ -73,6 +125,7 @@ private:
   std::map<std::string, position_entry, std::less<>> rows_;
   std::deque<move> moves_;
   std::uint64_t last_ = 0;
+  std::map<account_instrument, outside_entry> outside_;
   base::unknown_fields unknown_;
 };
 

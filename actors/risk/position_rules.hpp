@@ -23,8 +23,9 @@ struct pool_ledger {
 /// Gives a command about a position what the ledgers hold now, right before the rules take it.
 void add_holdings(command::any& what, const rule_book& rules, const std::vector<pool_ledger>& ledgers);
 
-/// The rules have taken this command: a position that it has set changes in the stream too.
-void follow_position(orders::order_stream& stream, const rule_book& rules, const command::any& what);
+/// The rules have taken this command with that result: the positions that it has changed change in the stream too.
+void follow_position(orders::order_stream& stream, const rule_book& rules, const command::any& what,
+                     const rule_result& result);
 
 /// For a stream whose positions come from the ledgers alone.
 void add_corrections(orders::order_stream& stream, const rule_book& rules);

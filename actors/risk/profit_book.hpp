@@ -50,6 +50,10 @@ struct profit_row {
   base::unknown_fields unknown{};
   forced_trades forced{};
   std::int64_t since_ms = 0; // when the position was opened or set: it has no share in earlier forced trades
+  profit_tally doubted{};    // what `today` lacks if the trades of others have closed the position
+
+  /// By either of its sizes.
+  [[nodiscard]] bool is_open() const noexcept { return !total.size.is_zero() || !doubted.size.is_zero(); }
 };
 
 /// Of one pool.

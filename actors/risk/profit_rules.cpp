@@ -54,7 +54,7 @@ bool has_rows_of(const profit_book& book, const std::string& instrument) {
 void begin_open_days(profit_book& book, const std::string& instrument, std::int64_t day) {
   if (const auto* last = entry_of(book.values.prices, instrument))
     for_rows_of(book, instrument, [&](const holder_name&, profit_row& row) {
-      if (!row.total.size.is_zero())
+      if (row.is_open())
         begin_day(row, day, last);
     });
 }
@@ -73,7 +73,7 @@ void store_contract(profit_book& book, const std::string& instrument, const cont
   if (before == terms.unit_size || before.is_zero() || terms.unit_size.is_zero())
     return;
   for_rows_of(book, instrument, [&](const holder_name&, profit_row& row) {
-    for (auto* tally : {&row.total, &row.today})
+    for (auto* tally : {&row.total, &row.today, &row.doubted})
       for (auto* sum :
            {&tally->size, &tally->cost.linear, &tally->cost.inverse, &tally->realised.linear, &tally->realised.inverse})
         *sum = multiply_divide(*sum, before, terms.unit_size, base::rounding::nearest);
@@ -97,8 +97,7 @@ void store_values(profit_book& book, const market_values& values) {
 
 void forget_oldest(profit_book& book, const std::string& besides) {
   const auto rank = [&besides](const auto& each) {
-    return std::pair{!each.second.total.size.is_zero() || !each.second.forced.share.is_zero() ||
-                         each.first.first == besides,
+    return std::pair{each.second.is_open() || !each.second.forced.share.is_zero() || each.first.first == besides,
                      each.second.day};
   };
   const auto oldest = std::ranges::min_element(book.rows, {}, rank);
@@ -153,32 +152,69 @@ numeric exposed_to(const command::position_moved& what, const pool_profits& pool
 
 /// At most `own`: the account may have held more than is counted here.
 numeric share_of(numeric amount, numeric own, numeric of_all) {
-  return own <= numeric{} ? numeric{} : multiply_divide(own, std::min(amount, of_all), of_all, base::rounding::nearest);
+  return own <= numeric{} || amount.is_zero()
+             ? numeric{}
+             : multiply_divide(own, std::min(amount, of_all), of_all, base::rounding::nearest);
 }
 
-void add_forced(profit_row& row, numeric size, numeric amount, const command::position_moved& what,
-                bool has_stored_price) {
-  constexpr auto nearest = base::rounding::nearest;
-  const auto day = what.at_ms / day_ms;
-  const auto whole = what.change.magnitude();
-  auto& forced = row.forced;
+/// An operator who sets the position on that day gets the trade's price.
+void remember_price(forced_trades& forced, const account_trade& trade) {
+  const auto day = trade.at_ms / day_ms;
+  const auto whole = trade.change.magnitude();
   forced.amount = (std::exchange(forced.day, day) == day ? forced.amount : numeric{}) + whole;
-  forced.price += multiply_divide(what.price - forced.price, whole, forced.amount, nearest);
-  if (amount.is_zero())
-    return;
-  give_price(row, size, day < row.day ? row.last_price : what.price, day);
-  const auto change = what.change < numeric{} ? -amount : amount;
+  forced.price += multiply_divide(trade.price - forced.price, whole, forced.amount, base::rounding::nearest);
+}
+
+/// `size` is the position before it.
+void add_share(profit_row& row, numeric size, numeric change, const account_trade& trade, bool has_stored_price) {
+  const auto day = trade.at_ms / day_ms;
+  give_price(row, size, day < row.day ? row.last_price : trade.price, day);
   const auto before = row.today;
   for (auto* tally : {&row.total, &row.today}) {
-    add_trade(*tally, change, what.price);
-    add_money(tally->fees, what.fee_currency, multiply_divide(what.fee, amount, whole, nearest));
+    add_trade(*tally, change, trade.price);
+    add_money(tally->fees, trade.fee_currency,
+              multiply_divide(trade.fee, change, trade.change, base::rounding::nearest));
   }
   if (day < row.day && !has_stored_price) { // it was found late, and this day has begun at a price after it
     row.today.realised = before.realised;
     row.today.fees = before.fees;
   }
-  forced.share += change;
   row.is_cost_known = row.is_cost_known || row.total.size.is_zero();
+}
+
+void add_forced(profit_row& row, numeric size, numeric amount, const command::position_moved& what,
+                bool has_stored_price) {
+  const account_trade trade{what.change, what.price, what.fee, what.fee_currency, what.at_ms};
+  remember_price(row.forced, trade);
+  if (amount.is_zero())
+    return;
+  const auto change = what.change < numeric{} ? -amount : amount;
+  add_share(row, size, change, trade, has_stored_price);
+  row.forced.share += change;
+}
+
+/// A share without a price waits for the next one. A doubt without a price begins at the last one.
+void book_row_change(profit_book& book, const row_change& change) {
+  const auto found = book.rows.find({change.instrument, std::string{key_in(change.holder.scope)}});
+  if (found == book.rows.end())
+    return;
+  auto& row = found->second;
+  const auto& trade = change.trade;
+  const auto* last = entry_of(book.values.prices, change.instrument);
+  const bool has_price = trade.price > numeric{};
+  begin_open_days(book, change.instrument, trade.at_ms / day_ms);
+  if (!change.share.is_zero() && has_price)
+    add_share(row, row.total.size - row.forced.share, change.share, trade, last != nullptr);
+  if (!change.doubt)
+    return;
+  if (has_price && change.doubt->magnitude() > row.doubted.size.magnitude())
+    remember_price(row.forced, trade);
+  add_trade(row.doubted, *change.doubt - row.doubted.size,
+            has_price         ? trade.price
+            : last != nullptr ? last->value
+                              : row.last_price);
+  if (change.doubt->is_zero())
+    row.doubted = {};
 }
 
 void book_forced(const pool_profits& pool, numeric amount, const command::position_moved& what) {
@@ -201,7 +237,8 @@ void book_forced(const pool_profits& pool, numeric amount, const command::positi
                  pool.book->values.prices.contains(what.instrument));
 }
 
-/// An operator may divide the day's forced trades in another way. Any other change waits for the next price.
+/// Without a price, an operator may divide the day's forced trades in another way. Any other change waits for the next
+/// price.
 void book_set(profit_book& book, const command::set_position& what) {
   const holder_name holder{what.instrument, key_in(what.scope)};
   if (what.size.is_zero() && !book.rows.contains(holder))
@@ -209,7 +246,13 @@ void book_set(profit_book& book, const command::set_position& what) {
   auto& row = open_row(book, holder, what.at_ms);
   begin_open_days(book, what.instrument, what.at_ms / day_ms);
   row.since_ms = what.at_ms;
+  row.doubted = {};
   const auto forced = std::exchange(row.forced, {});
+  if (what.price) {
+    if (const auto change = what.size - row.total.size; !change.is_zero())
+      add_share(row, row.total.size, change, {.change = change, .price = *what.price, .at_ms = what.at_ms}, true);
+    return;
+  }
   const auto change = std::clamp(what.size - row.total.size, -forced.amount, forced.amount);
   if (change.is_zero() || forced.day != row.day)
     return;
@@ -237,8 +280,11 @@ void begin_day(profit_row& row, std::int64_t day, const dated_price* last) {
     return;
   row.day = day;
   row.today = {};
-  if (last != nullptr)
-    add_trade(row.today, row.total.size, last->value);
+  if (last == nullptr)
+    return;
+  add_trade(row.today, row.total.size, last->value);
+  const auto doubt = std::exchange(row.doubted, {}).size;
+  add_trade(row.doubted, doubt, last->value);
 }
 
 worth worth_at(numeric size, numeric price) noexcept {
@@ -309,28 +355,38 @@ void book_command(profit_book& book, const holder_sizes& sizes, const command::a
 std::vector<std::string> pools_of_position(const command::any& what) {
   if (const auto* set = std::get_if<command::set_position>(&what))
     return {set->pool};
+  if (const auto* changed = std::get_if<command::outside_changed>(&what))
+    return changed->pools;
   const auto* moved = std::get_if<command::position_moved>(&what);
   return moved != nullptr ? moved->pools : std::vector<std::string>{};
 }
 
-void book_position(const std::vector<pool_profits>& pools, const command::any& what) {
+void book_position(const std::vector<pool_profits>& pools, const command::any& what,
+                   const std::vector<row_change>& changes) {
+  for (const auto& change : changes)
+    for (const auto& pool : pools)
+      if (pool.name == change.holder.pool)
+        book_row_change(*pool.book, change);
   if (const auto* set = std::get_if<command::set_position>(&what))
     for (const auto& pool : pools)
       book_set(*pool.book, *set);
   const auto* moved = std::get_if<command::position_moved>(&what);
-  if (moved == nullptr)
+  if (moved == nullptr || moved->cause == position_cause::operator_close)
     return;
+  const auto undivided = moved->changes_rows ? numeric{} : moved->change.magnitude();
   numeric of_all;
   for (const auto& pool : pools)
     of_all += std::max(numeric{}, exposed_to(*moved, pool, {}));
   for (const auto& pool : pools)
     if (moved->cause == position_cause::expiry) {
       for (auto& [holder, row] : pool.book->rows)
-        if (holder.first == moved->instrument)
+        if (holder.first == moved->instrument) {
           row.forced = {};
+          row.doubted = {};
+        }
     } else if (moved->price > numeric{} && !moved->change.is_zero()) {
       begin_open_days(*pool.book, moved->instrument, moved->at_ms / day_ms);
-      book_forced(pool, share_of(moved->change.magnitude(), exposed_to(*moved, pool, {}), of_all), *moved);
+      book_forced(pool, share_of(undivided, exposed_to(*moved, pool, {}), of_all), *moved);
     }
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/orders/intent.hpp"
+#include "actors/risk/position_book.hpp"
 #include "actors/risk/profit_book.hpp"
-#include "actors/risk/rule_command.hpp"
 
 #include <chrono>
 
@@ -40,9 +40,10 @@ struct pool_profits {
 /// The pools whose books `book_position` needs for this command.
 [[nodiscard]] std::vector<std::string> pools_of_position(const command::any& what);
 
-/// Call it once, when a command has changed the rules' positions. A forced trade counts at once and at its own price,
-/// divided by size among those who held what it has closed. Setting a position replaces its share.
-void book_position(const std::vector<pool_profits>& pools, const command::any& what);
+/// Call it once, when a command has changed the rules' positions, with the `changes` of its result. A trade counts at
+/// once and at its own price. Below features::outside_positions the rules divide no forced trade, so that is done here.
+void book_position(const std::vector<pool_profits>& pools, const command::any& what,
+                   const std::vector<row_change>& changes = {});
 
 /// A day begins at the price at which the day before has ended, so the days add up to the total. Without a `last`
 /// price, what is held waits for the day's first price.

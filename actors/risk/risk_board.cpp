@@ -82,6 +82,31 @@ void risk_board::drop_position_reports(std::size_t count) {
   reports_.erase(reports_.begin(), reports_.begin() + static_cast<std::ptrdiff_t>(std::min(count, reports_.size())));
 }
 
+void risk_board::report_outside(command::outside_changed more) {
+  const std::lock_guard guard{mutex_};
+  auto report = std::ranges::find(outside_reports_, more.account, &command::outside_changed::account);
+  if (report == outside_reports_.end())
+    report = outside_reports_.insert(report, {std::move(more.account)});
+  report->pools = std::move(more.pools);
+  report->is_shared = more.is_shared;
+  for (auto& trade : more.trades)
+    if (report->trades.size() < outside_reports_max)
+      report->trades.push_back(std::move(trade));
+  for (auto& reading : more.readings) {
+    std::erase_if(report->readings, [&reading](const auto& older) { return older.instrument == reading.instrument; });
+    if (report->readings.size() < outside_reports_max)
+      report->readings.push_back(std::move(reading));
+  }
+}
+
+std::vector<command::outside_changed> risk_board::take_outside_reports(base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  if (outside_reports_.empty() || now < outside_due_)
+    return {};
+  outside_due_ = now + outside_reports_every;
+  return std::exchange(outside_reports_, {});
+}
+
 std::shared_ptr<const loss_gaps> risk_board::gaps() const {
   if (!has_gaps_)
     return nullptr;

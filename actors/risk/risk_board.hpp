@@ -26,6 +26,8 @@ class account_board;
 class risk_board {
 public:
   static constexpr std::size_t reports_max = 256;
+  static constexpr std::size_t outside_reports_max = 512; // trades, and readings, of one account
+  static constexpr std::chrono::milliseconds outside_reports_every{250};
 
   risk_board();
 
@@ -55,6 +57,16 @@ public:
   [[nodiscard]] std::vector<command::position_moved> position_reports() const;
   /// The rules have the oldest `count` of them.
   void drop_position_reports(std::size_t count);
+
+  /// Adds to what waits of that account. The next comparison makes up for what is beyond the bound, or is lost.
+  void report_outside(command::outside_changed more);
+  /// Gives each once, and none so soon after the last: others may trade at any rate.
+  [[nodiscard]] std::vector<command::outside_changed> take_outside_reports(base::time_point now);
+
+  /// The rules are a cluster's, which knows nothing of the node's own connections.
+  void join_cluster() noexcept { is_clustered_ = true; }
+
+  [[nodiscard]] bool is_clustered() const noexcept { return is_clustered_; }
 
   /// Null: there is none, and asking has taken no lock.
   [[nodiscard]] std::shared_ptr<const loss_gaps> gaps() const;
@@ -94,6 +106,9 @@ private:
   std::shared_ptr<const rule_book> rules_ = published_; // the two together
   std::shared_ptr<orders::order_stream> stream_;
   std::vector<command::position_moved> reports_;
+  std::vector<command::outside_changed> outside_reports_; // one for each account
+  base::time_point outside_due_{};
+  std::atomic<bool> is_clustered_{false};
   std::shared_ptr<const loss_gaps> gaps_;
   std::atomic<bool> has_gaps_{false};
   std::map<std::string, std::function<void()>> listeners_;

@@ -1,5 +1,6 @@
 #include "actors/risk/rule_book.hpp"
 
+#include "actors/risk/outside_rules.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -172,6 +173,7 @@ public:
   rule_result take(const command::hold_lease& what);
   rule_result take(const command::release_lease& what);
   rule_result take(const command::position_moved& what);
+  rule_result take(const command::outside_changed& what);
   rule_result take(const command::set_position& what);
   rule_result take(const command::flatten& what);
   rule_result take(const command::flatten_progress& what);
@@ -376,6 +378,16 @@ rule_result rule_book::editor::take(const command::position_moved& what) {
   rule_result result;
   if (!book_.positions_.remember(what))
     return result;
+  // An order of others can have hundreds of fills, and one alert is enough.
+  auto untold = what.holders;
+  std::erase_if(untold, [&](const position_holder& holder) {
+    const auto* row = book_.positions_.find(holder.scope, holder.pool, what.instrument);
+    return what.changes_rows && what.cause == position_cause::difference && row != nullptr && row->restricts();
+  });
+  if (what.changes_rows)
+    result.changes = book_move(book_.positions_, what);
+  if (what.cause == position_cause::operator_close)
+    return result;
   for (const auto& each : what.holders) {
     const bool is_limited = has_position_limit(book_, each.scope, what.instrument);
     const auto text =
@@ -385,13 +397,30 @@ rule_result rule_book::editor::take(const command::position_moved& what) {
       if (is_limited &&
           book_.halts_.try_emplace(each.scope, halt_rule{halt_mode::reduce_only, false, text, what.at_ms}).second)
         result.news.push_back({happened::halted, each.scope, "only reduce-only orders pass: " + text});
-    } else if (what.cause != position_cause::expiry) {
+    } else if (what.cause != position_cause::expiry && std::ranges::count(untold, each) != 0) {
       result.news.push_back({happened::position_uncertain, each.scope,
                              text + (is_limited ? "; only reduce-only orders pass until `cafctl position set`"
                                                 : "; `cafctl position set` corrects it here")});
     }
     // A position that was set without knowing of this must not make it certain again.
     book_.note_change(each.scope, book_.version_ + 1);
+  }
+  return result;
+}
+
+rule_result rule_book::editor::take(const command::outside_changed& what) {
+  rule_result result{.changes = book_outside(book_.positions_, what)};
+  for (const auto& change : result.changes) {
+    if (!change.is_newly_doubted)
+      continue;
+    result.news.push_back(
+        {happened::position_uncertain, change.holder.scope,
+         fmt::format("{}: others have changed the account's position by {}, which may have closed {} "
+                     "of this one; limits hold for both sizes until `cafctl position set`. If another "
+                     "program trades there, set orders.shared_account",
+                     position_name(change.instrument, change.holder.pool), change.trade.change.to_string(),
+                     change.doubt.value_or(base::numeric{}).magnitude().to_string())});
+    book_.note_change(change.holder.scope, book_.version_ + 1);
   }
   return result;
 }
@@ -573,7 +602,7 @@ const position_entry* restriction(const rule_book& rules, std::string_view key, 
     return nullptr;
   for (const auto& scope : {key_scope(key), pool_scope(pool)})
     if (const auto* row = rules.positions().find(scope, pool, instrument);
-        row != nullptr && !row->is_certain && has_position_limit(rules, scope, instrument))
+        row != nullptr && row->restricts() && has_position_limit(rules, scope, instrument))
       return row;
   return nullptr;
 }
@@ -581,7 +610,7 @@ const position_entry* restriction(const rule_book& rules, std::string_view key, 
 std::vector<const position_entry*> restrictions(const rule_book& rules) {
   std::vector<const position_entry*> all;
   for (const auto& [name, row] : rules.positions().rows())
-    if (!row.is_certain && has_position_limit(rules, row.scope, row.instrument))
+    if (row.restricts() && has_position_limit(rules, row.scope, row.instrument))
       all.push_back(&row);
   return all;
 }

@@ -31,13 +31,16 @@ inline constexpr std::string_view loss_unknown = "loss_unknown";
 inline constexpr std::string_view flatten_started = "flatten_started";
 inline constexpr std::string_view flatten_done = "flatten_done";
 inline constexpr std::string_view flatten_failed = "flatten_failed";
+inline constexpr std::string_view state_inconsistent = "state_inconsistent";
 inline constexpr std::array kinds{
-    key_created,  key_revoked,        limits_changed, halted,          resumed,      lease_ended,   position_uncertain,
-    position_set, loss_limit_reached, loss_unknown,   flatten_started, flatten_done, flatten_failed};
+    key_created,        key_revoked,       limits_changed,     halted,       resumed,         lease_ended,
+    position_uncertain, position_set,      loss_limit_reached, loss_unknown, flatten_started, flatten_done,
+    flatten_failed,     state_inconsistent};
 
 /// Whether money is at risk until a person acts.
 [[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {
-  return kind == position_uncertain || kind == loss_limit_reached || kind == loss_unknown || kind == flatten_failed;
+  return kind == position_uncertain || kind == loss_limit_reached || kind == loss_unknown || kind == flatten_failed ||
+         kind == state_inconsistent;
 }
 } // namespace happened
 
@@ -86,6 +89,7 @@ struct rule_news {
 struct rule_result {
   std::string refusal{}; // empty: it is done
   std::vector<rule_news> news{};
+  std::vector<row_change> changes{}; // for the stream of strategies and the profit books
 };
 
 /// The end of the refusal of a command that would undo a change which its node had not read.
@@ -194,12 +198,12 @@ private:
 
 [[nodiscard]] bool has_position_limit(const rule_book& rules, std::string_view scope, std::string_view instrument);
 
-/// The uncertain position on which a limit of this key or of this pool rests; null: there is none. While there is one,
-/// only reduce-only orders pass. `key` may be empty.
+/// The restricting position on which a limit of this key or of this pool rests; null: there is none. While there is
+/// one, only reduce-only orders pass. `key` may be empty.
 [[nodiscard]] const position_entry* restriction(const rule_book& rules, std::string_view key, std::string_view pool,
                                                 std::string_view instrument);
 
-/// All uncertain positions on which a limit rests.
+/// All restricting positions on which a limit rests.
 [[nodiscard]] std::vector<const position_entry*> restrictions(const rule_book& rules);
 
 } // namespace cafnode::risk

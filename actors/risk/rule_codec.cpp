@@ -11,6 +11,16 @@ void fields(Archive& all, position_holder& of) {
   all(of.scope, of.pool);
 }
 
+template<class Archive>
+void fields(Archive& all, foreign_trade& of) {
+  all(of.instrument, of.id, of.change, of.price, of.at_ms);
+}
+
+template<class Archive>
+void fields(Archive& all, position_reading& of) {
+  all(of.instrument, of.beside, of.complete_ms, of.at_ms, of.is_confirmed, of.has_ended);
+}
+
 namespace command {
 
 template<class Archive>
@@ -51,12 +61,17 @@ void fields(Archive& all, release_lease& of) {
 template<class Archive>
 void fields(Archive& all, position_moved& of) {
   all(of.account, of.instrument, of.cause, of.id, of.change, of.since_ms, of.at_ms, of.pools, of.holders, of.price,
-      of.fee, of.fee_currency);
+      of.fee, of.fee_currency, of.changes_rows, of.step);
+}
+
+template<class Archive>
+void fields(Archive& all, outside_changed& of) {
+  all(of.account, of.pools, of.is_shared, of.trades, of.readings);
 }
 
 template<class Archive>
 void fields(Archive& all, set_position& of) {
-  all(of.scope, of.pool, of.instrument, of.size, of.was, of.by, of.reason, of.at_ms, of.read);
+  all(of.scope, of.pool, of.instrument, of.size, of.was, of.by, of.reason, of.at_ms, of.read, of.price);
 }
 
 template<class Archive>
@@ -95,6 +110,13 @@ bool needs_profits(const command::any& what) {
   return limits != nullptr && limits->loss;
 }
 
+bool needs_outside_positions(const command::any& what) {
+  if (const auto* set = std::get_if<command::set_position>(&what))
+    return set->price.has_value();
+  const auto* moved = std::get_if<command::position_moved>(&what);
+  return moved != nullptr && moved->changes_rows;
+}
+
 template<class Value>
 std::optional<Value> read_any_format(std::string_view bytes) {
   Value value;
@@ -118,12 +140,15 @@ std::optional<orders::feature> missing_feature(const command::any& what, std::ui
                                                                 {8, "flatten_progress"},
                                                                 {8, "loss_reached"},
                                                                 {8, "book_profit"},
-                                                                {9, "book_values"}});
+                                                                {9, "book_values"},
+                                                                {9, "outside_changed"}});
   if (level < orders::features::profits.level && needs_profits(what))
     return orders::features::profits;
   if (const auto* booked = std::get_if<command::book_profit>(&what);
       booked != nullptr && booked->is_fee && level < orders::features::market_values.level)
     return orders::features::market_values;
+  if (level < orders::features::outside_positions.level && needs_outside_positions(what))
+    return orders::features::outside_positions;
   return orders::missing_feature_of(what, level, kinds);
 }
 

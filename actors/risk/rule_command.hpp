@@ -41,12 +41,44 @@ enum class position_cause : std::uint8_t {
   difference, // that no trade of the account's own orders explains
   expiry,     // nothing is held any more, so nothing is uncertain
   set,        // by an operator
+  // These need features::outside_positions.
+  trade,          // by others, which may have closed the position
+  operator_close, // an operator's reduce-only order has closed what was held outside the pools
 };
 
 /// Whose position is meant: that of a key in a pool, or that of the pool itself.
 struct position_holder {
   std::string scope;
   std::string pool;
+
+  friend bool operator==(const position_holder&, const position_holder&) = default;
+};
+
+/// What the fills of a key or a whole pool add up to.
+struct filled_size {
+  std::string instrument;
+  std::string pool;
+  std::string key; // empty: the whole pool
+  base::numeric size{};
+};
+
+/// A trade on an account that no order of these nodes has made.
+struct foreign_trade {
+  std::string instrument{};
+  std::string id{};
+  base::numeric change{}; // of the account's position
+  base::numeric price{};
+  std::int64_t at_ms = 0;
+};
+
+/// What a comparison has found that an account holds beside the fills of these nodes.
+struct position_reading {
+  std::string instrument{};
+  base::numeric beside{};
+  std::int64_t complete_ms = 0; // it includes all trades before this time
+  std::int64_t at_ms = 0;       // and none after this one
+  bool is_confirmed = false;    // by a second comparison, or by the list of trades
+  bool has_ended = false;       // the instrument has
 };
 
 /// The login of one strategy.
@@ -170,6 +202,20 @@ struct position_moved {
   base::numeric price{};                  // of a liquidation or a deleveraging; zero: not known
   base::numeric fee{};
   std::string fee_currency{};
+  /// The trade comes out of the rows of those who held what it has closed. Needs features::outside_positions.
+  bool changes_rows = false;
+  base::numeric step{};              // of the instrument's amounts, to which shares are rounded; zero: not known
+  std::vector<filled_size> filled{}; // from `add_holdings`, and not stored
+};
+
+/// What an account holds outside its pools has changed. Every node may report the same.
+struct outside_changed {
+  std::string account{};
+  std::vector<std::string> pools{};    // that trade on the account
+  bool is_shared = false;              // with another program, so no row is doubted
+  std::vector<foreign_trade> trades{}; // oldest first
+  std::vector<position_reading> readings{};
+  std::vector<filled_size> filled{}; // from `add_holdings`, and not stored
 };
 
 /// Refused while an order is open that is no waiting protective stop, or if a fill has come since its sender looked.
@@ -183,8 +229,9 @@ struct set_position {
   std::string reason{};
   std::int64_t at_ms = 0;
   read_version read{};
-  base::numeric filled{};  // from `add_holdings`, and not stored: the sum of the scope's fills
-  bool has_orders = false; // likewise
+  base::numeric filled{};               // from `add_holdings`, and not stored: the sum of the scope's fills
+  bool has_orders = false;              // likewise
+  std::optional<base::numeric> price{}; // at which the difference is booked; needs features::outside_positions
 };
 
 /// Halts the scope, and has the sending node close its positions. It replaces a flatten of that scope which runs.
@@ -229,8 +276,9 @@ struct book_values {
   market_values values{};
 };
 
-using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,
-                         set_position, flatten, flatten_progress, loss_reached, book_profit, book_values>;
+using any =
+    std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,
+                 set_position, flatten, flatten_progress, loss_reached, book_profit, book_values, outside_changed>;
 
 } // namespace command
 

@@ -40,7 +40,12 @@ void fields(Archive& all, strategy_lease& of) {
 template<class Archive>
 void fields(Archive& all, position_entry& of) {
   all(of.unknown, of.scope, of.pool, of.instrument, of.correction, of.is_certain, of.cause, of.change, of.at_ms,
-      of.number);
+      of.number, of.doubt);
+}
+
+template<class Archive>
+void fields(Archive& all, outside_entry& of) {
+  all(of.unknown, of.beside, of.pools, of.read_ms, of.traded_ms, of.latest_ids);
 }
 
 template<class Archive>
@@ -50,7 +55,7 @@ void fields(Archive& all, position_book::move& of) {
 
 template<class Archive>
 void fields(Archive& all, position_book& of) {
-  all(of.unknown_, of.rows_, of.moves_, of.last_);
+  all(of.unknown_, of.rows_, of.moves_, of.last_, of.outside_);
 }
 
 template<class Archive>
@@ -106,7 +111,8 @@ void fields(Archive& all, forced_trades& of) {
 
 template<class Archive>
 void fields(Archive& all, profit_row& of) {
-  all(of.unknown, of.total, of.today, of.day, of.last_price, of.is_cost_known, of.is_exact, of.forced, of.since_ms);
+  all(of.unknown, of.total, of.today, of.day, of.last_price, of.is_cost_known, of.is_exact, of.forced, of.since_ms,
+      of.doubted);
 }
 
 template<class Archive>

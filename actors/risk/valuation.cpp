@@ -62,7 +62,7 @@ numeric protected_size(const holdings& held, const pool_holdings& pool, const ho
       sum += each.amount;
   if (sum.is_zero())
     return sum;
-  const auto of_account = account_size(held, pool.account, holder.first) + held_beside(held, pool, holder.first);
+  const auto of_account = account_size(held, pool.account, holder.first) + pool.outside_size(holder.first);
   return std::clamp(closable(of_account, side), numeric{}, std::min(sum, size.magnitude()));
 }
 
@@ -94,7 +94,7 @@ public:
   [[nodiscard]] bool is_past(const pool_holdings& pool, const holder_name& holder) const {
     const auto row = pool.profits.rows.find(holder);
     return pool.sizes.at(holder).is_zero() &&
-           (row == pool.profits.rows.end() || (row->second.day < today_ && row->second.total.size.is_zero()));
+           (row == pool.profits.rows.end() || (row->second.day < today_ && !row->second.is_open()));
   }
 
   position_view position(const pool_holdings& pool, const holder_name& holder) {
@@ -133,6 +133,12 @@ public:
       sum += -convert(amount, paid_in.empty() ? own : paid_in, own, pool).value_or(numeric{});
     const auto profit = convert(sum, own, currency, pool);
     to.loss += -profit.value_or(numeric{});
+    const auto& doubted = priced->row.doubted;
+    if (!doubted.size.is_zero())
+      doubted_loss_ +=
+          -convert(amount_of(doubted.realised, terms).rounded(figure_places) + open_profit(doubted, price, terms), own,
+                   currency, pool)
+               .value_or(numeric{});
     if (!profit || (!priced->price && price.is_zero() && !priced->unpriced_size.is_zero()))
       to.doubt.reset();
     else if (!priced->unpriced_size.is_zero())
@@ -153,6 +159,9 @@ public:
     }
     return converted ? figure{converted->rounded(converted_places)} : std::nullopt;
   }
+
+  /// What the days that were added have lost on top, if trades by others have closed the doubted positions.
+  [[nodiscard]] numeric doubted_loss() const noexcept { return doubted_loss_; }
 
   /// What has never had a value.
   [[nodiscard]] const std::set<std::string>& unvalued() const noexcept { return unvalued_; }
@@ -205,7 +214,7 @@ private:
     const auto size = pool.sizes.at(holder);
     begin_day(row, today_, entry_of(pool.profits.values.prices, instrument));
     const bool waits = needs_price(row, size, today_);
-    made.needs_mark = waits || !row.total.size.is_zero();
+    made.needs_mark = waits || row.is_open();
     if (!made.needs_mark && size.is_zero())
       return made;
     const auto known = price_of(pool, instrument, made.terms, marks_, now_ms_);
@@ -216,7 +225,8 @@ private:
                              has_ended(pool, instrument, now_ms_) ? "the delivery price" : "a fresh mark price",
                              instrument, pool.exchange));
     if (!known || known->is_old)
-      made.unpriced_size = std::max(row.total.size.magnitude(), (size + row.forced.share).magnitude());
+      made.unpriced_size = std::max(
+          {row.total.size.magnitude(), (size + row.forced.share).magnitude(), (size + row.doubted.size).magnitude()});
     made.price = known ? figure{known->price.value} : std::nullopt;
     made.is_fresh = known && known->is_fresh;
     made.lacks_price = !known && row.total.size != size + row.forced.share;
@@ -272,6 +282,7 @@ private:
   std::set<std::string> unvalued_;
   std::set<std::string> stale_;
   std::size_t stale_uses_ = 0;
+  numeric doubted_loss_;
 };
 
 /// The row of that name in a list that is sorted by name.
@@ -345,6 +356,7 @@ day_loss loss_of(const holdings& held, const std::string& scope, const std::stri
         lost.gap.sizes[{pool.name, holder.first}] = size;
     }
   }
+  lost.loss += std::max(numeric{}, values.doubted_loss());
   lost.gap.is_whole_scope = !values.unvalued().empty();
   if (const auto& lacks = lost.gap.is_whole_scope ? values.unvalued() : values.stale(); !lacks.empty())
     lost.gap.lacks = *lacks.begin();
@@ -361,8 +373,11 @@ account_view value_holdings(const holdings& held, const account_query& query, co
   for (const auto& pool : held.pools) {
     if (!is_asked_for(query, pool))
       continue;
-    if (key == nullptr || is_asked_for({.pools = key->pools}, pool))
-      row_named(view.accounts, pool.account).pools.push_back(pool.name);
+    if (key == nullptr || is_asked_for({.pools = key->pools}, pool)) {
+      auto& account = row_named(view.accounts, pool.account);
+      account.pools.push_back(pool.name);
+      account.outside.assign(pool.outside.begin(), pool.outside.end());
+    }
     for (const auto& [holder, size] : pool.sizes)
       if ((query.key.empty() || holder.second == query.key) &&
           !(pool.ended.contains(holder.first) && values.is_past(pool, holder)))

@@ -52,6 +52,7 @@ session_config session_config_of(const wanted_connection& wanted) {
   session.gate.waits_for_disk = exchange.orders.durability == conf::order_durability::local;
   session.gate.restore_within = exchange.orders.restore_within;
   session.gate.exclusive_account = exchange.orders.exclusive_account;
+  session.gate.shared_account = exchange.orders.shared_account;
   if (wanted.tenure) {
     session.ledger = wanted.tenure->ledger;
     session.gate.waits_for_disk = true;

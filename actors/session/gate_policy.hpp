@@ -18,6 +18,7 @@ struct gate_limits {
   bool waits_for_disk = true; // an order is sent only when a crash of the machine cannot make it forgotten
   std::chrono::milliseconds restore_within = conf::order_config{}.restore_within; // after a loss
   bool exclusive_account = false; // nothing else trades on the account: the exchange's mass cancel may be used
+  bool shared_account = false;    // another program trades on the account: its trades make no position uncertain
 };
 
 /// Whether a request may go out.

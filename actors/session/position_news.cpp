@@ -1,8 +1,10 @@
 #include "actors/session/position_news.hpp"
 
 #include "actors/orders/account_positions.hpp"
+#include "actors/orders/instrument_book.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/risk/account_board.hpp"
+#include "actors/risk/outside_rules.hpp"
 #include "actors/risk/position_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "runtime/base/points.hpp"
@@ -23,6 +25,40 @@ std::string pool_of(const session_context& context, std::string_view connection)
 void add_holder(position_moved& what, std::string scope, const std::string& pool) {
   if (std::ranges::none_of(what.holders, [&](const auto& each) { return each.scope == scope && each.pool == pool; }))
     what.holders.push_back({std::move(scope), pool});
+}
+
+bool has_outside_rows(const session_context& context) {
+  const auto& board = context.outside.risk;
+  return board && context.positions != nullptr && (context.outside.tenure || !board->is_clustered()) &&
+         context.can_write(orders::features::outside_positions);
+}
+
+/// The step of an instrument whose positions the rules keep for the whole account; none: they do not.
+std::optional<base::numeric> step_of_rows(const session_context& context, std::string_view instrument) {
+  const auto table =
+      has_outside_rows(context) && context.outside.instruments ? context.outside.instruments->table() : nullptr;
+  const auto* listed = table ? table->find(instrument) : nullptr;
+  return listed != nullptr && listed->enforces_reduce_only() ? std::optional{listed->amount_step} : std::nullopt;
+}
+
+void report_outside(const session_context& context, risk::command::outside_changed what) {
+  what.account = context.config.account;
+  what.is_shared = context.config.gate.shared_account;
+  for (const auto* kept : context.positions->ledgers())
+    if (auto pool = pool_of(context, kept->connection()); std::ranges::count(what.pools, pool) == 0)
+      what.pools.push_back(std::move(pool));
+  context.outside.risk->report_outside(std::move(what));
+}
+
+bool is_held(const orders::listed_positions& listed, const std::string& instrument) {
+  const auto size = listed.sizes.find(instrument);
+  return size != listed.sizes.end() && !size->second.is_zero();
+}
+
+bool has_doubt(const risk::position_book& book, std::string_view instrument) {
+  return std::ranges::any_of(book.rows(), [instrument](const auto& each) {
+    return !each.second.doubt.is_zero() && each.second.instrument == instrument;
+  });
 }
 
 /// The rules add whoever holds the instrument when they take this. But a change can be found late, or reach the log
@@ -142,6 +178,8 @@ void report_forced_trade(const session_context& context, const venues::fill_repo
     return;
   if (trade.forced == venues::forced_by::settlement && trade.price > base::numeric{} && context.outside.risk)
     context.outside.risk->accounts().add_delivery(context.config.account, {trade.instrument, trade.price, trade.at_ms});
+  const auto step =
+      trade.forced == venues::forced_by::settlement ? std::nullopt : step_of_rows(context, trade.instrument);
   report(context, {.instrument = trade.instrument,
                    .cause = trade.forced == venues::forced_by::liquidation    ? position_cause::liquidation
                             : trade.forced == venues::forced_by::deleveraging ? position_cause::deleveraging
@@ -153,7 +191,71 @@ void report_forced_trade(const session_context& context, const venues::fill_repo
                    // A settled position leaves the books with its instrument.
                    .price = trade.forced == venues::forced_by::settlement ? base::numeric{} : trade.price,
                    .fee = trade.fee,
-                   .fee_currency = trade.fee_currency});
+                   .fee_currency = trade.fee_currency,
+                   .changes_rows = step.has_value(),
+                   .step = step.value_or(base::numeric{})});
+}
+
+void report_foreign_trade(const session_context& context, const venues::fill_report& trade) {
+  if (trade.forced != venues::forced_by::none || (trade.lacks & (venues::field_amount | venues::field_side)) != 0 ||
+      context.orders->book().labels().read(trade.label) || CAFNODE_MUTANT(foreign_trade_unreported))
+    return;
+  const auto step = step_of_rows(context, trade.instrument);
+  if (!step || !context.positions->take_if_foreign(trade))
+    return;
+  auto moved = difference_by(trade);
+  if (context.config.gate.exclusive_account) {
+    moved.price = trade.price;
+    moved.fee = trade.fee;
+    moved.fee_currency = trade.fee_currency;
+    moved.changes_rows = true;
+    moved.step = *step;
+    return report(context, std::move(moved));
+  }
+  risk::foreign_trade heard{trade.instrument, std::move(moved.id), moved.change, trade.price, trade.at_ms};
+  if (risk::is_news(context.outside.risk->rules()->positions(), context.config.account, heard))
+    report_outside(context, {.trades = {std::move(heard)}});
+}
+
+void report_readings(const session_context& context, const orders::listed_positions* listed,
+                     std::string_view explained) {
+  if (!has_outside_rows(context))
+    return;
+  const auto rules = context.outside.risk->rules();
+  const auto& book = rules->positions();
+  const auto lag_ms = std::max(orders::position_check::slack_ms, context.config.care.proof.lag_max_ms);
+  std::map<std::string, risk::position_reading> readings;
+  // A comparison drops its rows that hold nothing, and those of instruments that have ended.
+  for (const auto& [place, entry] : book.outside())
+    if (listed != nullptr && place.first == context.config.account && !is_held(*listed, place.second))
+      readings[place.second] = {place.second,  {},   listed->at_ms - lag_ms,
+                                listed->at_ms, true, listed->has_ended(place.second)};
+  for (const auto& row : context.positions->rows()) {
+    if (const auto known = readings.find(row.instrument); known != readings.end() && known->second.has_ended)
+      continue;
+    readings.erase(row.instrument);
+    if (row.agree_since_ms != 0)
+      readings[row.instrument] = {row.instrument, row.beside, row.agreed_ms - lag_ms, row.agreed_ms,
+                                  row.agree_since_ms < row.agreed_ms || row.instrument == explained};
+  }
+  risk::command::outside_changed what;
+  for (auto& [instrument, reading] : readings)
+    if (risk::is_news(book, context.config.account, reading) ||
+        (context.config.gate.shared_account && has_doubt(book, instrument)))
+      what.readings.push_back(std::move(reading));
+  if (!what.readings.empty())
+    report_outside(context, std::move(what));
+}
+
+bool is_difference_booked(const session_context& context, const std::string& instrument) {
+  if (!has_outside_rows(context))
+    return false;
+  const auto rules = context.outside.risk->rules();
+  const auto booked = rules->positions().outside().find({context.config.account, instrument});
+  const auto rows = context.positions->rows();
+  const auto compared = std::ranges::find(rows, instrument, &orders::position_row::instrument);
+  return booked != rules->positions().outside().end() && compared != rows.end() &&
+         booked->second.beside == compared->beside;
 }
 
 void report_difference(const session_context& context, const orders::position_finding& found) {

@@ -6,6 +6,7 @@
 #include <string>
 
 namespace cafnode::orders {
+struct listed_positions;
 struct position_finding;
 } // namespace cafnode::orders
 
@@ -15,6 +16,17 @@ namespace cafnode::session {
 
 /// Does nothing unless the exchange has forced this trade since the account's oldest ledger began.
 void report_forced_trade(const session_context& context, const venues::fill_report& trade, base::moment now);
+
+/// Does nothing unless this trade from the account's stream is of somebody else's order.
+void report_foreign_trade(const session_context& context, const venues::fill_report& trade);
+
+/// Reports what the account holds beside our fills, where the rules have something else. `listed` is the list that was
+/// just compared, or null. The list of trades has just confirmed the instrument `explained`, which may be empty.
+void report_readings(const session_context& context, const orders::listed_positions* listed,
+                     std::string_view explained);
+
+/// Whether the rules have all trades by which the comparison of that instrument has differed.
+[[nodiscard]] bool is_difference_booked(const session_context& context, const std::string& instrument);
 
 /// A comparison has found a change that the account's own orders do not explain.
 void report_difference(const session_context& context, const orders::position_finding& found);

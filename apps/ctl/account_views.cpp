@@ -119,6 +119,15 @@ std::string uncounted_text(const value& accounts, const look& how) {
   return out;
 }
 
+std::string outside_text(const value& accounts) {
+  std::string out;
+  for (const auto& account : list_at(accounts, "/accounts"))
+    for (const auto& row : list_at(account, "/outside"))
+      out += fmt::format("outside its pools, {} holds {} {}\n", text_at(account, "/name"), text_at(row, "/size"),
+                         text_at(row, "/instrument"));
+  return out;
+}
+
 using counted_sizes = std::map<std::array<std::string, 3>, base::numeric>; // by pool, instrument and key or "-"
 
 counted_sizes sizes_in(const value& accounts) {
@@ -183,11 +192,16 @@ std::string oversized_text(const value& accounts, const value& orders, const loo
 }
 
 std::string uncertain_lines(const value& strategies, const look& how) {
+  std::set<std::array<std::string, 3>> restricted; // they have lines of their own
+  for (const auto& each : list_at(strategies, "/restrictions"))
+    restricted.insert({text_at(each, "/scope"), text_at(each, "/pool"), text_at(each, "/instrument")});
   std::string out;
   for (const auto& [list, word] : {std::pair{"/keys", "key"}, std::pair{"/pools", "pool"}})
     for (const auto& each : list_at(strategies, list))
       for (const auto& row : list_at(each, "/usage"))
-        if (text_at(row, "/certain") == "no" && text_at(row, "/max_position") == "-")
+        if (text_at(row, "/certain") == "no" &&
+            !restricted.contains({fmt::format("{}:{}", word, text_at(each, "/name")), text_at(row, "/pool"),
+                                  text_at(row, "/instrument")}))
           out += tinted(fmt::format("uncertain    {} {}: {} {} in {}, until `cafctl position set`", word,
                                     text_at(each, "/name"), text_at(row, "/position"), text_at(row, "/instrument"),
                                     text_at(row, "/pool")),
@@ -237,7 +251,8 @@ std::string accounts_text(const value& accounts, const value& orders, const look
   for (const auto& each : list_at(accounts, "/accounts"))
     add_profit(profits, text_at(each, "/name"), each);
   add_profit(profits, "all", accounts);
-  const auto uncounted = is_whole ? uncounted_text(accounts, how) + overcounted_text(accounts, how) : "";
+  const auto uncounted =
+      is_whole ? outside_text(accounts) + uncounted_text(accounts, how) + overcounted_text(accounts, how) : "";
   auto out = (holds_any ? held.text(how) : "these nodes count no open position\n") + uncounted +
              oversized_text(accounts, orders, how);
   for (const auto& each : list_at(accounts, "/exposure"))

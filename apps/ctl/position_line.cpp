@@ -26,6 +26,7 @@ void add_positions(CLI::App& app, line& said) {
   whose->require_option(1, 2);
   set->add_option("--reason", wanted->reason, "Why; the log keeps it")->required()->check(check_text);
   set->add_option("--was", wanted->was, "Change nothing unless this is what the nodes count")->check(check_text);
+  set->add_option("--price", wanted->price, "Book the difference at this price")->check(check_text);
   set->add_option("--by", wanted->by, "Who does it; your user name unless given")->check(check_text);
 }
 

@@ -213,8 +213,8 @@ exit_code set_position(const options& chosen, const position_options& wanted) {
               {"size", wanted.size},
               {"reason", on_one_line(wanted.reason)},
               {"by", by.empty() ? fmt::format("user {}", ::getuid()) : by}};
-  for (const auto& [name, text] :
-       {std::pair{"key", wanted.key}, std::pair{"pool", wanted.pool}, std::pair{"was", wanted.was}})
+  for (const auto& [name, text] : {std::pair{"key", wanted.key}, std::pair{"pool", wanted.pool},
+                                   std::pair{"was", wanted.was}, std::pair{"price", wanted.price}})
     if (!text.empty())
       body[name] = text;
   const auto said = post_rule(chosen, "/api/v1/positions", body);

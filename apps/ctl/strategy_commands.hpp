@@ -54,6 +54,7 @@ struct position_options {
   std::string instrument;
   std::string size;
   std::string was;
+  std::string price;
   std::string reason;
   std::string by;
 };

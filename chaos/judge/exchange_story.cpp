@@ -270,7 +270,8 @@ void take_line(exchange_story& story, const json::object& line, std::string_view
   if (kind == "order_rejected")
     take_refusal(story, line);
   else if (kind == "liquidated")
-    story.liquidations.push_back({time_of(line), text_of(line, "account"), text_of(line, "instrument")});
+    story.liquidations.push_back(
+        {time_of(line), text_of(line, "account"), text_of(line, "instrument"), -amount_of(line, "position")});
   else if (kind == "banned")
     take_ban(story, line);
   else if (kind == "listen_key")

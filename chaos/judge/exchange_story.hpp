@@ -108,6 +108,7 @@ struct logged_liquidation {
   std::int64_t at_us = 0;
   std::string account;
   std::string instrument;
+  base::numeric change{};
 };
 
 /// What the exchange's audit log says of a whole life.

@@ -3,7 +3,7 @@ cafnode_module(chaos_fixture
   HEADERS exchange_desk.hpp node_text.hpp observer.hpp other_people.hpp point_table.hpp prices.hpp workload.hpp
           world.hpp world_faults.hpp
   SOURCES exchange_desk.cpp node_text.cpp observer.cpp other_people.cpp point_table.cpp workload.cpp world.cpp
-          world_faults.cpp
+          verify_nodes.cpp world_faults.cpp
   DEPS cafnode::base cafnode::chaos_judge cafnode::conf cafnode::chaos_plan cafnode::chaos_world cafnode::sim_virtual
        cafnode::chaos_pool cafnode::chaos_proxies cafnode::egress
   PRIVATE_DEPS Boost::json fmt::fmt)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chaos/judge/judge.hpp"
 #include "chaos/judge/testimony.hpp"
 #include "chaos/plan/fault_order.hpp"
 #include "chaos/pool/pool_judge.hpp"
@@ -18,6 +19,9 @@ void add_members(std::vector<shown_member>& into, computer& of);
 [[nodiscard]] const pool::pool_picture* picture_of(world& where);
 /// Orders of a connection that neither rest nor are over.
 [[nodiscard]] std::size_t unsettled_of(const pool::pool_picture& picture, const std::string& connection);
+
+/// The first sum or index that a node's own check finds wrong; none: all are right.
+[[nodiscard]] std::optional<violation> verify_nodes(world& where);
 
 /// Writes down for the judge what the nodes of a world show and tell.
 class observer {

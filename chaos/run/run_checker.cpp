@@ -94,8 +94,13 @@ void check_pool(const run_history& history, verdict& out) {
   const auto exchange = without_other_people(history.written.exchange);
   auto told = *history.pool;
   strategy_findings of_strategies;
-  if (history.strategies)
-    of_strategies = check_strategies(exchange, history.strategies->told, bounds_of_strategies(history));
+  if (history.strategies) {
+    auto bounds = bounds_of_strategies(history);
+    for (const auto& [id, order] : history.written.exchange.orders)
+      if (!exchange.orders.contains(id))
+        bounds.of_others.push_back(order);
+    of_strategies = check_strategies(exchange, history.strategies->told, bounds);
+  }
   told.of_strategies = of_strategies.labels;
   add(out, judge_pool(exchange, told));
   add(out, pool_subjects(exchange, told));

@@ -465,6 +465,8 @@ struck_fault simulation_run::strike(const fault_order& fault) {
 
 void simulation_run::look_each_second() {
   observer_.look();
+  if (const auto wrong = verify_nodes(*world_))
+    add_first(overdue_, *wrong);
   world_->time().agenda().at(world_->time().now() + between_looks, [this] { look_each_second(); });
 }
 

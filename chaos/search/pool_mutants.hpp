@@ -65,6 +65,18 @@ inline constexpr std::array pool_mutants{
                 "liquidation_passed"}
         .on("bybit")
         .from_seed(strategy_seeds_from),
+    pool_mutant{"foreign_trade_unreported", "actors/session/position_news.cpp",
+                "keeps the trades of others from the rules", "rows_wrong"}
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"foreign_trade_counted_again", "actors/risk/outside_rules.cpp",
+                "counts a trade of others once for each node that has heard it", "rows_wrong"}
+        .from_seed(strategy_seeds_from),
+    pool_mutant{"open_amount_left_counted", "actors/orders/ledger_written.cpp",
+                "counts the open amount of a partly filled order again at each change", "state_inconsistent"},
+    pool_mutant{"doubt_left_counted", "actors/orders/ledger_written.cpp",
+                "keeps counting an order as in doubt after it was found", "state_inconsistent"},
+    pool_mutant{"id_left_indexed", "actors/orders/ledger_written.cpp",
+                "keeps the ID of a settled order among those of live orders", "state_inconsistent"},
     pool_mutant{"position_doubt_untold", "gateway/native/position_notices.cpp",
                 "does not tell a strategy that its position is uncertain", "position_untold"}
         .on("bybit")

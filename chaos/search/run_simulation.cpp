@@ -55,7 +55,9 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
     add(etcd_fault_names, 1'000);
   all.push_back({"liquidated", 300});
   if (choice.kind != run_kind::nodes)
-    add(std::array{"position_restricted", "position_set", "position_set_refused", "position_told"}, 1'000);
+    add(std::array{"position_restricted", "position_set", "position_set_refused", "position_told", "position_doubted",
+                   "outside_held"},
+        1'000);
   if (venues::find_venue(conf::word_of(choice.size.venue))->address.region_status != 0)
     all.push_back({"region_refused", 1'000});
   return all;

@@ -49,7 +49,8 @@ numeric worst_position(const run_evidence& run, const std::string& scope, const 
   const bool buys = one.order->attempts.front()->buys;
   const auto at_us = one.step->at_us;
   const auto corrections = possible_corrections(run, scope, one.from_us, at_us);
-  auto sum = buys ? *corrections.begin() : -*corrections.rbegin();
+  const auto [least, most] = possible_liquidated(run, scope, one.from_us, at_us);
+  auto sum = buys ? *corrections.begin() + least : -(*corrections.rbegin() + most);
   for (const auto& [name, order] : run.orders)
     for (const auto* attempt : order.attempts) {
       if (attempt->buys == buys && may_have_overtaken(*attempt, one))

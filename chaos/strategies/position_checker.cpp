@@ -1,4 +1,4 @@
-// Positions after a liquidation, and after an operator has set them.
+// Positions after a liquidation or a trade by others, and after an operator has set them.
 #include "chaos/strategies/run_evidence.hpp"
 
 #include <fmt/format.h>
@@ -83,7 +83,87 @@ void check_reduce_only(run_evidence& run, const uncertain_position& position) {
       run.blame("liquidation_outlived", &order, run.history.rest_us, "it rests, and " + why);
 }
 
+/// What has changed the account's position by the time of rest.
+struct account_trades {
+  numeric position;
+  std::int64_t first_foreign_us = never_us; // of a liquidation, or a trade by others
+  std::int64_t last_foreign_us = 0;
+
+  void add(numeric change, std::int64_t at_us, bool is_foreign) {
+    position += change;
+    first_foreign_us = is_foreign ? std::min(first_foreign_us, at_us) : first_foreign_us;
+    last_foreign_us = is_foreign ? std::max(last_foreign_us, at_us) : last_foreign_us;
+  }
+};
+
+account_trades trades_of(const run_evidence& run, const exchange_story& exchange, const std::string& account) {
+  account_trades trades;
+  const auto add_fills = [&](const logged_order& order, bool is_foreign) {
+    for (const auto& step : order.steps)
+      if (step.what == order_step::filled && order.account == account &&
+          order.instrument == run.bounds.market.instrument && step.at_us <= run.history.rest_us)
+        trades.add(order.buys ? step.amount : -step.amount, step.at_us, is_foreign);
+  };
+  for (const auto& [id, order] : exchange.orders)
+    add_fills(order, false);
+  for (const auto& order : run.bounds.of_others)
+    add_fills(order, true);
+  for (const auto& each : run.liquidations)
+    if (each.account == account)
+      trades.add(each.change, each.at_us, true);
+  return trades;
+}
+
+/// A trade that a fault has kept from every connection is found by comparisons, which take longer than a run.
+void check_rows(run_evidence& run, const account_trades& trades) {
+  constexpr std::int64_t booked_within_us = 2'000'000;
+  for (const auto& each : run.history.doubted) {
+    ++run.found.teeth["position_doubted"];
+    if (each.seen_us < trades.first_foreign_us)
+      run.blame("doubt_unfounded", nullptr, each.seen_us, each.scope + " is in doubt, and nobody else has traded");
+  }
+  const auto may_have_hidden = [&trades](const auto& outage) {
+    return trades.first_foreign_us != never_us && outage.first < trades.last_foreign_us + booked_within_us;
+  };
+  if (std::ranges::any_of(run.bounds.outages, may_have_hidden) ||
+      run.history.rest_us < trades.last_foreign_us + booked_within_us)
+    return;
+  for (const auto& rows : run.history.rows) {
+    run.found.teeth["outside_held"] += rows.outside.is_zero() ? 0 : 1;
+    if (rows.of_pools + rows.outside != trades.position)
+      run.blame("rows_wrong", nullptr, run.history.rest_us,
+                fmt::format("the account holds {}, and {} counts {} in its pools and {} outside",
+                            trades.position.to_string(), rows.node, rows.of_pools.to_string(),
+                            rows.outside.to_string()));
+  }
+}
+
 } // namespace
+
+std::pair<numeric, numeric> possible_liquidated(const run_evidence& run, const std::string& scope, std::int64_t from_us,
+                                                std::int64_t to_us) {
+  std::pair<numeric, numeric> range;
+  for (const auto& liquidation : run.liquidations) {
+    auto booked_us = never_us;
+    for (const auto& each : run.history.uncertain)
+      if (each.scope == scope && each.seen_us >= liquidation.at_us)
+        booked_us = std::min(booked_us, each.seen_us);
+    const bool is_replaced = std::ranges::any_of(run.history.changes, [&](const asked_change& each) {
+      return sets(each, scope) && each.asked_us >= booked_us && each.done_us <= from_us;
+    });
+    if (liquidation.at_us <= to_us && !is_replaced)
+      (liquidation.change < numeric{} ? range.first : range.second) += liquidation.change;
+  }
+  return range;
+}
+
+bool is_possible_correction(const run_evidence& run, const std::string& scope, std::int64_t from_us, std::int64_t to_us,
+                            numeric correction) {
+  const auto range = possible_liquidated(run, scope, from_us, to_us);
+  return std::ranges::any_of(possible_corrections(run, scope, from_us, to_us), [&](numeric set) {
+    return correction >= set + range.first && correction <= set + range.second;
+  });
+}
 
 std::set<numeric> possible_corrections(const run_evidence& run, const std::string& scope, std::int64_t from_us,
                                        std::int64_t to_us) {
@@ -117,6 +197,8 @@ void check_positions(run_evidence& run, const exchange_story& exchange) {
         check_told(run, each.at_us, scope);
   for (const auto& each : run.history.uncertain)
     check_reduce_only(run, each);
+  if (!run.orders.empty())
+    check_rows(run, trades_of(run, exchange, run.orders.begin()->second.attempts.front()->account));
 }
 
 } // namespace cafnode::chaos

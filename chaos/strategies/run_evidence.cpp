@@ -166,6 +166,8 @@ void run_evidence::check_cancel_time(const std::string& rule, const traced_order
 strategy_findings check_strategies(const exchange_story& exchange, const strategy_history& history,
                                    const strategy_bounds& bounds) {
   run_evidence run{exchange, history, bounds};
+  std::ranges::copy_if(exchange.liquidations, std::back_inserter(run.liquidations),
+                       [&bounds](const auto& each) { return each.instrument == bounds.market.instrument; });
   check_limits(run);
   check_positions(run, exchange);
   check_halts(run);

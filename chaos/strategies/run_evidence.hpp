@@ -57,8 +57,9 @@ struct run_evidence {
   const strategy_bounds& bounds;
   std::map<std::string, const strategy_order*> dropped; // by name: orders that the engine refused as late, and may list
   std::vector<const logged_order*> hedge_orders;
-  std::map<std::string, traced_order> orders; // by name; no hedge orders
-  std::vector<arrival> arrivals;              // by time
+  std::vector<logged_liquidation> liquidations; // in what is traded
+  std::map<std::string, traced_order> orders;   // by name; no hedge orders
+  std::vector<arrival> arrivals;                // by time
   strategy_findings found;
 };
 
@@ -71,6 +72,14 @@ void check_halt_obeyed(run_evidence& run, const arrival& one, const std::string&
 /// at a moment between the request and its answer, and the exchange's fills after that moment count on top.
 [[nodiscard]] std::set<base::numeric> possible_corrections(const run_evidence& run, const std::string& scope,
                                                            std::int64_t from_us, std::int64_t to_us);
+
+/// The least and the most that liquidations may have added to that. A scope's share depends on which fills the log had
+/// by then, so only the sum of all rows is exact.
+[[nodiscard]] std::pair<base::numeric, base::numeric>
+possible_liquidated(const run_evidence& run, const std::string& scope, std::int64_t from_us, std::int64_t to_us);
+/// Whether the two together allow this much on top of the scope's fills.
+[[nodiscard]] bool is_possible_correction(const run_evidence& run, const std::string& scope, std::int64_t from_us,
+                                          std::int64_t to_us, base::numeric correction);
 
 void check_positions(run_evidence& run, const exchange_story& exchange);
 void check_limits(run_evidence& run);

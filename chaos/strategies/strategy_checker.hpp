@@ -58,8 +58,9 @@ struct strategy_bounds {
   std::vector<std::pair<std::int64_t, std::int64_t>> outages{};
   simulated_market market{}; // that strategies and users trade
   std::vector<cancel_window> windows{};
-  std::int64_t proxy_delay_us = 0;  // for which proxies may hold up a request; 0: they have no fault
-  std::set<std::string> unlisted{}; // labels of orders that went ahead of the log, and that no list may have shown
+  std::int64_t proxy_delay_us = 0;       // for which proxies may hold up a request; 0: they have no fault
+  std::set<std::string> unlisted{};      // labels of orders that went ahead of the log, and that no list may have shown
+  std::vector<logged_order> of_others{}; // the orders of other people on the same accounts
 };
 
 struct strategy_findings {

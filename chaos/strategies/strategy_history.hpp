@@ -65,6 +65,13 @@ struct uncertain_position {
   std::int64_t seen_us = 0;
 };
 
+/// The rows of the traded instrument on the pool's account, as one node has them at rest.
+struct account_rows {
+  std::string node;
+  base::numeric of_pools{};
+  base::numeric outside{};
+};
+
 /// A node is down, or its node lease is about to end or has ended.
 struct node_absence {
   std::size_t node = 0;
@@ -148,6 +155,8 @@ struct strategy_history {
   std::vector<asked_change> changes;
   std::vector<std::pair<std::int64_t, base::numeric>> marks; // as market data gave them
   std::vector<uncertain_position> uncertain;
+  std::vector<uncertain_position> doubted; // by trades of others, which restricts nothing
+  std::vector<account_rows> rows;
   bool knows_positions = false;           // at rest no node of an older version is left
   std::vector<std::int64_t> without_list; // times at which a node with a connection had no instrument list
   std::vector<node_end> node_ends;

@@ -23,6 +23,19 @@ risk::risk_board* board_of(computer& at) {
   return at.node() != nullptr ? at.node()->strategies().board().get() : nullptr;
 }
 
+account_rows rows_at(computer& at, const std::string& instrument) {
+  const auto& state = at.node()->member()->pools().state;
+  const auto& tables = state.tables();
+  const auto& account = tables.pools.find(pool_name)->second.spec.account;
+  account_rows rows{at.name()};
+  std::vector<std::string> pools;
+  for (const auto& [name, pool] : tables.pools)
+    if (pool.spec.account == account)
+      rows.of_pools += state.position_of(pools.emplace_back(name), instrument);
+  rows.outside = tables.rules.positions().outside_size({account, instrument}, pools);
+  return rows;
+}
+
 } // namespace
 
 strategy_load::strategy_load(world& where, const strategy_plan& plan)
@@ -157,6 +170,11 @@ void strategy_load::watch_positions(const risk::rule_book& rules) {
     if (row.number <= positions_seen_ || row.is_certain || row.pool != pool_name ||
         row.instrument != market_of(world_.plan()).instrument)
       continue;
+    if (!row.restricts()) {
+      history_.doubted.push_back({row.scope, world_.age_us()});
+      history_.lines.emplace(world_.age_us(), fmt::format("{} is in doubt by {}", row.scope, row.doubt.to_string()));
+      continue;
+    }
     history_.uncertain.push_back({row.scope, world_.age_us()});
     history_.lines.emplace(world_.age_us(), fmt::format("{} is uncertain after a {}", row.scope, to_string(row.cause)));
     for (const auto delay : set_delays)
@@ -212,12 +230,16 @@ void strategy_load::lift_halts() {
 const strategy_history& strategy_load::at_rest() {
   history_.rest_us = world_.age_us();
   history_.snapshots.clear();
+  history_.rows.clear();
   for (std::size_t node = 0; node < nodes_.size(); ++node) {
     watch(node);
     auto& at = *world_.computers()[node];
     const auto stream = at.node() != nullptr ? board_of(at)->stream() : nullptr;
     history_.knows_positions |= at.node() != nullptr && at.node()->member()->pools().tables().agreed_level >=
                                                             orders::features::pool_positions.level;
+    if (stream && at.node()->strategies().is_current() &&
+        at.node()->member()->pools().tables().agreed_level >= orders::features::outside_positions.level)
+      history_.rows.push_back(rows_at(at, std::string{market_of(world_.plan()).instrument}));
     history_.snapshots[at.name()] = stream ? stream->snapshot({}) : orders::stream_snapshot{};
   }
   complete_client_events(history_);

@@ -119,7 +119,7 @@ private:
     known.trades.insert(event.fill->what.trade_id);
     auto& position = positions_[view.key];
     position = position + (view.terms.side == venues::side::buy ? event.fill->what.amount : -event.fill->what.amount);
-    if (!possible_corrections(run_, "key:" + view.key, 0, one.at_us).contains(event.fill->position - position))
+    if (!is_possible_correction(run_, "key:" + view.key, 0, one.at_us, event.fill->position - position))
       blame("stream_position", "its fills add up to " + position.to_string());
   }
 
@@ -181,7 +181,8 @@ private:
         corrections[each.key] += each.size;
     const auto rest_us = run_.history.rest_us;
     for (const auto& [key, correction] : corrections)
-      if (const auto right = possible_corrections(run_, "key:" + key, rest_us, rest_us); !right.contains(correction))
+      if (const auto right = possible_corrections(run_, "key:" + key, rest_us, rest_us);
+          !is_possible_correction(run_, "key:" + key, rest_us, rest_us, correction))
         run_.blame(right == std::set{numeric{}} ? "stream_snapshot" : "position_set_wrong", nullptr, rest_us,
                    fmt::format("{} counts {} beside the fills of {}, not {}", node, correction.to_string(), key,
                                right.begin()->to_string()));

@@ -61,6 +61,10 @@ api::exchange_position describe_exchange_position(const venues::position_report&
           .open_profit = of.open_profit};
 }
 
+api::outside_position describe_outside(const std::pair<std::string, base::numeric>& of) {
+  return {.instrument = of.first, .size = of.second};
+}
+
 api::exchange_account describe_account(const risk::exchange_account& of) {
   const auto& said = of.report;
   return {.name = of.name,
@@ -70,7 +74,8 @@ api::exchange_account describe_account(const risk::exchange_account& of) {
           .trouble = api::unless_empty(said.trouble),
           .total = api::if_any(said.total, describe_balance),
           .balances = api::list_of(said.balances, describe_balance),
-          .positions = api::list_of(said.positions, describe_exchange_position)};
+          .positions = api::list_of(said.positions, describe_exchange_position),
+          .outside = api::list_of(of.outside, describe_outside)};
 }
 
 api::coin_exposure describe_exposure(const risk::coin_exposure& of) {

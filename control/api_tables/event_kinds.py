@@ -121,7 +121,7 @@ STRATEGIES = (
            "resumed": "A halt was lifted. `subject` is `key:NAME`, `pool:NAME` or `all`.",
            "lease_ended": "The lease of a strategy's session has ended. `subject` is `key:NAME`, and `cause` names "
                           "the session.",
-           "position_uncertain": "A [liquidation or a difference](../guides/risk.md#after-a-liquidation) has changed "
+           "position_uncertain": "A [liquidation or a trade by others](../guides/risk.md#positions) may have changed "
                                  "what a key or a pool holds. `subject` is `key:NAME` or `pool:NAME`.",
            "loss_limit_reached": "A key or pool has passed its [loss limit](../guides/losses.md#a-loss-limit). "
                                  "`subject` is `key:NAME` or `pool:NAME`.",
@@ -133,6 +133,8 @@ STRATEGIES = (
           Field("orders_cancelled", INTEGER, "the orders whose cancels begin because of it"),
           REPLAYED),
     Event({"loss_unknown": "The loss limit of the `subject` lacks a fresh value at this node, and `cause` names it."}),
+    Event({"state_inconsistent": "The node's [own check](../concepts/guarantees.md#the-state-checks-itself) "
+                                 "has failed. `subject` is the node, and `cause` names the sum."}),
     Event({"login_refused": "The gateway has refused a login. A key has "
                             "[one such event a minute at most](limits.md#the-gateway). `subject` is `key:NAME`, or "
                             "`gateway` for all unknown keys."},

@@ -27,7 +27,7 @@ std::optional<std::string_view> outdated_by(const node_views& views, const order
   };
   const auto rules = views.risk->rules();
   for (const auto& [name, row] : rules->positions().rows())
-    if (!row.is_certain && row.cause != risk::position_cause::difference && row.instrument == one.instrument &&
+    if (row.restricts() && row.cause != risk::position_cause::difference && row.instrument == one.instrument &&
         row.at_ms > one.compared_ms && is_of_account(row.pool))
       return to_string(row.cause);
   return std::nullopt;

@@ -185,6 +185,10 @@ reading<position_request> read_position(std::string_view body) {
   wanted.has_was = fields.was.is_given();
   if (wanted.has_was)
     what.was = fields.was.price();
+  if (fields.price.is_given())
+    what.price = fields.price.price();
+  if (what.price && (*what.price <= base::numeric{} || *what.price > base::numeric::whole(position_max)))
+    fields.price.forbid("must be above zero, and no larger than any price");
   what.reason = shortened(fields.reason.text(text_kind::path));
   what.by = shortened(fields.by.text(text_kind::path));
   auto read = checked_value(fields, std::move(wanted));

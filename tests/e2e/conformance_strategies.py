@@ -176,9 +176,9 @@ async def a_liquidation_is_told_and_restricts_until_the_position_is_set(binaries
         market.fault("liquidate")
         told = await socket.notice("position")
         expect((told["cause"], told["certain"], told["reduce_only"]) == ("liquidation", False, True)
-               and Decimal(told["change"]) == -2 * venue.lot, f"the strategy is told {told}")
+               and (Decimal(told["change"]), told["size"]) == (-2 * venue.lot, "0"), f"the strategy is told {told}")
         held = (await socket.call("positions"))["positions"]
-        expect([each["certain"] for each in held] == [False], f"the list says so too: {held}")
+        expect(held == [], f"the list still has it: {held}")
         short = {"instrument": venue.instrument, "side": "sell", "amount": str(4 * venue.lot), "type": "market"}
         await socket.refused("halted", "order.place", **short)
         expect("cafctl position set" in rig.ask(TOKYO, "status")[1], "the status does not say what to do")
@@ -227,23 +227,27 @@ async def a_difference_on_an_exclusive_account_reaches_the_strategy(binaries, ve
     with Simulator(binaries, venue, {}) as market, Rig(binaries, venue, market, False) as rig:
         rig.exchange["orders"] = {**rig.exchange.get("orders", {}), "exclusive_account": True}
         rig.start_all()
-        socket = await rig.strategy("maker", f"--max-position {3 * venue.lot}")
+        secret = rig.key("maker", f"--max-position {3 * venue.lot}")
+        socket = await Socket.open(f"ws://127.0.0.1:{rig.gateways[TOKYO]}/v1", "maker", secret)
         await socket.call("orders.subscribe")
         await place(socket, venue, "long", None, 3)
         await socket.notice("fill", lambda each: Decimal(each["fill"]["position"]) == 3 * venue.lot)
         await eventually("they agree", lambda: any(each["agree"] for each in rig.get("/positions")["positions"]))
+        rig.kill()  # so that only a comparison can find the trade
         with Rig(binaries, venue, market, False) as other:
             other.exchange["connections"] = [{"name": "other"}]
             other.start_all()
             other.place("sale", None, side="sell", connection="other")
             other.wait_for_order("sale", "filled", 1)
-        market.fault("close", params={"how": "rst"})  # positions are compared after a reconnect
+        rig.start_all()
+        socket = await Socket.open(f"ws://127.0.0.1:{rig.gateways[TOKYO]}/v1", "maker", secret)
+        await socket.call("orders.subscribe")
         told = await socket.notice("position")
         expect((told["cause"], told["reduce_only"], Decimal(told["change"])) == ("difference", True, -venue.lot),
                f"the strategy is told {told}")
 
 
-async def follow_corrections(binaries, venue, is_cluster, steps):
+async def follow_corrections(binaries, venue, is_cluster, how, steps):
     """`steps` are the positions that are set to 0 in turn, each with the lots that a read-only key counts then."""
     with trading(binaries, venue, is_cluster) as (rig, market):
         secret = rig.key("copy", "--read-only")
@@ -265,7 +269,7 @@ async def follow_corrections(binaries, venue, is_cluster, steps):
                 rows = [each for listed in (await copy.call("positions")).values() for each in listed]
                 expect(sum(Decimal(each["size"]) for each in rows) == size, f"the rows are not {size} in all: {rows}")
             await holds(3)
-            market.fault("liquidate")
+            market.fault("liquidate", params={"how": how})
             counts = await eventually("the liquidation is told", cancelled)
             expect(counts == {"key:maker": 1, "pool:orders": 0}, f"the one cancel counts as {counts}")
             for scope, lots in steps:
@@ -278,12 +282,18 @@ async def follow_corrections(binaries, venue, is_cluster, steps):
 
 @scenario(needs=is_liquidated)
 async def a_read_only_key_follows_corrections(binaries, venue):
-    await follow_corrections(binaries, venue, False, [("--key maker --pool orders", 2), ("--pool orders", 0)])
+    await follow_corrections(binaries, venue, False, "full", [("--key maker --pool orders", 0), ("--pool orders", 0)])
+
+
+@scenario(needs=lambda venue: is_liquidated(venue) and venue.simulator != "deribit")
+async def a_read_only_key_follows_corrections_after_a_settlement(binaries, venue):
+    steps = [("--key maker --pool orders", 2), ("--pool orders", 0)]
+    await follow_corrections(binaries, venue, False, "settlement", steps)
 
 
 @scenario(needs=is_liquidated)
 async def a_read_only_key_follows_corrections_in_a_pool(binaries, venue):
-    await follow_corrections(binaries, venue, True, [("--pool orders", 0), ("--key maker --pool orders", 0)])
+    await follow_corrections(binaries, venue, True, "full", [("--pool orders", 0), ("--key maker --pool orders", 0)])
 
 
 @scenario(is_basic=True, needs=lambda venue: not venue.has_positions)

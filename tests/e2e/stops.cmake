@@ -6,5 +6,7 @@ add_test(NAME conformance_stops COMMAND ${on_four_venues} --only a_stop_is_edite
 add_test(NAME conformance_stops_extended
   COMMAND ${on_four_venues} --only a_stop_fires_while_its_node_is_down a_stop_outlives_cancel_on_disconnect
           stats_and_candles_follow_the_market margin_and_funding_are_the_exchanges)
-set_tests_properties(conformance_stops conformance_stops_extended PROPERTIES LABELS e2e TIMEOUT 400)
+add_test(NAME conformance_outside
+  COMMAND ${on_four_venues} --only a_close_by_hand_is_told_and_limits_hold_for_both_sizes)
+set_tests_properties(conformance_stops conformance_stops_extended conformance_outside PROPERTIES LABELS e2e TIMEOUT 400)
 cafnode_extended(conformance_stops_extended)

@@ -287,6 +287,8 @@ void rule_writer::write_position_reports() {
     reports_sent_ = at_.out.push(command::rule{0, risk::written(each)});
     ++reports_out_;
   }
+  for (const auto& report : board.take_outside_reports(at_.now()))
+    reports_sent_ = at_.out.push(command::rule{0, risk::written(report)});
 }
 
 /// A halt outlives its request, this keeper and the process. Where its request is gone, it is asked for again here, as

@@ -131,12 +131,13 @@ risk::holder_sizes sizes_of_pool(const pool_state& state, const std::string& poo
   return sizes;
 }
 
-void book_pool_position(const pool_state& state, pool_tables& tables, const risk::command::any& what) {
+void book_pool_position(const pool_state& state, pool_tables& tables, const risk::command::any& what,
+                        const risk::rule_result& result) {
   std::vector<risk::pool_profits> pools;
   for (const auto& name : risk::pools_of_position(what))
     if (auto* pool = row_of(tables.pools, name))
       pools.push_back({name, &pool->profits, sizes_of_pool(state, name)});
-  risk::book_position(pools, what);
+  risk::book_position(pools, what, result.changes);
 }
 
 /// Whether this fill closes a position whose hedge is flattened too. A hedge order for it would open a new position.
@@ -384,9 +385,9 @@ void pool_state::take(const command::rule& what) {
   const auto last_position = is_.rules.positions().last();
   const auto result = is_.rules.apply(*wanted, sender_, has_conditional_rules(is_));
   if (is_.rules.positions().last() != last_position)
-    book_pool_position(*this, is_, *wanted);
+    book_pool_position(*this, is_, *wanted, result);
   if (result.refusal.empty())
-    risk::follow_position(*stream(), is_.rules, *wanted);
+    risk::follow_position(*stream(), is_.rules, *wanted, result);
   if (const auto* halt = std::get_if<risk::command::halt>(&*wanted);
       halt != nullptr && result.refusal.empty() && has_conditional_rules(is_))
     halt_blocks(is_, halt->scope);

@@ -266,6 +266,11 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   return true;
 }
 
+void ledger_writer::learn_streamed(const venues::fill_report& fill) {
+  learn(fill);
+  report_foreign_trade(core_.context, fill);
+}
+
 void ledger_writer::learn(const venues::fill_report& fill) {
   report_forced_trade(core_.context, fill, core_.now());
   if (orders::is_leg(core_.book(), fill)) {

@@ -160,6 +160,7 @@ void position_monitor::take_listing(const orders::listed_positions& all) {
     if (row.compared_ms != 0 && !row.beside.is_zero() && earlier != before.end() && earlier->compared_ms == 0)
       add_search(row.instrument, unwatched_since_ms(core_.context, row.instrument, all.at_ms));
   }
+  report_readings(core_.context, &all, {});
   search_outage(all);
 }
 
@@ -224,8 +225,11 @@ void position_monitor::publish(const orders::position_finding& found) const {
   using verdict = orders::position_finding::verdict;
   const auto trades = fmt::format("{}", fmt::join(found.trades, " "));
   // On an exclusive account there are no others.
-  if (found.what == verdict::differs || (found.what == verdict::others && core_.context.config.gate.exclusive_account))
+  if (found.what == verdict::differs || (found.what == verdict::others && core_.context.config.gate.exclusive_account &&
+                                         !is_difference_booked(core_.context, found.instrument)))
     report_difference(core_.context, found);
+  if (found.what != verdict::open)
+    report_readings(core_.context, nullptr, found.instrument);
   if (found.what == verdict::others)
     core_.context.notify(fact::others_traded{found.instrument, found.exchange, trades}, core_.now(),
                          "the account's position has changed by trades of others");

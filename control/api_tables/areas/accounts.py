@@ -30,7 +30,7 @@ HOLDING = Object(
     Field("mark_price", FIGURE),
     Field("liquidation_price", FIGURE, "of the account's position, as the exchange states it"),
     Field("protected", DECIMAL, "how much of the position has a protective stop-loss at the exchange"),
-    Field("certain", BOOLEAN, "false while the position is [uncertain](../guides/risk.md#after-a-liquidation)"),
+    Field("certain", BOOLEAN, "false while the position is [uncertain](../guides/risk.md#positions)"),
     Field("cost_known", BOOLEAN, "false if a part of the position came without a fill"),
     Field("exact", BOOLEAN, "false if a change without a fill was valued at the next known price"),
     Field("currency", OrNull(TEXT), "of `profit`"),
@@ -63,6 +63,11 @@ EXCHANGE_POSITION = Object(
     Field("leverage", FIGURE),
     Field("open_profit", FIGURE, "in the currency in which the instrument settles"))
 
+OUTSIDE_POSITION = Object(
+    "outside_position", "What an account holds of one instrument [outside its pools](../guides/risk.md#positions).",
+    Field("instrument", TEXT),
+    Field("size", DECIMAL, "short is negative"))
+
 ACCOUNT = Object(
     "exchange_account", "An account at an exchange.",
     Field("name", TEXT, "with its exchange, as in `deribit/main`"),
@@ -72,7 +77,8 @@ ACCOUNT = Object(
     Field("trouble", OrNull(TEXT), "why the latest reading has failed"),
     Field("total", OrNull(BALANCE), "the whole account in USD, where its currencies are margined together"),
     Field("balances", ListOf(BALANCE)),
-    Field("positions", ListOf(EXCHANGE_POSITION)))
+    Field("positions", ListOf(EXCHANGE_POSITION)),
+    Field("outside", ListOf(OUTSIDE_POSITION), "with the sizes of its pools, these add up to the account's"))
 
 EXPOSURE = Object(
     "coin_exposure", "The net position in one coin over all exchanges, without options and combinations.",

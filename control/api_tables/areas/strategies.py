@@ -222,6 +222,8 @@ POSITION_REQUEST = Object(
     Field("instrument", TEXT),
     Field("size", DECIMAL, "in the unit of orders; short is negative"),
     optional("was", DECIMAL, "the size that you have seen; the status is 409 if the position is another by now"),
+    optional("price", DECIMAL, "at which the difference is booked; without it, see "
+                               "[Setting a position](../guides/risk.md#setting-a-position)"),
     Field("reason", TEXT, "it is cut after 200 bytes"),
     Field("by", TEXT, "who sets the position; the node does not verify the name"))
 

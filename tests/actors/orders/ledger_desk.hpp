@@ -2,6 +2,8 @@
 
 #include "actors/orders/ledger.hpp"
 
+#include <doctest/doctest.h>
+
 #include <cstdint>
 #include <string>
 
@@ -20,6 +22,12 @@ inline constexpr std::int64_t fence_ms = 5000; // until when an order is valid
 /// A ledger of the connection "alpha", and short words for what befalls it.
 struct ledger_desk {
   explicit ledger_desk(ledger_limits limits = {}) : book{label_shape{"alpha", "test"}, birth_ms, limits} {}
+
+  ledger_desk(const ledger_desk&) = default;
+  ledger_desk& operator=(const ledger_desk&) = default;
+
+  /// Whatever a test has done to the ledger, its sums are right.
+  ~ledger_desk() { CHECK(book.verify().empty()); }
 
   [[nodiscard]] static order_terms terms(std::int64_t amount = 10, std::int64_t price = 100) {
     order_terms made;

@@ -67,7 +67,7 @@ TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps the stop of a holding that it le
 TEST_CASE_FIXTURE(flatten_rig, "a new reading decides on a stop, and not the last comparison") {
   trade("LINEAR", "-5", "129");
   trade("LINEAR", "2", "129", "b");
-  pool().beside["LINEAR"] = dec("5");
+  pool().outside["LINEAR"] = dec("5");
   CHECK(step().cancels.empty());
   run.stated("x/main", {{"LINEAR", dec("2")}}, now);
   CHECK(step().cancels.size() == 1);

@@ -233,6 +233,18 @@ TEST_CASE_FIXTURE(booking_rig, "prices are stored once a period, by the pool's f
   CHECK(due().values.prices.contains("LINEAR"));
 }
 
+TEST_CASE_FIXTURE(booking_rig, "a node that is not the pool's home stores a price that no other has stored") {
+  pool().is_here = false;
+  trade("LINEAR", "1", "100");
+  prices["LINEAR"] = "90";
+  CHECK(due().values.prices.contains("LINEAR"));
+  keep_books();
+  prices.clear();
+  old_prices["LINEAR"] = {dec("80"), now_ms + 2'000};
+  now_ms += 10'000;
+  CHECK(due().values.prices.at("LINEAR").value == dec("80"));
+}
+
 TEST_CASE_FIXTURE(booking_rig, "stored values have their bounds") {
   for (std::size_t number = 0; number < booked_values_max; ++number) {
     const auto name = std::to_string(number);

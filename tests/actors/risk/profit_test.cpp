@@ -107,7 +107,7 @@ TEST_CASE_FIXTURE(holdings_rig, "only its own stop-losses of the closing side pr
 TEST_CASE_FIXTURE(holdings_rig, "funding goes once to those who held the position when it was paid") {
   trade("LINEAR", "1", "100", "a");
   trade("LINEAR", "9", "100", "b");
-  pool().beside["LINEAR"] = dec("4");
+  pool().outside["LINEAR"] = dec("4");
   orders::told_fill later;
   later.id = "late@b";
   later.instrument = "LINEAR";
@@ -185,17 +185,17 @@ TEST_CASE_FIXTURE(holdings_rig, "a stop protects no more than its account holds 
                    {"b", "LINEAR", venues::side::buy, dec("2"), "short", true, true}};
   CHECK(view().keys.at(0).positions.at(0).protected_size == dec("3"));
   CHECK(view().keys.at(1).positions.at(0).protected_size == dec("0"));
-  pool().beside["LINEAR"] = dec("9");
+  pool().outside["LINEAR"] = dec("9");
   CHECK(view().keys.at(0).positions.at(0).protected_size == dec("5"));
 }
 
 TEST_CASE_FIXTURE(holdings_rig, "an older holding that one pool has taken over is not beside another pool") {
   held.pools.push_back({"q", "x", "x/main"});
-  pool().beside["LINEAR"] = dec("5");
   rule_book rules;
   accept(rules, command::set_position{"pool:q", "q", "LINEAR", dec("5")});
   held.rules = std::make_shared<rule_book>(rules);
-  CHECK(held_beside(held, pool(), "LINEAR").is_zero());
+  add_outside(held, {{{"x/main", "LINEAR"}, dec("7")}});
+  CHECK(pool().outside_size("LINEAR") == dec("2"));
 }
 
 TEST_CASE_FIXTURE(holdings_rig, "a rate comes from another exchange only while the position's own has no price") {

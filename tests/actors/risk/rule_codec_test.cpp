@@ -22,7 +22,9 @@ std::vector<command::any> every_command() {
       command::loss_reached{"pool:r", {dec("3"), "USD", dec("1")}, dec("4"), 6},
       command::book_profit{"r", "BTC", 7, dec("5"), {{"maker", dec("6")}}, "USD", true},
       command::book_values{
-          "r", {{{"BTC", {"future", dec("1")}}}, {{"BTC", {dec("2"), 3, true}}}, {{{"BTC", "USD"}, {dec("4"), 5}}}}}};
+          "r", {{{"BTC", {"future", dec("1")}}}, {{"BTC", {dec("2"), 3, true}}}, {{{"BTC", "USD"}, {dec("4"), 5}}}}},
+      command::outside_changed{
+          "a", {"r"}, true, {{"BTC", "t", dec("1"), dec("2"), 3}}, {{"BTC", dec("4"), 5, 6, true, true}}}};
 }
 
 template<class Read>
@@ -42,9 +44,9 @@ TEST_CASE("each rule command is read as it was written, whole or not at all") {
   CHECK_FALSE(read_command("\x07"));
 }
 
-TEST_CASE("a node of level 8 is sent neither values nor fees of liquidations") {
+TEST_CASE("a node of level 8 is sent no values, no fees of liquidations and no trades of others") {
   const auto all = every_command();
-  CHECK(std::ranges::count_if(all, [](const auto& each) { return missing_feature(each, 8).has_value(); }) == 2);
+  CHECK(std::ranges::count_if(all, [](const auto& each) { return missing_feature(each, 8).has_value(); }) == 3);
   CHECK_FALSE(missing_feature(command::book_profit{"r", "BTC"}, 8));
 }
 

@@ -607,6 +607,7 @@ export interface ExchangeAccount {
   total: AccountBalance | null;
   balances: AccountBalance[];
   positions: ExchangePosition[];
+  outside: OutsidePosition[];
 }
 
 export interface ExchangeHistory {
@@ -1278,6 +1279,11 @@ export interface OrderWithAttempts extends Order {
   asked: FirstTerms;
   attempts: Attempt[];
   fills: Fill[];
+}
+
+export interface OutsidePosition {
+  instrument: string;
+  size: string;
 }
 
 export interface OverriddenConfigKey {

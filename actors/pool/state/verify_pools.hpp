@@ -1,0 +1,14 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace cafnode::pool {
+
+class pool_state;
+
+/// Recomputes what the state keeps beside its orders and rules, and names each sum or index that differs. It takes time
+/// in proportion to the unsettled orders. Pure.
+[[nodiscard]] std::vector<std::string> verify(const pool_state& state);
+
+} // namespace cafnode::pool
