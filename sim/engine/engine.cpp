@@ -15,8 +15,21 @@ engine::engine(exchange_options options, venue_rules rules, matching_listener& l
       flow_{options_, listings_, matching_} {}
 
 void engine::step(base::moment now) {
+  deliver_expired(now);
   flow_.step(now);
   entry_.watch(now);
+}
+
+void engine::deliver_expired(base::moment now) {
+  for (const auto& at : listings_.all()) {
+    if (!rules_.delivers || at->is_delivered || base::to_unix_ms(now.wall) < at->what.expires_ms)
+      continue;
+    at->is_delivered = true;
+    for (const auto& open : open_orders())
+      if (open.instrument == at->what.name)
+        cancel_order(open.order_id, "settlement", now);
+    ledger_.deliver(*at, now);
+  }
 }
 
 check_result engine::check(const order_request& asked, base::moment now) {
@@ -97,8 +110,10 @@ bool engine::cancel_order(const std::string& order_id, std::string_view reason, 
 
 bool engine::move_price(const price_move& move, base::moment now) {
   listing* const at = listings_.find(move.instrument);
-  if (at == nullptr)
+  if (at == nullptr || at->is_delivered || (move.expires_in_ms && !rules_.delivers))
     return false;
+  if (move.expires_in_ms)
+    at->what.expires_ms = base::to_unix_ms(now.wall) + *move.expires_in_ms;
   flow_.move(*at, move, now);
   entry_.watch(now);
   return true;

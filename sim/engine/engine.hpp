@@ -58,6 +58,7 @@ public:
   [[nodiscard]] order_entry& entry() noexcept { return entry_; }
 
 private:
+  void deliver_expired(base::moment now);
   [[nodiscard]] order* find_controlled(const std::string& order_id);
 
   exchange_options options_;

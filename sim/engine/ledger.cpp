@@ -158,6 +158,21 @@ numeric ledger::available(const account& who, const std::string& currency, const
   return free - (mine.held + positions_margin(who, currency, marks));
 }
 
+void ledger::deliver(const listing& expired, base::moment now) {
+  for (auto& [name, who] : accounts_) {
+    const auto found = who.positions.find(expired.number);
+    if (found == who.positions.end() || found->second.size.is_zero())
+      continue;
+    auto& held = found->second;
+    const auto size = held.size;
+    const auto profit = move_position(held, expired.what, -size, expired.mark);
+    add_to(held.realized, profit);
+    add_to(who.wallets[expired.what.settlement].balance,
+           expired.what.kind == instrument_kind::option ? multiply(size, expired.mark) : profit);
+    deliveries_.push_back({++last_payment_, name, expired.number, size, expired.mark, profit, now});
+  }
+}
+
 funding_payment ledger::pay_funding(account& who, std::size_t on, numeric size, numeric mark, base::moment now) {
   const auto& at = floor_.at(on);
   const auto amount = -multiply(value_of(at.what, size, mark), at.funding_rate);

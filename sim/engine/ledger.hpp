@@ -35,6 +35,17 @@ struct funding_payment {
   [[nodiscard]] std::int64_t at_ms() const { return base::to_unix_ms(at.wall); }
 };
 
+/// A position that was closed at the expiry of its instrument.
+struct delivered_position {
+  std::uint64_t id = 0; // as of a funding payment
+  std::string account;
+  std::size_t on = 0;
+  numeric size;
+  numeric price;
+  numeric profit;
+  base::moment at;
+};
+
 struct wallet {
   numeric balance;
   numeric held; // by open orders
@@ -79,6 +90,12 @@ public:
   /// The latest `trades_max`, oldest first.
   [[nodiscard]] const std::deque<funding_payment>& funding_of(const std::string& name) { return payments_[name]; }
 
+  /// Closes all positions in the instrument at its mark price, without a fee.
+  void deliver(const listing& expired, base::moment now);
+
+  /// Oldest first; at most one for each account and instrument.
+  [[nodiscard]] const std::vector<delivered_position>& deliveries() const noexcept { return deliveries_; }
+
   [[nodiscard]] numeric leverage_of(const account& who, std::size_t on) const;
 
   /// False, and nothing changes, if the position would need more margin than is free. Open orders keep what they hold.
@@ -115,6 +132,7 @@ private:
   std::map<std::string, account> accounts_;
   std::map<std::string, std::deque<funding_payment>> payments_;
   std::uint64_t last_payment_ = 0;
+  std::vector<delivered_position> deliveries_;
 };
 
 /// The wallet of a currency; an empty one when the account has none.

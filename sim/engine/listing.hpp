@@ -42,6 +42,7 @@ struct listing {
   std::uint64_t changes = 0;   // of anything that a ticker shows
   numeric open_interest;       // in units of an order's amount
   numeric funding_rate = numeric::scaled(1, 4); // what a long position of a perpetual pays each time
+  bool is_delivered = false;                    // it has expired, and is no longer listed
   tape trades;
   std::deque<candle> candles; // of a minute each, oldest first
 

@@ -58,6 +58,7 @@ struct price_move {
   std::optional<numeric> funding_rate{};
   numeric liquidity{};   // rests on each side of the mark until the next move
   bool releases = false; // mark and index follow the market again
+  std::optional<std::int64_t> expires_in_ms{};
 };
 
 struct label_report {
@@ -81,7 +82,7 @@ public:
   virtual bool fill_order(const std::string& order_id, numeric amount, base::moment now) = 0;
   virtual bool cancel_order(const std::string& order_id, std::string_view reason, base::moment now) = 0;
 
-  /// Fires the stops that the move reaches. False: there is no such instrument.
+  /// Fires the stops that the move reaches. False: there is no such instrument, or it cannot expire.
   virtual bool move_price(const price_move& move, base::moment now) = 0;
 
   /// False: there is no such currency, or no room for the account.

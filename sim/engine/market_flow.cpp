@@ -93,6 +93,8 @@ void market_flow::add_liquidity(listing& at, side of, numeric price, numeric amo
 void market_flow::tick(base::moment now) {
   walk();
   for (auto& each : floor_.all()) {
+    if (each->is_delivered)
+      continue;
     price(*each);
     if (each->what.is_spread())
       continue; // without makers: what rests there is the accounts'

@@ -41,6 +41,7 @@ struct venue_rules {
   bool edits_lose_place = false;           // also an edit to less at the same price
   bool cuts_reducing_edits = false;        // an edit raises a reduce-only order to the position at most
   bool cancels_crossing_post_only = false; // takes such an order and cancels it; false: refuses it, or moves its price
+  bool delivers = false;                   // its dialect shows that an instrument has expired
 };
 
 } // namespace cafnode::sim

@@ -358,14 +358,23 @@ control_answer control_api::move_price(const json::object& body, bool releases) 
   const auto rate = number_param(body, "funding_rate");
   if (body.contains("funding_rate") && (!rate || absolute(*rate) > whole(1)))
     return wrong(400, "'funding_rate' must be a number from -1 to 1");
+  const auto expires_in = number_param(body, "expires_in_ms");
+  if (body.contains("expires_in_ms") &&
+      (!expires_in || *expires_in < numeric{} || *expires_in > whole(1'000'000'000'000)))
+    return wrong(400, "'expires_in_ms' must be a number from 0 to 1e12");
   const auto price = [&body](std::string_view name) {
     return number_param(body, body.contains(name) ? name : "price");
   };
-  const price_move move{
-      text_param(body, "instrument").value_or(""),         price("mark"), price("index"), price("last"), rate,
-      number_param(body, "liquidity").value_or(numeric{}), releases};
+  const price_move move{text_param(body, "instrument").value_or(""),
+                        price("mark"),
+                        price("index"),
+                        price("last"),
+                        rate,
+                        number_param(body, "liquidity").value_or(numeric{}),
+                        releases,
+                        expires_in ? std::optional{expires_in->whole_part()} : std::nullopt};
   if (!dialect_.market()->move_price(move, host_.now()))
-    return wrong(404, "no such 'instrument'");
+    return wrong(404, expires_in ? "no such 'instrument', or this venue's never expire" : "no such 'instrument'");
   dialect_.publish();
   return {200, json::object{{"done", true}}};
 }

@@ -182,8 +182,12 @@ venue_rules deribit_rules(base::moment start, numeric btc_price) {
     const char direction = waiting.direction == side::buy ? 'B' : 'S';
     return on.settlement + (stop ? "-SL" : "-TP") + watched + direction + "-" + std::to_string(count);
   };
-  return {default_instruments(start, btc_price), id_scope::currency, counted_from(1'000'000), counted_from(200'000),
-          trigger_id};
+  return {.instruments = default_instruments(start, btc_price),
+          .ids = id_scope::currency,
+          .order_id = counted_from(1'000'000),
+          .trade_id = counted_from(200'000),
+          .trigger_id = trigger_id,
+          .delivers = true};
 }
 
 } // namespace cafnode::sim

@@ -10,7 +10,9 @@ listing* instrument_of(trading_rooms& rooms, params& in, int unknown_code) {
   const auto name = in.text("instrument_name");
   if (in.failed())
     return nullptr;
-  auto* const found = rooms.floor.find(name);
+  auto* found = rooms.floor.find(name);
+  if (found != nullptr && found->is_delivered && unknown_code == 10020) // it takes no orders, and keeps its history
+    found = nullptr;
   if (found == nullptr)
     in.refuse(fault(unknown_code, unknown_code == 10020 ? "invalid_or_unsupported_instrument" : "not_found"));
   return found;

@@ -107,6 +107,18 @@ rpc_answer settlement_history(trading_rooms& rooms, request& asked) {
                 {"funding", rooms.writer.number(each->amount)},
                 {"profit_loss", rooms.writer.number(each->amount)},
                 {"session_profit_loss", rooms.writer.number(each->amount)}});
+  const auto& delivered = rooms.money.deliveries();
+  for (auto each = delivered.rbegin(); each != delivered.rend() && type == "delivery"; ++each)
+    if (const auto at_ms = base::to_unix_ms(each->at.wall);
+        each->account == asked.who.account && at_ms <= until_ms && rows.wants(each->id, each->on, each->at.steady))
+      rows.add({{"type", type},
+                {"timestamp", at_ms},
+                {"instrument_name", rooms.floor.at(each->on).what.name},
+                {"position", rooms.writer.number(each->size)},
+                {"mark_price", rooms.writer.number(each->price)},
+                {"index_price", rooms.writer.number(rooms.floor.at(each->on).index)},
+                {"profit_loss", rooms.writer.number(each->profit)},
+                {"session_profit_loss", rooms.writer.number(each->profit)}});
   return rows.finish("settlements", "none");
 }
 

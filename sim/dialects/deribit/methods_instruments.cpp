@@ -16,6 +16,15 @@ std::int64_t ms_of(const request& asked) {
   return base::to_unix_ms(asked.now.wall);
 }
 
+json::object listed_object(trading_rooms& rooms, const listing& at) {
+  auto shown = rooms.writer.instrument_object(at.what);
+  if (at.is_delivered) {
+    shown["is_active"] = false;
+    shown["state"] = "delivered";
+  }
+  return shown;
+}
+
 rpc_answer get_instruments(trading_rooms& rooms, request& asked) {
   const auto currency = currency_of(asked.in, "any");
   const auto kind = kind_of(asked.in);
@@ -24,14 +33,15 @@ rpc_answer get_instruments(trading_rooms& rooms, request& asked) {
     return failed(asked.in.why());
   json::array all;
   for (const auto& each : rooms.floor.all())
-    if (!expired && listed_under(each->what, currency) && (kind == "any" || kind == name_of(each->what.kind)))
-      all.push_back(rooms.writer.instrument_object(each->what));
+    if (expired == each->is_delivered && listed_under(each->what, currency) &&
+        (kind == "any" || kind == name_of(each->what.kind)))
+      all.push_back(listed_object(rooms, *each));
   return answered(std::move(all));
 }
 
 rpc_answer get_instrument(trading_rooms& rooms, request& asked) {
   const auto* at = instrument_of(rooms, asked.in);
-  return at == nullptr ? failed(asked.in.why()) : answered(rooms.writer.instrument_object(at->what));
+  return at == nullptr ? failed(asked.in.why()) : answered(listed_object(rooms, *at));
 }
 
 rpc_answer get_contract_size(trading_rooms& rooms, request& asked) {
@@ -95,7 +105,8 @@ rpc_answer get_summary_by_currency(trading_rooms& rooms, request& asked) {
     return failed(asked.in.why());
   json::array all;
   for (const auto& each : rooms.floor.all())
-    if (listed_under(each->what, currency) && (kind == "any" || kind == name_of(each->what.kind)))
+    if (!each->is_delivered && listed_under(each->what, currency) &&
+        (kind == "any" || kind == name_of(each->what.kind)))
       all.push_back(rooms.writer.summary_object(*each, ms_of(asked)));
   return answered(std::move(all));
 }

@@ -149,6 +149,28 @@ TEST_CASE("an option's volatility and greeks follow from its mark") {
   CHECK(figure(call, "greeks/theta") == doctest::Approx(-900 / 29.33).epsilon(0.01));
 }
 
+TEST_CASE("an expired future is delivered at its mark, and is no longer listed") {
+  deribit_bench b;
+  const std::string future = "BTC-30JAN26";
+  const auto buy = [&] {
+    return b.send("private/buy", {{"instrument_name", future}, {"amount", 1'000}, {"price", 50'000}});
+  };
+  b.fill(text_at(buy(), "/result/order/order_id"));
+  buy();
+  const object expiry{{"action", "price"}, {"instrument", future}, {"price", 62'500}, {"expires_in_ms", 1'000}};
+  REQUIRE(b.try_control("/market", expiry).status == 200);
+  CHECK(b.booked(future, "size") == "1000");
+  b.exchange.pass(2s);
+  CHECK(b.booked(future, "size") == "0");
+  CHECK(b.booked(future, "realized_profit") == "0.004");
+  CHECK(b.news("order_state").back() == "cancelled");
+  CHECK(buy().as_object().contains("error"));
+  const auto history = b.send("private/get_settlement_history_by_currency",
+                              {{"currency", "BTC"}, {"type", "delivery"}, {"instrument_name", nullptr}});
+  CHECK(figure(history, "settlements/0/mark_price") == 62'500);
+  CHECK(text_at(b.send("public/get_instruments", {{"expired", true}}), "/result/0/instrument_name") == future);
+}
+
 TEST_CASE("a price that was set holds until it is released, and a bad one is refused") {
   deribit_bench b{{}, 100};
   const auto status = [&b](object body) {
