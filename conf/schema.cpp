@@ -44,7 +44,7 @@ constexpr std::array keys{
       "Where the dashboard's map draws the node, as in `eu-west-2` or `[35.68, 139.69]`.", "by the region's name"},
   key{node, "node.io_threads", form::integer, 0, 64, restart_node, operate, false,
       [](in o) -> field { return &o.node->io_threads; },
-      "Number of threads for exchange connections; 0 means one per core."},
+      "Number of threads for exchange connections; 0 means one per core. Those with a login share the first."},
   key{node, "node.seed", form::integer, 0, INT64_MAX, restart_node, operate, false,
       [](in o) -> field { return &o.node->seed; },
       "Seed for back-off jitter, to reproduce a run; 0 takes a random one."},

@@ -132,13 +132,10 @@ std::optional<std::int64_t> status_board::rate_left(const std::string& pool, con
     const auto left_of = [&](const risk::rate_meters& meters) {
       return meters.left(scope, limits->rate, inputs_.loop.unix_ms());
     };
-    std::int64_t left = 0;
-    if (const auto& pools = inputs_.boards.pools) {
-      left = pools->read([&](const pool::pool_picture& picture) { return left_of(picture.tables().rates); });
-    } else {
-      const auto admission = inputs_.risk.admit();
-      left = left_of(inputs_.risk.own_rates());
-    }
+    const auto& pools = inputs_.boards.pools;
+    const auto left =
+        pools ? pools->read([&](const pool::pool_picture& picture) { return left_of(picture.tables().rates); })
+              : left_of(inputs_.risk.own_rates());
     least = std::min(least.value_or(left), left);
   }
   return least;

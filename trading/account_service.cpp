@@ -1,14 +1,14 @@
 #include "trading/account_service.hpp"
 
+#include "actors/old_formats/forced_shares.hpp"
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
-#include "actors/orders/order_stream.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/state/verify_pools.hpp"
 #include "actors/risk/due_bookings.hpp"
 #include "actors/risk/flatten_run.hpp"
 #include "actors/risk/operator_closes.hpp"
-#include "actors/risk/verify_rules.hpp"
+#include "actors/risk/retired_pools.hpp"
 #include "actors/session/depot.hpp"
 #include "trading/held_orders.hpp"
 #include "trading/state_audit.hpp"
@@ -104,18 +104,64 @@ std::vector<venues::funding_payment> merged_payments(const std::vector<venues::f
   return all;
 }
 
+/// A retired pool counts for as long as it has a position, or a profit to hand over.
+bool is_forgotten(const risk::holdings& held, const risk::pool_holdings& pool) {
+  const bool has_successor = held.stores_values && std::ranges::any_of(held.pools, [&pool](const auto& other) {
+                               return other.account == pool.account && !other.is_retired;
+                             });
+  return pool.is_retired &&
+         (has_successor && pool.orders.empty()
+              ? pool.sizes.empty()
+              : std::ranges::all_of(pool.sizes, [](const auto& each) { return each.second.is_zero(); }));
+}
+
+/// A copy of the mark prices. What it was asked for is wanted from its end on.
+class mark_reader {
+public:
+  mark_reader(std::shared_ptr<risk::risk_board> board, base::time_point now)
+      : board_{std::move(board)}, copy_{board_->marks().copy()}, now_{now} {}
+
+  mark_reader(const mark_reader&) = delete;
+  mark_reader& operator=(const mark_reader&) = delete;
+
+  ~mark_reader() {
+    orders::post_to_trading_thread([board = board_, asked = std::move(asked_), now = now_] {
+      for (const auto& instrument : asked)
+        board->marks().ask(instrument, now);
+    });
+  }
+
+  risk::mark_board::reading ask(const std::string& exchange, const std::string& instrument) {
+    return copy_.ask(*asked_.emplace(exchange, instrument).first, now_);
+  }
+
+private:
+  std::shared_ptr<risk::risk_board> board_;
+  risk::mark_board copy_;
+  base::time_point now_;
+  std::set<risk::mark_board::instrument> asked_;
+};
+
 } // namespace
 
 risk::holdings account_service::read(risk::which_orders which) {
-  risk::holdings held{inputs_.risk->rules()};
-  held.started_ms = started_ms_;
-  if (inputs_.pools)
-    read_pools(held, which);
-  else
-    read_own(held, which);
+  risk::holdings held{.rules = nullptr, .started_ms = started_ms_};
+  orders::on_trading_thread([&] {
+    held.rules = inputs_.risk->rules();
+    if (inputs_.pools)
+      read_pools(held, which);
+    else
+      read_own(held, which);
+  });
   add_contracts(held);
+  old_formats::apply_forced_shares(held);
   risk::add_outside(held,
                     held.stores_values ? std::map<risk::account_instrument, base::numeric>{} : compared_positions());
+  std::set<std::string> forgotten;
+  for (const auto& pool : held.pools)
+    if (is_forgotten(held, pool))
+      forgotten.insert(pool.name);
+  std::erase_if(held.pools, [&forgotten](const risk::pool_holdings& pool) { return forgotten.contains(pool.name); });
   return held;
 }
 
@@ -130,9 +176,11 @@ std::map<risk::account_instrument, base::numeric> account_service::compared_posi
 }
 
 std::vector<std::string> account_service::verify() const {
-  auto findings =
-      inputs_.pools ? inputs_.pools->read([](const pool::pool_picture& picture) { return pool::verify(picture.state); })
-                    : risk::verify(*inputs_.risk->rules());
+  std::vector<std::string> findings;
+  if (inputs_.pools)
+    findings = inputs_.pools->read([](const pool::pool_picture& picture) { return pool::verify(picture.state); });
+  else if (inputs_.records)
+    findings = orders::on_trading_thread([this] { return risk::verify(*inputs_.risk->rules(), *inputs_.records); });
   std::ranges::move(verify_connections(*inputs_.board), std::back_inserter(findings));
   return findings;
 }
@@ -151,43 +199,63 @@ void account_service::read_pools(risk::holdings& to, risk::which_orders which) c
     to.entry = tables.applied;
     add_tables(to.tables, picture.instruments);
     for (const auto& [name, row] : tables.pools) {
-      risk::pool_holdings made{name, row.spec.exchange, row.spec.account, {}, row.profits};
+      risk::pool_holdings made{name, row.spec.exchange, row.spec.account,
+                               risk::sizes_of(picture.state.records()->positions(), name), row.profits};
       const auto* first = tables.home_of(name);
       made.is_here = first != nullptr && first->node == inputs_.node;
-      risk::add_sizes(made.sizes, tables.rules, name);
+      made.is_retired = row.spec.count == 0;
+      made.is_read = made.is_retired;
       for (const auto& [connection, each] : tables.connections_like(name))
         if (each.pool == name) {
           const auto ledger = picture.state.ledger(connection);
-          risk::add_sizes(made.sizes, ledger->book());
-          risk::add_orders(made.orders, ledger->book(), which);
+          risk::add_orders(made.orders, ledger->book(), made.is_retired ? risk::which_orders::all : which);
+          // The log has no comparisons. A connection makes one as soon as it is live.
+          made.is_read = made.is_read || each.said.is_live || !ledger->book().positions().empty();
           if (const auto* owner = pool::row_of(tables.nodes, each.node);
               owner != nullptr && !each.said.block.instruments.empty())
             made.entry_read = std::min(made.entry_read, owner->seen);
           made.is_complete = made.is_complete && (each.unswept.instruments.empty() || row.spec.count == 0);
         }
-      if (row.spec.count != 0 ||
-          std::ranges::any_of(made.sizes, [](const auto& each) { return !each.second.is_zero(); }))
-        to.pools.push_back(std::move(made));
+      to.pools.push_back(std::move(made));
     }
   });
 }
 
 void account_service::read_own(risk::holdings& to, risk::which_orders which) const {
   const auto sessions = inputs_.sessions.lock();
-  to.is_current = sessions && inputs_.profits;
+  to.is_current = sessions && inputs_.records;
   if (!to.is_current)
     return;
   add_tables(to.tables, sessions->instruments());
+  const auto& records = *inputs_.records;
+  std::set<std::string> added;
+  const auto add_pool = [&](const std::string& connection, const std::string& account) -> risk::pool_holdings& {
+    added.insert(connection);
+    const auto* profits = inputs_.strategies->own_profits_of(connection);
+    return to.pools.emplace_back(risk::pool_holdings{connection, account.substr(0, account.find('/')), account,
+                                                     risk::sizes_of(records.positions(), connection),
+                                                     profits != nullptr ? *profits : risk::profit_book{}});
+  };
   for (const auto& each : inputs_.board->all()) {
     const auto wanted = sessions->find(each->name());
     if (!wanted || wanted->entry->auth.method == conf::auth_method::none)
       continue;
-    auto& made = to.pools.emplace_back(
-        risk::pool_holdings{each->name(), each->exchange(), each->exchange() + "/" + wanted->entry->account});
+    auto& made = add_pool(each->name(), each->exchange() + "/" + wanted->entry->account);
     const auto ledger = each->orders();
     made.is_complete = ledger != nullptr;
     if (ledger)
-      inputs_.profits->read(*ledger, *to.rules, which, made);
+      risk::add_orders(made.orders, ledger->book(), which);
+  }
+  for (const auto* account : records.accounts()) {
+    for (auto& pool : to.pools)
+      pool.is_read = pool.is_read && (pool.account != account->name() || account->was_listed());
+    for (const auto& connection : account->connections())
+      if (!added.contains(connection) && !inputs_.board->find(connection)) {
+        auto& made = add_pool(connection, account->name());
+        made.is_retired = true;
+        for (const auto* kept : records.ledgers_of(connection))
+          risk::add_orders(made.orders, kept->book(), risk::which_orders::all);
+      }
   }
 }
 
@@ -222,39 +290,39 @@ std::shared_ptr<const risk::rate_table> account_service::rates_of(const risk::ho
   return rates_;
 }
 
-risk::mark_source account_service::marks(bool* is_loading) const {
-  return [board = inputs_.risk, now = inputs_.clock->now().steady, is_loading](const std::string& exchange,
-                                                                               const std::string& instrument) {
-    const auto read = board->marks().ask({exchange, instrument}, now);
+risk::heard_marks account_service::marks(bool* is_loading) const {
+  const auto now = inputs_.clock->now();
+  const auto reader = std::make_shared<mark_reader>(inputs_.risk, now.steady);
+  const auto fresh = [reader, is_loading](const std::string& exchange, const std::string& instrument) {
+    const auto read = reader->ask(exchange, instrument);
     if (read.is_coming && is_loading != nullptr)
       *is_loading = true;
     return read.mark;
   };
-}
-
-risk::heard_marks account_service::heard_marks(bool* is_loading) const {
-  const auto latest = [board = inputs_.risk,
-                       now = inputs_.clock->now()](const std::string& exchange,
-                                                   const std::string& instrument) -> std::optional<risk::dated_price> {
-    const auto read = board->marks().ask({exchange, instrument}, now.steady);
+  const auto latest = [reader, now](const std::string& exchange,
+                                    const std::string& instrument) -> std::optional<risk::dated_price> {
+    const auto read = reader->ask(exchange, instrument);
     const auto mark = read.mark ? read.mark : read.old_mark;
     if (!mark)
       return std::nullopt;
     return risk::dated_price{*mark, base::to_unix_ms(now.wall) -
                                         std::chrono::floor<std::chrono::milliseconds>(read.age).count()};
   };
-  return {marks(is_loading), latest};
+  return {fresh, latest};
 }
 
 risk::account_view account_service::view(const risk::account_query& query) {
   const auto now = inputs_.clock->now();
   const auto held = read(risk::which_orders::stops);
   bool is_loading = false;
-  auto made = risk::value_holdings(held, query, *rates_of(held), heard_marks(&is_loading), base::to_unix_ms(now.wall));
+  const auto prices = marks(&is_loading);
+  auto made = risk::value_holdings(held, query, *rates_of(held), prices, base::to_unix_ms(now.wall));
   for (auto& each : made.accounts) {
     const auto report = inputs_.risk->accounts().report_of(each.name, now.steady);
     is_loading = is_loading || !report;
     each.report = report.value_or(risk::account_report{});
+    if (query.key.empty())
+      each.wallet = compare_wallet(held, prices, each.name, each.report);
     add_closed_positions(each, held);
     add_liquidation_prices(made.keys, each);
     add_liquidation_prices(made.pools, each);
@@ -263,10 +331,65 @@ risk::account_view account_service::view(const risk::account_query& query) {
   return made;
 }
 
-risk::day_loss account_service::loss_of(const risk::holdings& held, const std::string& scope,
-                                        const std::string& currency) {
-  return risk::loss_of(held, scope, currency, *rates_of(held), heard_marks(),
-                       base::to_unix_ms(inputs_.clock->now().wall));
+/// Values the account at the exchange's own mark prices, so that a difference is none of two moments.
+std::vector<risk::wallet_comparison> account_service::compare_wallet(const risk::holdings& held,
+                                                                     const risk::heard_marks& marks,
+                                                                     const std::string& account,
+                                                                     const risk::account_report& report) {
+  if (const std::lock_guard guard{mutex_}; report.at_ms <= wallets_[account].read_ms() || !held.is_current)
+    return wallets_[account].comparisons();
+  constexpr std::size_t fills_searched = 100;
+  std::int64_t latest_fill_ms = 0;
+  for (const auto& [name, fill] : latest_fills(fills_searched))
+    if (const auto pool = std::ranges::find(held.pools, name, &risk::pool_holdings::name);
+        pool != held.pools.end() && pool->account == account)
+      latest_fill_ms = std::max(latest_fill_ms, fill.what.at_ms);
+  if (!risk::is_comparable(report, held, account, latest_fill_ms)) {
+    const std::lock_guard guard{mutex_};
+    return wallets_[account].comparisons();
+  }
+  risk::account_query query;
+  for (const auto& pool : held.pools)
+    if (pool.account == account)
+      query.pools.push_back(pool.name);
+  std::map<std::string, base::numeric> stated;
+  for (const auto& position : report.positions)
+    if (!position.mark_price.is_zero())
+      stated[position.instrument] = position.mark_price;
+  const auto fresh = [&](const std::string& exchange, const std::string& instrument) {
+    const auto* mark = risk::entry_of(stated, instrument);
+    return mark != nullptr ? std::optional{*mark} : marks.fresh(exchange, instrument);
+  };
+  const auto valued = risk::value_holdings(held, query, *rates_of(held), {fresh, marks.latest}, report.at_ms);
+  const std::lock_guard guard{mutex_};
+  wallets_[account].take(report, valued.pools);
+  return wallets_[account].comparisons();
+}
+
+/// Under a loss limit the comparison begins with the day, also if nobody looks then.
+void account_service::read_wallets(const risk::holdings& held, const risk::heard_marks& marks, base::moment now) {
+  auto& board = inputs_.risk->accounts();
+  std::set<std::string> lacking;
+  bool may_ask = false;
+  {
+    const std::lock_guard guard{mutex_};
+    for (const auto& pool : held.pools)
+      if (wallets_[pool.account].read_ms() / risk::day_ms < base::to_unix_ms(now.wall) / risk::day_ms)
+        lacking.insert(pool.account);
+    may_ask = !lacking.empty() && has_loss_limit(*held.rules) && now.steady >= wallets_due_;
+    if (may_ask)
+      wallets_due_ = now.steady + idle_funding_every;
+  }
+  for (const auto& account : lacking) {
+    if (may_ask)
+      static_cast<void>(board.report_of(account, now.steady));
+    static_cast<void>(compare_wallet(held, marks, account, board.latest_report(account, now.steady)));
+  }
+}
+
+risk::day_loss account_service::loss_of(const risk::holdings& held, const risk::heard_marks& marks,
+                                        const std::string& scope, const std::string& currency) {
+  return risk::loss_of(held, scope, currency, *rates_of(held), marks, base::to_unix_ms(inputs_.clock->now().wall));
 }
 
 std::vector<risk::position_left> account_service::outside_pools(const std::string& scope) const {
@@ -294,11 +417,16 @@ void account_service::keep_books() {
       !all || (all->latest_fills(1).empty() && inputs_.risk->rules()->positions().rows().empty()))
     return;
   if (const auto held = read(risk::which_orders::none); held.is_current && held.is_counted) {
-    book_market(held, now);
+    const auto prices = marks();
+    book_market(held, prices, now);
     book_funding(held, now);
     book_operator_closes(held, now);
     if (inputs_.pools)
-      keep_marks_ready(held, marks());
+      keep_marks_ready(held, prices.fresh);
+    read_wallets(held, prices, now);
+    if (held.stores_values)
+      for (auto& replaced : risk::find_replaced_pools(held, base::to_unix_ms(now.wall)))
+        inputs_.strategies->change(std::move(replaced), books_every, [](const session::order_outcome&) {});
   }
 }
 
@@ -316,18 +444,17 @@ void account_service::book_operator_closes(const risk::holdings& held, base::mom
   }
 }
 
-void account_service::book_market(const risk::holdings& held, base::moment now) {
+void account_service::book_market(const risk::holdings& held, const risk::heard_marks& marks, base::moment now) {
   auto& board = inputs_.risk->accounts();
   const auto rates = rates_of(held);
-  const risk::market_sources market{heard_marks(), rates.get(),
-                                    std::bind_front(&risk::account_board::delivery_of, &board)};
+  const risk::market_sources market{marks, rates.get(), std::bind_front(&risk::account_board::delivery_of, &board)};
   for (const auto& pool : held.pools) {
     auto due = risk::find_due_bookings(held, pool, market, base::to_unix_ms(now.wall));
     std::vector<risk::command::any> bookings{due.changes.begin(), due.changes.end()};
     if (!due.values.empty())
       bookings.emplace_back(risk::command::book_values{pool.name, std::move(due.values)});
     if (!bookings.empty())
-      book(pool.name, bookings);
+      inputs_.strategies->book(pool.name, bookings, books_every);
     for (const auto& [currency, since_ms] : due.undelivered)
       board.want_deliveries(pool.account, currency, since_ms, now.steady);
   }
@@ -335,8 +462,7 @@ void account_service::book_market(const risk::holdings& held, base::moment now) 
 
 void account_service::book_funding(const risk::holdings& held, base::moment now) const {
   auto& board = inputs_.risk->accounts();
-  const bool has_limit =
-      std::ranges::any_of(held.rules->limits(), [](const auto& each) { return each.second.loss.has_value(); });
+  const bool has_limit = has_loss_limit(*held.rules);
   std::map<std::string, std::int64_t> accounts;
   for (const auto& pool : held.pools)
     if (const auto since = unfunded_since(pool, base::to_unix_ms(now.wall));
@@ -353,29 +479,18 @@ void account_service::book_funding(const risk::holdings& held, base::moment now)
     const auto fills = payments.empty() ? std::vector<risk::pool_fill>{} : latest_fills(pool::pool_state::fills_kept);
     for (const auto& payment : payments)
       for (const auto& each : risk::funding_shares(held, account, payment, fills))
-        book(each.pool, {each});
+        inputs_.strategies->book(each.pool, {each}, books_every);
   }
 }
 
 std::vector<risk::pool_fill> account_service::latest_fills(std::size_t count) const {
   std::vector<risk::pool_fill> fills;
   for (auto& each : records()->latest_fills(count)) {
-    const auto path = each.ledger.substr(0, each.ledger.find('#'));
-    const auto connection = std::string_view{path}.substr(path.rfind('/') + 1);
-    fills.emplace_back(inputs_.pools ? orders::pool_of_connection(connection) : connection, std::move(each));
+    const std::string connection{orders::connection_of_ledger(each.ledger)};
+    fills.emplace_back(inputs_.pools ? std::string{orders::pool_of_connection(connection)} : connection,
+                       std::move(each));
   }
   return fills;
-}
-
-void account_service::book(const std::string& pool, const std::vector<risk::command::any>& bookings) const {
-  if (inputs_.pools) {
-    for (const auto& each : bookings) // what the log does not take is found waiting again
-      inputs_.orders->change_rules(each, books_every, [](const session::order_outcome&) {});
-    return;
-  }
-  const auto connection = inputs_.board->find(pool);
-  if (const auto ledger = connection ? connection->orders() : nullptr)
-    inputs_.profits->book(*ledger, *inputs_.risk->rules(), bookings);
 }
 
 } // namespace cafnode::trading

@@ -4,8 +4,8 @@
 #include "actors/risk/funding_shares.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/risk/valuation.hpp"
-#include "trading/order_service.hpp"
-#include "trading/own_profits.hpp"
+#include "actors/risk/wallet_check.hpp"
+#include "trading/strategy_service.hpp"
 
 namespace cafnode::session {
 class depot;
@@ -19,13 +19,13 @@ struct account_inputs {
   std::shared_ptr<risk::risk_board> risk;
   std::shared_ptr<const session::board> board;
   std::weak_ptr<const session::depot> sessions;
-  std::shared_ptr<order_service> orders;
+  std::shared_ptr<strategy_service> strategies;
   std::shared_ptr<const pool::pool_board> pools;        // null: the node is in no cluster
   std::shared_ptr<const orders::order_records> records; // of its own connections; may be null
-  std::shared_ptr<own_profits> profits;                 // null in a cluster, and without records
 };
 
-/// Reads what the pools hold, from the cluster's log or from a single node's ledgers, and values it. Any thread.
+/// Reads what the pools hold, from the cluster's log or from a single node's ledgers, and values it. The trading
+/// thread only copies the holdings: the work is the caller's. Any thread.
 class account_service {
 public:
   /// Funding is read so often while somebody looks or there is a loss limit, and otherwise.
@@ -37,11 +37,12 @@ public:
 
   [[nodiscard]] risk::holdings read(risk::which_orders which);
   [[nodiscard]] risk::account_view view(const risk::account_query& query);
-  [[nodiscard]] risk::day_loss loss_of(const risk::holdings& held, const std::string& scope,
-                                       const std::string& currency);
+  [[nodiscard]] risk::day_loss loss_of(const risk::holdings& held, const risk::heard_marks& marks,
+                                       const std::string& scope, const std::string& currency);
 
-  /// It keeps wanted what it is asked for, and sets `is_loading`, which may be null, if a price is on its way.
-  [[nodiscard]] risk::mark_source marks(bool* is_loading = nullptr) const;
+  /// The prices of this moment, for one thread. It keeps wanted what it is asked for, and sets `is_loading`, which may
+  /// be null, if a price is on its way.
+  [[nodiscard]] risk::heard_marks marks(bool* is_loading = nullptr) const;
 
   /// In a cluster: what this node's own connections hold of the scope. The log knows nothing of it.
   [[nodiscard]] std::vector<risk::position_left> outside_pools(const std::string& scope) const;
@@ -61,14 +62,17 @@ private:
   [[nodiscard]] std::vector<risk::pool_fill> latest_fills(std::size_t count) const;
   [[nodiscard]] std::map<risk::account_instrument, base::numeric> compared_positions() const;
   void book_operator_closes(const risk::holdings& held, base::moment now) const;
-  [[nodiscard]] risk::heard_marks heard_marks(bool* is_loading = nullptr) const;
-  void book_market(const risk::holdings& held, base::moment now);
+  void book_market(const risk::holdings& held, const risk::heard_marks& marks, base::moment now);
   void book_funding(const risk::holdings& held, base::moment now) const;
-  void book(const std::string& pool, const std::vector<risk::command::any>& bookings) const;
+  std::vector<risk::wallet_comparison> compare_wallet(const risk::holdings& held, const risk::heard_marks& marks,
+                                                      const std::string& account, const risk::account_report& report);
+  void read_wallets(const risk::holdings& held, const risk::heard_marks& marks, base::moment now);
 
   account_inputs inputs_;
   std::int64_t started_ms_;
-  std::mutex mutex_;
+  std::mutex mutex_;                                  // of all below
+  std::map<std::string, risk::wallet_check> wallets_; // by account
+  base::time_point wallets_due_{};
   base::time_point books_due_{};
   risk::instrument_tables rated_; // what `rates_` was made from
   std::shared_ptr<const risk::rate_table> rates_;

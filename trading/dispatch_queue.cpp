@@ -1,5 +1,6 @@
 #include "trading/dispatch_queue.hpp"
 
+#include "actors/orders/trading_thread.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -42,17 +43,17 @@ dispatch_queue::dispatch_queue(caf::actor_system& system, std::shared_ptr<const 
     : system_{system}, inputs_{std::move(inputs)} {}
 
 void dispatch_queue::push(dispatcher_work&& work) {
-  std::unique_lock lock{mutex_};
+  if (!orders::is_trading_thread())
+    return orders::post_to_trading_thread(
+        [queue = shared_from_this(), work = std::move(work)]() mutable { queue->push(std::move(work)); });
   requests_.push_back(std::move(work));
-  if (!dispatcher_)
-    return await_dispatcher(std::move(lock));
-  const auto dispatcher = dispatcher_;
-  lock.unlock();
-  process::tell_anonymous(dispatcher, work_queued{});
+  if (dispatcher_)
+    process::tell_anonymous(dispatcher_, work_queued{});
+  else
+    await_dispatcher();
 }
 
 std::optional<dispatcher_work> dispatch_queue::pop(caf::actor_id reader) {
-  const std::lock_guard lock{mutex_};
   if (requests_.empty() || !dispatcher_ || dispatcher_.id() != reader)
     return std::nullopt;
   std::optional oldest{std::move(requests_.front())};
@@ -61,7 +62,6 @@ std::optional<dispatcher_work> dispatch_queue::pop(caf::actor_id reader) {
 }
 
 void dispatch_queue::attach(const caf::actor& dispatcher) {
-  const std::lock_guard lock{mutex_};
   dispatcher_ = dispatcher;
   was_attached_ = true;
   for (auto left = requests_.size(); left > 0; --left)
@@ -69,7 +69,6 @@ void dispatch_queue::attach(const caf::actor& dispatcher) {
 }
 
 void dispatch_queue::detach(caf::actor_id reader, std::deque<dispatcher_work> unfinished) {
-  std::unique_lock lock{mutex_};
   if (dispatcher_ && dispatcher_.id() == reader)
     dispatcher_ = nullptr;
   for (; !unfinished.empty(); unfinished.pop_back()) {
@@ -77,19 +76,17 @@ void dispatch_queue::detach(caf::actor_id reader, std::deque<dispatcher_work> un
     process::tell_anonymous(dispatcher_, work_queued{}); // a reader that was stuck has a successor already
   }
   if (!dispatcher_ && !requests_.empty())
-    await_dispatcher(std::move(lock));
+    await_dispatcher();
 }
 
 void dispatch_queue::close() {
-  const std::lock_guard lock{mutex_};
   is_closed_ = true;
 }
 
-void dispatch_queue::await_dispatcher(std::unique_lock<std::mutex> lock) {
+void dispatch_queue::await_dispatcher() {
   const bool is_restarting = was_attached_ && !is_closed_;
   if (is_restarting && std::exchange(is_timer_running_, true))
     return;
-  lock.unlock();
   const auto on_due = [weak = weak_from_this()] {
     if (const auto queue = weak.lock())
       queue->stop_waiting();
@@ -99,21 +96,16 @@ void dispatch_queue::await_dispatcher(std::unique_lock<std::mutex> lock) {
 }
 
 void dispatch_queue::stop_waiting() {
-  std::unique_lock lock{mutex_};
   is_timer_running_ = false;
   if (dispatcher_)
     return;
   auto requests = std::exchange(requests_, {});
   const bool is_restarting = was_attached_ && !is_closed_;
-  lock.unlock();
   if (requests.empty())
     return;
   const auto is_open = [weak = weak_from_this()] {
     const auto queue = weak.lock();
-    if (!queue)
-      return false;
-    const std::lock_guard reading{queue->mutex_};
-    return !queue->is_closed_;
+    return queue && !queue->is_closed_;
   };
   const auto temporary = process::spawn_process<order_dispatcher>(system_, inputs_->home, "orders/temporary_dispatcher",
                                                                   inputs_, std::shared_ptr<dispatch_queue>{}, is_open);

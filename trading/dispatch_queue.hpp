@@ -2,15 +2,16 @@
 
 #include "trading/order_dispatcher.hpp"
 
+#include <atomic>
 #include <deque>
-#include <mutex>
 #include <optional>
 
 namespace cafnode::trading {
 
 /// The requests that an order service's dispatcher has not read yet. They outlive the dispatcher, in their order.
 ///
-/// A process::mailbox would keep them too, but would answer none for as long as the dispatcher is down. Any thread.
+/// A process::mailbox would keep them too, but would answer none for as long as the dispatcher is down. Of the trading
+/// thread, where its dispatcher runs too. Any thread may `push` and `close`.
 class dispatch_queue : public std::enable_shared_from_this<dispatch_queue> {
 public:
   /// How long requests wait for a restart. Then new orders and edits are refused, and a temporary dispatcher carries
@@ -32,16 +33,15 @@ public:
   void close();
 
 private:
-  void await_dispatcher(std::unique_lock<std::mutex> lock);
+  void await_dispatcher();
   void stop_waiting();
 
   caf::actor_system& system_;
   std::shared_ptr<const service_inputs> inputs_;
-  std::mutex mutex_;
   std::deque<dispatcher_work> requests_; // bounded by the callers' limits on open requests
   caf::actor dispatcher_;
   bool was_attached_ = false;
-  bool is_closed_ = false;
+  std::atomic<bool> is_closed_ = false;
   bool is_timer_running_ = false;
 };
 

@@ -3,6 +3,7 @@
 #include "runtime/process/process_base.hpp"
 #include "trading/answer_once.hpp"
 #include "trading/order_service.hpp"
+#include "trading/request_counts.hpp"
 
 #include <map>
 #include <variant>
@@ -16,14 +17,23 @@ inline constexpr std::string_view dispatcher_name = "orders/service";
 template<class Order>
 struct order_call {
   order_call(std::string name, Order&& wanted, base::moment now, std::chrono::milliseconds within,
-             session::on_outcome finish)
-      : target{std::move(name)}, order{std::move(wanted)}, asked{now}, deadline{within}, answer{std::move(finish)} {}
+             session::on_outcome on_finish)
+      : target{std::move(name)}, order{std::move(wanted)}, asked{now}, deadline{within}, finish{std::move(on_finish)} {}
 
   std::string target;
   Order order; // that of an order or an edit moves on to its gate
   base::moment asked;
   std::chrono::milliseconds deadline;
-  outcome_answer answer;
+  session::on_outcome finish;
+  observe::registry* metrics = nullptr; // null: it is not counted
+  std::string_view kind{};
+  std::shared_ptr<const session::connection_record> connection{}; // null: its target is no connection of this node
+  /// Last, since its end may still answer.
+  outcome_answer answer{[this](const session::order_outcome& said) {
+    if (metrics != nullptr)
+      count_request(*metrics, kind, connection.get(), said);
+    std::exchange(finish, nullptr)(said);
+  }};
 };
 
 template<class Order>

@@ -4,7 +4,6 @@
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/system_config.hpp"
 #include "trading/dispatch_queue.hpp"
-#include "trading/request_counts.hpp"
 
 namespace cafnode::trading {
 
@@ -28,11 +27,13 @@ void order_service::close() {
 template<class Order>
 void order_service::ask(std::string_view kind, const std::string& target, Order&& order, milliseconds deadline,
                         on_outcome finish) {
-  if (inputs_->metrics != nullptr)
-    finish = counted(*inputs_->metrics, *inputs_->board, kind, target, std::move(finish));
   const auto asked = process::services_of(system_).timers().now();
-  queue_->push(
-      {std::make_shared<order_call<Order>>(target, std::forward<Order>(order), asked, deadline, std::move(finish))});
+  auto call =
+      std::make_shared<order_call<Order>>(target, std::forward<Order>(order), asked, deadline, std::move(finish));
+  call->metrics = inputs_->metrics;
+  call->kind = kind;
+  call->connection = inputs_->board->find(target);
+  queue_->push({std::move(call)});
 }
 
 void order_service::place(const std::string& target, session::place_order order, milliseconds deadline,

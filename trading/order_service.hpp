@@ -36,7 +36,7 @@ struct service_inputs {
   std::shared_ptr<const session::board> board;
   std::shared_ptr<const pool::pool_board> pools{};       // null: the node is in no cluster
   std::shared_ptr<const cluster::cluster_board> nodes{}; // likewise
-  process::home* home = nullptr;                         // where requests are routed; null: on CAF's threads
+  process::home* home = nullptr;                         // the trading thread; null where none is bound
   observe::registry* metrics = nullptr; // null: requests are not counted; it outlives their completions
 };
 

@@ -2,16 +2,16 @@
 
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/orders/trading_thread.hpp"
 #include "actors/risk/cancel_counts.hpp"
 #include "actors/risk/order_check.hpp"
-#include "actors/risk/position_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "actors/session/messages.hpp"
 #include "runtime/observe/generated/event_fields.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/process/tell.hpp"
 #include "trading/held_orders.hpp"
-#include "trading/own_profits.hpp"
+#include "trading/profit_notes.hpp"
 
 #include <stdexcept>
 
@@ -87,7 +87,10 @@ risk::cancel_counts cancel_forbidden_orders(const own_rules_inputs& inputs) {
 
 } // namespace
 
-own_rules::own_rules(own_rules_inputs inputs) : inputs_{std::move(inputs)} {
+own_rules::own_rules(own_rules_inputs inputs)
+    : inputs_{std::move(inputs)},
+      records_{inputs_.records ? inputs_.records
+                               : std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>())} {
   if (inputs_.is_clustered)
     inputs_.risk->join_cluster();
   const auto& records = inputs_.records;
@@ -96,15 +99,8 @@ own_rules::own_rules(own_rules_inputs inputs) : inputs_{std::move(inputs)} {
     auto read = risk::read_rules(stored_);
     rules_ = read ? std::move(*read) : halted_without_rules(inputs_, stored_);
   }
-  if (!inputs_.is_clustered && records) {
-    const auto stream = std::make_shared<orders::order_stream>();
-    stream->use_id(static_cast<std::uint64_t>(base::to_unix_ms(inputs_.clock->now().wall)));
-    risk::add_corrections(*stream, rules_);
-    if (risk::has_read_only_key(rules_))
-      stream->include_all_orders({});
-    records->publish_to(stream);
-    inputs_.risk->publish(stream);
-  }
+  if (!inputs_.is_clustered && records)
+    open_positions();
   if (!inputs_.is_clustered && rules_.version() != 0) {
     rules_.restart();
     store(risk::written(rules_));
@@ -122,35 +118,54 @@ void own_rules::store(std::string bytes) {
   inputs_.records->write_note(risk::rules_note(inputs_.is_clustered), std::move(bytes));
 }
 
-void own_rules::add_holdings(risk::command::any& what) const {
-  std::vector<risk::pool_ledger> ledgers;
-  if (inputs_.records)
-    for (const auto& each : inputs_.records->opened()) // they stay for as long as the records
-      ledgers.push_back({std::string{each->connection()}, each.get()});
-  risk::add_holdings(what, rules_, ledgers);
+void own_rules::open_positions() {
+  auto& records = *inputs_.records;
+  risk::set_transfers(records.positions(), rules_);
+  profits_ = std::make_shared<profit_notes>(records);
+  records.on_fill([profits = profits_, &positions = records.positions()](
+                      std::string_view connection, std::string_view key, const orders::told_fill& fill) {
+    auto& book = profits->book_of(connection);
+    risk::book_fill(book, positions, connection, key, fill);
+    book.last_fill = fill.number;
+  });
+  records.publish_orders();
+  records.stream()->use_id(static_cast<std::uint64_t>(base::to_unix_ms(inputs_.clock->now().wall)));
+  if (risk::has_read_only_key(rules_))
+    records.stream()->include_all_orders({});
+  inputs_.risk->publish(records.stream());
 }
 
-risk::rule_result own_rules::apply(risk::command::any what) {
-  // No order may begin between the look at the ledgers and the change of the stream.
-  auto admitting = risk::needs_holdings(what) ? inputs_.risk->admit() : std::unique_lock<std::mutex>{};
-  if (admitting.owns_lock())
-    add_holdings(what);
-  auto result = rules_.apply(what, inputs_.node);
+const risk::profit_book* own_rules::profits_of(std::string_view connection) const {
+  return profits_ ? &profits_->book_of(connection) : nullptr;
+}
+
+risk::trading_state own_rules::state() {
+  return {rules_, *records_,
+          [this](const std::string& connection) { return profits_ ? &profits_->book_of(connection) : nullptr; }};
+}
+
+void own_rules::book(const std::string& connection, const std::vector<risk::command::any>& bookings) {
+  if (!profits_)
+    return;
+  for (const auto& booking : bookings)
+    state().apply(booking, inputs_.node);
+  profits_->store(connection);
+  static_cast<void>(records_->sync_notes());
+}
+
+risk::rule_result own_rules::apply(const risk::command::any& what) {
+  const auto last_position = rules_.positions().last();
+  auto result = state().apply(what, inputs_.node);
   if (!result.refusal.empty())
     return result;
-  if (const auto before = inputs_.risk->rules();
-      inputs_.profits && before->positions().last() != rules_.positions().last())
-    inputs_.profits->follow(*before, rules_, what, result);
-  if (const auto stream = inputs_.risk->stream())
-    risk::follow_position(*stream, rules_, what, result);
-  admitting = {};
+  if (profits_ &&
+      (rules_.positions().last() != last_position || std::holds_alternative<risk::command::pool_replaced>(what)))
+    for (const auto& connection : risk::pools_of_position(what))
+      profits_->store(connection);
   if (needs_storing(what, rules_))
     store(risk::written(rules_));
-  if (const auto stream = inputs_.risk->stream(); stream && std::holds_alternative<risk::command::create_key>(what)) {
-    stream->keep_keys([this](const std::string& key) { return rules_.keys().contains(key); });
-    if (risk::has_read_only_key(rules_))
-      stream->include_all_orders(inputs_.records->opened());
-  }
+  if (const auto& stream = records_->stream(); stream && !stream->has_all_orders() && risk::has_read_only_key(rules_))
+    stream->include_all_orders(records_->opened());
   inputs_.risk->publish(rules_);
   const auto counts = result.news.empty() ? risk::cancel_counts{} : cancel_forbidden_orders(inputs_);
   for (const auto& each : result.news)
@@ -166,9 +181,7 @@ risk::rule_result own_rules::apply(risk::command::any what) {
 }
 
 void own_rules::change(const risk::command::any& what, const session::on_outcome& finish) {
-  std::unique_lock guard{mutex_};
   auto result = apply(what);
-  guard.unlock();
   const auto& records = inputs_.records;
   if (!result.refusal.empty())
     return finish(session::refusal_of(session::refusal_reason::none, std::move(result.refusal)));
@@ -177,11 +190,11 @@ void own_rules::change(const risk::command::any& what, const session::on_outcome
   if (const auto trouble = records->trouble(); !trouble.empty())
     return finish(session::failure_of(session::request_end::unknown, session::refusal_reason::not_durable,
                                       "the change holds now, but a restart may undo it: " + trouble));
-  records->when_synced(records->sync_notes(), [finish] { finish(session::as_done()); });
+  records->when_synced(records->sync_notes(),
+                       [finish] { orders::post_to_trading_thread([finish] { finish(session::as_done()); }); });
 }
 
 void own_rules::follow() {
-  const std::lock_guard guard{mutex_};
   const auto halts = inputs_.risk->rules()->only_halts();
   if (auto bytes = risk::written(halts); bytes != stored_ && (halts.version() != 0 || !stored_.empty())) {
     store(std::move(bytes));
@@ -193,14 +206,12 @@ void own_rules::follow() {
 }
 
 void own_rules::end_leases() {
-  const std::lock_guard guard{mutex_};
   if (const auto leases = rules_.leases(); !inputs_.is_clustered)
     for (const auto& [number, lease] : leases)
       static_cast<void>(apply(risk::command::release_lease{number}));
 }
 
 base::duration own_rules::tick() {
-  const std::lock_guard guard{mutex_};
   const auto now = inputs_.clock->now().steady;
   if (!inputs_.is_clustered)
     for (const auto& each : inputs_.risk->leases().due(rules_, inputs_.node, now))
@@ -221,6 +232,8 @@ base::duration own_rules::tick() {
   if (now >= sweep_due_) {
     sweep_due_ = now + sweep_every;
     cancel_forbidden();
+    if (profits_)
+      profits_->store_overdue();
   }
   return rules_.leases().empty() ? idle_tick : lease_tick;
 }

@@ -1,13 +1,13 @@
 #pragma once
 
 #include "actors/risk/risk_board.hpp"
+#include "actors/risk/trading_state.hpp"
 #include "actors/session/board.hpp"
 #include "actors/session/order_messages.hpp"
 #include "runtime/observe/event.hpp"
 
 #include <functional>
 #include <memory>
-#include <mutex>
 
 namespace cafnode::orders {
 class order_records;
@@ -15,7 +15,7 @@ class order_records;
 
 namespace cafnode::trading {
 
-class own_profits;
+class profit_notes;
 
 struct own_rules_inputs {
   std::string node;
@@ -25,13 +25,12 @@ struct own_rules_inputs {
   std::shared_ptr<orders::order_records> records; // null: nothing outlives the process
   bool is_clustered = false;
   std::function<void(observe::event)> tell{}; // may be empty
-  std::shared_ptr<own_profits> profits{};     // null: the node keeps none of its own
 };
 
-/// The risk rules of a node's own connections. Without a cluster the rules live here, and in the node's journal. In a
-/// cluster they come from the log, and only the halts are copied to the journal, so that they hold from the first
-/// moment of a restart, and so that a local halt is still written after one. Either way it cancels the own connections'
-/// orders that the rules forbid. Any thread.
+/// The risk rules of a node's own connections. Without a cluster the rules and profits live here, and in the node's
+/// journal. In a cluster they come from the log, and only the halts are copied to the journal, so that they hold from
+/// the first moment of a restart, and so that a local halt is still written after one. Either way it cancels the own
+/// connections' orders that the rules forbid. Of the trading thread.
 class own_rules {
 public:
   /// Publishes what the journal has. Before any connection is made.
@@ -39,6 +38,11 @@ public:
 
   /// Without a cluster. Completes once the journal has the change.
   void change(const risk::command::any& what, const session::on_outcome& finish);
+  /// Without a cluster: prices, contracts and funding of one connection, which are stored together.
+  void book(const std::string& connection, const std::vector<risk::command::any>& bookings);
+  /// Null in a cluster, and without a journal's records.
+  [[nodiscard]] const risk::profit_book* profits_of(std::string_view connection) const;
+
   /// In a cluster: the board has other rules.
   void follow();
   /// The node stops. Without a cluster no lease outlives it, so their orders are cancelled while that can be done.
@@ -48,14 +52,16 @@ public:
   base::duration tick();
 
 private:
-  [[nodiscard]] risk::rule_result apply(risk::command::any what);
-  void add_holdings(risk::command::any& what) const;
+  [[nodiscard]] risk::rule_result apply(const risk::command::any& what);
+  [[nodiscard]] risk::trading_state state();
+  void open_positions();
   std::size_t cancel_forbidden();
   void store(std::string bytes);
 
   own_rules_inputs inputs_;
-  std::mutex mutex_;
-  risk::rule_book rules_; // without a cluster
+  std::shared_ptr<orders::order_records> records_; // those of the inputs, or empty ones
+  risk::rule_book rules_;                          // without a cluster
+  std::shared_ptr<profit_notes> profits_;          // null: see `profits_of`
   std::string stored_;
   base::time_point sweep_due_{};
 };

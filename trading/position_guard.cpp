@@ -42,10 +42,6 @@ constexpr std::chrono::seconds runs_kept_for{2};
 constexpr std::size_t flatten_waiters_max = 64;
 constexpr std::size_t closing_orders_max = 64; // without an answer
 
-bool has_loss_limit(const risk::rule_book& rules) {
-  return std::ranges::any_of(rules.limits(), [](const auto& each) { return each.second.loss.has_value(); });
-}
-
 bool has_guard_work(const risk::rule_book& rules) {
   return has_loss_limit(rules) ||
          std::ranges::any_of(rules.flattens(), [](const auto& each) { return !each.second.is_over; });
@@ -224,23 +220,25 @@ private:
     auto& board = *inputs_.strategies->board();
     if (!has_loss_limit(*rules())) {
       limits_.clear();
+      has_read_limits_ = has_read_limits_ || inputs_.accounts->read(risk::which_orders::none).is_current;
       return board.publish_gaps({});
     }
     const auto held = inputs_.accounts->read(risk::which_orders::none);
     if (!held.is_current) // what was found stands
       return;
-    const auto gaps_before = board.gaps();
+    const auto marks = inputs_.accounts->marks();
+    const bool is_first_check = !std::exchange(has_read_limits_, true);
     auto before = std::exchange(limits_, {});
     risk::loss_gaps gaps;
     for (const auto& [scope, limits] : held.rules->limits()) {
       if (!limits.loss)
         continue;
       // Also of a limit that is reached: this keeps the prices coming by which a resume is judged.
-      const auto lost = loss_of(held, scope, limits.loss->currency);
+      const auto lost = loss_of(held, marks, scope, limits.loss->currency);
       if (limits.is_loss_reached)
         continue;
       limits_.insert(before.extract(scope));
-      const risk::loss_watch first{now().steady, gaps_before && gaps_before->contains(scope)};
+      const risk::loss_watch first{now().steady, is_first_check};
       auto& watched = limits_.try_emplace(scope, watched_limit{first}).first->second;
       if (auto gap = check_limit(lost, scope, *limits.loss, watched))
         gaps[scope] = std::move(*gap);
@@ -248,9 +246,9 @@ private:
     board.publish_gaps(std::move(gaps));
   }
 
-  [[nodiscard]] risk::day_loss loss_of(const risk::holdings& held, const std::string& scope,
-                                       const std::string& currency) const {
-    auto lost = inputs_.accounts->loss_of(held, scope, currency);
+  [[nodiscard]] risk::day_loss loss_of(const risk::holdings& held, const risk::heard_marks& marks,
+                                       const std::string& scope, const std::string& currency) const {
+    auto lost = inputs_.accounts->loss_of(held, marks, scope, currency);
     // A ledger that is not read yet may have the other leg of a trade.
     for (const auto& each : held.pools)
       if (!inputs_.is_clustered && !each.is_complete && risk::reaches(scope, each.name)) {
@@ -307,7 +305,7 @@ private:
     // This dates the halt of a lease's end, and has every node say how far it has read.
     if (!std::exchange(one.is_announced, true))
       write(risk::command::flatten_progress{rule.number, now_ms});
-    auto step = one.decisions.next(rule, held, inputs_.accounts->marks(), busy_, at.steady);
+    auto step = one.decisions.next(rule, held, inputs_.accounts->marks().fresh, busy_, at.steady);
     one.left = std::move(step.left);
     for (const auto& each : step.orders)
       if (busy_.size() < closing_orders_max)
@@ -383,8 +381,9 @@ private:
     if (const auto own = runs_.find(rule.number); made.is_running && own != runs_.end()) {
       made.left = own->second.left;
     } else if (made.is_running) {
-      made.left =
-          risk::flatten_run{scope, now().steady}.next(rule, held, inputs_.accounts->marks(), {}, now().steady).left;
+      made.left = risk::flatten_run{scope, now().steady}
+                      .next(rule, held, inputs_.accounts->marks().fresh, {}, now().steady)
+                      .left;
       for (auto& each : made.left)
         each.why = rule.node + " is closing it";
     }
@@ -400,6 +399,7 @@ private:
   std::set<risk::position_place> busy_;
   std::map<std::string, watched_limit> limits_; // by scope
   base::time_point limits_due_{};
+  bool has_read_limits_ = false;
   std::optional<state_audit> audit_;
   std::uint64_t orders_sent_ = 0;
   process::timer timer_;

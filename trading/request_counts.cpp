@@ -17,20 +17,17 @@ const char* counted_as(const session::order_outcome& said) {
 
 } // namespace
 
-session::on_outcome counted(observe::registry& to, const session::board& board, std::string_view kind,
-                            const std::string& target, session::on_outcome finish) {
-  const auto record = board.find(target);
-  std::string exchange = record ? record->exchange() : "pool"; // whose connection is elsewhere, or not chosen yet
-  return [&to, kind, exchange = std::move(exchange), finish = std::move(finish)](const session::order_outcome& said) {
-    base::deferred_work::defer([&to, kind, exchange, outcome = counted_as(said)] {
-      to.counter_of(observe::metric::order_requests, {exchange, std::string{kind}, outcome}).increment();
-    });
-    if (said.outcome == session::outcome::refused)
-      base::deferred_work::defer([&to, reason = said.reason] {
-        to.counter_of(observe::metric::order_refusals, {std::string{to_string(reason)}}).increment();
+void count_request(observe::registry& to, std::string_view kind, const session::connection_record* connection,
+                   const session::order_outcome& said) {
+  // A pool's connection may be elsewhere, or not chosen yet.
+  base::deferred_work::defer(
+      [&to, kind, exchange = connection != nullptr ? connection->exchange() : "pool", outcome = counted_as(said)] {
+        to.counter_of(observe::metric::order_requests, {exchange, std::string{kind}, outcome}).increment();
       });
-    finish(said);
-  };
+  if (said.outcome == session::outcome::refused)
+    base::deferred_work::defer([&to, reason = said.reason] {
+      to.counter_of(observe::metric::order_refusals, {std::string{to_string(reason)}}).increment();
+    });
 }
 
 } // namespace cafnode::trading

@@ -6,8 +6,8 @@
 
 namespace cafnode::trading {
 
-/// `finish`, after the request has been counted by its kind and its outcome. `to` and `kind` outlive the call of it.
-[[nodiscard]] session::on_outcome counted(observe::registry& to, const session::board& board, std::string_view kind,
-                                          const std::string& target, session::on_outcome finish);
+/// Counts a request by its kind and its outcome, at the end of the thread's cycle. `to` and `kind` outlive that.
+void count_request(observe::registry& to, std::string_view kind, const session::connection_record* connection,
+                   const session::order_outcome& said);
 
 } // namespace cafnode::trading

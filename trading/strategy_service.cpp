@@ -24,6 +24,9 @@ strategy_service::strategy_service(std::shared_ptr<own_rules> own, std::shared_p
       clock_{clock} {}
 
 void strategy_service::change(risk::command::any what, milliseconds deadline, session::on_outcome finish) {
+  if (!orders::is_trading_thread())
+    return orders::post_to_trading_thread([self = shared_from_this(), what = std::move(what), deadline,
+                                           finish = std::move(finish)] { self->change(what, deadline, finish); });
   if (!pools_)
     return own_->change(what, finish);
   risk::set_read_version(what, risk_->rules()->version());
@@ -36,6 +39,18 @@ void strategy_service::change(risk::command::any what, milliseconds deadline, se
       return finish(said);
     finish(session::failure_of(session::request_end::unknown, said.reason, std::string{not_writable}));
   });
+}
+
+void strategy_service::book(const std::string& pool, const std::vector<risk::command::any>& bookings,
+                            milliseconds deadline) {
+  if (!pools_)
+    return orders::on_trading_thread([&] { own_->book(pool, bookings); });
+  for (const auto& booking : bookings)
+    orders_->change_rules(booking, deadline, [](const session::order_outcome&) {});
+}
+
+void strategy_service::end_own_leases() {
+  orders::on_trading_thread([this] { own_->end_leases(); });
 }
 
 void strategy_service::hold(const std::string& key, const std::string& session, milliseconds timeout,

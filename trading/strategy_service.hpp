@@ -10,8 +10,8 @@
 namespace cafnode::trading {
 
 /// The one way to change a node's keys, limits and halts, and to hold the leases of strategies: in the cluster's log,
-/// or on the node itself if it has no cluster. Any thread; no call blocks.
-class strategy_service {
+/// or on the node itself if it has no cluster. Of the trading thread, but where a method says otherwise.
+class strategy_service : public std::enable_shared_from_this<strategy_service> {
 public:
   using milliseconds = std::chrono::milliseconds;
   using on_lease = std::function<void(const base::result<std::uint64_t, session::order_outcome>&)>;
@@ -21,7 +21,16 @@ public:
                    std::shared_ptr<risk::risk_board> risk, std::shared_ptr<const pool::pool_board> pools,
                    const base::clock_source& clock);
 
+  /// Any thread; it does not block.
   void change(risk::command::any what, milliseconds deadline, session::on_outcome finish);
+
+  /// Prices, contracts and funding of one pool. What is lost is found missing again. Any thread.
+  void book(const std::string& pool, const std::vector<risk::command::any>& bookings, milliseconds deadline);
+
+  /// See own_rules::profits_of.
+  [[nodiscard]] const risk::profit_book* own_profits_of(std::string_view connection) const {
+    return own_->profits_of(connection);
+  }
 
   /// Holds the session's lease at this node, and starts a new one if there is none. Completes with its number.
   void hold(const std::string& key, const std::string& session, milliseconds timeout, milliseconds deadline,
@@ -37,8 +46,8 @@ public:
   /// Has to be called again after the time that it gives.
   base::duration tick() { return own_->tick(); }
 
-  /// See own_rules::end_leases.
-  void end_own_leases() { own_->end_leases(); }
+  /// See own_rules::end_leases. Any thread.
+  void end_own_leases();
 
   [[nodiscard]] const std::shared_ptr<risk::risk_board>& board() const noexcept { return risk_; }
 

@@ -1,10 +1,12 @@
 #include "actors/orders/account_positions.hpp"
 
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/ledger_pools.hpp"
 #include "actors/orders/legs.hpp"
 #include "actors/orders/order_names.hpp"
 #include "actors/orders/own_label.hpp"
 #include "actors/orders/rollback_check.hpp"
+#include "actors/orders/trading_thread.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/base/record_codec.hpp"
 
@@ -193,11 +195,12 @@ void account_positions::write_down(bool is_due) {
 }
 
 void account_positions::join(const kept_ledger& ledger) {
-  const std::lock_guard guard{mutex_};
   if (std::find(ledgers_.begin(), ledgers_.end(), &ledger) != ledgers_.end())
     return;
   ledgers_.push_back(&ledger);
-  if (!members_.insert(ledger.name()).second)
+  const bool is_new = members_.insert(ledger.name()).second;
+  separate_other_accounts(*records_, ledger.connection(), {members_.begin(), members_.end()});
+  if (!is_new)
     return;
   own_positions its;
   ledger.read([&its](const orders::ledger& book) { add(its, book); });
@@ -226,14 +229,12 @@ own_positions account_positions::own() const {
 // -- comparing --------------------------------------------------------------------------------------------------------
 
 base::duration account_positions::use_lag(std::chrono::milliseconds lag) {
-  const std::lock_guard guard{mutex_};
   const auto slack = std::max<std::chrono::milliseconds>(pause, lag + std::chrono::seconds{1});
   check_.use_slack(slack.count());
   return pause_ = slack;
 }
 
 void account_positions::hurry(base::time_point now) {
-  const std::lock_guard guard{mutex_};
   due_ = std::min(due_, now);
 }
 
@@ -245,7 +246,6 @@ void account_positions::rest(base::time_point now) {
 }
 
 std::optional<question> account_positions::next(comparer who, base::time_point now, bool orders_wait) {
-  const std::lock_guard guard{mutex_};
   bool skips_pause = false;
   const auto turn = orders_wait ? base::duration{baseline_turn_max} : turn_max + pause_ - pause;
   if (who_ != who && stage_ != stage::rests && now - touched_ < turn)
@@ -284,7 +284,6 @@ std::optional<question> account_positions::next(comparer who, base::time_point n
 }
 
 bool account_positions::lacks_baseline() const {
-  const std::lock_guard guard{mutex_};
   if (check_.listed_ms() != 0)
     return false;
   const auto ours = own();
@@ -292,12 +291,10 @@ bool account_positions::lacks_baseline() const {
 }
 
 bool account_positions::is_at_it(comparer who) const {
-  const std::lock_guard guard{mutex_};
   return who_ == who && stage_ != stage::rests;
 }
 
 void account_positions::failed(comparer who, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   if (who == who_)
     rest(now);
 }
@@ -311,9 +308,9 @@ void account_positions::begin_trades() {
 }
 
 void account_positions::listed(comparer who, listed_positions all, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   if (who != who_ || stage_ != stage::has_begun)
     return;
+  was_listed_ = true;
   const auto after = own();
   check_.compare(before_, all, after);
   expired_.clear();
@@ -357,7 +354,6 @@ unknown_trade account_positions::latest_fill(std::string_view instrument) const 
 
 std::optional<position_finding> account_positions::traded(comparer who, const venues::fills_listed& page,
                                                           base::time_point now) {
-  const std::lock_guard guard{mutex_};
   if (who != who_ || stage_ != stage::reads_trades || doubted_.empty())
     return std::nullopt;
   is_asked_ = false;
@@ -383,7 +379,6 @@ std::optional<position_finding> account_positions::traded(comparer who, const ve
 }
 
 std::vector<venues::fill_report> account_positions::to_learn(std::uint64_t& place) const {
-  const std::lock_guard guard{mutex_};
   const auto news = std::min<std::uint64_t>(learned_ - std::min(place, learned_), to_learn_.size());
   place = learned_;
   return {to_learn_.end() - static_cast<std::ptrdiff_t>(news), to_learn_.end()};
@@ -392,7 +387,6 @@ std::vector<venues::fill_report> account_positions::to_learn(std::uint64_t& plac
 bool account_positions::take_if_foreign(const venues::fill_report& trade) {
   constexpr std::size_t heard_max = 64;
   auto name = trade.trade_id + ' ' + trade.order_id;
-  const std::lock_guard guard{mutex_};
   if (std::find(heard_.rbegin(), heard_.rend(), name) != heard_.rend())
     return false;
   heard_.push_back(std::move(name));
@@ -411,41 +405,46 @@ bool account_positions::take_if_foreign(const venues::fill_report& trade) {
 // -- what is known ----------------------------------------------------------------------------------------------------
 
 void account_positions::each_ledger(const std::function<void(const ledger&)>& look) const {
-  const std::lock_guard guard{mutex_};
   for (const auto* each : ledgers_)
     each->read(std::cref(look));
 }
 
 std::vector<const kept_ledger*> account_positions::ledgers() const {
-  const std::lock_guard guard{mutex_};
-  return ledgers_;
+  return on_trading_thread([&] { return ledgers_; });
+}
+
+std::set<std::string> account_positions::connections() const {
+  std::set<std::string> names;
+  for (const auto& ledger_name : members_)
+    names.insert(pool_of_ledger(*records_, ledger_name));
+  return names;
 }
 
 std::set<std::string> account_positions::expired() const {
-  const std::lock_guard guard{mutex_};
   return expired_;
 }
 
 std::vector<position_row> account_positions::rows() const {
-  const std::lock_guard guard{mutex_};
-  const auto now = own();
-  const auto& ours = now.sizes;
-  std::vector<position_row> all;
-  for (const auto& [instrument, of] : check_.lines()) {
-    const auto held = ours.find(instrument);
-    // What waits for an order in doubt to be compared agreed once, and may not do so now.
-    // So does what waits a long pause for its second comparison.
-    const bool waits = (now.unsettled.contains(instrument) || (pause_ > pause && of.differed > 0)) &&
-                       of.exchange != of.ours + of.beside;
-    all.push_back({instrument, held == ours.end() ? numeric{} : held->second, of.exchange, of.beside,
-                   of.agreed_ms == 0 ? 0 : check_.listed_ms(), waits ? 0 : of.since_ms, of.agreed_ms});
-  }
-  for (const auto& [instrument, size] : ours)
-    if (!size.is_zero() && !check_.lines().contains(instrument) && !expired_.contains(instrument))
-      all.push_back({instrument, size, std::nullopt, {}, 0, 0});
-  std::sort(all.begin(), all.end(),
-            [](const position_row& one, const position_row& other) { return one.instrument < other.instrument; });
-  return all;
+  return on_trading_thread([&] {
+    const auto now = own();
+    const auto& ours = now.sizes;
+    std::vector<position_row> all;
+    for (const auto& [instrument, of] : check_.lines()) {
+      const auto held = ours.find(instrument);
+      // What waits for an order in doubt to be compared agreed once, and may not do so now.
+      // So does what waits a long pause for its second comparison.
+      const bool waits = (now.unsettled.contains(instrument) || (pause_ > pause && of.differed > 0)) &&
+                         of.exchange != of.ours + of.beside;
+      all.push_back({instrument, held == ours.end() ? numeric{} : held->second, of.exchange, of.beside,
+                     of.agreed_ms == 0 ? 0 : check_.listed_ms(), waits ? 0 : of.since_ms, of.agreed_ms});
+    }
+    for (const auto& [instrument, size] : ours)
+      if (!size.is_zero() && !check_.lines().contains(instrument) && !expired_.contains(instrument))
+        all.push_back({instrument, size, std::nullopt, {}, 0, 0});
+    std::sort(all.begin(), all.end(),
+              [](const position_row& one, const position_row& other) { return one.instrument < other.instrument; });
+    return all;
+  });
 }
 
 } // namespace cafnode::orders

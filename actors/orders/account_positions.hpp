@@ -9,7 +9,6 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
-#include <mutex>
 #include <optional>
 #include <set>
 #include <string>
@@ -35,7 +34,7 @@ struct position_row {
 };
 
 /// The positions of one account, shared by its connections, of which one at a time compares them with the exchange's.
-/// Goes on over restarts of the node. Any thread; locked only to add up what the ledgers have.
+/// Goes on over restarts of the node. Of the trading thread; any thread may ask for `ledgers` and `rows`.
 class account_positions {
 public:
   static constexpr std::chrono::seconds every{60};
@@ -87,11 +86,16 @@ public:
 
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
 
-  /// Shows each ledger of the account while nothing changes in it. The caller holds none of them.
   void each_ledger(const std::function<void(const ledger&)>& look) const;
 
   /// Those of the account's connections.
   [[nodiscard]] std::vector<const kept_ledger*> ledgers() const;
+
+  /// The names of all connections that the account has had.
+  [[nodiscard]] std::set<std::string> connections() const;
+
+  /// Whether the exchange has listed the positions to this process.
+  [[nodiscard]] bool was_listed() const noexcept { return was_listed_; }
 
   /// Instruments that have ended and that some ledger still held at the last comparison.
   [[nodiscard]] std::set<std::string> expired() const;
@@ -111,11 +115,11 @@ private:
 
   std::string name_;
   order_records* records_; // never null
-  mutable std::mutex mutex_;
   std::vector<const kept_ledger*> ledgers_;
   std::set<std::string, std::less<>> members_; // names of all ledgers that the account ever had
   position_check check_;
   std::int64_t noted_ms_ = 0;
+  bool was_listed_ = false;
 
   comparer who_ = nullptr; // compares, or did so last
   base::time_point touched_{};

@@ -1,17 +1,17 @@
 #include "actors/orders/early_stream.hpp"
 
+#include "actors/orders/trading_thread.hpp"
+
 #include <utility>
 
 namespace cafnode::orders {
 
 early_stream::cursor::cursor(std::shared_ptr<early_stream> stream, std::string key)
     : stream_{std::move(stream)}, counted_{stream_->readers_}, key_{std::move(key)} {
-  const std::lock_guard guard{stream_->mutex_};
   read_ = stream_->published_;
 }
 
 shared_event early_stream::cursor::next() {
-  const std::lock_guard guard{stream_->mutex_};
   const auto& events = stream_->events_;
   const auto dropped = stream_->published_ - events.size();
   for (read_ = std::max(read_, dropped); read_ < stream_->published_;)
@@ -22,7 +22,6 @@ shared_event early_stream::cursor::next() {
 
 void early_stream::publish(order_event event) {
   auto shared = std::make_shared<const order_event>(std::move(event));
-  const std::lock_guard guard{mutex_};
   events_.push_back(std::move(shared));
   ++published_;
   if (events_.size() > events_kept)
@@ -32,8 +31,7 @@ void early_stream::publish(order_event event) {
 }
 
 void early_stream::on_change(std::function<void()> wake) {
-  const std::lock_guard guard{mutex_};
-  wake_ = std::move(wake);
+  on_trading_thread([&] { wake_ = std::move(wake); });
 }
 
 } // namespace cafnode::orders

@@ -6,7 +6,6 @@ namespace cafnode::orders {
 
 /// What the exchanges have told this node's connections of strategies' orders, before the cluster's log has it. The
 /// events have no numbers: each is followed by one of the order_stream. So a reader that falls behind misses nothing.
-/// Any thread.
 class early_stream {
 public:
   static constexpr std::size_t events_kept = 4'096;
@@ -31,12 +30,11 @@ public:
   [[nodiscard]] bool has_readers() const noexcept { return readers_.use_count() > 1; }
 
   void publish(order_event event);
-  /// `wake` is called after each event, from the thread that published it. It must return at once.
+  /// `wake` is called after each event. It must return at once. Any thread.
   void on_change(std::function<void()> wake);
 
 private:
   const std::shared_ptr<void> readers_ = std::make_shared<int>(); // one more owner for each
-  std::mutex mutex_;
   std::deque<shared_event> events_;
   std::uint64_t published_ = 0;
   std::function<void()> wake_;

@@ -1,6 +1,7 @@
 #include "actors/orders/instrument_book.hpp"
 
 #include "actors/orders/instrument_reading.hpp"
+#include "actors/orders/trading_thread.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -16,8 +17,15 @@ base::duration awaited_pause(base::duration usual) {
 } // namespace
 
 std::shared_ptr<const instrument_table> instrument_book::table() const {
-  const std::lock_guard guard{mutex_};
-  return table_;
+  auto guard = lock_on_other_threads(mutex_);
+  if (guard.owns_lock())
+    return table_;
+  if (has_new_table_) {
+    guard = std::unique_lock{mutex_};
+    has_new_table_ = false;
+    trading_threads_table_ = table_;
+  }
+  return trading_threads_table_;
 }
 
 std::optional<std::string> instrument_book::why_not(const checked_order& order, base::moment now) {
@@ -67,6 +75,7 @@ void instrument_book::has_read(reader who, std::vector<venues::instrument_rules>
   auto fresh = std::make_shared<const instrument_table>(std::move(all), complete, now);
   const std::lock_guard guard{mutex_};
   table_.swap(fresh); // the old one goes after the lock
+  has_new_table_ = true;
   reading_ = reading_ == who ? 0 : reading_;
   retry_pause_ = retry_after;
 }

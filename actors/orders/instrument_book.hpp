@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_table.hpp"
 
+#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <map>
@@ -81,8 +82,10 @@ private:
 
   mutable std::mutex mutex_;
   std::shared_ptr<const instrument_table> table_;
-  reader reading_ = 0; // 0: nobody
-  reader keeper_ = 0;  // who had the latest turn
+  mutable std::shared_ptr<const instrument_table> trading_threads_table_; // a copy, so that an order takes no lock
+  mutable std::atomic<bool> has_new_table_ = false;                       // since that copy
+  reader reading_ = 0;                                                    // 0: nobody
+  reader keeper_ = 0;                                                     // who had the latest turn
   base::time_point began_{};
   base::time_point failed_until_{};
   base::time_point awaited_retry_at_{}; // instead of that, if a doubt waits for the first list

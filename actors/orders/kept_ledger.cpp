@@ -32,11 +32,12 @@ bool is_of_another(const command::any& what, const kept_ledger& here, order_reco
 } // namespace
 
 kept_ledger::kept_ledger(std::string name, ledger book, order_records& records, std::vector<told_fill> untold)
-    : name_{std::move(name)}, records_{&records}, book_{std::move(book)}, untold_{std::move(untold)} {}
-
-std::string_view kept_ledger::connection() const noexcept {
-  const auto path = std::string_view{name_}.substr(0, name_.find('#'));
-  return path.substr(path.rfind('/') + 1);
+    : name_{std::move(name)},
+      connection_{connection_of_ledger(name_)},
+      records_{&records},
+      book_{std::move(book)},
+      untold_{std::move(untold)} {
+  records.enlist(*this);
 }
 
 void kept_ledger::told(std::uint64_t number) {
@@ -60,12 +61,18 @@ applied kept_ledger::apply(const command::any& what, bool defers_event) {
 }
 
 applied kept_ledger::apply_and_write(const command::any& what, bool defers_event) {
-  const std::lock_guard writing{writing_};
+  expect_trading_thread();
   publish_placed();
+  if (const auto* expired = std::get_if<command::expired>(&what))
+    records_->positions().expire(connection_, book_, expired->instrument);
   auto done = book_.apply(what);
   if (!done.changed)
     return done;
   latest_record_ = done.fill ? records_->write_fill(name_, what, *done.fill) : records_->write(name_, what);
+  if (done.fill) {
+    const auto order = book_.peek(done.intent);
+    records_->count_fill(connection_, order ? std::string_view{order->origin.key} : std::string_view{}, *done.fill);
+  }
   if (defers_event)
     unpublished_ = done.intent;
   else if (const auto& stream = records_->stream())
@@ -79,8 +86,7 @@ void kept_ledger::publish_placed() {
 }
 
 std::string kept_ledger::place(command::place what, applied& done, bool leaves_ahead) {
-  const auto claim = what.id.empty() ? std::unique_lock<std::mutex>{} : records_->claim();
-  if (claim.owns_lock())
+  if (!what.id.empty())
     if (const auto* other = records_->holder_of(what.id, *this); other != nullptr)
       return "the id " + what.id + " stands for an order of " + other->substr(0, other->find('#')) +
              ": nothing was sent";
@@ -90,82 +96,74 @@ std::string kept_ledger::place(command::place what, applied& done, bool leaves_a
   done = apply(leaves_ahead ? command::any{command::place_ahead{std::move(what)}} : command::any{std::move(what)},
                has_stream);
   if (has_stream)
-    base::deferred_work::defer([this, owner = records_->shared_from_this()] {
-      const std::lock_guard writing{writing_};
-      publish_placed();
-    });
+    base::deferred_work::defer([this, owner = records_->shared_from_this()] { publish_placed(); });
   return done.refusal.empty() ? std::string{} : done.refusal + ": nothing was sent";
 }
 
 std::optional<intent> kept_ledger::cancel_later(std::string_view name, std::function<void()> kept,
                                                 const std::string& note) const {
-  std::unique_lock writing{writing_};
+  expect_trading_thread();
   auto one = book_.find(book_.number_of(name));
   if (!one || (is_settled(*one) && one->latest().report.state == venues::order_state::filled))
     return std::nullopt;
   const auto record = records_->write(name_, command::unwanted{one->number, note});
   wishes_.push_back({one->number, note});
-  writing.unlock();
   records_->when_synced(record, std::move(kept));
   return one;
 }
 
 void kept_ledger::take_wishes() {
-  std::unique_lock writing{writing_};
-  const auto wishes = std::exchange(wishes_, {});
-  writing.unlock();
-  for (const auto& each : wishes)
+  for (const auto& each : std::exchange(wishes_, {}))
     apply(each);
 }
 
 bool kept_ledger::has_id(std::string_view id) const {
-  const std::lock_guard writing{writing_};
-  return book_.number_of_id(id) != 0;
+  return on_trading_thread([&] { return book_.number_of_id(id) != 0; });
 }
 
 std::vector<intent> kept_ledger::live_after(std::uint64_t after, std::size_t limit) const {
-  const std::lock_guard writing{writing_};
-  std::vector<intent> found;
-  for (auto at = book_.live().upper_bound(after); at != book_.live().end() && found.size() < limit; ++at)
-    found.push_back(at->second);
-  return found;
+  return on_trading_thread([&] {
+    std::vector<intent> found;
+    for (auto at = book_.live().upper_bound(after); at != book_.live().end() && found.size() < limit; ++at)
+      found.push_back(at->second);
+    return found;
+  });
 }
 
 std::size_t kept_ledger::live_count() const {
-  const std::lock_guard writing{writing_};
-  return book_.live().size();
+  return on_trading_thread([&] { return book_.live().size(); });
 }
 
 std::vector<intent> kept_ledger::latest_ended(std::size_t limit) const {
-  const std::lock_guard writing{writing_};
-  std::vector<intent> found;
-  if (limit > 0)
-    book_.ended().for_latest([&](const intent& one) {
-      found.push_back(one);
-      return found.size() < limit;
-    });
-  return found;
+  return on_trading_thread([&] {
+    std::vector<intent> found;
+    if (limit > 0)
+      book_.ended().for_latest([&](const intent& one) {
+        found.push_back(one);
+        return found.size() < limit;
+      });
+    return found;
+  });
 }
 
 std::vector<intent> kept_ledger::ended_behind(std::uint64_t& place, std::size_t limit) const {
-  const std::lock_guard writing{writing_};
-  std::vector<intent> found;
-  if (limit > 0)
-    place = book_.ended().for_each_behind(place, [&](const intent& one) {
-      found.push_back(one);
-      return found.size() < limit;
-    });
-  return found;
+  return on_trading_thread([&] {
+    std::vector<intent> found;
+    if (limit > 0)
+      place = book_.ended().for_each_behind(place, [&](const intent& one) {
+        found.push_back(one);
+        return found.size() < limit;
+      });
+    return found;
+  });
 }
 
 std::uint64_t kept_ledger::place_before_latest(std::size_t count) const {
-  const std::lock_guard writing{writing_};
-  return book_.ended().place_before_latest(count);
+  return on_trading_thread([&] { return book_.ended().place_before_latest(count); });
 }
 
 std::optional<intent> kept_ledger::find(std::string_view name) const {
-  const std::lock_guard writing{writing_};
-  return book_.find(book_.number_of(name));
+  return on_trading_thread([&] { return book_.find(book_.number_of(name)); });
 }
 
 } // namespace cafnode::orders

@@ -2,11 +2,11 @@
 
 #include "actors/orders/ledger.hpp"
 #include "actors/orders/order_records.hpp"
+#include "actors/orders/trading_thread.hpp"
 
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -15,8 +15,8 @@
 
 namespace cafnode::orders {
 
-/// The ledger of one connection, whose every change is written down. One thread at a time gives it commands and reads
-/// it as it is; any other gets copies, a few at a time, so that the first never waits for long.
+/// The ledger of one connection, whose every change is written down. The trading thread gives it commands and reads it
+/// as it is. Any other gets copies, a few at a time, so that no order waits for long.
 class kept_ledger {
 public:
   /// `records` outlives it.
@@ -27,9 +27,9 @@ public:
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
 
   /// "alpha" of the name "deribit/alpha#1f".
-  [[nodiscard]] std::string_view connection() const noexcept;
+  [[nodiscard]] std::string_view connection() const noexcept { return connection_; }
 
-  // -- its own thread -------------------------------------------------------------------------------------------------
+  // -- the trading thread ---------------------------------------------------------------------------------------------
 
   /// Refuses a command that needs more than the level of its records.
   applied apply(const command::any& what) { return apply(what, false); }
@@ -39,15 +39,9 @@ public:
   [[nodiscard]] std::string place(command::place what, applied& done, bool leaves_ahead = false);
 
   /// Nothing is written: each node of a cluster does so at the same entry of the log.
-  void skip_numbers(std::uint64_t count) {
-    const std::lock_guard writing{writing_};
-    book_.skip_number(count);
-  }
+  void skip_numbers(std::uint64_t count) { book_.skip_number(count); }
 
-  void pack_ended() {
-    const std::lock_guard writing{writing_};
-    book_.pack_ended();
-  }
+  void pack_ended() { book_.pack_ended(); }
 
   [[nodiscard]] const ledger& book() const noexcept { return book_; }
 
@@ -58,6 +52,12 @@ public:
 
   /// Whoever follows the fills was told of all up to this number.
   void told(std::uint64_t number);
+
+  /// Its user wants this order gone, and nobody is there who could send that: it is written down, and done first by
+  /// whoever goes on with the ledger. Calls `kept` once a crash does not undo it. None: no order has that name,
+  /// or it is filled.
+  std::optional<intent> cancel_later(std::string_view name, std::function<void()> kept,
+                                     const std::string& note = {}) const;
 
   /// Does what was asked for while nobody had the ledger.
   void take_wishes();
@@ -84,19 +84,12 @@ public:
   /// The place behind which the latest `count` settled ones stand, or a few less.
   [[nodiscard]] std::uint64_t place_before_latest(std::size_t count) const;
 
-  /// Its user wants this order gone, and nobody is there who could send that: it is written down, and done first by
-  /// whoever goes on with the ledger. Calls `kept` once a crash does not undo it. None: no order has that name,
-  /// or it is filled.
-  std::optional<intent> cancel_later(std::string_view name, std::function<void()> kept,
-                                     const std::string& note = {}) const;
-
   [[nodiscard]] bool has_id(std::string_view id) const;
 
-  /// Gives what `how` makes of all that is in it; nothing changes meanwhile.
+  /// Gives what `how` makes of all that is in it, on the trading thread.
   template<class How>
   auto read(How how) const {
-    const std::lock_guard writing{writing_};
-    return how(book_);
+    return on_trading_thread([&] { return how(book_); });
   }
 
   /// By the user's id, a label, or an id of the exchange's.
@@ -105,18 +98,17 @@ public:
 private:
   applied apply(const command::any& what, bool defers_event);
   applied apply_and_write(const command::any& what, bool defers_event);
-  /// Under the lock.
   void publish_placed();
 
   std::string name_;
-  order_records* records_;     // never null
-  mutable std::mutex writing_; // held by whatever changes the ledger, and by who copies
+  std::string connection_;
+  order_records* records_; // never null
   ledger book_;
   std::uint64_t latest_record_ = 0;
-  mutable std::vector<command::unwanted> wishes_; // intents to cancel; under the lock above
+  mutable std::vector<command::unwanted> wishes_; // intents to cancel
   std::vector<told_fill> untold_;
   std::uint64_t told_ = 0;
-  std::uint64_t unpublished_ = 0; // a new order whose event is deferred; under the lock above
+  std::uint64_t unpublished_ = 0; // a new order whose event is deferred
 };
 
 } // namespace cafnode::orders

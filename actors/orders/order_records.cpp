@@ -2,6 +2,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/ledger_pools.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/points.hpp"
@@ -20,10 +21,12 @@ order_records::order_records(std::unique_ptr<ledger_archive> found, std::shared_
                              ledger_limits limits)
     : limits_{limits}, journal_{std::move(journal)}, found_{std::move(found)} {
   CAFNODE_INVARIANT(found_ != nullptr, "records begin with what was found of them");
+  *positions_ = recount_positions();
 }
 
 std::shared_ptr<kept_ledger> order_records::open(const std::string& name, const ledger_traits& traits) {
-  std::unique_lock guard{mutex_};
+  if (!is_trading_thread())
+    return on_trading_thread([&] { return open(name, traits); });
   if (const auto known = open_.find(name); known != open_.end())
     return {shared_from_this(), known->second.get()};
   auto& ledgers = found_->ledgers();
@@ -40,7 +43,6 @@ std::shared_ptr<kept_ledger> order_records::open(const std::string& name, const 
   }
   auto made = std::make_shared<kept_ledger>(name, std::move(book), *this, std::move(untold));
   open_.emplace(name, made);
-  guard.unlock();
   if (!is_new) {
     if (stream_)
       stream_->adopt(made->book(), made->connection());
@@ -51,21 +53,21 @@ std::shared_ptr<kept_ledger> order_records::open(const std::string& name, const 
 }
 
 std::map<std::string, std::size_t> order_records::left_behind() const {
-  const std::lock_guard guard{mutex_};
-  std::map<std::string, std::size_t> left;
-  for (const auto& [name, one] : found_->ledgers())
-    if (!one.book.live().empty())
-      left.emplace(name, one.book.live().size());
-  return left;
+  return on_trading_thread([&] {
+    std::map<std::string, std::size_t> left;
+    for (const auto& [name, one] : found_->ledgers())
+      if (!one.book.live().empty())
+        left.emplace(name, one.book.live().size());
+    return left;
+  });
 }
 
 void order_records::open_left_behind(std::int64_t now_ms) {
   std::map<std::string, ledger_traits> left;
-  {
-    const std::lock_guard guard{mutex_};
+  on_trading_thread([&] {
     for (const auto& [name, one] : found_->ledgers())
       left.emplace(name, one.traits);
-  }
+  });
   for (auto& [name, traits] : left) {
     traits.birth_ms = now_ms;
     static_cast<void>(open(name, traits));
@@ -73,40 +75,78 @@ void order_records::open_left_behind(std::int64_t now_ms) {
 }
 
 std::vector<std::shared_ptr<const kept_ledger>> order_records::opened() const {
-  const std::lock_guard guard{mutex_};
-  std::vector<std::shared_ptr<const kept_ledger>> all;
-  for (const auto& [name, one] : open_)
-    all.emplace_back(shared_from_this(), one.get());
-  return all;
+  return on_trading_thread([&] {
+    std::vector<std::shared_ptr<const kept_ledger>> all;
+    for (const auto& [name, one] : open_)
+      all.emplace_back(shared_from_this(), one.get());
+    return all;
+  });
+}
+
+void order_records::publish_orders() {
+  stream_ = std::make_shared<order_stream>(positions_);
+}
+
+position_table order_records::recount_positions() const {
+  position_table recounted{positions_->has_pools()};
+  for (const auto& [name, stored] : found_->ledgers())
+    recounted.add_ledger(pool_of_ledger(*this, name), stored.book);
+  for (const auto& [pool, ledgers] : by_pool_)
+    for (const auto* kept : ledgers)
+      recounted.add_ledger(pool_of_ledger(*this, kept->name()), kept->book());
+  return recounted;
+}
+
+exposure order_records::exposure_of(std::string_view pool, std::string_view key, std::string_view instrument) const {
+  exposure sum;
+  for (const auto* kept : ledgers_of(pool))
+    sum += kept->book().exposures().of(key, instrument);
+  sum.position = positions_->find(pool, key, instrument).size();
+  return sum;
+}
+
+const std::vector<const kept_ledger*>& order_records::ledgers_of(std::string_view pool) const {
+  static const std::vector<const kept_ledger*> none;
+  const auto found = by_pool_.find(pool);
+  return found == by_pool_.end() ? none : found->second;
+}
+
+std::vector<std::string> order_records::ledger_names() const {
+  std::vector<std::string> names;
+  for (const auto& [name, stored] : found_->ledgers())
+    names.push_back(name);
+  for (const auto& [name, kept] : open_)
+    names.push_back(name);
+  return names;
+}
+
+void order_records::enlist(const kept_ledger& ledger) {
+  by_pool_[std::string{positions_->pool_of(ledger.connection())}].push_back(&ledger);
+}
+
+void order_records::count_fill(std::string_view connection, std::string_view key, const told_fill& fill) {
+  positions_->add_fill(connection, key, fill.instrument, fill.what.position_change(fill.side));
+  if (on_fill_)
+    on_fill_(positions_->pool_of(connection), key, fill);
 }
 
 const std::string* order_records::holder_of(std::string_view id, const kept_ledger& besides) const {
-  std::vector<const kept_ledger*> others;
-  {
-    const std::lock_guard guard{mutex_};
-    for (const auto& [name, one] : found_->ledgers())
-      if (one.book.number_of_id(id) != 0)
-        return &name;
-    for (const auto& [name, one] : open_)
-      if (one.get() != &besides)
-        others.push_back(one.get());
-  }
-  for (const auto* one : others) // a ledger that writes waits for the mutex above
-    if (one->has_id(id))
+  for (const auto& [name, one] : found_->ledgers())
+    if (one.book.number_of_id(id) != 0)
+      return &name;
+  for (const auto& [name, one] : open_)
+    if (one.get() != &besides && one->book().number_of_id(id) != 0)
       return &one->name();
   return nullptr;
 }
 
 std::uint64_t order_records::write(std::string_view ledger, const command::any& what) {
-  if (std::holds_alternative<command::started>(what)) {
-    const std::lock_guard guard{mutex_};
+  if (std::holds_alternative<command::started>(what))
     found_->fills().leave_out_numbers();
-  }
   return journal_ ? journal_->append(ledger_archive::record(ledger, what)) : 0;
 }
 
 std::uint64_t order_records::write_fill(std::string_view ledger, const command::any& what, told_fill& fill) {
-  const std::lock_guard guard{mutex_}; // so that fills are numbered in the order of their records
   fill.ledger = ledger;
   fill.number = found_->fills().add(fill);
   return write(ledger, what);
@@ -133,7 +173,6 @@ std::string order_records::trouble() const {
 }
 
 account_positions& order_records::account(const std::string& name) {
-  const std::lock_guard guard{accounts_mutex_};
   auto& place = accounts_[name];
   if (!place)
     place = std::make_shared<account_positions>(name, *this);
@@ -141,11 +180,12 @@ account_positions& order_records::account(const std::string& name) {
 }
 
 std::vector<const account_positions*> order_records::accounts() const {
-  const std::lock_guard guard{accounts_mutex_};
-  std::vector<const account_positions*> all;
-  for (const auto& [name, each] : accounts_)
-    all.push_back(each.get());
-  return all;
+  return on_trading_thread([&] {
+    std::vector<const account_positions*> all;
+    for (const auto& [name, each] : accounts_)
+      all.push_back(each.get());
+    return all;
+  });
 }
 
 std::map<std::string, numeric, std::less<>> order_records::positions_left(std::string_view ledger) const {
@@ -155,51 +195,47 @@ std::map<std::string, numeric, std::less<>> order_records::positions_left(std::s
       all[instrument] = all[instrument] + size;
     return all;
   };
-  std::unique_lock guard{mutex_};
-  if (const auto known = open_.find(ledger); known != open_.end()) {
-    const auto one = known->second;
-    guard.unlock(); // a ledger that writes waits for it
-    return one->read(with_legs);
-  }
+  if (const auto known = open_.find(ledger); known != open_.end())
+    return with_legs(known->second->book());
   const auto found = found_->ledgers().find(ledger);
   return found == found_->ledgers().end() ? std::map<std::string, numeric, std::less<>>{}
                                           : with_legs(found->second.book);
 }
 
 std::string order_records::note(std::string_view name) const {
-  const std::lock_guard guard{mutex_};
-  const auto found = found_->notes().find(name);
-  return found == found_->notes().end() ? std::string{} : found->second;
+  return on_trading_thread([&] {
+    const auto found = found_->notes().find(name);
+    return found == found_->notes().end() ? std::string{} : found->second;
+  });
 }
 
 void order_records::write_note(const std::string& name, std::string text) {
-  const std::lock_guard guard{mutex_};
-  if (journal_)
-    latest_note_ = journal_->append(ledger_archive::note(name, text));
-  found_->notes().insert_or_assign(name, std::move(text));
+  on_trading_thread([&] {
+    if (journal_)
+      latest_note_ = journal_->append(ledger_archive::note(name, text));
+    found_->notes().insert_or_assign(name, std::move(text));
+  });
 }
 
 std::uint64_t order_records::sync_notes() {
-  const std::lock_guard guard{mutex_};
-  if (latest_note_ == 0 || !journal_->trouble().empty())
-    return 0;
-  journal_->when_synced(latest_note_, [] {});
-  return latest_note_;
+  return on_trading_thread([&] {
+    if (latest_note_ == 0 || !journal_->trouble().empty())
+      return std::uint64_t{0};
+    journal_->when_synced(latest_note_, [] {});
+    return latest_note_;
+  });
 }
 
 std::vector<told_fill> order_records::fills_after(std::uint64_t number, std::size_t limit) const {
-  const std::lock_guard guard{mutex_};
-  return found_->fills().after(number, limit);
+  return on_trading_thread([&] { return found_->fills().after(number, limit); });
 }
 
 std::vector<told_fill> order_records::latest_fills(std::size_t limit) const {
-  const std::lock_guard guard{mutex_};
-  return found_->fills().latest(limit);
+  return on_trading_thread([&] { return found_->fills().latest(limit); });
 }
 
 std::pair<std::uint64_t, std::uint64_t> order_records::fill_numbers() const {
-  const std::lock_guard guard{mutex_};
-  return {found_->fills().first(), found_->fills().last()};
+  return on_trading_thread([&] { return std::pair{found_->fills().first(), found_->fills().last()}; });
 }
 
 } // namespace cafnode::orders

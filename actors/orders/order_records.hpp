@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/ledger_archive.hpp"
+#include "actors/orders/position_table.hpp"
 #include "runtime/store/journal.hpp"
 
 #include <atomic>
@@ -8,7 +9,6 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,7 +19,14 @@ class account_positions;
 class kept_ledger;
 class order_stream;
 
-/// All ledgers of a node, by name, and the journal in which they are written down. Any thread.
+/// "alpha" of "deribit/alpha#1f".
+[[nodiscard]] constexpr std::string_view connection_of_ledger(std::string_view name) noexcept {
+  const auto path = name.substr(0, name.find('#'));
+  return path.substr(path.rfind('/') + 1);
+}
+
+/// All ledgers of a node, by name, their positions, and the journal in which they are written down. Of the trading
+/// thread. Any thread may open and list ledgers and accounts, and use the notes and the fills.
 class order_records : public std::enable_shared_from_this<order_records> {
 public:
   /// What was found, and where more is written; null: nothing outlives the process.
@@ -39,8 +46,11 @@ public:
   /// All ledgers that are open, by name; only to be copied from.
   [[nodiscard]] std::vector<std::shared_ptr<const kept_ledger>> opened() const;
 
-  /// From now on the orders of strategies are published there. Before any ledger is opened.
-  void publish_to(std::shared_ptr<order_stream> stream) { stream_ = std::move(stream); }
+  /// The connections are those of pools. Before there is any ledger.
+  void use_pools() { *positions_ = position_table{true}; }
+
+  /// From now on the orders of strategies are published. Before any ledger is opened.
+  void publish_orders();
 
   /// Null: they are not published.
   [[nodiscard]] const std::shared_ptr<order_stream>& stream() const noexcept { return stream_; }
@@ -56,12 +66,36 @@ public:
   /// For backups. Null: nothing is written.
   [[nodiscard]] const std::shared_ptr<store::journal>& journal() const noexcept { return journal_; }
 
+  // -- positions ------------------------------------------------------------------------------------------------------
+
+  using fill_listener = std::function<void(std::string_view pool, std::string_view key, const told_fill& fill)>;
+
+  [[nodiscard]] position_table& positions() noexcept { return *positions_; }
+
+  [[nodiscard]] const position_table& positions() const noexcept { return *positions_; }
+
+  /// The table that the ledgers' stored sums make, without transfers.
+  [[nodiscard]] position_table recount_positions() const;
+
+  /// The position and the open orders of a key in that pool; of the whole pool, if `key` is empty.
+  [[nodiscard]] exposure exposure_of(std::string_view pool, std::string_view key, std::string_view instrument) const;
+
+  /// A node's own connection has a ledger for each client ID that it has had.
+  [[nodiscard]] const std::vector<const kept_ledger*>& ledgers_of(std::string_view pool) const;
+
+  /// Of all ledgers, also of those that nobody has opened.
+  [[nodiscard]] std::vector<std::string> ledger_names() const;
+
+  /// `listener` hears of each fill once the table has it.
+  void on_fill(fill_listener listener) { on_fill_ = std::move(listener); }
+
+  /// For a ledger, which stays for as long as this.
+  void enlist(const kept_ledger& ledger);
+  void count_fill(std::string_view connection, std::string_view key, const told_fill& fill);
+
   // -- ids of users, for the ledgers ----------------------------------------------------------------------------------
 
-  /// While it is held no other ledger takes a new id in.
-  [[nodiscard]] std::unique_lock<std::mutex> claim() { return std::unique_lock{claims_}; }
-
-  /// The name of another ledger that has an order with this user's id; null: none has. Under a claim.
+  /// The name of another ledger that has an order with this user's id; null: none has.
   [[nodiscard]] const std::string* holder_of(std::string_view id, const kept_ledger& besides) const;
 
   // -- writing, for the ledgers ---------------------------------------------------------------------------------------
@@ -118,14 +152,14 @@ public:
 private:
   ledger_limits limits_;
   std::atomic<std::uint32_t> level_{newest_level};
+  std::shared_ptr<position_table> positions_ = std::make_shared<position_table>(); // the stream can outlive this
+  position_table::by_name<std::vector<const kept_ledger*>> by_pool_;
+  fill_listener on_fill_;
   std::shared_ptr<order_stream> stream_;
   std::shared_ptr<store::journal> journal_; // may be null
-  std::mutex claims_;                       // locked before any ledger is
-  mutable std::mutex mutex_;
   std::uint64_t latest_note_ = 0;
   std::unique_ptr<ledger_archive> found_; // ledgers that were not opened yet, and the fills
   std::map<std::string, std::shared_ptr<kept_ledger>, std::less<>> open_;
-  mutable std::mutex accounts_mutex_; // locked before the one above
   std::map<std::string, std::shared_ptr<account_positions>, std::less<>> accounts_;
 };
 

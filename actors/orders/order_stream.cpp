@@ -1,11 +1,13 @@
 #include "actors/orders/order_stream.hpp"
 
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/trading_thread.hpp"
 #include "runtime/base/built_in_place.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/base/rng.hpp"
 
 #include <algorithm>
+#include <array>
 #include <tuple>
 #include <utility>
 
@@ -40,15 +42,19 @@ std::vector<order_event> remembered_fills(const ledger& book, std::string_view c
   return found;
 }
 
-/// Sorts them by time, and works out the position after each from the `positions` after the last.
-template<class Positions, class PoolOf>
-void put_in_order(std::vector<order_event>& fills, Positions positions, PoolOf pool_of) {
+/// Sorts them by time, and works out the position after each from what `position_now` gives for its order.
+template<class PositionNow, class PoolOf>
+void put_in_order(std::vector<order_event>& fills, PositionNow position_now, PoolOf pool_of) {
   std::ranges::sort(fills, {},
                     [](const order_event& each) { return std::tie(each.fill->what.at_ms, each.fill->what.trade_id); });
+  std::map<std::array<std::string, 3>, numeric> positions;
   for (auto each = fills.rbegin(); each != fills.rend(); ++each) {
-    auto& position = positions[{each->order.key, pool_of(each->order.connection), each->order.terms.instrument}];
+    const auto& order = each->order;
+    auto& position =
+        positions.try_emplace({order.key, pool_of(order.connection), order.terms.instrument}, position_now(order))
+            .first->second;
     each->fill->position = position;
-    position = position - each->fill->what.position_change(each->order.terms.side);
+    position = position - each->fill->what.position_change(order.terms.side);
   }
 }
 
@@ -60,72 +66,54 @@ bool shows_pool(const stream_scope& scope, std::string_view pool) {
   return scope.has_pool(pool) || CAFNODE_MUTANT(copy_of_all_pools);
 }
 
-numeric sum_of(const std::map<std::string, numeric>& sizes) {
-  numeric sum;
-  for (const auto& [name, size] : sizes)
-    sum += size;
-  return sum;
+/// Those of keys come first, by key, pool and instrument.
+std::vector<key_position> positions_in(const position_table& table, const stream_scope& scope, bool has_all_orders) {
+  std::vector<key_position> positions;
+  for (const auto& [pool, instruments] : table.by_pool()) {
+    if (!scope.has_pool(pool))
+      continue;
+    for (const auto& [instrument, rows] : instruments) {
+      for (const auto& [key, row] : rows)
+        if (!key.empty() && (scope.key.empty() || key == scope.key) && !row.size().is_zero())
+          positions.push_back({key, instrument, row.size(), pool});
+      if (const auto size = position_table::filled_without_key(rows);
+          scope.key.empty() && has_all_orders && !size.is_zero())
+        positions.push_back({{}, instrument, size, pool});
+    }
+  }
+  std::ranges::stable_sort(positions, {}, [](const key_position& position) {
+    return std::pair{position.key.empty(), std::string_view{position.key}};
+  });
+  return positions;
 }
 
 } // namespace
 
 std::string order_stream::pool_of(std::string_view connection) const {
-  return std::string{has_pools_ ? pool_of_connection(connection) : connection};
-}
-
-void order_stream::move_position(const key_position& by) {
-  const std::lock_guard guard{mutex_};
-  const std::tuple which{by.key, by.pool, by.instrument};
-  if ((positions_[which] += by.size).is_zero())
-    positions_.erase(which);
-}
-
-void order_stream::add_positions(const ledger& book, std::string_view connection) {
-  for (const auto& [key, rows] : book.exposures().by_key())
-    for (const auto& [instrument, row] : rows)
-      if (!row.position.is_zero() && !CAFNODE_MUTANT(stream_position_unsaved))
-        move_position({key, instrument, row.position, pool_of(connection)});
-  const std::lock_guard guard{mutex_};
-  for (const auto& [instrument, size] : book.positions())
-    read_keyless_position(book, connection, instrument);
-}
-
-numeric order_stream::read_keyless_position(const ledger& book, std::string_view connection,
-                                            const std::string& instrument) {
-  auto size = book.exposure_of({}, instrument).position;
-  for (const auto& [key, rows] : book.exposures().by_key())
-    size = size - book.exposures().of(key, instrument).position;
-  auto& sizes = keyless_positions_[{pool_of(connection), instrument}];
-  sizes[std::string{connection}] = size;
-  return sum_of(sizes);
+  return std::string{positions_->pool_of(connection)};
 }
 
 void order_stream::include_all_orders(const std::vector<std::shared_ptr<const kept_ledger>>& followed) {
-  std::unique_lock starting{mutex_};
-  if (has_all_orders_.exchange(true))
+  if (std::exchange(has_all_orders_, true))
     return;
   counts_ = {history_of({}).last};
-  starting.unlock(); // a ledger's lock comes first
-  for (const auto& each : followed)
-    each->read([this, connection = each->connection()](const ledger& book) {
-      const std::lock_guard guard{mutex_};
-      for (const auto& [instrument, size] : book.positions())
-        read_keyless_position(book, connection, instrument);
-      for (const auto& [number, one] : book.live())
-        if (one.origin.key.empty())
-          static_cast<void>(publish(one, view_of(one, book.labels(), connection), std::nullopt));
-    });
+  for (const auto& kept : followed)
+    for (const auto& [number, one] : kept->book().live())
+      if (one.origin.key.empty())
+        static_cast<void>(publish(one, view_of(one, kept->book().labels(), kept->connection()), std::nullopt));
 }
 
 numeric order_stream::position_of(std::string_view key, std::string_view pool, std::string_view instrument) const {
-  const std::lock_guard guard{mutex_};
-  const auto found = positions_.find({std::string{key}, std::string{pool}, std::string{instrument}});
-  return found == positions_.end() ? numeric{} : found->second;
+  return key.empty() ? numeric{} : positions_->find(pool, key, instrument).size();
+}
+
+numeric order_stream::position_after_fill(const order_view& order) const {
+  const auto pool = positions_->pool_of(order.connection);
+  return order.key.empty() ? position_table::filled_without_key(positions_->rows_of(pool, order.terms.instrument))
+                           : position_of(order.key, pool, order.terms.instrument);
 }
 
 void order_stream::adopt(const ledger& book, std::string_view connection) {
-  add_positions(book, connection);
-  const std::lock_guard guard{mutex_};
   for (const auto& [number, one] : book.live())
     if (has_all_orders_ || !one.origin.key.empty())
       static_cast<void>(publish(one, view_of(one, book.labels(), connection), std::nullopt));
@@ -136,10 +124,8 @@ void order_stream::adopt(const ledger& book, std::string_view connection) {
     for (const auto& each : std::exchange(kept.fills, {}))
       if (key == each->order.key)
         fills.push_back(*each);
-  auto positions = positions_;
-  for (const auto& [which, sizes] : keyless_positions_)
-    positions[{{}, which.first, which.second}] = sum_of(sizes);
-  put_in_order(fills, std::move(positions), [this](std::string_view name) { return pool_of(name); });
+  put_in_order(fills, std::bind_front(&order_stream::position_after_fill, this),
+               std::bind_front(&order_stream::pool_of, this));
   for (auto& each : fills) {
     const auto event = std::make_shared<const order_event>(std::move(each));
     if (!event->order.key.empty())
@@ -150,11 +136,9 @@ void order_stream::adopt(const ledger& book, std::string_view connection) {
 
 void order_stream::follow(const ledger& book, std::string_view connection, const command::any& what,
                           const applied& done) {
-  const auto* expired = std::get_if<command::expired>(&what);
   // Only the row of all orders: this is no strategy's. A ledger that was read from a checkpoint may lack that row.
-  if (expired == nullptr && !has_all_orders_ && book.exposures().by_key().size() < 2)
+  if (!has_all_orders_ && book.exposures().by_key().size() < 2)
     return;
-  const std::lock_guard guard{mutex_};
   bool has_news = false;
   const auto look_at = [&](const intent& one) {
     // A strategy's order without an ID: another connection got it first, and this one never leaves.
@@ -163,21 +147,11 @@ void order_stream::follow(const ledger& book, std::string_view connection, const
     std::optional<streamed_fill> fill;
     if (const auto* traded = done.fill ? std::get_if<command::traded>(&what) : nullptr)
       fill = {done.fill->what, traded->fill.trade_seq, traded->fill.market, {}};
-    if (fill && one.origin.key.empty())
-      fill->position = read_keyless_position(book, connection, one.asked.instrument);
     // A lost home may have told the strategy that it is open.
     const bool is_found = done.alarm == alarm_kind::stray && one.note.starts_with(lost_note);
     has_news |= publish(one, view_of(one, book.labels(), connection), std::move(fill), is_found);
   };
-  if (expired != nullptr) {
-    std::erase_if(positions_, [expired, pool = pool_of(connection)](const auto& each) {
-      return std::get<1>(each.first) == pool && std::get<2>(each.first) == expired->instrument;
-    });
-    const auto keyless = keyless_positions_.try_emplace({pool_of(connection), expired->instrument}).first;
-    keyless->second.erase(std::string{connection});
-    if (keyless->second.empty())
-      keyless_positions_.erase(keyless);
-  } else if (std::holds_alternative<command::lost>(what)) {
+  if (std::holds_alternative<command::lost>(what)) {
     for (const auto& [number, one] : book.live())
       look_at(one);
   } else if (const auto one = book.peek(done.intent)) {
@@ -199,12 +173,8 @@ bool order_stream::publish(const intent& one, order_view view, std::optional<str
       is_same && known->second.is_in_doubt == view.is_in_doubt && known->second.is_cancelling == view.is_cancelling;
   if (!fill && (is_new ? view.is_over() && !is_found : awaits_fills || has_same_flags))
     return false;
-  if (fill && !view.key.empty()) {
-    const std::tuple which{view.key, pool_of(view.connection), view.terms.instrument};
-    fill->position = positions_[which] += fill->what.position_change(view.terms.side);
-    if (fill->position.is_zero())
-      positions_.erase(which);
-  }
+  if (fill)
+    fill->position = position_after_fill(view);
   if (!view.is_over())
     live_.insert_or_assign(view.order_id, view);
   else if (!is_new)
@@ -227,22 +197,18 @@ bool order_stream::publish(const intent& one, order_view view, std::optional<str
 }
 
 void order_stream::use_id(std::uint64_t id) {
-  const std::lock_guard guard{mutex_};
   id_ = id;
 }
 
 void order_stream::keep_keys(const std::function<bool(const std::string&)>& is_kept) {
-  const std::lock_guard guard{mutex_};
   std::erase_if(histories_, [&is_kept](const auto& each) { return !each.first.empty() && !is_kept(each.first); });
 }
 
 void order_stream::on_change(std::function<void()> wake) {
-  const std::lock_guard guard{mutex_};
-  wake_ = std::move(wake);
+  on_trading_thread([&] { wake_ = std::move(wake); });
 }
 
 std::uint64_t order_stream::id(const stream_scope& scope) const {
-  const std::lock_guard guard{mutex_};
   return id_in(scope);
 }
 
@@ -277,24 +243,18 @@ const key_history& order_stream::history_of(std::string_view key) const {
 }
 
 stream_snapshot order_stream::snapshot(const stream_scope& scope) const {
-  const std::lock_guard guard{mutex_};
-  stream_snapshot made{id_in(scope), last_in(scope), {}, {}};
-  for (const auto& [order_id, view] : live_)
-    if (shows(scope, view))
-      made.orders.push_back(view);
-  for (const auto& [which, size] : positions_)
-    if (const auto& [key, pool, instrument] = which; (scope.key.empty() || key == scope.key) && scope.has_pool(pool))
-      made.positions.push_back({key, instrument, size, pool});
-  if (scope.key.empty() && has_all_orders_)
-    for (const auto& [which, sizes] : keyless_positions_)
-      if (const auto size = sum_of(sizes); !size.is_zero() && scope.has_pool(which.first))
-        made.positions.push_back({{}, which.second, size, which.first});
-  return made;
+  return on_trading_thread([&] {
+    stream_snapshot made{id_in(scope), last_in(scope), {}, {}};
+    for (const auto& [order_id, view] : live_)
+      if (shows(scope, view))
+        made.orders.push_back(view);
+    made.positions = positions_in(*positions_, scope, has_all_orders_);
+    return made;
+  });
 }
 
 std::optional<std::vector<shared_event>> order_stream::after(const stream_scope& scope, std::uint64_t number,
                                                              std::size_t limit) const {
-  const std::lock_guard guard{mutex_};
   const auto& events = history_of(scope.key).events;
   const auto last = last_in(scope);
   if (number > last || last - number > events.size())
@@ -314,12 +274,10 @@ std::optional<std::vector<shared_event>> order_stream::after(const stream_scope&
 }
 
 std::uint64_t order_stream::last(const stream_scope& scope) const {
-  const std::lock_guard guard{mutex_};
   return last_in(scope);
 }
 
 std::vector<shared_event> order_stream::fills(const stream_scope& scope) const {
-  const std::lock_guard guard{mutex_};
   std::vector<shared_event> found;
   for (const auto& each : history_of(scope.key).fills)
     if (shows(scope, each->order))
@@ -328,12 +286,11 @@ std::vector<shared_event> order_stream::fills(const stream_scope& scope) const {
 }
 
 saved_stream order_stream::saved() const {
-  const std::lock_guard guard{mutex_};
   saved_stream made{id_, {}, {}, {}, unknown_};
   for (const auto& [order_id, view] : live_)
     made.live.push_back(view);
-  for (const auto& [which, size] : positions_)
-    made.positions[{std::get<0>(which), std::get<2>(which)}] += size;
+  for (const auto& position : positions_in(*positions_, {}, false))
+    made.positions[{position.key, position.instrument}] += position.size;
   std::erase_if(made.positions, [](const auto& each) { return each.second.is_zero(); });
   const auto share = events_written / 2 / std::max<std::size_t>(histories_.size(), 1);
   for (const auto& [key, kept] : histories_)
@@ -345,7 +302,6 @@ saved_stream order_stream::saved() const {
 }
 
 void order_stream::restore(saved_stream saved) {
-  const std::lock_guard guard{mutex_};
   id_ = saved.id;
   for (const auto& view : saved.live)
     live_.emplace(view.order_id, view);

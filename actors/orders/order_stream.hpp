@@ -2,16 +2,15 @@
 
 #include "actors/orders/command.hpp"
 #include "actors/orders/order_view.hpp"
+#include "actors/orders/position_table.hpp"
 #include "runtime/base/unknown_fields.hpp"
 
 #include <algorithm>
-#include <atomic>
 #include <concepts>
 #include <deque>
 #include <functional>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -42,18 +41,6 @@ struct order_event {
 };
 
 using shared_event = std::shared_ptr<const order_event>;
-
-struct key_position {
-  std::string key;
-  std::string instrument;
-  numeric size;
-  std::string pool{};
-};
-
-/// "quotes" of "quotes-2".
-[[nodiscard]] constexpr std::string_view pool_of_connection(std::string_view connection) noexcept {
-  return connection.substr(0, connection.rfind('-'));
-}
 
 /// Whose orders a reader sees. Their events are numbered without gaps.
 struct stream_scope {
@@ -103,20 +90,17 @@ struct saved_stream {
 };
 
 /// The numbered changes of orders, for strategies. The same ledger commands give the same events, so a pool's stream
-/// is the same on every node. An empty key stands for all keys. Any thread.
+/// is the same on every node. An empty key stands for all keys. Of the trading thread; any thread may ask for a
+/// `snapshot`.
 class order_stream {
 public:
   static constexpr std::size_t events_kept = 10'000; // of each key
   static constexpr std::size_t fills_kept = 1'000;
   static constexpr std::size_t events_written = 20'000; // by a checkpoint, shared among the keys
 
-  /// Without `has_pools`, each connection is a pool of its own.
-  explicit order_stream(bool has_pools = false) : has_pools_{has_pools} {}
+  /// `positions` has each change before `follow` is called for it. Never null.
+  explicit order_stream(std::shared_ptr<const position_table> positions) : positions_{std::move(positions)} {}
 
-  /// Adds the keys' positions in a ledger. A checkpoint's stream gets its positions so.
-  void add_positions(const ledger& book, std::string_view connection);
-  /// Adds `by.size` to that position.
-  void move_position(const key_position& by);
   [[nodiscard]] numeric position_of(std::string_view key, std::string_view pool, std::string_view instrument) const;
 
   /// Takes in what a ledger has before it is followed.
@@ -124,7 +108,7 @@ public:
   /// `what` was applied to `book`, with that result.
   void follow(const ledger& book, std::string_view connection, const command::any& what, const applied& done);
 
-  /// The version of the events that follow. For the thread that calls `follow`.
+  /// The version of the events that follow.
   void use_version(order_version version) noexcept { version_ = std::move(version); }
 
   /// From now on it also has the orders of operators and hedges, which only read-only keys need. Below
@@ -137,7 +121,7 @@ public:
   void use_id(std::uint64_t id);
   /// Drops the events of keys that are gone.
   void keep_keys(const std::function<bool(const std::string&)>& is_kept);
-  /// `wake` is called after each change, from the thread that made it. It must return at once.
+  /// `wake` is called after each change. It must return at once. Any thread.
   void on_change(std::function<void()> wake);
 
   /// The same ID means the same numbers.
@@ -161,21 +145,17 @@ private:
   [[nodiscard]] std::uint64_t id_in(const stream_scope& scope) const;
   [[nodiscard]] std::uint64_t last_in(const stream_scope& scope) const;
   [[nodiscard]] bool shows(const stream_scope& scope, const order_view& order) const;
-  /// Reads what the fills of orders without a key add up to in this ledger, and gives the sum over its pool.
-  numeric read_keyless_position(const ledger& book, std::string_view connection, const std::string& instrument);
 
+  /// What a fill's event tells: the key's position, or what the fills without a key add up to.
+  [[nodiscard]] numeric position_after_fill(const order_view& order) const;
   [[nodiscard]] std::string pool_of(std::string_view connection) const;
 
-  bool has_pools_;
-  mutable std::mutex mutex_;
+  std::shared_ptr<const position_table> positions_;
   std::uint64_t id_ = 0;
   order_version version_;
-  std::map<std::string, key_history, std::less<>> histories_;                      // by key
-  std::map<std::string, order_view> live_;                                         // by order_id
-  std::map<std::tuple<std::string, std::string, std::string>, numeric> positions_; // by key, pool and instrument
-  /// By pool and instrument, then by connection.
-  std::map<std::pair<std::string, std::string>, std::map<std::string, numeric>> keyless_positions_;
-  std::atomic<bool> has_all_orders_ = false;
+  std::map<std::string, key_history, std::less<>> histories_; // by key
+  std::map<std::string, order_view> live_;                    // by order_id
+  bool has_all_orders_ = false;
   pool_counts counts_; // without all orders they are this node's own: an older node's checkpoint has none
   std::function<void()> wake_;
   base::unknown_fields unknown_; // of what was restored

@@ -55,7 +55,6 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   for (const auto& [intent, edit] : at_.tables().extension.edits.of(name))
     tenure_->edits.push_back({intent, edit.amount, edit.price});
   said_ = {std::move(name), row.epoch};
-  tenure_->starts_as_home = is_home();
 }
 
 /// When an order may leave, and which IDs are at home here, is the same throughout an epoch.

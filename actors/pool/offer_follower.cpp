@@ -63,7 +63,6 @@ void offer_follower::take(std::vector<pool_offer> offers) {
       is_enrolled_ && !std::ranges::equal(before, now, {}, &pool_spec::version, &pool_spec::version))
     announced_ = at_.out.push(command::offer{std::move(now)});
   sessions_.follow_offers();
-  const auto guard = at_.inputs.board->changing();
   at_.picture.offered.clear();
   at_.picture.restore_within.clear();
   at_.picture.venues.clear();

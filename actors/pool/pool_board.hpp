@@ -1,11 +1,10 @@
 #pragma once
 
+#include "actors/orders/trading_thread.hpp"
 #include "actors/pool/plan/cancel_times.hpp"
 #include "actors/pool/plan/lookout.hpp"
 #include "actors/pool/plan/venue_terms.hpp"
 #include "actors/pool/state/pool_state.hpp"
-
-#include <mutex>
 
 namespace cafnode::orders {
 class instrument_book;
@@ -22,7 +21,7 @@ struct pool_picture {
   std::vector<std::string> offered{}; // by this node
   bool has_caught_up = false;         // the log has taken a batch of this run: all before that is known
   base::time_point lease_until{};     // by the steady clock: after that the picture may be old
-  /// Of each pool the latest event that needs a person, until one acknowledges it. Only under the board's lock.
+  /// Of each pool the latest event that needs a person, until one acknowledges it.
   mutable by_name<observe::event> calls_for_help{};
   by_name<std::chrono::milliseconds> restore_within{};                   // of the pools that this node offers
   by_name<std::shared_ptr<const orders::instrument_book>> instruments{}; // by exchange
@@ -50,37 +49,28 @@ struct pool_picture {
   }
 };
 
-/// Where the keeper of the pools has its picture. Any thread.
+/// Where the keeper of the pools has its picture, on the trading thread.
 class pool_board {
 public:
   pool_board();
 
-  /// Gives what `how` makes of it. The keeper waits meanwhile.
+  /// Gives what `how` makes of it, on that thread. Any thread may ask.
   template<class How>
   auto read(How how) const {
-    const std::lock_guard guard{mutex_};
-    return how(*shown_);
+    return orders::on_trading_thread([&] { return how(*shown_); });
   }
 
   /// A person has seen the calls for help. Gives them.
   [[nodiscard]] by_name<observe::event> take_calls_for_help() const {
-    const std::lock_guard guard{mutex_};
-    return std::exchange(shown_->calls_for_help, {});
+    return read([](const pool_picture& picture) { return std::exchange(picture.calls_for_help, {}); });
   }
 
   /// What this node's configuration wants of pools, and how far that has come.
   [[nodiscard]] offer_board& offers() const noexcept { return *offers_; }
 
-  /// For the keeper, which reads its own picture without a lock.
-  [[nodiscard]] std::unique_lock<std::mutex> changing() { return std::unique_lock{mutex_}; }
-
-  void show(std::shared_ptr<const pool_picture> picture) {
-    const std::lock_guard guard{mutex_};
-    shown_.swap(picture);
-  }
+  void show(std::shared_ptr<const pool_picture> picture) { shown_.swap(picture); }
 
 private:
-  mutable std::mutex mutex_;
   std::shared_ptr<const pool_picture> shown_;
   std::shared_ptr<offer_board> offers_;
 };

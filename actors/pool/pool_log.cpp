@@ -28,10 +28,7 @@ void raise_missed_alarm(keeper_context& at, std::vector<observe::event> events) 
       continue;
     each.at = at.self.now();
     each.fields.push_back(observe::kv("replayed", true));
-    {
-      const auto guard = at.inputs.board->changing();
-      at.picture.calls_for_help[each.subject] = each;
-    }
+    at.picture.calls_for_help[each.subject] = each;
     at.inputs.tell(std::move(each), true);
   }
 }
@@ -159,7 +156,6 @@ bool pool_log::take_copy(const consensus::value& piece) {
   const auto whole = at_.copies.take(piece);
   if (!whole || whole->base <= at_.tables().applied)
     return true;
-  const auto guard = at_.inputs.board->changing();
   if (auto state = reader_.take(*whole))
     at_.picture.state = std::move(*state);
   return !at_.picture.has_caught_up && !is_enrolled();
@@ -171,7 +167,6 @@ bool pool_log::take(std::uint64_t number, batch entry) {
   const auto epoch = at_.queue.epoch();
   const auto level = at_.tables().agreed_level;
   at_.queue.take(number, entry);
-  auto guard = at_.inputs.board->changing();
   if (number != at_.tables().applied + 1) {
     if (auto state = reader_.take(number, std::move(entry)))
       picture.state = std::move(*state);
@@ -183,7 +178,6 @@ bool pool_log::take(std::uint64_t number, batch entry) {
     picture.has_caught_up = true;
     at_.show_lease();
   }
-  guard.unlock();
   // What went to the master before may be lost, and an enrolment below the agreed level is not taken.
   if (at_.queue.epoch() != epoch || (at_.tables().agreed_level != level && !picture.has_caught_up))
     at_.out.send_again();

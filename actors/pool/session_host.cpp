@@ -143,7 +143,6 @@ void session_host::change_restarts(const std::string& name) {
 
 void session_host::show_instruments() {
   const auto books = depot_->instruments();
-  const auto guard = at_.inputs.board->changing();
   at_.picture.instruments = {books.begin(), books.end()};
 }
 

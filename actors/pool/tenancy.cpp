@@ -99,14 +99,12 @@ void tenancy::follow_offers() {
     return std::ranges::none_of(last_offers_, [&](const auto& each) { return spends(each.second); }) &&
            std::ranges::none_of(berths_, [&](const auto& each) { return spends(each.second.offer()); });
   };
-  auto guard = at_.inputs.board->changing();
   std::erase_if(at_.picture.budgets, is_unused);
   for (const auto& each : at_.offers)
     at_.picture.budgets
         .try_emplace(each.spec.account, std::make_shared<session::rate_budget>(each.spec.limits, at_.now()))
         .first->second->use_rules(each.spec.limits.rules);
   hold_shares();
-  guard.unlock();
   limits_from_.clear();
   probes_.follow_offers();
   renewals_.forget_failure();

@@ -72,21 +72,14 @@ public:
   }
 
 private:
-  /// The names of sessions that have something for the log, or from it. Any thread.
+  /// The names of sessions that have something for the log, or from it.
   class news_list {
   public:
-    void add(const std::string& name) {
-      const std::lock_guard guard{mutex_};
-      names_.insert(name);
-    }
+    void add(const std::string& name) { names_.insert(name); }
 
-    [[nodiscard]] std::set<std::string> take() {
-      const std::lock_guard guard{mutex_};
-      return std::exchange(names_, {});
-    }
+    [[nodiscard]] std::set<std::string> take() { return std::exchange(names_, {}); }
 
   private:
-    std::mutex mutex_;
     std::set<std::string> names_;
   };
 

@@ -2,15 +2,13 @@
 
 #include "runtime/store/journal.hpp"
 
-#include <atomic>
 #include <map>
-#include <mutex>
 #include <vector>
 
 namespace cafnode::pool {
 
 /// The journal of a pool's connection: what is appended waits for the keeper, and is synced when the log has taken it.
-/// So the ledger and the gate are the same as on one node. Any thread.
+/// So the ledger and the gate are the same as on one node.
 class tenure_journal final : public store::journal {
 public:
   /// `wake` tells the keeper that records wait.
@@ -33,11 +31,10 @@ public:
 
 private:
   std::function<void()> wake_;
-  std::mutex mutex_;
   std::vector<std::string> waiting_;
   std::multimap<std::uint64_t, std::function<void()>> waiters_;
-  std::atomic<std::uint64_t> appended_{0};
-  std::atomic<std::uint64_t> synced_{0};
+  std::uint64_t appended_ = 0;
+  std::uint64_t synced_ = 0;
 };
 
 } // namespace cafnode::pool

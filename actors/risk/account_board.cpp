@@ -30,6 +30,12 @@ std::optional<account_report> account_board::report_of(const std::string& accoun
   return known.report;
 }
 
+account_report account_board::latest_report(const std::string& account, base::time_point now) const {
+  const std::lock_guard guard{mutex_};
+  const auto* known = entry_of(rows_, account);
+  return known != nullptr && now < known->wanted_until ? known->report : account_report{};
+}
+
 void account_board::hurry(const std::string& account) {
   const std::lock_guard guard{mutex_};
   rows_[account].is_hurried = true;

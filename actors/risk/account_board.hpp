@@ -38,6 +38,8 @@ public:
 
   /// Also keeps it wanted. None: it was first asked for a moment ago.
   [[nodiscard]] std::optional<account_report> report_of(const std::string& account, base::time_point now);
+  /// Keeps nothing wanted. It is empty while nobody wants it.
+  [[nodiscard]] account_report latest_report(const std::string& account, base::time_point now) const;
   /// Something waits for the next report.
   void hurry(const std::string& account);
   [[nodiscard]] bool is_watched(const std::string& account, base::time_point now) const;

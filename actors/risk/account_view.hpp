@@ -43,7 +43,7 @@ struct position_view {
   bool is_cost_known = true;      // see profit_row
   bool is_exact = true;           // likewise
   profit_figures profit{};
-  base::numeric forced_share{}; // what the exchange has closed of `size`, as a change
+  bool is_spot = false;
 };
 
 /// A key or a pool.
@@ -65,12 +65,22 @@ struct account_report {
   std::string trouble{};                         // why the latest reading has failed
 };
 
+/// What one currency of an account has gained since a reading of this day, by the exchange and by the pools' profit.
+struct wallet_comparison {
+  std::string currency{};
+  std::int64_t since_ms = 0;
+  base::numeric equity_change{};
+  base::numeric counted{};
+  bool differs = false; // by more than rounding and the market's move between two requests
+};
+
 struct exchange_account {
   std::string name{}; // "deribit/main"
   std::vector<std::string> pools{};
   profit_figures profit{}; // of those pools, or of the key that was asked for, in the view's currency
   account_report report{};
   std::vector<std::pair<std::string, base::numeric>> outside{}; // by instrument: what it holds beyond its pools
+  std::vector<wallet_comparison> wallet{};
 };
 
 struct coin_exposure {

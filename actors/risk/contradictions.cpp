@@ -10,16 +10,15 @@ namespace cafnode::risk {
 
 namespace {
 
-/// Of the chosen positions in that instrument, without what the exchange has closed of them.
+/// Of the chosen positions in that instrument.
 template<class Choice>
 base::numeric sum_held(const std::vector<scope_view>& scopes, const std::string& instrument, Choice is_chosen) {
   base::numeric sum;
   for (const auto& scope : scopes)
     for (const auto& row : scope.positions)
       if (row.instrument == instrument && is_chosen(row))
-        sum += row.size + row.forced_share;
-  constexpr int places = 10; // each share is rounded
-  return sum.rounded(places);
+        sum += row.size;
+  return sum;
 }
 
 bool moves_away(base::numeric from, base::numeric to, base::numeric witness) {

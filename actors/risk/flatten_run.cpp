@@ -1,6 +1,6 @@
 #include "actors/risk/flatten_run.hpp"
 
-#include "actors/orders/ledger.hpp"
+#include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/number_rules.hpp"
 
 #include <fmt/format.h>
@@ -13,10 +13,6 @@ namespace cafnode::risk {
 namespace {
 
 using base::numeric;
-
-constexpr int share_places = 12; // shares of a liquidation are rounded
-constexpr auto closed_by_exchange =
-    "that is its share of what the exchange has closed: correct it with `cafctl position set`";
 
 bool is_of_holder(const held_order& order, const std::string& instrument, std::string_view key) {
   return order.instrument == instrument && (key.empty() || order.key == key);
@@ -31,17 +27,6 @@ numeric room_of(const pool_holdings& pool, const std::string& instrument, std::s
   return room;
 }
 
-/// What the exchange has closed of a position that still counts it, as a change.
-numeric forced_share(const pool_holdings& pool, const holder_name& holder) {
-  const auto row = pool.profits.rows.find(holder);
-  return row == pool.profits.rows.end() ? numeric{} : row->second.forced.share;
-}
-
-/// The position without what the exchange has closed of it.
-numeric still_held(const pool_holdings& pool, const holder_name& holder) {
-  return (pool.size_of(holder.first, holder.second) + forced_share(pool, holder)).rounded(share_places);
-}
-
 numeric least_order(const venues::instrument_rules& listed) {
   return std::max({listed.amount_min, listed.amount_step, numeric::from_units(1)});
 }
@@ -49,46 +34,34 @@ numeric least_order(const venues::instrument_rules& listed) {
 /// What was taken off this position by hand, while the pool still counts it for a key, or the keys for their pool.
 numeric disputed(const holdings& held, const pool_holdings& pool, const holder_name& holder) {
   const auto& [instrument, key] = holder;
-  auto keyless = still_held(pool, {instrument, {}});
+  auto keyless = pool.size_of(instrument);
   for (const auto& [each, size] : pool.sizes)
     if (each.first == instrument && !each.second.empty())
-      keyless += -still_held(pool, each);
+      keyless += -size;
   const auto removed =
       -held.rules->positions().correction(key.empty() ? pool_scope(pool.name) : key_scope(key), pool.name, instrument);
-  return std::clamp((key.empty() ? -keyless : keyless).rounded(share_places - 2), std::min(numeric{}, removed),
-                    std::max(numeric{}, removed));
+  return std::clamp(key.empty() ? -keyless : keyless, std::min(numeric{}, removed), std::max(numeric{}, removed));
 }
 
 /// How much of a key's position orders without a key may have closed. Closing that again would take it from others.
 numeric closed_without_key(const holdings& held, const pool_holdings& pool, const closing_order& order) {
   const auto& instrument = order.place.second;
   const auto on_side = [&order](numeric size) { return std::max(numeric{}, closable(size, order.side)); };
-  auto lacking = -closable(pool.size_of(instrument) + forced_share(pool, {instrument, {}}), order.side) -
-                 on_side(pool.outside_size(instrument));
+  auto lacking = -closable(pool.size_of(instrument), order.side) - on_side(pool.outside_size(instrument));
   numeric of_others;
   for (const auto& [holder, size] : pool.sizes)
     if (holder.first == instrument && !holder.second.empty()) {
-      lacking += closable(size + forced_share(pool, holder), order.side);
+      lacking += closable(size, order.side);
       of_others += holder.second == order.key ? numeric{} : on_side(size);
     }
   for (const auto& each : held.pools)
     if (each.account == pool.account && each.name != pool.name)
       of_others += on_side(each.size_of(instrument));
-  return of_others.is_zero() ? numeric{} : std::max(numeric{}, lacking.rounded(share_places));
-}
-
-numeric held_by_pools(const holdings& held, const std::string& account, const std::string& instrument) {
-  auto size = account_size(held, account, instrument);
-  for (const auto& each : held.pools)
-    size += each.account == account ? forced_share(each, {instrument, {}}) : numeric{};
-  return size.rounded(share_places);
+  return of_others.is_zero() ? numeric{} : std::max(numeric{}, lacking);
 }
 
 /// Takes out of a key's order what may be closed already. Gives the reason if less than `least` remains.
 std::string spare_others(closing_order& order, const holdings& held, const pool_holdings& pool, numeric least) {
-  order.amount += std::min(numeric{}, closable(forced_share(pool, {order.place.second, order.key}), order.side));
-  if (order.amount < least)
-    return closed_by_exchange;
   order.amount += -closed_without_key(held, pool, order);
   return order.amount >= least
              ? ""
@@ -104,31 +77,18 @@ numeric worst_price(const venues::instrument_rules& listed, numeric mark, numeri
                           side == venues::side::sell ? base::rounding::away_from_zero : base::rounding::toward_zero);
 }
 
-/// Likewise for a pool's order. Its share is rounded up, or the pools of an account could each leave a part of a step.
-std::string spare_other_pools(closing_order& order, const pool_holdings& pool, const venues::instrument_rules& listed) {
-  const auto own = closable(still_held(pool, {listed.name, {}}), order.side);
-  if (own <= numeric{})
-    return closed_by_exchange;
-  order.amount = std::min(
-      order.amount, std::max(least_order(listed), own.rounded_to(listed.amount_step, base::rounding::away_from_zero)));
-  return {};
-}
-
 /// A pool's position is closed key by key, so that each key is flat too. The account may hold less than the keys count,
-/// so those come first that surely hold theirs, and last those that a liquidation has left less than an order.
+/// so those come first that surely hold theirs.
 void give_to_key(closing_order& order, const holdings& held, const pool_holdings& pool,
                  const venues::instrument_rules& listed) {
-  const auto least = least_order(listed);
-  std::multimap<std::pair<bool, bool>, std::pair<std::string, numeric>> ranked;
+  std::multimap<bool, std::string> ranked;
   for (const auto& [holder, size] : pool.sizes)
-    if (holder.first == listed.name && !holder.second.empty() && closable(size, order.side) >= least)
-      if (const auto own = closable(still_held(pool, holder), order.side); own > numeric{})
-        ranked.emplace(std::pair{own < least, !is_certain(held, pool, holder)},
-                       std::pair{holder.second, std::max(own, least)});
-  for (const auto& [rank, each] : ranked)
-    if (const auto room = room_of(pool, listed.name, each.first, order.side); room > numeric{}) {
-      order.key = each.first;
-      order.amount = std::min({order.amount, room, each.second});
+    if (holder.first == listed.name && !holder.second.empty() && closable(size, order.side) >= least_order(listed))
+      ranked.emplace(!is_certain(held, pool, holder), holder.second);
+  for (const auto& [is_uncertain, key] : ranked)
+    if (const auto room = room_of(pool, listed.name, key, order.side); room > numeric{}) {
+      order.key = key;
+      order.amount = std::min(order.amount, room);
       return;
     }
   if (!ranked.empty())
@@ -183,6 +143,9 @@ flatten_step flatten_run::next(const flatten_rule& rule, const holdings& held, c
         (rights == nullptr || rights->pools.empty() || std::ranges::count(rights->pools, pool.name) != 0))
       made.leave({pool.name, "any instrument", {}, "not all of its orders and fills are known yet"},
                  obstacle::own_orders);
+    else if (key.empty() && !pool.is_read)
+      made.leave({pool.name, "any instrument", {}, "the exchange has not said what the account holds"},
+                 obstacle::own_orders);
   }
   if (!held.is_current) {
     note_progress(now);
@@ -222,13 +185,6 @@ void flatten_run::look_at(turn& now, const pool_holdings& pool, const std::strin
       note_progress(now.at);
     return now.leave({pool.name, instrument, size, std::move(text)}, why);
   }
-  const auto* listed = pool.rules_of(instrument);
-  const holder_name holder{instrument, key};
-  if (const auto hidden = still_held(pool, holder); listed != nullptr && hidden.magnitude() >= least_order(*listed))
-    return now.leave(
-        {pool.name, instrument, hidden,
-         "it counts as 0, but has traded what the exchange had closed: correct it with `cafctl position set`"},
-        obstacle::market);
   std::vector<const held_order*> orders;
   for (const auto& each : pool.orders)
     if (is_of_holder(each, instrument, key))
@@ -278,7 +234,7 @@ bool flatten_run::keeps_stops(turn& now, const pool_holdings& pool, const std::v
     return keep({}, "the exchange has not said what the account holds, so its protective stops stay", obstacle::market);
   const auto size = read->second.sizes.find(instrument);
   const auto rest =
-      (size == read->second.sizes.end() ? numeric{} : size->second) - held_by_pools(now.held, pool.account, instrument);
+      (size == read->second.sizes.end() ? numeric{} : size->second) - account_size(now.held, pool.account, instrument);
   // It reads on, since the exchange's list may lag behind a fill.
   return guard(rest) &&
          keep(rest, "the account holds it beyond what these nodes count, so it stays, with its protective stops",
@@ -319,12 +275,10 @@ std::pair<flatten_run::obstacle, std::string> flatten_run::close(turn& now, cons
     give_to_key(order, now.held, pool, *listed);
   if (order.amount < least || !knows_all_of(pool))
     return {obstacle::own_orders, "an order that could close it may still be open"};
-  if (auto why =
-          key_in(scope_).empty() ? spare_other_pools(order, pool, *listed) : spare_others(order, now.held, pool, least);
-      !why.empty())
+  if (auto why = key_in(scope_).empty() ? std::string{} : spare_others(order, now.held, pool, least); !why.empty())
     return {obstacle::market, std::move(why)};
   // Some exchanges refuse all of an order that is larger than the account's position.
-  const auto of_account = closable(held_by_pools(now.held, pool.account, instrument), side);
+  const auto of_account = closable(account_size(now.held, pool.account, instrument), side);
   for (const auto most : {of_account, listed->amount_max})
     order.amount = most >= least ? std::min(order.amount, most) : order.amount;
   order.amount = order.amount.rounded_to(listed->amount_step, base::rounding::toward_zero);
@@ -392,13 +346,11 @@ bool is_being_flattened(const rule_book& rules, std::string_view scope) {
 }
 
 std::string why_not_closing(const rule_book& rules, const std::string& pool, const std::string& key,
-                            const orders::order_terms& terms, const std::vector<const orders::ledger*>& ledgers) {
+                            const orders::order_terms& terms, const orders::order_records& records) {
   const auto fits = [&](const std::string& holder) {
-    const auto scope = holder.empty() ? pool_scope(pool) : key_scope(holder);
-    auto room = closable(rules.positions().correction(scope, pool, terms.instrument), terms.side);
-    for (const auto* book : ledgers) {
-      room += closable(book->exposure_of(holder, terms.instrument).position, terms.side);
-      for (const auto& [number, one] : book->live())
+    auto room = closable(records.positions().find(pool, holder, terms.instrument).size(), terms.side);
+    for (const auto* kept : records.ledgers_of(pool)) {
+      for (const auto& [number, one] : kept->book().live())
         if (one.asked.purpose == orders::purpose::flatten && one.asked.instrument == terms.instrument &&
             one.asked.side == terms.side && (holder.empty() || one.origin.key == holder))
           room = room - orders::open_amount(one);

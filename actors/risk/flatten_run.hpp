@@ -113,7 +113,6 @@ private:
 /// Why the log refuses this closing order; empty: it fits. The exchange holds it only to the account's position, so a
 /// late or second order could otherwise close what another key or pool holds.
 [[nodiscard]] std::string why_not_closing(const rule_book& rules, const std::string& pool, const std::string& key,
-                                          const orders::order_terms& terms,
-                                          const std::vector<const orders::ledger*>& ledgers);
+                                          const orders::order_terms& terms, const orders::order_records& records);
 
 } // namespace cafnode::risk

@@ -19,22 +19,6 @@ const venues::instrument_rules* pool_holdings::rules_of(std::string_view instrum
   return found == listed.end() ? nullptr : &found->second;
 }
 
-void add_sizes(holder_sizes& to, const orders::ledger& book) {
-  for (const auto& [instrument, size] : book.positions())
-    if (!size.is_zero())
-      to[{instrument, {}}] += size;
-  for (const auto& [key, rows] : book.exposures().by_key())
-    for (const auto& [instrument, row] : rows)
-      if (!row.position.is_zero())
-        to[{instrument, key}] += row.position;
-}
-
-void add_sizes(holder_sizes& to, const rule_book& rules, std::string_view pool) {
-  for (const auto& [name, row] : rules.positions().rows())
-    if (row.pool == pool && !row.correction.is_zero())
-      to[{row.instrument, std::string{key_in(row.scope)}}] += row.correction;
-}
-
 void add_orders(std::vector<held_order>& to, const orders::ledger& book, which_orders which) {
   if (which == which_orders::none)
     return;

@@ -11,6 +11,7 @@
 namespace cafnode::orders {
 class instrument_table;
 class ledger;
+class order_records;
 } // namespace cafnode::orders
 
 namespace cafnode::risk {
@@ -31,7 +32,7 @@ struct pool_holdings {
   std::string name;
   std::string exchange{};
   std::string account{};
-  holder_sizes sizes{}; // with corrections; it has each row of `profits`
+  holder_sizes sizes{}; // it has each row of `profits`
   profit_book profits{};
   std::vector<held_order> orders{};
   rule_book::by_name<venues::instrument_rules> listed{}; // of those instruments, as far as they are known
@@ -41,6 +42,8 @@ struct pool_holdings {
   bool is_here = true;                                   // this node has its first connection
   /// The log has all orders that were sent ahead of it by nodes which had not read this entry.
   std::uint64_t entry_read = UINT64_MAX;
+  bool is_read = true;     // false: the exchange has not listed the positions of its account yet
+  bool is_retired = false; // it has left the configuration
 
   [[nodiscard]] base::numeric size_of(const std::string& instrument, std::string_view key = {}) const;
   [[nodiscard]] base::numeric outside_size(std::string_view instrument) const;
@@ -67,9 +70,6 @@ using mark_source =
 
 enum class which_orders : std::uint8_t { none, stops, all };
 
-void add_sizes(holder_sizes& to, const orders::ledger& book);
-/// The corrections in that pool.
-void add_sizes(holder_sizes& to, const rule_book& rules, std::string_view pool);
 void add_orders(std::vector<held_order>& to, const orders::ledger& book, which_orders which);
 
 /// How much of a position an order of this side can close; negative if it would add to it.

@@ -1,5 +1,7 @@
 #include "actors/risk/lease_timers.hpp"
 
+#include "actors/orders/trading_thread.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -14,12 +16,11 @@ constexpr std::chrono::milliseconds inherited_min{1000};
 
 void lease_timers::start(const std::string& key, const std::string& session, std::chrono::milliseconds timeout,
                          base::time_point now) {
-  const std::lock_guard guard{mutex_};
+  orders::expect_trading_thread();
   countdowns_[{key, session}] = {timeout, now + timeout};
 }
 
 bool lease_timers::renew(const std::string& key, const std::string& session, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto found = countdowns_.find(by_names::names{key, session});
   if (found == countdowns_.end() || found->second.until <= now || found->second.is_inherited)
     return false;
@@ -28,13 +29,12 @@ bool lease_timers::renew(const std::string& key, const std::string& session, bas
 }
 
 void lease_timers::stop(const std::string& key, const std::string& session) {
-  const std::lock_guard guard{mutex_};
   if (const auto found = countdowns_.find(by_names::names{key, session}); found != countdowns_.end())
     found->second.until = {};
 }
 
 std::vector<command::any> lease_timers::due(const rule_book& rules, const std::string& node, base::time_point now) {
-  const std::lock_guard guard{mutex_};
+  orders::expect_trading_thread();
   const bool has_restarted = !std::exchange(has_looked_, true);
   std::vector<command::any> commands;
   for (const auto& [number, lease] : rules.leases()) {

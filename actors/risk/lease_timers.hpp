@@ -4,7 +4,6 @@
 #include "runtime/base/time.hpp"
 
 #include <map>
-#include <mutex>
 #include <set>
 #include <string>
 #include <vector>
@@ -12,7 +11,7 @@
 namespace cafnode::risk {
 
 /// The countdowns of the leases that this node holds. A renewal only moves a deadline here; the log hears of a lease's
-/// start and end. Any thread; time is an argument.
+/// start and end. Pure.
 class lease_timers {
 public:
   /// Starts the countdown, also after it has run out.
@@ -43,7 +42,6 @@ private:
     bool operator()(const names& left, const names& right) const noexcept { return left < right; }
   };
 
-  std::mutex mutex_;
   bool has_looked_ = false; // what it holds at its first look, it held before a restart
   std::map<std::pair<std::string, std::string>, countdown, by_names> countdowns_; // by key and session
 };

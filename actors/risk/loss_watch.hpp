@@ -10,7 +10,7 @@ class loss_watch {
 public:
   /// A value that is missing for longer raises an alert, and makes what depends on it reduce-only.
   static constexpr std::chrono::seconds missing_max{15};
-  /// The same at the start, when nobody knows for how long it has been missing.
+  /// The same under a limit that was just set, whose prices nobody has asked for.
   static constexpr std::chrono::seconds first_within{3};
 
   struct verdict {
@@ -21,9 +21,9 @@ public:
     bool raises_alert = false; // once for each gap that has lasted
   };
 
-  /// `had_gap`: an earlier watch has found one, which goes on.
-  loss_watch(base::time_point now, bool had_gap)
-      : restricts_at_{had_gap ? now : now + first_within}, alerts_at_{now + missing_max} {}
+  /// `is_older`: the limit was there before this watch, so a value may have been missing for any time.
+  loss_watch(base::time_point now, bool is_older)
+      : restricts_at_{is_older ? now : now + first_within}, alerts_at_{now + missing_max} {}
 
   [[nodiscard]] verdict check(const day_loss& lost, base::numeric limit, base::time_point now);
 

@@ -1,11 +1,12 @@
 #include "actors/risk/mark_board.hpp"
 
+#include "actors/orders/trading_thread.hpp"
+
 #include <algorithm>
 
 namespace cafnode::risk {
 
 mark_board::reading mark_board::ask(const instrument& which, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   auto found = rows_.find(which);
   if (found == rows_.end()) {
     if (rows_.size() >= marks_max)
@@ -23,7 +24,7 @@ mark_board::reading mark_board::ask(const instrument& which, base::time_point no
 }
 
 void mark_board::set(const instrument& which, base::numeric mark, base::time_point now) {
-  const std::lock_guard guard{mutex_};
+  orders::expect_trading_thread();
   if (const auto found = rows_.find(which); found != rows_.end()) {
     found->second.mark = mark;
     found->second.set_at = now;
@@ -31,7 +32,6 @@ void mark_board::set(const instrument& which, base::numeric mark, base::time_poi
 }
 
 std::vector<mark_board::instrument> mark_board::wanted(base::time_point now) {
-  const std::lock_guard guard{mutex_};
   std::erase_if(rows_, [now](const auto& each) { return now - each.second.last_asked > wanted_for; });
   std::vector<instrument> all;
   all.reserve(rows_.size());
@@ -41,8 +41,13 @@ std::vector<mark_board::instrument> mark_board::wanted(base::time_point now) {
 }
 
 void mark_board::on_demand(std::function<void()> wake) {
-  const std::lock_guard guard{mutex_};
-  wake_ = std::move(wake);
+  orders::on_trading_thread([&] { wake_ = std::move(wake); });
+}
+
+mark_board mark_board::copy() const {
+  mark_board copied;
+  copied.rows_ = orders::on_trading_thread([this] { return rows_; });
+  return copied;
 }
 
 } // namespace cafnode::risk

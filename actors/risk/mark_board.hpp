@@ -5,14 +5,13 @@
 
 #include <functional>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace cafnode::risk {
 
-/// The mark prices that price limits need: gates ask for them, and market data supplies what was asked for. Any thread.
+/// The mark prices that price limits need: gates ask for them, and market data supplies what was asked for.
 class mark_board {
 public:
   static constexpr std::chrono::seconds fresh_for{5};
@@ -36,8 +35,11 @@ public:
   void set(const instrument& which, base::numeric mark, base::time_point now);
   /// Forgets those that nobody has asked for lately.
   [[nodiscard]] std::vector<instrument> wanted(base::time_point now);
-  /// `wake` is called when another instrument is wanted. It must return at once.
+  /// `wake` is called when another instrument is wanted. It must return at once. Any thread.
   void on_demand(std::function<void()> wake);
+
+  /// For a reader on another thread. Asking the copy keeps nothing wanted here.
+  [[nodiscard]] mark_board copy() const;
 
 private:
   struct row {
@@ -47,7 +49,6 @@ private:
     base::time_point set_at{};
   };
 
-  std::mutex mutex_;
   std::map<instrument, row> rows_;
   std::function<void()> wake_;
 };

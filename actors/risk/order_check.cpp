@@ -283,7 +283,7 @@ verdict check_rules(const rule_book& rules, const checked_request& request) {
 verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_request& request,
                    const exposure_source& exposure) {
   const auto& terms = request.terms;
-  if (terms.reduce_only || request.is_hedge || request.growth.is_zero())
+  if (terms.reduce_only || request.is_hedge || request.growth.is_zero() || CAFNODE_MUTANT(loss_gap_ignored))
     return std::nullopt;
   const position_place place{request.pool, terms.instrument};
   for (const auto& scope : scopes_of(request.pool, request.origin)) {
@@ -349,9 +349,10 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
       return std::nullopt;
     const auto key = scope.starts_with(key_prefix) ? std::string_view{request.origin.key} : std::string_view{};
     auto held = exposure(key, terms.instrument);
-    if (!CAFNODE_MUTANT(position_set_unchecked))
-      held.position +=
-          rules.positions().correction_at_worst(scope, request.pool, terms.instrument, terms.side == venues::side::buy);
+    held.position +=
+        CAFNODE_MUTANT(position_set_unchecked)
+            ? -rules.positions().correction(scope, request.pool, terms.instrument)
+            : rules.positions().doubt_at_worst(scope, request.pool, terms.instrument, terms.side == venues::side::buy);
     const auto worst = held.at_worst(terms.side) + request.growth;
     const auto kept =
         reserved_of(request, scope, terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell);

@@ -87,7 +87,7 @@ struct risk_refusal {
 
 using verdict = std::optional<risk_refusal>; // none: it passes
 
-/// The exposure of a key in the request's pool, by its fills and orders; of all that pool, if `key` is empty.
+/// The exposure of a key in the request's pool, by its position and orders; of all that pool, if `key` is empty.
 using exposure_source = std::function<orders::exposure(std::string_view key, std::string_view instrument)>;
 
 // The checks, by what each needs to know. All are pure. An order that its evidence calls reducing has no position limit

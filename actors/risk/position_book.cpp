@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace cafnode::risk {
 
@@ -118,6 +119,37 @@ bool position_book::apply(const row_change& change, position_cause cause) {
   return true;
 }
 
+std::optional<std::size_t> position_book::replace_pool(const command::pool_replaced& what) {
+  std::map<std::pair<std::string, std::string>, base::numeric> sizes; // by key and instrument
+  for (const auto& row : what.filled)
+    sizes[{row.key, row.instrument}] += row.size;
+  for (const auto& [name, row] : rows_)
+    if (row.pool == what.from)
+      sizes[{std::string{key_in(row.scope)}, row.instrument}] += row.correction;
+  const auto holder_in = [](const std::string& pool, const std::string& key) {
+    return position_holder{key.empty() ? pool_scope(pool) : key_scope(key), pool};
+  };
+  std::erase_if(sizes, [&](const auto& each) {
+    const auto* row = find(holder_in(what.from, each.first.first).scope, what.from, each.first.second);
+    return each.second.is_zero() && (row == nullptr || row->is_certain);
+  });
+  if (!has_room_for(2 * sizes.size()))
+    return std::nullopt;
+  for (const auto& [holder, size] : sizes) {
+    auto& from = *touch(holder_in(what.from, holder.first), holder.second);
+    auto& to = *touch(holder_in(what.to, holder.first), holder.second);
+    if (to.is_certain || from.restricts())
+      to.cause = from.is_certain ? position_cause::set : from.cause;
+    to.is_certain = std::exchange(from.is_certain, true) && to.is_certain;
+    to.doubt += std::exchange(from.doubt, {});
+    from.cause = position_cause::set;
+    from.correction += from.change = -size;
+    to.correction += to.change = size;
+    from.at_ms = to.at_ms = what.at_ms;
+  }
+  return sizes.size();
+}
+
 /// An entry that holds nothing only tells repeated trades from new ones, so the oldest of those makes room.
 outside_entry* position_book::open_outside(const account_instrument& place) {
   if (const auto known = outside_.find(place); known != outside_.end())
@@ -155,12 +187,12 @@ base::numeric position_book::correction(std::string_view scope, std::string_view
   return row != nullptr ? row->correction : base::numeric{};
 }
 
-base::numeric position_book::correction_at_worst(std::string_view scope, std::string_view pool,
-                                                 std::string_view instrument, bool is_buy) const {
+base::numeric position_book::doubt_at_worst(std::string_view scope, std::string_view pool, std::string_view instrument,
+                                            bool is_buy) const {
   const auto* row = find(scope, pool, instrument);
   if (row == nullptr)
     return {};
-  return row->correction + (is_buy ? std::max(row->doubt, base::numeric{}) : std::min(row->doubt, base::numeric{}));
+  return is_buy ? std::max(row->doubt, base::numeric{}) : std::min(row->doubt, base::numeric{});
 }
 
 } // namespace cafnode::risk

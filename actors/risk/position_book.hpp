@@ -90,6 +90,11 @@ public:
   /// Moves the share from `outside` to the row, or gives the row its new doubt. False: there is no room.
   bool apply(const row_change& change, position_cause cause);
 
+  /// Transfers all rows of one pool to another, with their doubts. Gives how many there were; none: there is no room.
+  std::optional<std::size_t> replace_pool(const command::pool_replaced& what);
+
+  [[nodiscard]] bool has_room_for(std::size_t more_rows) const noexcept { return rows_.size() + more_rows <= rows_max; }
+
   /// Null: there is no room.
   outside_entry* open_outside(const account_instrument& place);
 
@@ -105,9 +110,9 @@ public:
                                            std::string_view instrument) const;
   [[nodiscard]] base::numeric correction(std::string_view scope, std::string_view pool,
                                          std::string_view instrument) const;
-  /// With the doubt, if that leaves less room for orders on the side of `is_buy`.
-  [[nodiscard]] base::numeric correction_at_worst(std::string_view scope, std::string_view pool,
-                                                  std::string_view instrument, bool is_buy) const;
+  /// Its doubt, if that leaves less room for orders on the side of `is_buy`.
+  [[nodiscard]] base::numeric doubt_at_worst(std::string_view scope, std::string_view pool, std::string_view instrument,
+                                             bool is_buy) const;
 
   [[nodiscard]] const std::map<std::string, position_entry, std::less<>>& rows() const noexcept { return rows_; }
 

@@ -4,12 +4,11 @@
 
 namespace cafnode::orders {
 class kept_ledger;
-class order_stream;
 } // namespace cafnode::orders
 
-namespace cafnode::risk {
+// What open orders mean for a change of a position. Pure.
 
-// Where the rules meet the ledgers: a position is what its fills add up to, and its correction.
+namespace cafnode::risk {
 
 /// The ledger of one connection. A node's own connection is its own pool.
 struct pool_ledger {
@@ -17,17 +16,13 @@ struct pool_ledger {
   const orders::kept_ledger* ledger = nullptr; // never null
 };
 
-/// Whether the command is about a position, so that `add_holdings` has something to add.
-[[nodiscard]] bool needs_holdings(const command::any& what) noexcept;
+/// Of that key, or of all if it is empty. A protective stop that is known to wait does not count.
+[[nodiscard]] bool has_orders_that_may_trade(const std::vector<const orders::kept_ledger*>& ledgers,
+                                             std::string_view key, std::string_view instrument);
 
-/// Gives a command about a position what the ledgers hold now, right before the rules take it.
-void add_holdings(command::any& what, const rule_book& rules, const std::vector<pool_ledger>& ledgers);
-
-/// The rules have taken this command with that result: the positions that it has changed change in the stream too.
-void follow_position(orders::order_stream& stream, const rule_book& rules, const command::any& what,
-                     const rule_result& result);
-
-/// For a stream whose positions come from the ledgers alone.
-void add_corrections(orders::order_stream& stream, const rule_book& rules);
+/// Whom the move concerns: those that it names, and those that hold the instrument now. An open order counts, since
+/// its fill may be on its way.
+[[nodiscard]] std::vector<position_holder> holders_of(const command::position_moved& what, const rule_book& rules,
+                                                      const std::vector<pool_ledger>& ledgers);
 
 } // namespace cafnode::risk

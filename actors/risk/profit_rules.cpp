@@ -1,5 +1,7 @@
 #include "actors/risk/profit_rules.hpp"
 
+#include "runtime/base/points.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -273,14 +275,54 @@ void book_change(profit_book& book, const holder_sizes& sizes, const command::bo
   });
 }
 
+/// As far as the two positions are opposed, they close each other at their costs.
+void add_tally(profit_tally& to, const profit_tally& more) {
+  const auto after = to.size + more.size;
+  const auto& larger = to.size.magnitude() >= more.size.magnitude() ? to : more;
+  for (const auto part : {&worth::linear, &worth::inverse}) {
+    const auto sum = to.cost.*part + more.cost.*part;
+    to.cost.*part = are_opposed(to.size, more.size)
+                        ? multiply_divide(larger.cost.*part, after, larger.size, base::rounding::nearest)
+                        : sum;
+    to.realised.*part += more.realised.*part + to.cost.*part - sum;
+  }
+  to.size = after;
+  for (const auto amounts : {&profit_tally::fees, &profit_tally::funding})
+    for (const auto& [currency, amount] : more.*amounts)
+      add_money(to.*amounts, currency, amount);
+}
+
+void add_row(profit_row& to, profit_row more, const dated_price* last) {
+  const auto day = std::max(to.day, more.day);
+  begin_day(to, day, last);
+  begin_day(more, day, last);
+  for (const auto tally : {&profit_row::total, &profit_row::today, &profit_row::doubted})
+    add_tally(to.*tally, more.*tally);
+  to.is_cost_known = to.is_cost_known && more.is_cost_known;
+  to.is_exact = to.is_exact && more.is_exact;
+  to.forced.share += more.forced.share;
+  to.since_ms = std::min(to.since_ms, more.since_ms);
+}
+
 } // namespace
+
+void move_profits(profit_book& from, profit_book& to) {
+  to.values.contracts.merge(from.values.contracts);
+  to.values.prices.merge(from.values.prices);
+  to.values.rates.merge(from.values.rates);
+  to.funded_ms.merge(from.funded_ms);
+  to.rows.merge(from.rows);
+  for (auto& [holder, row] : from.rows) // those that both have
+    add_row(to.rows.at(holder), std::move(row), entry_of(to.values.prices, holder.first));
+  from = {.last_fill = from.last_fill};
+}
 
 void begin_day(profit_row& row, std::int64_t day, const dated_price* last) {
   if (day <= row.day)
     return;
   row.day = day;
   row.today = {};
-  if (last == nullptr)
+  if (last == nullptr || CAFNODE_MUTANT(day_begins_at_next_price))
     return;
   add_trade(row.today, row.total.size, last->value);
   const auto doubt = std::exchange(row.doubted, {}).size;
@@ -292,13 +334,13 @@ worth worth_at(numeric size, numeric price) noexcept {
 }
 
 bool needs_price(const profit_row& row, numeric size, std::int64_t day) noexcept {
-  size += row.forced.share;
+  size = priced_size(row, size);
   return row.total.size != size || (row.day < day ? numeric{} : row.today.size) != size;
 }
 
 void give_price(profit_row& row, numeric size, numeric price, std::int64_t day, bool is_traded) {
   begin_day(row, day, nullptr);
-  size += row.forced.share;
+  size = priced_size(row, size);
   if (const auto before = row.total.size; before != size) {
     row.is_exact = row.is_exact && is_traded;
     row.is_cost_known =
@@ -329,7 +371,7 @@ void book_fill(profit_book& book, const holder_name& holder, numeric size_after,
     add_trade(*tally, change, fill.price);
     if (fill.is_fee_in_base) // those coins have left the position, at this price
       add_money(tally->fees, {}, product(fill.fee, fill.price, base::rounding::nearest));
-    else
+    else if (!CAFNODE_MUTANT(fee_uncounted))
       add_money(tally->fees, fill.fee_currency, fill.fee);
   }
 }
@@ -357,6 +399,8 @@ std::vector<std::string> pools_of_position(const command::any& what) {
     return {set->pool};
   if (const auto* changed = std::get_if<command::outside_changed>(&what))
     return changed->pools;
+  if (const auto* replaced = std::get_if<command::pool_replaced>(&what))
+    return {replaced->to, replaced->from}; // a single node stores them in this order, so a crash loses nothing
   const auto* moved = std::get_if<command::position_moved>(&what);
   return moved != nullptr ? moved->pools : std::vector<std::string>{};
 }

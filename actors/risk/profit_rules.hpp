@@ -6,7 +6,7 @@
 
 #include <chrono>
 
-// How fills, prices and funding change a profit_book. Sizes come from the ledgers and their corrections: whatever a
+// How fills, prices and funding change a profit_book. Sizes come from the position table: whatever a
 // row lacks of its position came without a fill, and enters at the next price. Pure.
 namespace cafnode::risk {
 
@@ -37,7 +37,7 @@ struct pool_profits {
   holder_sizes sizes{};
 };
 
-/// The pools whose books `book_position` needs for this command.
+/// The pools whose profit books this command about positions can change.
 [[nodiscard]] std::vector<std::string> pools_of_position(const command::any& what);
 
 /// Call it once, when a command has changed the rules' positions, with the `changes` of its result. A trade counts at
@@ -45,9 +45,18 @@ struct pool_profits {
 void book_position(const std::vector<pool_profits>& pools, const command::any& what,
                    const std::vector<row_change>& changes = {});
 
+/// Adds all of one book to another, and leaves it empty. No profit changes.
+void move_profits(profit_book& from, profit_book& to);
+
 /// A day begins at the price at which the day before has ended, so the days add up to the total. Without a `last`
 /// price, what is held waits for the day's first price.
 void begin_day(profit_row& row, std::int64_t day, const dated_price* last);
+
+/// The size that the row's tallies have once a position of this size has all its prices.
+[[nodiscard]] inline base::numeric priced_size(const profit_row& row, base::numeric size) noexcept {
+  return size + row.forced.share;
+}
+
 /// Whether a position of this size waits for a price on that day.
 [[nodiscard]] bool needs_price(const profit_row& row, base::numeric size, std::int64_t day) noexcept;
 /// `is_traded`: the exchange has really closed it at this price, so the row stays exact.

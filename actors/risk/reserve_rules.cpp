@@ -56,7 +56,7 @@ std::optional<numeric> room_in(const rule_book& rules, std::string_view pool, co
     return numeric::whole(rates.left(limit.scope, rules.limits().find(limit.scope)->second.rate, at_ms));
   auto held = exposure(key_in(limit.scope), limit.instrument);
   held.position +=
-      rules.positions().correction_at_worst(limit.scope, pool, limit.instrument, limit.kind == reserve_kind::buy);
+      rules.positions().doubt_at_worst(limit.scope, pool, limit.instrument, limit.kind == reserve_kind::buy);
   return *most - held.at_worst(limit.kind == reserve_kind::buy ? venues::side::buy : venues::side::sell);
 }
 

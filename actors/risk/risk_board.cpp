@@ -1,6 +1,7 @@
 #include "actors/risk/risk_board.hpp"
 
 #include "actors/orders/early_stream.hpp"
+#include "actors/orders/trading_thread.hpp"
 #include "actors/risk/account_board.hpp"
 
 #include <algorithm>
@@ -11,22 +12,23 @@ risk_board::risk_board()
     : early_{std::make_shared<orders::early_stream>()}, accounts_{std::make_shared<account_board>()} {}
 
 std::shared_ptr<const rule_book> risk_board::rules() const {
-  const std::lock_guard guard{mutex_};
+  const auto guard = orders::lock_on_other_threads(mutex_);
   return rules_;
 }
 
 std::shared_ptr<orders::order_stream> risk_board::stream() const {
-  const std::lock_guard guard{mutex_};
+  const auto guard = orders::lock_on_other_threads(mutex_);
   return stream_;
 }
 
 void risk_board::change_rules(const std::function<void()>& change) {
+  orders::expect_trading_thread();
+  change();
+  auto next =
+      local_halts_.empty() ? published_ : std::make_shared<const rule_book>(published_->with_local(local_halts_));
   {
-    const std::lock_guard admitting{admission_};
     const std::lock_guard guard{mutex_};
-    change();
-    rules_ =
-        local_halts_.empty() ? published_ : std::make_shared<const rule_book>(published_->with_local(local_halts_));
+    rules_.swap(next);
   }
   wake_listeners();
 }
@@ -51,7 +53,6 @@ void risk_board::drop_local_halt(const std::string& scope) {
 }
 
 rule_book::by_name<halt_rule> risk_board::local_halts() const {
-  const std::lock_guard guard{mutex_};
   return local_halts_;
 }
 
@@ -64,26 +65,24 @@ void risk_board::publish(std::shared_ptr<orders::order_stream> stream) {
 }
 
 void risk_board::report_position(command::position_moved what) {
-  const std::lock_guard guard{mutex_};
-  const auto is_alike = [&what](const command::position_moved& each) {
-    return each.account == what.account && each.instrument == what.instrument;
-  };
-  if (reports_.size() < reports_max || std::ranges::none_of(reports_, is_alike))
-    reports_.push_back(std::move(what));
+  orders::on_trading_thread([&] {
+    const auto is_alike = [&what](const command::position_moved& each) {
+      return each.account == what.account && each.instrument == what.instrument;
+    };
+    if (reports_.size() < reports_max || std::ranges::none_of(reports_, is_alike))
+      reports_.push_back(std::move(what));
+  });
 }
 
 std::vector<command::position_moved> risk_board::position_reports() const {
-  const std::lock_guard guard{mutex_};
   return reports_;
 }
 
 void risk_board::drop_position_reports(std::size_t count) {
-  const std::lock_guard guard{mutex_};
   reports_.erase(reports_.begin(), reports_.begin() + static_cast<std::ptrdiff_t>(std::min(count, reports_.size())));
 }
 
 void risk_board::report_outside(command::outside_changed more) {
-  const std::lock_guard guard{mutex_};
   auto report = std::ranges::find(outside_reports_, more.account, &command::outside_changed::account);
   if (report == outside_reports_.end())
     report = outside_reports_.insert(report, {std::move(more.account)});
@@ -100,7 +99,6 @@ void risk_board::report_outside(command::outside_changed more) {
 }
 
 std::vector<command::outside_changed> risk_board::take_outside_reports(base::time_point now) {
-  const std::lock_guard guard{mutex_};
   if (outside_reports_.empty() || now < outside_due_)
     return {};
   outside_due_ = now + outside_reports_every;
@@ -108,28 +106,25 @@ std::vector<command::outside_changed> risk_board::take_outside_reports(base::tim
 }
 
 std::shared_ptr<const loss_gaps> risk_board::gaps() const {
-  if (!has_gaps_)
-    return nullptr;
-  const std::lock_guard guard{mutex_};
+  const auto guard = orders::lock_on_other_threads(mutex_);
   return gaps_;
 }
 
 void risk_board::publish_gaps(loss_gaps gaps) {
   auto next = gaps.empty() ? nullptr : std::make_shared<const loss_gaps>(std::move(gaps));
-  const std::lock_guard guard{mutex_};
-  gaps_.swap(next);
-  has_gaps_ = gaps_ != nullptr;
+  if (next || this->gaps())
+    orders::on_trading_thread([&] {
+      const std::lock_guard guard{mutex_};
+      gaps_.swap(next);
+    });
 }
 
 void risk_board::on_change(const std::string& listener, std::function<void()> wake) {
-  const std::lock_guard guard{mutex_};
-  listeners_[listener] = std::move(wake);
+  orders::on_trading_thread([&] { listeners_[listener] = std::move(wake); });
 }
 
 void risk_board::wake_listeners() {
-  std::unique_lock guard{mutex_};
   const auto listeners = listeners_;
-  guard.unlock();
   for (const auto& [name, wake] : listeners)
     if (wake)
       wake();

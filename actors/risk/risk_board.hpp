@@ -22,7 +22,7 @@ namespace cafnode::risk {
 class account_board;
 
 /// What one node knows of strategies and risk. The rules come from the cluster's log, or from the node's own journal;
-/// gates, the gateway and the control API read them here. Any thread.
+/// gates, the gateway and the control API read them here. Of the trading thread, but where a method says otherwise.
 class risk_board {
 public:
   static constexpr std::size_t reports_max = 256;
@@ -31,9 +31,9 @@ public:
 
   risk_board();
 
-  /// With the local halts. Never null.
+  /// With the local halts. Never null. Any thread.
   [[nodiscard]] std::shared_ptr<const rule_book> rules() const;
-  /// Null: a cluster's node has not caught up with the log yet.
+  /// Null: a cluster's node has not caught up with the log yet. Any thread.
   [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const;
 
   /// Never null.
@@ -52,6 +52,7 @@ public:
 
   /// A connection has found that its account's position has moved. It waits here until the rules have it. Beyond
   /// `reports_max`, one that is about the same instrument of the same account as a waiting one is dropped.
+  /// Any thread.
   void report_position(command::position_moved what);
   /// Those that wait, oldest first.
   [[nodiscard]] std::vector<command::position_moved> position_reports() const;
@@ -68,39 +69,35 @@ public:
 
   [[nodiscard]] bool is_clustered() const noexcept { return is_clustered_; }
 
-  /// Null: there is none, and asking has taken no lock.
+  /// Null: there is none. Any thread, for both.
   [[nodiscard]] std::shared_ptr<const loss_gaps> gaps() const;
   void publish_gaps(loss_gaps gaps);
 
-  /// `wake` is called after each change, and must return at once. An empty one ends that.
+  /// `wake` is called after each change, and must return at once. An empty one ends that. Any thread.
   void on_change(const std::string& listener, std::function<void()> wake);
 
-  /// Held from the check of an own connection's request until its ledger has it, so that two connections cannot both
-  /// use the last room. Before any ledger's lock.
-  [[nodiscard]] std::unique_lock<std::mutex> admit() { return std::unique_lock{admission_}; }
-
-  /// Of the node's own connections, under that lock.
+  /// Of the node's own connections.
   [[nodiscard]] rate_meters& own_rates() noexcept { return own_rates_; }
 
   [[nodiscard]] mark_board& marks() noexcept { return marks_; }
 
+  /// Any thread.
   [[nodiscard]] account_board& accounts() const noexcept { return *accounts_; }
 
   [[nodiscard]] lease_timers& leases() noexcept { return leases_; }
 
 private:
-  /// Calls `change` under the locks, and shows what it has made of the published rules and the local halts.
+  /// Calls `change` and shows what it has made of the published rules and the local halts.
   void change_rules(const std::function<void()>& change);
   void wake_listeners();
 
-  std::mutex admission_;
   rate_meters own_rates_;
   mark_board marks_;
   lease_timers leases_;
   std::shared_ptr<orders::early_stream> early_;
   std::shared_ptr<account_board> accounts_;
 
-  mutable std::mutex mutex_;
+  mutable std::mutex mutex_; // of `rules_`, `stream_` and `gaps_`, which other threads read
   std::shared_ptr<const rule_book> published_ = std::make_shared<const rule_book>();
   rule_book::by_name<halt_rule> local_halts_;
   std::shared_ptr<const rule_book> rules_ = published_; // the two together
@@ -110,7 +107,6 @@ private:
   base::time_point outside_due_{};
   std::atomic<bool> is_clustered_{false};
   std::shared_ptr<const loss_gaps> gaps_;
-  std::atomic<bool> has_gaps_{false};
   std::map<std::string, std::function<void()>> listeners_;
 };
 

@@ -175,6 +175,7 @@ public:
   rule_result take(const command::position_moved& what);
   rule_result take(const command::outside_changed& what);
   rule_result take(const command::set_position& what);
+  rule_result take(const command::pool_replaced& what);
   rule_result take(const command::flatten& what);
   rule_result take(const command::flatten_progress& what);
   rule_result take(const command::loss_reached& what);
@@ -444,6 +445,26 @@ rule_result rule_book::editor::take(const command::set_position& what) {
           {{happened::position_set, what.scope,
             fmt::format("{} is set from {} to {} by {}: {}", name, counted.to_string(), what.size.to_string(), what.by,
                         what.reason)}}};
+}
+
+rule_result rule_book::editor::take(const command::pool_replaced& what) {
+  const auto count = what.from == what.to ? std::nullopt : book_.positions_.replace_pool(what);
+  if (!count)
+    return {"there is no room for the positions of " + what.from};
+  bool has_moved_limits = false;
+  if (!book_.limits_.contains(pool_scope(what.to)))
+    if (auto limits = book_.limits_.extract(pool_scope(what.from))) {
+      limits.key() = pool_scope(what.to);
+      limits.mapped().is_loss_reached = false; // so the new name is halted too
+      has_moved_limits = book_.limits_.insert(std::move(limits)).inserted;
+    }
+  if (*count == 0 && what.filled.empty() && !has_moved_limits)
+    return {};
+  return {
+      {},
+      {{happened::positions_moved, pool_scope(what.to),
+        fmt::format("it has taken over the positions{} of {}, which {} no longer has",
+                    has_moved_limits ? ", the profit and the limits" : " and the profit", what.from, what.account)}}};
 }
 
 rule_result rule_book::editor::take(const command::flatten& what) {

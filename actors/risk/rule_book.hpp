@@ -26,6 +26,7 @@ inline constexpr std::string_view resumed = "resumed";
 inline constexpr std::string_view lease_ended = "lease_ended";
 inline constexpr std::string_view position_uncertain = "position_uncertain";
 inline constexpr std::string_view position_set = "position_set";
+inline constexpr std::string_view positions_moved = "positions_moved";
 inline constexpr std::string_view loss_limit_reached = "loss_limit_reached";
 inline constexpr std::string_view loss_unknown = "loss_unknown";
 inline constexpr std::string_view flatten_started = "flatten_started";
@@ -33,9 +34,9 @@ inline constexpr std::string_view flatten_done = "flatten_done";
 inline constexpr std::string_view flatten_failed = "flatten_failed";
 inline constexpr std::string_view state_inconsistent = "state_inconsistent";
 inline constexpr std::array kinds{
-    key_created,        key_revoked,       limits_changed,     halted,       resumed,         lease_ended,
-    position_uncertain, position_set,      loss_limit_reached, loss_unknown, flatten_started, flatten_done,
-    flatten_failed,     state_inconsistent};
+    key_created,        key_revoked,        limits_changed,     halted,       resumed,         lease_ended,
+    position_uncertain, position_set,       loss_limit_reached, loss_unknown, flatten_started, flatten_done,
+    flatten_failed,     state_inconsistent, positions_moved};
 
 /// Whether money is at risk until a person acts.
 [[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {
@@ -194,6 +195,10 @@ private:
 [[nodiscard]] inline bool has_read_only_key(const rule_book& rules) {
   return std::ranges::any_of(rules.keys(),
                              [](const auto& each) { return !each.second.may_trade && !each.second.is_revoked; });
+}
+
+[[nodiscard]] inline bool has_loss_limit(const rule_book& rules) {
+  return std::ranges::any_of(rules.limits(), [](const auto& each) { return each.second.loss.has_value(); });
 }
 
 [[nodiscard]] bool has_position_limit(const rule_book& rules, std::string_view scope, std::string_view instrument);

@@ -99,6 +99,11 @@ void fields(Archive& all, book_values& of) {
   all(of.pool, of.values);
 }
 
+template<class Archive>
+void fields(Archive& all, pool_replaced& of) {
+  all(of.account, of.from, of.to, of.at_ms);
+}
+
 } // namespace command
 
 namespace {
@@ -141,7 +146,8 @@ std::optional<orders::feature> missing_feature(const command::any& what, std::ui
                                                                 {8, "loss_reached"},
                                                                 {8, "book_profit"},
                                                                 {9, "book_values"},
-                                                                {9, "outside_changed"}});
+                                                                {9, "outside_changed"},
+                                                                {9, "pool_replaced"}});
   if (level < orders::features::profits.level && needs_profits(what))
     return orders::features::profits;
   if (const auto* booked = std::get_if<command::book_profit>(&what);

@@ -198,14 +198,14 @@ struct position_moved {
   std::int64_t since_ms = 0; // it came about between these times of the exchange's clock
   std::int64_t at_ms = 0;
   std::vector<std::string> pools{};       // that trade on the account
-  std::vector<position_holder> holders{}; // `add_holdings` adds those that hold the instrument now
+  std::vector<position_holder> holders{}; // trading_state adds those that hold the instrument now
   base::numeric price{};                  // of a liquidation or a deleveraging; zero: not known
   base::numeric fee{};
   std::string fee_currency{};
   /// The trade comes out of the rows of those who held what it has closed. Needs features::outside_positions.
   bool changes_rows = false;
   base::numeric step{};              // of the instrument's amounts, to which shares are rounded; zero: not known
-  std::vector<filled_size> filled{}; // from `add_holdings`, and not stored
+  std::vector<filled_size> filled{}; // from trading_state, and not stored
 };
 
 /// What an account holds outside its pools has changed. Every node may report the same.
@@ -215,7 +215,7 @@ struct outside_changed {
   bool is_shared = false;              // with another program, so no row is doubted
   std::vector<foreign_trade> trades{}; // oldest first
   std::vector<position_reading> readings{};
-  std::vector<filled_size> filled{}; // from `add_holdings`, and not stored
+  std::vector<filled_size> filled{}; // from trading_state, and not stored
 };
 
 /// Refused while an order is open that is no waiting protective stop, or if a fill has come since its sender looked.
@@ -229,7 +229,7 @@ struct set_position {
   std::string reason{};
   std::int64_t at_ms = 0;
   read_version read{};
-  base::numeric filled{};               // from `add_holdings`, and not stored: the sum of the scope's fills
+  base::numeric filled{};               // from trading_state, and not stored: the sum of the scope's fills
   bool has_orders = false;              // likewise
   std::optional<base::numeric> price{}; // at which the difference is booked; needs features::outside_positions
 };
@@ -276,9 +276,19 @@ struct book_values {
   market_values values{};
 };
 
-using any =
-    std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,
-                 set_position, flatten, flatten_progress, loss_reached, book_profit, book_values, outside_changed>;
+/// A pool has left the configuration, and another of its account takes over its positions and profits. Needs
+/// features::outside_positions.
+struct pool_replaced {
+  std::string account{};
+  std::string from{};
+  std::string to{};
+  std::int64_t at_ms = 0;
+  std::vector<filled_size> filled{}; // from trading_state, and not stored
+};
+
+using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,
+                         set_position, flatten, flatten_progress, loss_reached, book_profit, book_values,
+                         outside_changed, pool_replaced>;
 
 } // namespace command
 

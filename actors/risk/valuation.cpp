@@ -102,11 +102,7 @@ public:
     position_view made{key, pool.name, pool.exchange, pool.account, instrument, pool.sizes.at(holder)};
     made.is_certain = is_certain(held_, pool, holder);
     made.profit = unknown_profit;
-    if (const auto row = pool.profits.rows.find(holder); row != pool.profits.rows.end())
-      made.forced_share = row->second.forced.share.rounded(figure_places);
-    made.protected_size = protected_size(
-        held_, pool, holder,
-        std::clamp(made.size + made.forced_share, std::min(numeric{}, made.size), std::max(numeric{}, made.size)));
+    made.protected_size = protected_size(held_, pool, holder, made.size);
     if (const auto priced = price_row(pool, holder))
       add_prices(made, pool, *priced);
     if (!held_.is_counted)
@@ -225,11 +221,11 @@ private:
                              has_ended(pool, instrument, now_ms_) ? "the delivery price" : "a fresh mark price",
                              instrument, pool.exchange));
     if (!known || known->is_old)
-      made.unpriced_size = std::max(
-          {row.total.size.magnitude(), (size + row.forced.share).magnitude(), (size + row.doubted.size).magnitude()});
+      made.unpriced_size =
+          std::max({row.total.size.magnitude(), size.magnitude(), (size + row.doubted.size).magnitude()});
     made.price = known ? figure{known->price.value} : std::nullopt;
     made.is_fresh = known && known->is_fresh;
-    made.lacks_price = !known && row.total.size != size + row.forced.share;
+    made.lacks_price = !known && row.total.size != priced_size(row, size);
     if (waits)
       give_price(row, size, made.price.value_or(row.last_price), today_, known && known->price.is_final);
     return made;
@@ -240,6 +236,7 @@ private:
     const auto size = made.size;
     made.coin = terms.coin;
     made.currency = terms.profit_currency;
+    made.is_spot = terms.kind == "spot";
     made.unit = !terms.unit_size.is_zero() ? "contracts" : terms.is_inverse ? terms.quote_currency : made.coin;
     made.mark_price = is_fresh ? price : std::nullopt;
     made.is_cost_known = row.is_cost_known;
@@ -370,6 +367,7 @@ account_view value_holdings(const holdings& held, const account_query& query, co
   const auto* key = held.rules->find_key(query.key);
   if (!query.key.empty())
     row_named(view.keys, query.key);
+  std::set<std::string> unread;
   for (const auto& pool : held.pools) {
     if (!is_asked_for(query, pool))
       continue;
@@ -377,6 +375,8 @@ account_view value_holdings(const holdings& held, const account_query& query, co
       auto& account = row_named(view.accounts, pool.account);
       account.pools.push_back(pool.name);
       account.outside.assign(pool.outside.begin(), pool.outside.end());
+      if (!pool.is_read)
+        unread.insert(fmt::format("the positions of {}, which the exchange has not listed yet", pool.account));
     }
     for (const auto& [holder, size] : pool.sizes)
       if ((query.key.empty() || holder.second == query.key) &&
@@ -393,6 +393,7 @@ account_view value_holdings(const holdings& held, const account_query& query, co
       shown->loss = lost.gap.is_whole_scope || !held.is_counted ? std::nullopt : figure{lost.loss};
       missing.insert(lost.gap.lacks);
     }
+  missing.merge(unread);
   missing.erase("");
   view.missing.insert(view.missing.end(), missing.begin(), missing.end());
   if (!held.is_counted) {

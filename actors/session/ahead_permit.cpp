@@ -5,8 +5,6 @@
 namespace cafnode::session {
 
 void ahead_permit::set(terms now) {
-  const lock held{mutex_};
-  is_home_ = now.is_home;
   terms_ = std::move(now);
   for (; !unlogged_.empty() && unlogged_.front().first <= terms_.logged; unlogged_.pop_front())
     for (auto& each : unlogged_.front().second) {
@@ -16,12 +14,11 @@ void ahead_permit::set(terms now) {
 }
 
 bool ahead_permit::covers(std::string_view key, std::string_view instrument, std::int64_t exchange_ms) const {
-  const lock held{mutex_};
   return exchange_ms < terms_.block.until_ms && terms_.block.covers(key, instrument);
 }
 
-std::int64_t ahead_permit::deadline_ms(const lock&, std::string_view key, std::string_view instrument,
-                                       const risk::reserves& needs, std::uint64_t record) const {
+std::int64_t ahead_permit::deadline_ms(std::string_view key, std::string_view instrument, const risk::reserves& needs,
+                                       std::uint64_t record) const {
   const auto is_there = [this](const risk::reserve& need) {
     return risk::amount_in(drawn_, need) + need.amount <= risk::amount_in(terms_.reserves, need);
   };
@@ -31,7 +28,7 @@ std::int64_t ahead_permit::deadline_ms(const lock&, std::string_view key, std::s
              : 0;
 }
 
-void ahead_permit::count(const lock&, std::uint64_t record, risk::reserves draws) {
+void ahead_permit::count(std::uint64_t record, risk::reserves draws) {
   for (const auto& each : draws)
     risk::add_reserve(drawn_, each);
   unlogged_.emplace_back(record, std::move(draws));

@@ -2,23 +2,19 @@
 
 #include "actors/session/label_block.hpp"
 
-#include <atomic>
 #include <deque>
-#include <mutex>
 
 namespace cafnode::session {
 
 /// What a gate may send ahead of the log now. The pool manager sets it from what the log has granted. The gate counts
-/// against it what the log does not have yet. Any thread.
+/// against it what the log does not have yet.
 ///
-/// A gate holds the lock from its decision until the request has its record. So once `set` has returned, all that went
-/// ahead under the earlier terms is in the journal, and reaches the log before a report that takes those terms back.
+/// A gate decides and writes the request's record in one step of the trading thread. So all that went ahead under
+/// earlier terms is in the journal, and reaches the log before a report that takes those terms back.
 class ahead_permit {
 public:
   /// Records that the log may lack: far fewer than the order numbers that a successor leaves out.
   static constexpr std::uint64_t unlogged_max = 4'000;
-
-  using lock = std::unique_lock<std::mutex>;
 
   struct terms {
     label_block block{};       // its `asked` is not used
@@ -29,23 +25,19 @@ public:
 
   void set(terms now);
 
-  [[nodiscard]] bool is_home() const noexcept { return is_home_; }
+  [[nodiscard]] bool is_home() const noexcept { return terms_.is_home; }
 
   /// Whether a successor would look at this key's orders in this instrument as they are at that time.
   [[nodiscard]] bool covers(std::string_view key, std::string_view instrument, std::int64_t exchange_ms) const;
 
-  [[nodiscard]] lock hold() const { return lock{mutex_}; }
-
   /// The deadline of a request that follows `record`, by the exchange's clock; 0: it has to wait for the log.
-  [[nodiscard]] std::int64_t deadline_ms(const lock& held, std::string_view key, std::string_view instrument,
-                                         const risk::reserves& needs, std::uint64_t record) const;
+  [[nodiscard]] std::int64_t deadline_ms(std::string_view key, std::string_view instrument, const risk::reserves& needs,
+                                         std::uint64_t record) const;
   /// The request with this record takes so much. What goes through the log may take more than is there.
-  void count(const lock& held, std::uint64_t record, risk::reserves draws);
+  void count(std::uint64_t record, risk::reserves draws);
 
 private:
-  mutable std::mutex mutex_;
   terms terms_;
-  std::atomic<bool> is_home_ = false;
   std::deque<std::pair<std::uint64_t, risk::reserves>> unlogged_; // by record; bounded by the node's backlog
   risk::reserves drawn_;                                          // their sum
 };

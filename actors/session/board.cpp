@@ -1,5 +1,7 @@
 #include "actors/session/board.hpp"
 
+#include "actors/orders/trading_thread.hpp"
+
 #include <caf/actor_cast.hpp>
 
 #include <algorithm>
@@ -70,7 +72,8 @@ void connection_record::set_own_orders(bool has_them) {
 void connection_record::set_client(const caf::actor& client) {
   const std::lock_guard guard{mutex_};
   client_ = client.address();
-  gate_ = nullptr;
+  if (gate_) // else this may be another thread than the one that reads it without a lock
+    gate_ = nullptr;
   ++view_.incarnation;
 }
 
@@ -95,19 +98,14 @@ void connection_record::set_orders(std::shared_ptr<const orders::kept_ledger> or
 }
 
 std::shared_ptr<void> connection_record::show_waiting(const std::string& id) {
-  {
-    const std::lock_guard guard{waiting_->mutex};
-    waiting_->ids.insert(id);
-  }
-  return {nullptr, [waiting = waiting_, id](void*) {
-            const std::lock_guard guard{waiting->mutex};
-            waiting->ids.extract(id);
+  waiting_->insert(id);
+  return {nullptr, [waiting = waiting_, id](void*) { // a gate's memory is freed on any thread
+            orders::post_to_trading_thread([waiting, id] { waiting->extract(id); });
           }};
 }
 
 bool connection_record::is_waiting(std::string_view id) const {
-  const std::lock_guard guard{waiting_->mutex};
-  return waiting_->ids.contains(id);
+  return orders::on_trading_thread([&] { return waiting_->contains(id); });
 }
 
 std::shared_ptr<const orders::kept_ledger> connection_record::orders() const {
@@ -131,12 +129,13 @@ caf::actor connection_record::client() const {
 }
 
 caf::actor connection_record::gate() const {
-  const std::lock_guard guard{mutex_};
+  const auto guard = orders::lock_on_other_threads(mutex_);
   return caf::actor_cast<caf::actor>(gate_);
 }
 
 std::shared_ptr<connection_record> board::open(const std::string& name, const std::string& exchange,
                                                const std::string& path) {
+  orders::expect_trading_thread();
   const std::lock_guard guard{mutex_};
   auto& record = records_[name];
   if (!record)
@@ -145,19 +144,21 @@ std::shared_ptr<connection_record> board::open(const std::string& name, const st
 }
 
 void board::show(std::shared_ptr<connection_record> record) {
+  orders::expect_trading_thread();
   const std::lock_guard guard{mutex_};
   auto& row = records_[record->name()];
   row = std::move(record);
 }
 
 void board::close(std::string_view name) {
+  orders::expect_trading_thread();
   const std::lock_guard guard{mutex_};
   if (const auto found = records_.find(name); found != records_.end())
     records_.erase(found);
 }
 
 std::shared_ptr<connection_record> board::find(std::string_view name) const {
-  const std::lock_guard guard{mutex_};
+  const auto guard = orders::lock_on_other_threads(mutex_);
   const auto found = records_.find(name);
   return found == records_.end() ? nullptr : found->second;
 }

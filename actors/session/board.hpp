@@ -155,16 +155,13 @@ private:
   std::weak_ptr<const rate_budget> budget_;
   std::atomic<bool> held_{false};
 
-  struct waiting_orders {
-    std::mutex mutex;
-    std::multiset<std::string, std::less<>> ids; // bounded by what may wait
-  };
-
+  using waiting_orders = std::multiset<std::string, std::less<>>; // bounded by what may wait; of the trading thread
   std::shared_ptr<waiting_orders> waiting_ = std::make_shared<waiting_orders>();
 };
 
 /// All connections of this node by name: written by sessions, read by the control API and metrics, so that no reader
-/// ever has to ask an actor. Bounded by the configuration that names them.
+/// ever has to ask an actor. Bounded by the configuration that names them. Only the trading thread adds and
+/// removes them.
 class board {
 public:
   /// The record of `name`, made at its first use and kept across restarts.

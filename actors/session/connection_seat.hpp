@@ -40,8 +40,8 @@ public:
   virtual void pass_to(const std::string& /*connection*/) {}
 };
 
-/// How much it matters that a connection runs on the thread on which orders arrive.
-enum class seat_use : std::uint8_t { no_orders, orders, home_of_pool };
+/// A connection that logs in runs on the trading thread.
+enum class seat_use : std::uint8_t { no_orders, orders };
 
 /// Gives a seat to the connection of that name. Never null.
 using seat_source = std::function<std::shared_ptr<connection_seat>(const std::string& connection, seat_use use)>;

@@ -1,6 +1,7 @@
 #include "actors/session/depot.hpp"
 
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/trading_thread.hpp"
 #include "actors/session/connection_sockets.hpp"
 #include "actors/session/connection_supervisor.hpp"
 #include "actors/session/from_config.hpp"
@@ -18,7 +19,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <utility>
 
 namespace cafnode::session {
 
@@ -113,8 +113,6 @@ const std::shared_ptr<login_hold>& hold_in(std::shared_ptr<login_hold>& place) {
 }
 
 seat_use seat_use_of(const wanted_connection& wanted) {
-  if (wanted.tenure && wanted.tenure->starts_as_home)
-    return seat_use::home_of_pool;
   return wanted.entry->auth.method == conf::auth_method::none ? seat_use::no_orders : seat_use::orders;
 }
 
@@ -137,6 +135,8 @@ std::optional<std::string> depot::why_not(const wanted_tree& tree) {
 }
 
 void depot::want(wanted_tree tree, std::uint64_t version, bool holds_new) {
+  if (!orders::is_trading_thread())
+    return orders::on_trading_thread([&] { want(std::move(tree), version, holds_new); });
   const std::lock_guard guard{mutex_};
   wanted_ = std::move(tree);
   current_.clear();
@@ -170,6 +170,8 @@ void depot::tell_deserted(const session_context& left) const {
 }
 
 void depot::forget_unwanted() {
+  if (!orders::is_trading_thread())
+    return orders::on_trading_thread([this] { forget_unwanted(); });
   const std::lock_guard guard{mutex_};
   std::erase_if(places_, [&](const auto& each) {
     const auto& name = each.second->context->outside.record->name();
@@ -272,8 +274,10 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   outside.record = std::make_shared<connection_record>(wanted.name, exchange.name, wanted.path);
   const auto address = fmt::format("{}:{}", exchange.url.host, exchange.url.port);
   add_sockets(outside, cell, seat, inputs_.egress);
-  const auto listing = shared_by(listings_, {exchange.name, key_name(entry.auth)},
-                                 [] { return std::make_shared<venues::listing_state>(); });
+  const auto listing = entry.auth.method == conf::auth_method::none // it may run on another thread
+                           ? nullptr
+                           : shared_by(listings_, {exchange.name, key_name(entry.auth)},
+                                       [] { return std::make_shared<venues::listing_state>(); });
   add_machine_maker(outside, wanted, {cell, listing, inputs_.records, inputs_.clock, seed});
   outside.settings = [cell, version = version_] {
     const auto now = cell->get();

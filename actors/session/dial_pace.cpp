@@ -15,10 +15,11 @@ dial_pace::dial_pace(std::int64_t burst, base::duration interval)
 }
 
 base::duration dial_pace::book(base::time_point now) {
-  const std::lock_guard guard{mutex_};
-  const auto due = std::max(next_, now);
-  next_ = due + interval_ * (CAFNODE_MUTANT(dials_never_due) ? 1'000 : 1);
-  return std::max(base::duration::zero(), due - tolerance_ - now);
+  const auto interval = interval_ * (CAFNODE_MUTANT(dials_never_due) ? 1'000 : 1);
+  auto next = next_.load();
+  while (!next_.compare_exchange_weak(next, std::max(next, now) + interval))
+    continue;
+  return std::max(base::duration::zero(), std::max(next, now) - tolerance_ - now);
 }
 
 } // namespace cafnode::session

@@ -2,8 +2,8 @@
 
 #include "runtime/base/time.hpp"
 
+#include <atomic>
 #include <cstdint>
-#include <mutex>
 
 namespace cafnode::session {
 
@@ -22,8 +22,7 @@ public:
 private:
   base::duration tolerance_;
   base::duration interval_;
-  std::mutex mutex_;
-  base::time_point next_ = base::time_point::min(); // when the next would be due without a burst
+  std::atomic<base::time_point> next_ = base::time_point::min(); // when the next would be due without a burst
 };
 
 } // namespace cafnode::session

@@ -1,17 +1,19 @@
 #include "actors/session/io_seats.hpp"
 
+#include "actors/orders/trading_thread.hpp"
 #include "actors/venues/http.hpp"
 #include "runtime/net/http_pool.hpp"
 
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/post.hpp>
+
+#include <future>
+#include <limits>
 #include <utility>
 
 namespace cafnode::session {
 
 namespace {
-
-/// Each connection reads its account's whole private stream, so a large pool has to spread over the threads.
-constexpr std::size_t lead_for_orders = 16;
-constexpr std::size_t lead_for_homes = 256;
 
 class thread_seat final : public connection_seat {
 public:
@@ -40,9 +42,17 @@ private:
 } // namespace
 
 seat_source seats_on(host::io_engine& engine) {
+  auto& loop = engine.trading_thread().context();
+  std::promise<void> bound;
+  auto is_bound = bound.get_future();
+  boost::asio::post(loop, [&loop, bound = std::move(bound)]() mutable {
+    orders::bind_trading_thread([&loop] { boost::asio::post(loop, [] { orders::run_posted_work(); }); });
+    bound.set_value();
+  });
+  is_bound.wait();
   return [&engine](const std::string&, seat_use use) {
-    const auto lead = use == seat_use::home_of_pool ? lead_for_homes : use == seat_use::orders ? lead_for_orders : 0;
-    return std::make_shared<thread_seat>(engine.take_seat(lead));
+    constexpr std::size_t any_lead = std::numeric_limits<std::uint32_t>::max();
+    return std::make_shared<thread_seat>(engine.take_seat(use == seat_use::orders ? any_lead : 0));
   };
 }
 

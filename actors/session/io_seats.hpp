@@ -5,7 +5,8 @@
 
 namespace cafnode::session {
 
-/// Seats on the I/O threads of `engine`, each on the one that had the fewest. The engine outlives what runs there.
+/// Makes the first thread of `engine` the trading thread, and seats each connection with a login there. Any other gets
+/// the thread that has the fewest. The engine runs already, and outlives what runs there.
 [[nodiscard]] seat_source seats_on(host::io_engine& engine);
 
 } // namespace cafnode::session

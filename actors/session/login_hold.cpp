@@ -13,7 +13,6 @@ constexpr std::chrono::seconds look_again{1};
 } // namespace
 
 base::duration login_hold::ask(who one, base::time_point now, bool insists) {
-  const std::lock_guard guard{mutex_};
   if (!is_refused_ || trying_ == one || CAFNODE_MUTANT(refused_key_tried_on))
     return base::duration::zero();
   if (!insists && now < until_)
@@ -25,7 +24,6 @@ base::duration login_hold::ask(who one, base::time_point now, bool insists) {
 }
 
 std::chrono::milliseconds login_hold::refused(who one, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto wait = is_refused_ && CAFNODE_MUTANT(refused_key_rests_longer) ? 4 * rest : rest;
   until_ = now + wait;
   is_refused_ = true;
@@ -35,19 +33,16 @@ std::chrono::milliseconds login_hold::refused(who one, base::time_point now) {
 }
 
 void login_hold::accepted() {
-  const std::lock_guard guard{mutex_};
   is_refused_ = false;
   trying_ = 0;
 }
 
 void login_hold::left(who one) {
-  const std::lock_guard guard{mutex_};
   if (trying_ == one)
     trying_ = 0;
 }
 
 bool login_hold::is_holding(base::time_point now) {
-  const std::lock_guard guard{mutex_};
   return is_refused_ && now < until_;
 }
 

@@ -4,14 +4,12 @@
 
 #include <chrono>
 #include <cstdint>
-#include <mutex>
 
 namespace cafnode::session {
 
 /// Keeps a key that the exchange refuses from being tried too often: some exchanges lock a key, for everybody, after a
 /// few wrong logins. Shared by all connections of this node that log in with one key. After a refusal nobody tries for
 /// 30 s, then one alone; a login that is accepted ends the wait. It never grows, so a mended key is back within it.
-/// Thread-safe; never blocks for long; time is an argument.
 class login_hold {
 public:
   static constexpr std::chrono::milliseconds rest{30'000};
@@ -37,7 +35,6 @@ public:
   [[nodiscard]] bool is_holding(base::time_point now);
 
 private:
-  std::mutex mutex_;
   bool is_refused_ = false; // since the last login that was accepted
   base::time_point until_{};
   who trying_ = 0;

@@ -6,12 +6,10 @@
 #include <algorithm>
 #include <map>
 #include <memory>
-#include <mutex>
 
 namespace cafnode::session {
 
 /// Lets one connection ask for the open orders in the place of all that log in with its key, where that list is dear.
-/// Any thread.
 class open_order_poll {
 public:
   using key = const void*; // names a login
@@ -22,7 +20,6 @@ public:
 
   /// True: it is this caller's turn to ask, `pause` after the last one's.
   [[nodiscard]] bool take_turn(key login, base::time_point now, std::chrono::milliseconds pause = every) {
-    const std::lock_guard guard{mutex_};
     std::erase_if(polls_, [now, pause](const auto& each) { return now - each.second.asked > 4 * pause; });
     const auto [poll, is_new] = polls_.try_emplace(login);
     if (!is_new && now - poll->second.asked < pause)
@@ -37,7 +34,6 @@ public:
   /// When a list that an operator asks of `connection` may leave: after the burst, one of the account's in each
   /// `pause`. A connection that waits already keeps its time.
   [[nodiscard]] base::time_point asked_turn(key connection, base::time_point now, std::chrono::milliseconds pause) {
-    const std::lock_guard guard{mutex_};
     std::erase_if(asked_, [now](const auto& each) { return each.second <= now; });
     const auto [turn, is_new] = asked_.try_emplace(connection);
     if (is_new) {
@@ -48,14 +44,12 @@ public:
   }
 
   void publish(key login, listing answer) {
-    const std::lock_guard guard{mutex_};
     if (const auto poll = polls_.find(login); poll != polls_.end())
       poll->second.latest = std::move(answer);
   }
 
   /// Null: there is none that was asked for after that time, by the exchange's clock.
   [[nodiscard]] listing newer_than(key login, std::int64_t exchange_ms) const {
-    const std::lock_guard guard{mutex_};
     const auto poll = polls_.find(login);
     const auto latest = poll != polls_.end() ? poll->second.latest : nullptr;
     return latest && latest->exchange_ms > exchange_ms ? latest : nullptr;
@@ -67,7 +61,6 @@ private:
     listing latest;
   };
 
-  mutable std::mutex mutex_;
   std::map<key, state> polls_;            // of the keys that have asked lately
   std::map<key, base::time_point> asked_; // the connections that wait for their turn
   base::time_point asked_paid_at_{};      // when the whole burst is there again

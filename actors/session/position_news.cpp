@@ -41,12 +41,17 @@ std::optional<base::numeric> step_of_rows(const session_context& context, std::s
   return listed != nullptr && listed->enforces_reduce_only() ? std::optional{listed->amount_step} : std::nullopt;
 }
 
+/// Also those that are not configured any more: their transfers count in what the account holds outside its pools.
+void add_pools_of_account(const session_context& context, std::vector<std::string>& pools) {
+  for (const auto& connection : context.positions->connections())
+    if (auto pool = pool_of(context, connection); std::ranges::count(pools, pool) == 0)
+      pools.push_back(std::move(pool));
+}
+
 void report_outside(const session_context& context, risk::command::outside_changed what) {
   what.account = context.config.account;
   what.is_shared = context.config.gate.shared_account;
-  for (const auto* kept : context.positions->ledgers())
-    if (auto pool = pool_of(context, kept->connection()); std::ranges::count(what.pools, pool) == 0)
-      what.pools.push_back(std::move(pool));
+  add_pools_of_account(context, what.pools);
   context.outside.risk->report_outside(std::move(what));
 }
 
@@ -69,13 +74,13 @@ void report(const session_context& context, position_moved what) {
     return;
   what.account = context.config.account;
   what.pools = {pool_of(context, context.orders->connection())};
+  if (context.positions != nullptr)
+    add_pools_of_account(context, what.pools);
   std::vector<risk::pool_ledger> ledgers;
   if (context.positions != nullptr)
     for (const auto* each : context.positions->ledgers()) {
       const auto pool = pool_of(context, each->connection());
       ledgers.push_back({pool, each});
-      if (std::ranges::count(what.pools, pool) == 0)
-        what.pools.push_back(pool);
       if (each->read([&what](const orders::ledger& book) { return book.positions().contains(what.instrument); }))
         add_holder(what, risk::pool_scope(pool), pool);
     }
@@ -84,12 +89,8 @@ void report(const session_context& context, position_moved what) {
       if (!each->order.key.empty() && each->order.terms.instrument == what.instrument &&
           each->fill->what.at_ms >= what.since_ms)
         add_holder(what, risk::key_scope(each->order.key), pool_of(context, each->order.connection));
-  risk::command::any held_now{what};
-  if (const auto rules = board->rules()) {
-    risk::add_holdings(held_now, *rules, ledgers);
-    for (const auto& each : std::get<position_moved>(held_now).holders)
-      add_holder(what, each.scope, each.pool);
-  }
+  for (const auto& holder : risk::holders_of(what, *board->rules(), ledgers))
+    add_holder(what, holder.scope, holder.pool);
   board->report_position(std::move(what));
 }
 
@@ -308,7 +309,12 @@ std::set<std::string> instruments_at_stake(const session_context& context, std::
 void report_expiry(const session_context& context, const std::string& instrument, std::int64_t at_ms) {
   const auto& book = context.orders->book();
   const auto pool = pool_of(context, context.orders->connection());
-  if (!context.outside.risk || !book.positions().contains(instrument))
+  const auto is_transferred = [&](const auto& each) {
+    return each.second.pool == pool && each.second.instrument == instrument && !each.second.correction.is_zero();
+  };
+  if (!context.outside.risk ||
+      (!book.positions().contains(instrument) &&
+       std::ranges::none_of(context.outside.risk->rules()->positions().rows(), is_transferred)))
     return;
   position_moved what{.account = context.config.account,
                       .instrument = instrument,

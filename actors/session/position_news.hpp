@@ -12,7 +12,7 @@ struct position_finding;
 
 namespace cafnode::session {
 
-// Tells the node's rules that the account's position has changed without a fill of ours. The caller holds no ledger.
+// Tells the node's rules that the account's position has changed without a fill of ours.
 
 /// Does nothing unless the exchange has forced this trade since the account's oldest ledger began.
 void report_forced_trade(const session_context& context, const venues::fill_report& trade, base::moment now);

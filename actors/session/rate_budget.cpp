@@ -1,5 +1,6 @@
 #include "actors/session/rate_budget.hpp"
 
+#include "actors/orders/trading_thread.hpp"
 #include "runtime/base/invariant.hpp"
 #include "runtime/base/points.hpp"
 
@@ -46,7 +47,6 @@ rate_budget::rate_budget(rate_limits limits, base::time_point now)
 
 void rate_budget::go_on(const std::optional<refills>& left, std::function<void(const refills&)> keep,
                         base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   keep_ = std::move(keep);
   if (!left)
@@ -68,7 +68,6 @@ void rate_budget::note_spent(base::time_point now) {
 
 void rate_budget::use(rate_limits limits, base::time_point now) {
   CAFNODE_INVARIANT(limits.reserve_percent >= 0 && limits.reserve_percent < 100, "the reserve is 0 to 99 %");
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   if (limits.rules.empty())
     limits.rules = whole_.rules;
@@ -94,7 +93,6 @@ rate_limits pools_of(rate_limits whole, std::uint32_t share) noexcept {
 
 void rate_budget::hold_share(std::uint32_t share, base::time_point until, std::uint32_t floor, base::time_point now,
                              std::optional<cancel_share> cancels, std::optional<order_share> orders) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   shared_until_ = until;
   leased_ = share;
@@ -105,7 +103,6 @@ void rate_budget::hold_share(std::uint32_t share, base::time_point until, std::u
 }
 
 std::uint32_t rate_budget::demand(base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto by_credits = 1000 * whole_.matching.per_second;
   const auto by_rules = endpoint_budget::per_kilosecond(whole_.rules, venues::endpoint_place);
   const auto used = demand_.permille(by_rules != 0 ? std::min(by_rules, by_credits) : by_credits, latest(now));
@@ -131,6 +128,7 @@ void rate_budget::resize(base::time_point now) const {
 }
 
 base::time_point rate_budget::latest(base::time_point now) const {
+  orders::expect_trading_thread();
   latest_ = std::max(latest_, now);
   if (latest_ >= shared_until_ && !is_alone_)
     resize(latest_);
@@ -142,7 +140,6 @@ endpoint_budget& rate_budget::slots_of(std::uint8_t endpoint) const noexcept {
 }
 
 bool rate_budget::take_order(base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   const bool taken = matching_.held_by_lost(at) < limits_.matching.pool && matching_.take(1, at, reserve());
   demand_.count(taken, at);
@@ -151,7 +148,6 @@ bool rate_budget::take_order(base::time_point now) {
 }
 
 bool rate_budget::take_cancel(base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   const bool has_rule = cancel_endpoints_.counts({venues::endpoint_cancel});
   if (has_rule)
@@ -163,7 +159,6 @@ bool rate_budget::take_cancel(base::time_point now) {
 }
 
 rate_budget::slot_answer rate_budget::take_slot(const charge& what, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   auto& slots = slots_of(what.endpoint);
   if (!slots.counts(what))
     return {};
@@ -176,36 +171,30 @@ rate_budget::slot_answer rate_budget::take_slot(const charge& what, base::time_p
 }
 
 void rate_budget::free_slot(const charge& what, bool was_sent, base::time_point now, base::time_point arrives_by) {
-  const std::lock_guard guard{mutex_};
   auto& slots = slots_of(what.endpoint);
   was_sent ? slots.answered(what, latest(now), arrives_by) : slots.unsent(what);
 }
 
 void rate_budget::correct(const venues::rate_reported& told, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   slots_of(told.endpoint).correct(told, latest(now));
 }
 
 void rate_budget::use_rules(std::vector<venues::rate_rule> rules) {
-  const std::lock_guard guard{mutex_};
   divide_rules(rules, cancel_endpoints_, endpoints_);
   whole_.rules = std::move(rules);
 }
 
 bool rate_budget::take_query(std::int64_t credits, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const bool taken = other_.take(credits, latest(now));
   note_spent(latest_);
   return taken;
 }
 
 bool rate_budget::can_spare(std::int64_t credits, base::time_point now) const {
-  const std::lock_guard guard{mutex_};
   return other_.available(latest(now)) >= credits + limits_.other.pool / 2;
 }
 
 void rate_budget::force(const venues::credits& cost, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   matching_.force(cost.matching, at);
   other_.force(cost.other, at);
@@ -214,7 +203,6 @@ void rate_budget::force(const venues::credits& cost, base::time_point now) {
 }
 
 void rate_budget::answered(const venues::credits& cost, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   matching_.answered(cost.matching, at);
   other_.answered(cost.other, at);
@@ -222,7 +210,6 @@ void rate_budget::answered(const venues::credits& cost, base::time_point now) {
 }
 
 void rate_budget::unsent(const venues::credits& cost, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   matching_.unsent(cost.matching, at);
   other_.unsent(cost.other, at);
@@ -230,7 +217,6 @@ void rate_budget::unsent(const venues::credits& cost, base::time_point now) {
 }
 
 void rate_budget::lost(const venues::credits& cost, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   matching_.lost(cost.matching, at);
   other_.lost(cost.other, at);
@@ -238,36 +224,30 @@ void rate_budget::lost(const venues::credits& cost, base::time_point now) {
 }
 
 base::duration rate_budget::order_wait(base::time_point now) const {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   return matching_.wait_for(1, at, reserve());
 }
 
 bool rate_budget::is_held(base::time_point now) const {
-  const std::lock_guard guard{mutex_};
   const auto lost = matching_.held_by_lost(latest(now));
   return lost + reserve() >= limits_.matching.pool;
 }
 
 base::duration rate_budget::cancel_wait(base::time_point now) const {
-  const std::lock_guard guard{mutex_};
   return cancel_endpoints_.counts({venues::endpoint_cancel}) ? base::duration{} : matching_.wait_for(1, latest(now));
 }
 
 base::duration rate_budget::query_wait(std::int64_t credits, base::time_point now) const {
-  const std::lock_guard guard{mutex_};
   return other_.wait_for(credits, latest(now));
 }
 
 // -- turns ------------------------------------------------------------------------------------------------------------
 
 venues::credits rate_budget::affordable(const venues::credits& cost) const {
-  const std::lock_guard guard{mutex_};
   return {0, std::min(cost.other, limits_.other.pool), std::min(cost.subscribe, limits_.subscribe.pool)};
 }
 
 rate_budget::ticket rate_budget::enter(standing as, const venues::credits& cost, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto which = queue_.enter(as, cost);
   give_turns(latest(now));
   return which;
@@ -286,7 +266,6 @@ void rate_budget::give_turns(base::time_point now) {
 }
 
 rate_budget::turn rate_budget::poll(ticket which, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   give_turns(at);
   if (queue_.collect(which))
@@ -306,7 +285,6 @@ base::duration rate_budget::turn_wait(ticket which, base::time_point now) {
 }
 
 void rate_budget::leave(ticket which, const venues::credits& cost, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   if (queue_.collect(which)) {
     other_.unsent(cost.other, at);
@@ -316,18 +294,15 @@ void rate_budget::leave(ticket which, const venues::credits& cost, base::time_po
 }
 
 std::size_t rate_budget::waiting() const {
-  const std::lock_guard guard{mutex_};
   return queue_.waiting();
 }
 
 void rate_budget::carries(std::int64_t more) {
-  const std::lock_guard guard{mutex_};
   orders_ += more;
 }
 
 base::duration rate_budget::restore_time(std::int64_t query_credits) const {
   constexpr std::chrono::seconds travel{1}; // there and back for the last ones, and the set-up
-  const std::lock_guard guard{mutex_};
   const auto asking = std::chrono::milliseconds{1000 * (orders_ + 1) * query_credits / limits_.other.per_second};
   const auto ruled = endpoint_budget::per_kilosecond(whole_.rules, venues::endpoint_place);
   const auto placing = std::chrono::milliseconds{std::max(1000 * (orders_ + reserve()) / limits_.matching.per_second,
@@ -339,7 +314,6 @@ base::duration rate_budget::restore_time(std::int64_t query_credits) const {
 }
 
 void rate_budget::drain(base::time_point now) {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   matching_.drain(at);
   other_.drain(at);
@@ -348,7 +322,6 @@ void rate_budget::drain(base::time_point now) {
 }
 
 std::int64_t rate_budget::requests_left(venues::endpoint what, base::time_point now) const {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   if (is_alone_) // what is there is for cancels
     return 0;
@@ -357,12 +330,10 @@ std::int64_t rate_budget::requests_left(venues::endpoint what, base::time_point 
 
 std::int64_t rate_budget::requests_left_of_all(venues::endpoint what, base::time_point now) const {
   const auto left = requests_left(what, now);
-  const std::lock_guard guard{mutex_};
   return left * 1000 / std::max(order_share_.sizes_bucket ? order_share_.leased : leased_, 1U);
 }
 
 std::int64_t rate_budget::used_permille(base::time_point now) const {
-  const std::lock_guard guard{mutex_};
   const auto at = latest(now);
   const auto spent = limits_.matching.pool - matching_.available(at);
   const auto of_bucket = 1000 * spent / std::max<std::int64_t>(1, limits_.matching.pool - reserve());
@@ -371,12 +342,10 @@ std::int64_t rate_budget::used_permille(base::time_point now) const {
 }
 
 std::int64_t rate_budget::matching_left(base::time_point now) const {
-  const std::lock_guard guard{mutex_};
   return std::max<std::int64_t>(0, matching_.available(latest(now)));
 }
 
 std::int64_t rate_budget::credits_left(base::time_point now) const {
-  const std::lock_guard guard{mutex_};
   return std::max<std::int64_t>(0, other_.available(latest(now)));
 }
 

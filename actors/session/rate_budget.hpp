@@ -14,7 +14,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <mutex>
 #include <optional>
 
 namespace cafnode::session {
@@ -59,13 +58,13 @@ struct order_share {
 /// The rate budget of one account, shared by all connections of this node that use it, and outliving their restarts: an
 /// exchange that finds it overdrawn ends the session, and cancels its orders. What is taken is unanswered until one of
 /// answered, unsent and lost says otherwise; see credit_pool. Starts empty, or goes on from what an earlier process has
-/// left. Thread-safe; never blocks for long.
+/// left. Of the trading thread.
 class rate_budget {
 public:
   rate_budget(rate_limits limits, base::time_point now);
 
   /// Before anything is taken: `left` is what an earlier process has left, none if nobody knows. From now on `keep`
-  /// gets what this one leaves, rarely and ahead of it; it is called under a lock, and may not come back here.
+  /// gets what this one leaves, rarely and ahead of it; it may not come back here.
   void go_on(const std::optional<refills>& left, std::function<void(const refills&)> keep, base::time_point now);
 
   /// Other limits from now on, as credit_pool::resize. Who waits for a turn that the pools cannot pay any more asks for
@@ -181,7 +180,7 @@ private:
 
   [[nodiscard]] endpoint_budget& slots_of(std::uint8_t endpoint) const noexcept;
 
-  /// The latest time that any of the threads has shown: theirs may overtake each other on the way to the lock.
+  /// The latest time that any caller has shown.
   [[nodiscard]] base::time_point latest(base::time_point now) const;
   void give_turns(base::time_point now);
   [[nodiscard]] base::duration turn_wait(ticket which, base::time_point now);
@@ -199,7 +198,6 @@ private:
   demand_meter demand_;
   mutable bool is_alone_ = false; // `shared_until_` is over
   base::time_point shared_until_ = base::time_point::max();
-  mutable std::mutex mutex_;
   mutable base::time_point latest_;
   mutable credit_pool matching_;
   mutable credit_pool other_;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/orders/trading_thread.hpp"
 #include "actors/session/rate_budget.hpp"
 
 #include <memory>
@@ -29,7 +30,14 @@ public:
     return *this;
   }
 
-  ~rate_slot() { lost({}); }
+  /// An actor's memory is freed on any thread.
+  ~rate_slot() {
+    if (budget_)
+      orders::post_to_trading_thread(
+          [budget = budget_, endpoint = endpoint_, instrument = instrument_, until = deadline_] {
+            budget->free_slot({endpoint, instrument}, true, {}, until);
+          });
+  }
 
   /// The exchange refuses the request after that time. Cancels set none: a lost one must not hold back the next.
   void set_deadline(base::time_point at) noexcept { deadline_ = at; }

@@ -6,7 +6,6 @@
 namespace cafnode::session {
 
 bool renewal_turn::take(key who, base::time_point now) {
-  const std::lock_guard guard{mutex_};
   if (holder_ != nullptr && holder_ != who && now < until_)
     return false;
   holder_ = who;
@@ -15,7 +14,6 @@ bool renewal_turn::take(key who, base::time_point now) {
 }
 
 void renewal_turn::give_back(key who) {
-  const std::lock_guard guard{mutex_};
   if (holder_ == who)
     holder_ = nullptr;
 }

@@ -3,12 +3,11 @@
 #include "runtime/base/time.hpp"
 
 #include <chrono>
-#include <mutex>
 #include <string_view>
 
 namespace cafnode::session {
 
-/// Lets the connections of an account on one node renew their sockets one at a time. Any thread.
+/// Lets the connections of an account on one node renew their sockets one at a time.
 class renewal_turn {
 public:
   using key = const void*; // names a connection
@@ -21,7 +20,6 @@ public:
   void give_back(key who);
 
 private:
-  std::mutex mutex_;
   key holder_ = nullptr;
   base::time_point until_{};
 };

@@ -123,8 +123,8 @@ struct session_outside {
 };
 
 /// What the three processes of one connection share, and what outlives them: its orders, and what was learned of its
-/// link. All three are pinned to one thread, and only they touch it, so nothing here is locked; the orders alone can be
-/// copied by others, through the board.
+/// link. All three are pinned to one thread, and only they touch it, so nothing here is locked; others get copies
+/// of the orders through the board.
 struct session_context {
   session_context(session_config settings, session_outside world, std::int64_t birth_ms);
 

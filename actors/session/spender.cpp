@@ -1,5 +1,7 @@
 #include "actors/session/spender.hpp"
 
+#include "actors/orders/trading_thread.hpp"
+
 #include <algorithm>
 
 namespace cafnode::session {
@@ -22,6 +24,13 @@ credits smaller(credits one, credits other) {
 }
 
 } // namespace
+
+/// The last owner of a connection can be on any thread.
+spender::~spender() {
+  if (budget_ && orders_ != 0)
+    orders::post_to_trading_thread(
+        [budget = budget_, count = static_cast<std::int64_t>(orders_)] { budget->carries(-count); });
+}
 
 void spender::claim(const credits& cost) {
   ready_ = sum(ready_, cost);

@@ -21,7 +21,7 @@ class spender {
 public:
   explicit spender(std::shared_ptr<rate_budget> budget) : budget_{std::move(budget)} {}
 
-  ~spender() { carries(0); }
+  ~spender();
 
   spender(const spender&) = delete;
   spender& operator=(const spender&) = delete;

@@ -9,7 +9,6 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <set>
 #include <vector>
@@ -31,14 +30,13 @@ struct inherited_edit {
   std::optional<base::numeric> price;
 };
 
-/// What a connection of a pool has from the cluster, for as long as it is this node's. Any thread.
+/// What a connection of a pool has from the cluster, for as long as it is this node's.
 struct tenure {
   std::shared_ptr<orders::order_records> records; // whose journal is the cluster's log
   std::string ledger;                             // its name in them
   std::string client_id;                          // of the pool's orders: no other one logs in
   std::string pool;
   std::uint64_t epoch = 0;
-  bool starts_as_home = false; // of a direct pool
   std::shared_ptr<orders::account_positions> positions;
   std::shared_ptr<rate_budget> budget; // this node's share
   mastery master;
@@ -61,32 +59,21 @@ struct tenure {
   std::atomic<std::uint64_t> stranger{0};
 
   /// The log has not taken the plan of this attempt. Said before its record counts as synced.
-  void refuse(std::string label) {
-    const std::lock_guard guard{mutex_};
-    refused_.insert(std::move(label));
-  }
+  void refuse(std::string label) { refused_.insert(std::move(label)); }
 
-  [[nodiscard]] bool take_refusal(const std::string& label) {
-    const std::lock_guard guard{mutex_};
-    return refused_.erase(label) != 0;
-  }
+  [[nodiscard]] bool take_refusal(const std::string& label) { return refused_.erase(label) != 0; }
 
   /// The log has found that this record breaks a risk rule. Said before it counts as synced.
-  void refuse(std::uint64_t record, risk::risk_refusal why) {
-    const std::lock_guard guard{mutex_};
-    over_limits_.emplace(record, std::move(why));
-  }
+  void refuse(std::uint64_t record, risk::risk_refusal why) { over_limits_.emplace(record, std::move(why)); }
 
   /// Records are asked for in their order, so earlier ones are dropped.
   [[nodiscard]] risk::verdict take_verdict(std::uint64_t record) {
-    const std::lock_guard guard{mutex_};
     over_limits_.erase(over_limits_.begin(), over_limits_.lower_bound(record));
     auto found = over_limits_.extract(record);
     return found ? risk::verdict{std::move(found.mapped())} : std::nullopt;
   }
 
 private:
-  std::mutex mutex_;
   std::set<std::string> refused_;                           // bounded by what is in flight
   std::map<std::uint64_t, risk::risk_refusal> over_limits_; // likewise
 };

@@ -5,7 +5,6 @@
 namespace cafnode::venues {
 
 void listing_state::begin(std::string_view client_id) {
-  const std::lock_guard guard{mutex_};
   if (client_id_ == client_id && instruments_.size() <= instruments_max)
     return;
   client_id_ = client_id;
@@ -15,25 +14,21 @@ void listing_state::begin(std::string_view client_id) {
 }
 
 void listing_state::use(std::string_view instrument) {
-  const std::lock_guard guard{mutex_};
   if (!instrument.empty() && instruments_.size() <= instruments_max && !instruments_.contains(instrument))
     instruments_.emplace(instrument);
 }
 
 std::optional<std::set<std::string>> listing_state::instruments() const {
-  const std::lock_guard guard{mutex_};
   if (!whole_asked_ || instruments_.size() > instruments_max)
     return std::nullopt;
   return std::set<std::string>{instruments_.begin(), instruments_.end()};
 }
 
 std::optional<base::time_point> listing_state::whole_asked() const {
-  const std::lock_guard guard{mutex_};
   return whole_asked_;
 }
 
 bool listing_state::begin_whole(base::time_point now) {
-  const std::lock_guard guard{mutex_};
   // With too many instruments, the answer spares nobody a list.
   if (whole_begun_ && now < *whole_begun_ + whole_awaited && instruments_.size() <= instruments_max)
     return false;
@@ -42,7 +37,6 @@ bool listing_state::begin_whole(base::time_point now) {
 }
 
 void listing_state::end_whole(base::time_point asked, bool has_succeeded) {
-  const std::lock_guard guard{mutex_};
   if (whole_begun_ == asked)
     whole_begun_.reset();
   if (has_succeeded)

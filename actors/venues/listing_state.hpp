@@ -4,7 +4,6 @@
 #include "runtime/base/time.hpp"
 
 #include <chrono>
-#include <mutex>
 #include <optional>
 #include <set>
 #include <string>
@@ -13,7 +12,7 @@
 namespace cafnode::venues {
 
 /// Where an account's open orders are, for an exchange whose list of the whole account is costly. The connections of a
-/// node that log in with one key share it, so that one of them pays for that list. Any thread.
+/// node that log in with one key share it, so that one of them pays for that list.
 class listing_state {
 public:
   static constexpr std::size_t instruments_max = 8; // that are listed one by one
@@ -43,7 +42,6 @@ public:
 
 private:
   shared_timers timers_;
-  mutable std::mutex mutex_;
   std::string client_id_;
   std::optional<base::time_point> whole_asked_;
   std::optional<base::time_point> whole_begun_;

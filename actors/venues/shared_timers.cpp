@@ -5,12 +5,10 @@
 namespace cafnode::venues {
 
 void shared_timers::clear() {
-  const std::lock_guard guard{mutex_};
   states_.clear();
 }
 
 void shared_timers::asking(const std::string& instrument, base::time_point now, base::time_point forget_before) {
-  const std::lock_guard guard{mutex_};
   if (states_.size() >= instruments_max)
     std::erase_if(states_, [forget_before](const auto& each) { return each.second.asked < forget_before; });
   if (states_.size() < instruments_max || states_.contains(instrument))
@@ -18,14 +16,12 @@ void shared_timers::asking(const std::string& instrument, base::time_point now, 
 }
 
 void shared_timers::confirm(renewal done) {
-  const std::lock_guard guard{mutex_};
   const auto found = states_.find(done.deadline.instrument);
   if (found != states_.end() && (!found->second.confirmed || found->second.confirmed->asked < done.asked))
     found->second.confirmed = std::move(done);
 }
 
 shared_timers::state shared_timers::of(const std::string& instrument) const {
-  const std::lock_guard guard{mutex_};
   const auto found = states_.find(instrument);
   return found == states_.end() ? state{} : found->second;
 }

@@ -5,7 +5,6 @@
 
 #include <chrono>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <string>
 
@@ -13,7 +12,6 @@ namespace cafnode::venues {
 
 /// The latest renewals of an account's cancel timers, for an exchange that has one timer for each instrument of the
 /// account. The connections of a node that log in with one key share it, so that one of them pays for a renewal.
-/// Any thread.
 class shared_timers {
 public:
   static constexpr std::size_t instruments_max = 2048; // further ones are renewed by each connection
@@ -40,7 +38,6 @@ public:
   [[nodiscard]] state of(const std::string& instrument) const;
 
 private:
-  mutable std::mutex mutex_;
   std::map<std::string, state> states_;
 };
 

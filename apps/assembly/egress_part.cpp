@@ -76,17 +76,21 @@ decltype(egress::egress_inputs::check_login) login_checks(caf::actor_system& sys
           seat = std::move(seat)](const egress::due_check& check, std::shared_ptr<egress::way> through,
                                   const std::function<void(egress::login_result)>& done) -> std::optional<caf::actor> {
     const auto budget = account_of(in, check);
-    if (!budget || budget->waiting() != 0) // a connection that waits for its set-up has a proxy, and goes first
-      return std::nullopt;
-    const auto cost = budget->affordable({0, queries_of_a_login * session::venue_of(*check.exchange).query_credits, 0});
-    if (!budget->take_query(cost.other, in.sessions.clock->now().steady))
+    const auto paid = orders::on_trading_thread([&]() -> std::optional<venues::credits> {
+      if (!budget || budget->waiting() != 0) // a connection that waits for its set-up has a proxy, and goes first
+        return std::nullopt;
+      const auto cost =
+          budget->affordable({0, queries_of_a_login * session::venue_of(*check.exchange).query_credits, 0});
+      return budget->take_query(cost.other, in.sessions.clock->now().steady) ? std::optional{cost} : std::nullopt;
+    });
+    if (!paid)
       return std::nullopt;
     // Unless the check has passed, its requests may still be on their way.
     const auto has_passed = std::make_shared<std::atomic<bool>>(false);
-    const std::shared_ptr<void> settles{nullptr, [budget, cost, has_passed, clock = in.sessions.clock](void*) {
-                                          *has_passed ? budget->answered(cost, clock->now().steady)
-                                                      : budget->lost(cost, clock->now().steady);
-                                        }};
+    const auto settle = [budget, cost = *paid, has_passed, clock = in.sessions.clock] {
+      *has_passed ? budget->answered(cost, clock->now().steady) : budget->lost(cost, clock->now().steady);
+    };
+    const std::shared_ptr<void> settles{nullptr, [settle](void*) { orders::post_to_trading_thread(settle); }};
     const auto name = std::string{egress::root_name} + "/" + through->proxy_id();
     return session::start_login_check(
         system, seat, {name, name, {}, check.exchange, check.user.entry}, check.user.login,
@@ -146,10 +150,12 @@ egress_part::egress_part(caf::actor_system& system, egress_part_inputs inputs, c
       state.routes.join_cluster();
     if (records)
       state.save = [known = std::weak_ptr{records}](std::string bytes) {
-        if (const auto still = known.lock()) {
-          still->write_note(std::string{bans_note}, std::move(bytes));
-          static_cast<void>(still->sync_notes());
-        }
+        orders::post_to_trading_thread([known, bytes = std::move(bytes)] { // the caller holds the board's lock
+          if (const auto still = known.lock()) {
+            still->write_note(std::string{bans_note}, bytes);
+            static_cast<void>(still->sync_notes());
+          }
+        });
       };
   });
 }

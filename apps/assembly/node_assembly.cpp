@@ -132,10 +132,10 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
   parts.config.tunings = depot_.events ? depot_.events->tunings() : nullptr;
   if (parts.config.tunings) // before any supervisor starts
     parts.config.tunings->set_rules(control::tuning_rules_of(first_config_));
-  const auto profits =
-      depot_.records && !boards_.pools ? std::make_shared<trading::own_profits>(depot_.records) : nullptr;
-  const auto own = std::make_shared<trading::own_rules>(trading::own_rules_inputs{
-      name, depot_.clock, depot_.board, depot_.risk, depot_.records, boards_.pools != nullptr, parts.tell, profits});
+  const auto own = orders::on_trading_thread([&] {
+    return std::make_shared<trading::own_rules>(trading::own_rules_inputs{
+        name, depot_.clock, depot_.board, depot_.risk, depot_.records, boards_.pools != nullptr, parts.tell});
+  });
   if (boards_.pools)
     depot_.risk->on_change("own connections", [known = std::weak_ptr{own}] {
       if (const auto rules = known.lock())
@@ -147,10 +147,10 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
       first_config_);
   sessions_->want(session::wanted_of(first_config_), 1);
   orders_ = std::make_shared<trading::order_service>(
-      system, trading::service_inputs{name, depot_.board, boards_.pools, boards_.nodes, nullptr, metrics_});
+      system, trading::service_inputs{name, depot_.board, boards_.pools, boards_.nodes, parts.trading, metrics_});
   strategies_ = std::make_shared<trading::strategy_service>(own, orders_, depot_.risk, boards_.pools, *depot_.clock);
   const auto accounts = std::make_shared<trading::account_service>(trading::account_inputs{
-      name, depot_.clock, depot_.risk, depot_.board, sessions_, orders_, boards_.pools, depot_.records, profits});
+      name, depot_.clock, depot_.risk, depot_.board, sessions_, strategies_, boards_.pools, depot_.records});
   guard_ = std::make_shared<trading::position_guard>(
       system,
       trading::guard_inputs{name, boards_.pools != nullptr, accounts, orders_, strategies_, std::move(parts.tell)});
@@ -169,14 +169,14 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
   parts.config.board = depot_.board;
   services_ = std::make_unique<service_tree>(system, first_config_.region, depot_.events, depot_.seed);
   config_ = services_->add_config(aside_, std::move(parts.config), std::move(parts.start));
-  services_->add_trading(orders_, guard_, strategies_);
+  services_->add_trading(parts.trading, orders_, guard_, strategies_);
 }
 
 assembled_node::~assembled_node() = default;
 
 gateway::gateway_service& assembled_node::open_gateway(gateway_parts parts) {
   const auto& config = first_config_;
-  // A service of its own routes on the gateway's thread, which spares each order a change of threads.
+  // With a dispatcher of its own, the gateway's orders do not wait for a restart of the other one.
   gateway_orders_ = std::make_shared<trading::order_service>(
       system_, trading::service_inputs{config.name, depot_.board, boards_.pools, boards_.nodes, parts.home, metrics_});
   gateway::gateway_inputs inputs{config.name,

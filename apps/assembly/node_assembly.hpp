@@ -40,6 +40,7 @@ struct node_parts {
   std::function<void(observe::event)> tell{}; // of keys, halts and leases outside a cluster; may be empty
   std::function<void(observe::event, bool is_alert)> tell_egress{}; // of proxies; may be empty
   observe::registry* metrics = nullptr;                             // null: order requests are not counted
+  process::home* trading = nullptr;                                 // the trading thread; null where none is bound
 };
 
 /// A node: its sessions, configuration, order service, gateway, cluster and pools. Sockets, threads, disks and clocks

@@ -177,14 +177,15 @@ caf::actor service_tree::add_config(process::home* home, control::config_outside
   return first;
 }
 
-void service_tree::add_trading(std::shared_ptr<trading::order_service> orders,
+void service_tree::add_trading(process::home* home, std::shared_ptr<trading::order_service> orders,
                                std::shared_ptr<trading::position_guard> guard,
                                std::shared_ptr<trading::strategy_service> strategies) {
   const auto spawn_guard = [guard = std::move(guard)](process::process_base&, std::string label) {
     return guard->spawn(std::move(label));
   };
-  const auto spawn_monitor = [strategies = std::move(strategies)](process::process_base& parent, std::string label) {
-    return process::spawn_process<trading::lease_monitor>(parent.system(), nullptr, std::move(label), strategies);
+  const auto spawn_monitor = [home, strategies = std::move(strategies)](process::process_base& parent,
+                                                                        std::string label) {
+    return process::spawn_process<trading::lease_monitor>(parent.system(), home, std::move(label), strategies);
   };
   auto plan = plan_below("trading", "trading");
   plan.children.push_back(

@@ -17,7 +17,8 @@ public:
   /// Before `start`. The handle reaches whichever incarnation runs, until the tree ends.
   [[nodiscard]] caf::actor add_config(process::home* home, control::config_outside outside,
                                       control::config_start start);
-  void add_trading(std::shared_ptr<trading::order_service> orders, std::shared_ptr<trading::position_guard> guard,
+  void add_trading(process::home* home, std::shared_ptr<trading::order_service> orders,
+                   std::shared_ptr<trading::position_guard> guard,
                    std::shared_ptr<trading::strategy_service> strategies);
   /// The caller keeps `service` until the tree has ended.
   void add_gateway(process::home* home, gateway::gateway_service& service,

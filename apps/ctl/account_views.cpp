@@ -67,6 +67,21 @@ void add_profit(table& to, const std::string& whose, const value& of) {
           {limit.empty() ? "-" : limit, is_so(of, "/loss_limit/reached") ? tint::bad : tint::none}});
 }
 
+std::string wallets_text(const value& accounts, const look& how) {
+  std::string out;
+  for (const auto& account : list_at(accounts, "/accounts"))
+    for (const auto& wallet : list_at(account, "/wallet"))
+      if (const auto since_ms = count_at(wallet, "/since_ms"); is_so(wallet, "/differs"))
+        out += tinted(fmt::format(
+                          "since {:02}:{:02} UTC the equity of {} has changed by {} {}, and its pools count {}: "
+                          "look for other trades, transfers or fees at the exchange",
+                          since_ms / 3'600'000 % 24, since_ms / 60'000 % 60, text_at(account, "/name"),
+                          text_at(wallet, "/equity_change"), text_at(wallet, "/currency"), text_at(wallet, "/counted")),
+                      tint::warn, how) +
+               "\n";
+  return out;
+}
+
 std::string margins_text(const value& accounts, const look& how) {
   table rows{{{"ACCOUNT"},
               {"CURRENCY"},
@@ -97,7 +112,7 @@ std::string margins_text(const value& accounts, const look& how) {
       troubles += fmt::format("{} could not be read: {}\n", name,
                               why == "-" ? "no answer has come through the node's gateway" : why);
   }
-  return rows.text(how) + leverages + troubles;
+  return rows.text(how) + leverages + troubles + wallets_text(accounts, how);
 }
 
 /// The positions that an exchange states, and that the pools do not count.

@@ -177,7 +177,8 @@ bool running_node::assemble() {
                  {nodes_, master_, sight_->pools},
                  [told = sight_->told](observe::event happened) { tell_rule_news(*told, std::move(happened)); },
                  egress_publisher(sight_->told),
-                 &sight_->metrics});
+                 &sight_->metrics,
+                 &host_->engine().trading_thread()});
   tell_left_behind(*records_, base::to_unix_ms(clock_.now().wall));
   return true;
 }

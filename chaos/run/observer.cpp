@@ -109,7 +109,7 @@ pool_lists lists_of(world& where, computer& node) {
 std::vector<told_write> writes_of(world& where) {
   std::vector<told_write> writes;
   const auto way_us = std::chrono::microseconds{conf::cluster_config{}.order_way}.count();
-  const auto began_ms = base::to_unix_ms(world::beginning.wall);
+  const auto began_ms = base::to_unix_ms(world::beginning.wall + where.plan().time_of_day);
   const auto exchange = read_audit(where.exchange().audit());
   for (const auto& request : exchange.requests)
     for (const auto& node : where.computers())

@@ -131,8 +131,8 @@ inline constexpr std::array pool_mutants{
                 "leaves the positions that limits use out of a checkpoint"},
     pool_mutant{"stream_numbers_unsaved", "actors/orders/order_stream.cpp",
                 "leaves the stream's numbers out of a checkpoint", "stream_gap"},
-    pool_mutant{"stream_position_unsaved", "actors/orders/order_stream.cpp",
-                "leaves the stream's positions out of a checkpoint", "stream_snapshot"},
+    pool_mutant{"stream_position_unsaved", "actors/orders/position_table.cpp",
+                "leaves the keys' positions out of the table that it makes of a checkpoint", "stream_snapshot"},
     pool_mutant{"loss_shown_cancelled", "actors/orders/order_stream.cpp",
                 "shows an order as cancelled that is placed again", "stream_not_final"},
     pool_mutant{"resume_skips_missed", "gateway/native/order_methods.cpp",
@@ -319,6 +319,16 @@ inline constexpr std::array hedge_mutants{
     driver::mutant{"position_over_pools", "actors/pool/state/pool_state.cpp",
                    "holds the sum over a key's pools to its limit", "limit_shared_by_pools"}
         .from_seed(26), // both exchanges must have one name for their instruments
+};
+
+/// Those of `caf-chaos accounts`.
+inline constexpr std::array account_mutants{
+    driver::mutant{"fee_uncounted", "actors/risk/profit_rules.cpp", "leaves the fees of fills out of the profit",
+                   "profit_wrong"},
+    driver::mutant{"day_begins_at_next_price", "actors/risk/profit_rules.cpp",
+                   "forgives what is lost in an outage over midnight", "day_wrong"},
+    driver::mutant{"loss_gap_ignored", "actors/risk/order_check.cpp",
+                   "lets a key add risk while its loss limit lacks a price", "risk_beyond_loss"},
 };
 
 /// Those of `caf-chaos stops`.

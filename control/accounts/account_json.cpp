@@ -65,6 +65,14 @@ api::outside_position describe_outside(const std::pair<std::string, base::numeri
   return {.instrument = of.first, .size = of.second};
 }
 
+api::wallet_comparison describe_wallet(const risk::wallet_comparison& of) {
+  return {.currency = of.currency,
+          .since_ms = of.since_ms,
+          .equity_change = of.equity_change,
+          .counted = of.counted,
+          .differs = of.differs};
+}
+
 api::exchange_account describe_account(const risk::exchange_account& of) {
   const auto& said = of.report;
   return {.name = of.name,
@@ -75,7 +83,8 @@ api::exchange_account describe_account(const risk::exchange_account& of) {
           .total = api::if_any(said.total, describe_balance),
           .balances = api::list_of(said.balances, describe_balance),
           .positions = api::list_of(said.positions, describe_exchange_position),
-          .outside = api::list_of(of.outside, describe_outside)};
+          .outside = api::list_of(of.outside, describe_outside),
+          .wallet = api::list_of(of.wallet, describe_wallet)};
 }
 
 api::coin_exposure describe_exposure(const risk::coin_exposure& of) {

@@ -129,7 +129,9 @@ STRATEGIES = (
            "flatten_done": "A flatten has closed all positions of its `subject`.",
            "flatten_failed": "A flatten has ended, and `cause` says what is left of its `subject`.",
            "position_set": "A person has set a position. `subject` is `key:NAME` or `pool:NAME`, and `cause` has the "
-                           "old and the new size."},
+                           "old and the new size.",
+           "positions_moved": "A pool or a connection has left the configuration, and the `subject` has "
+                              "[taken over its positions](../guides/risk.md#renamed-connections)."},
           Field("orders_cancelled", INTEGER, "the orders whose cancels begin because of it"),
           REPLAYED),
     Event({"loss_unknown": "The loss limit of the `subject` lacks a fresh value at this node, and `cause` names it."}),

@@ -3,6 +3,7 @@
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/holdings.hpp"
 #include "actors/risk/risk_board.hpp"
+#include "actors/risk/trading_state.hpp"
 #include "control/orders/order_finder.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "runtime/net/signing.hpp"
@@ -21,41 +22,34 @@ std::string pool_behind(const node_views& views, const std::string& target) {
 
 /// Of the target's whole pool.
 risk::holder_sizes sizes_behind(const node_views& views, const std::string& target) {
-  risk::holder_sizes sizes;
   const auto pool = pool_behind(views, target);
-  for (const auto& each : order_holders(views))
-    if (each.orders && each.is_called(pool))
-      each.orders->read([&sizes](const orders::ledger& book) { risk::add_sizes(sizes, book); });
-  risk::add_sizes(sizes, *views.risk->rules(), pool);
-  return sizes;
+  const auto records = is_pooled(views, pool) ? pool_records(views) : views.records;
+  return orders::on_trading_thread(
+      [&] { return records ? risk::sizes_of(records->positions(), pool) : risk::holder_sizes{}; });
 }
 
-/// What the exchange has closed of a key's position that still counts it, as a change.
-base::numeric liquidated_of(const node_views& views, const std::string& pool, const risk::holder_name& holder) {
+/// During an upgrade only the view of the accounts has a key's share of a liquidation.
+base::numeric size_of(const node_views& views, const std::string& target, const risk::holder_name& holder) {
+  const auto pool = pool_behind(views, target);
   const auto rules = views.risk->rules();
-  const auto* entry = rules->positions().find(risk::key_scope(holder.second), pool, holder.first);
-  if (entry == nullptr || entry->is_certain)
-    return {};
-  const auto view = views.risk->accounts().view({holder.second, {pool}});
-  for (const auto& key : view.keys)
-    for (const auto& row : key.positions)
-      if (row.instrument == holder.first)
-        return row.forced_share;
-  return {};
+  if (const auto* entry = rules->positions().find(risk::key_scope(holder.second), pool, holder.first);
+      entry != nullptr && !entry->is_certain)
+    for (const auto& key : views.risk->accounts().view({holder.second, {pool}}).keys)
+      for (const auto& row : key.positions)
+        if (row.instrument == holder.first)
+          return row.size;
+  return sizes_behind(views, target)[holder];
 }
 
 std::optional<api_fault> why_beyond_key(const node_views& views, const std::string& target,
                                         const risk::holder_name& holder, venues::side side, base::numeric amount) {
-  const auto closed = liquidated_of(views, pool_behind(views, target), holder);
-  const auto size = sizes_behind(views, target)[holder] + closed;
+  const auto size = size_of(views, target, holder);
   if (amount <= risk::closable(size, side))
     return std::nullopt;
   return api_fault{409, "conflict",
-                   fmt::format("the key {} holds {} {}{}, and this order would not just close that: nothing was sent",
-                               holder.second, size.to_string(), risk::position_name(holder.first, target),
-                               closed.is_zero() ? "" : " after its share of what the exchange has closed"),
-                   closed.is_zero() ? "`cafctl account show` shows the positions"
-                                    : "say what it holds with `cafctl position set`"};
+                   fmt::format("the key {} holds {} {}, and this order would not just close that: nothing was sent",
+                               holder.second, size.to_string(), risk::position_name(holder.first, target)),
+                   "`cafctl account show` shows the positions, and `cafctl position set` corrects one"};
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "control/orders/order_finder.hpp"
 
 #include "actors/orders/order_names.hpp"
+#include "actors/orders/trading_thread.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/pools/pool_orders.hpp"
 
@@ -45,6 +46,8 @@ std::string hint_for_missing(const node_views& views, const std::vector<order_ho
 } // namespace
 
 reading<held_order> find_order(const node_views& views, const std::string& connection, const std::string& name) {
+  if (!orders::is_trading_thread()) // once, and not for each ledger
+    return orders::on_trading_thread([&] { return find_order(views, connection, name); });
   auto holders = order_holders(views);
   const auto behind = not_read_yet(views, connection);
   if (!connection.empty()) {

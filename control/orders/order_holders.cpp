@@ -33,21 +33,25 @@ std::vector<std::shared_ptr<const orders::kept_ledger>> deserted(const node_view
 } // namespace
 
 std::vector<order_holder> order_holders(const node_views& views) {
-  auto all = pool_holders(views);
-  for (auto& each : deserted(views))
-    all.push_back(gone_holder(std::move(each)));
-  for (auto& record : views.board->all())
-    if (!is_pooled(views, record->name()))
-      all.push_back({record->name(), record->name(), record->orders(), record});
-  std::ranges::sort(all, {}, &order_holder::place);
-  return all;
+  return orders::on_trading_thread([&] {
+    auto all = pool_holders(views);
+    for (auto& each : deserted(views))
+      all.push_back(gone_holder(std::move(each)));
+    for (auto& record : views.board->all())
+      if (!is_pooled(views, record->name()))
+        all.push_back({record->name(), record->name(), record->orders(), record});
+    std::ranges::sort(all, {}, &order_holder::place);
+    return all;
+  });
 }
 
 std::size_t deserted_orders(const node_views& views) {
-  std::size_t count = 0;
-  for (const auto& each : deserted(views))
-    count += each->live_count();
-  return count;
+  return orders::on_trading_thread([&] {
+    std::size_t count = 0;
+    for (const auto& each : deserted(views))
+      count += each->live_count();
+    return count;
+  });
 }
 
 } // namespace cafnode::control

@@ -173,13 +173,11 @@ std::optional<api_fault> why_no_partial_halt(const api_call& call, const risk::c
 }
 
 base::numeric counted_position(const node_views& views, const risk::command::set_position& what) {
-  auto size = views.risk->rules()->positions().correction(what.scope, what.pool, what.instrument);
-  for (const auto& each : order_holders(views))
-    if (each.orders && (views.pools ? each.pool : each.connection) == what.pool)
-      size += each.orders->read([&what](const orders::ledger& book) {
-        return book.exposure_of(risk::key_in(what.scope), what.instrument).position;
-      });
-  return size;
+  const auto records = views.pools ? pool_records(views) : views.records;
+  return orders::on_trading_thread([&] {
+    return records ? records->positions().find(what.pool, risk::key_in(what.scope), what.instrument).size()
+                   : base::numeric{};
+  });
 }
 
 /// Why the scope's key cannot trade; empty: it can, or the scope is no key.

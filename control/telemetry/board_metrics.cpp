@@ -1,5 +1,6 @@
 #include "control/telemetry/board_metrics.hpp"
 
+#include "actors/orders/trading_thread.hpp"
 #include "actors/session/rate_budget.hpp"
 #include "runtime/observe/metric_names.hpp"
 
@@ -141,11 +142,13 @@ void add_sums(observe::registry& to, const std::shared_ptr<session::board>& boar
 } // namespace
 
 std::int64_t budget_used_permille(const session::board& board, const std::string& exchange, base::time_point now) {
-  std::int64_t most = 0;
-  for (const auto& record : board.all())
-    if (const auto budget = record->exchange() == exchange ? record->budget() : nullptr)
-      most = std::max(most, budget->used_permille(now));
-  return most;
+  return orders::on_trading_thread([&] {
+    std::int64_t most = 0;
+    for (const auto& record : board.all())
+      if (const auto budget = record->exchange() == exchange ? record->budget() : nullptr)
+        most = std::max(most, budget->used_permille(now));
+    return most;
+  });
 }
 
 void add_board_metrics(observe::registry& to, const std::shared_ptr<session::board>& board,

@@ -19,9 +19,9 @@ namespace {
 
 /// One series: exactly one of these is there.
 struct series {
-  std::unique_ptr<observe::counter> counter;
-  std::unique_ptr<observe::gauge> gauge;
-  std::unique_ptr<observe::histogram> histogram;
+  std::shared_ptr<observe::counter> counter;
+  std::shared_ptr<observe::gauge> gauge;
+  std::shared_ptr<observe::histogram> histogram;
   std::function<double()> read;
   std::function<histogram_figures()> read_histogram;
 };
@@ -143,7 +143,7 @@ counter& registry::counter_of(const metric_spec& spec, const label_values& label
   const std::lock_guard lock{content_->mutex};
   auto& found = content_->find(spec, labels);
   if (!found.counter)
-    found.counter = std::make_unique<counter>();
+    found.counter = std::make_shared<counter>();
   return *found.counter;
 }
 
@@ -151,7 +151,7 @@ gauge& registry::gauge_of(const metric_spec& spec, const label_values& labels) {
   const std::lock_guard lock{content_->mutex};
   auto& found = content_->find(spec, labels);
   if (!found.gauge)
-    found.gauge = std::make_unique<gauge>();
+    found.gauge = std::make_shared<gauge>();
   return *found.gauge;
 }
 
@@ -159,7 +159,7 @@ histogram& registry::histogram_of(const metric_spec& spec, const label_values& l
   const std::lock_guard lock{content_->mutex};
   auto& found = content_->find(spec, labels);
   if (!found.histogram)
-    found.histogram = std::make_unique<histogram>(spec.bounds);
+    found.histogram = std::make_shared<histogram>(spec.bounds);
   return *found.histogram;
 }
 
@@ -191,15 +191,16 @@ std::string registry::render() const {
   const std::lock_guard rendering{content_->render_mutex};
   for (const auto& refresh : content_->refreshers)
     refresh();
+  // A reading may wait for a thread that is about to count something, so it runs without the lock.
+  std::unique_lock lock{content_->mutex};
+  const auto families = content_->families;
+  lock.unlock();
   std::vector<prometheus::MetricFamily> all;
-  {
-    const std::lock_guard lock{content_->mutex};
-    for (const auto& [name, from] : content_->families) {
-      prometheus::MetricFamily out{name, std::string{from.spec.help}, type_of(from.spec.kind), {}};
-      for (const auto& [labels, series] : from.all)
-        out.metric.push_back(collect_series(from.spec, labels, series));
-      all.push_back(std::move(out));
-    }
+  for (const auto& [name, from] : families) {
+    prometheus::MetricFamily out{name, std::string{from.spec.help}, type_of(from.spec.kind), {}};
+    for (const auto& [labels, series] : from.all)
+      out.metric.push_back(collect_series(from.spec, labels, series));
+    all.push_back(std::move(out));
   }
   std::ostringstream text;
   prometheus::TextSerializer{}.Serialize(text, all);

@@ -117,7 +117,8 @@ EDGES = {
 }
 # The old formats share one folder, and each of its files is a part of the module whose records it reads.
 PARTS = {"actors/old_formats/codec.": ORDERS, "actors/old_formats/orders.": ORDERS, "actors/old_formats/risk.": RISK,
-         "actors/old_formats/pool.": POOL, "actors/old_formats/requests.": TRADING}
+         "actors/old_formats/pool.": POOL, "actors/old_formats/requests.": TRADING,
+         "actors/old_formats/forced_shares.": RISK}
 # In the build folder, and for sources only: a header has to compile without a build.
 GENERATED = ("control/generated/", "runtime/observe/generated/")
 ANYTHING = "tests"

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Rolls three nodes from the programs in CAFNODE_RELEASE_BIN to this build while orders flow.
+"""Rolls three nodes from the programs in CAFNODE_RELEASE_BIN to this build while orders flow and stops rest.
 
 Each order has a price of its own, so the exchange's log can be read without the nodes' labels.
 """
@@ -26,6 +26,8 @@ from real_processes import check, exchange, expect, wait_for
 real_processes.PATIENCE_SECONDS = 60
 SKIPPED = 77
 FIRST_PRICE, AMOUNT = 30_000, 30
+MARK, HELD, TRIGGERS = 60_000, 1_000, (59_000, 58_000)
+INSTRUMENT = "BTC-PERPETUAL"
 
 
 def number_of(order):
@@ -38,9 +40,13 @@ def audit_log(cluster):
     return [json.loads(line) for line in lines if line.endswith("}") and '"cafmark' not in line]
 
 
+def is_of_flow(line):
+    return line.get("label") and line.get("side") == "buy" and Decimal(line["amount"]) <= AMOUNT
+
+
 def resting_orders(cluster):
     """The last line of each order that the exchange's log shows as open."""
-    last = {line["order_id"]: line for line in audit_log(cluster) if line.get("label") and "state" in line}
+    last = {line["order_id"]: line for line in audit_log(cluster) if "state" in line and is_of_flow(line)}
     return [line for line in last.values() if line["state"] == "open"]
 
 
@@ -79,7 +85,7 @@ class OrderFlow:
         while not self.stop.is_set():
             number, price = self.placed, str(FIRST_PRICE + self.placed)
             self.insist("POST", "orders", {"id": f"o{number}", "connection": f"quotes-{number % 4 + 1}", "side": "buy",
-                                           "instrument": "BTC-PERPETUAL", "amount": str(AMOUNT), "price": price})
+                                           "instrument": INSTRUMENT, "amount": str(AMOUNT), "price": price})
             self.prices[number] = Decimal(price)
             self.placed += 1
             # Orders of some turns ago, so that one version changes what the other has placed.
@@ -126,6 +132,10 @@ def check_against_exchange(cluster, flow):
              lambda: sorted(Decimal(each["price"]) for each in resting_orders(cluster)) == wanted)
     resting, filled, placements, trades = set(), collections.Counter(), collections.Counter(), []
     for line in audit_log(cluster):
+        if line["kind"] == "order_filled" and line["label"]:
+            trades.append(line["trade_id"])
+        if not is_of_flow(line):
+            continue
         if line["kind"] == "order_placed":
             number = number_of(line)
             expect(number not in resting, f"o{number} rested twice: {line}")
@@ -134,9 +144,8 @@ def check_against_exchange(cluster, flow):
             placements[number] += 1
         elif line["kind"] == "order_cancelled":
             resting.remove(number_of(line))
-        elif line["kind"] == "order_filled" and line["label"]:
+        elif line["kind"] == "order_filled":
             filled[number_of(line)] += Decimal(line["fill_amount"])
-            trades.append(line["trade_id"])
     expect(sorted(placements) == list(range(flow.placed)), f"of {flow.placed} orders the exchange saw {placements}")
     expect(trades and not cluster.market.ask("/labels_used_twice"), "some orders traded, and no label was used twice")
     for name in ALL:
@@ -144,6 +153,47 @@ def check_against_exchange(cluster, flow):
     again = placements.total() - flow.placed
     print(f"{flow.placed} orders, {len(trades)} fills, {len(wanted)} rest, {again} placed again")
     return again
+
+
+def move_price(cluster, price):
+    request(cluster.market.control, "POST", "/market",
+            {"action": "price", "instrument": INSTRUMENT, "price": str(price), "liquidity": "100000"})
+
+
+def open_position(flow):
+    """The release buys, and guards half of that by each of two stops."""
+    order = {"instrument": INSTRUMENT, "type": "market"}
+    flow.insist("POST", "orders", {**order, "id": "entry", "connection": "quotes", "side": "buy", "amount": str(HELD)})
+    for number, trigger in enumerate(TRIGGERS, 1):
+        flow.insist("POST", "orders", {**order, "id": f"stop-{number}", "connection": f"quotes-{number}",
+                                       "side": "sell", "amount": str(HELD // 2), "trigger_price": str(trigger),
+                                       "protective": True})
+
+
+def await_position(cluster):
+    """Until each node counts what the exchange's log adds up to, and nothing outside the pool."""
+    def agrees(name):
+        fills = [line for line in audit_log(cluster) if line["kind"] == "order_filled" and line["label"]]
+        size = sum(Decimal(fill["fill_amount"]) * (1 if fill["side"] == "buy" else -1) for fill in fills)
+        seen[:] = [size, shown := json.loads(cluster.call(name, "GET", "/api/v1/accounts")[1])]
+        rows = [(Decimal(row["size"]), row["exact"]) for pool in shown["pools"] for row in pool["positions"]]
+        return rows == [(size, True)] and not any(account["outside"] for account in shown["accounts"])
+    seen = []
+    for name in ALL:
+        wait_for((name, "has the exchange's position", seen), lambda node=name: agrees(node))
+
+
+def check_position(cluster):
+    """The release's stops have rested all the time, and each fires once."""
+    def count(kind):
+        return sum(line["kind"] == kind for line in audit_log(cluster))
+    await_position(cluster)
+    move_price(cluster, min(TRIGGERS) - 100)
+    for number in range(1, len(TRIGGERS) + 1):
+        says(cluster, TOKYO, f"order show stop-{number}", "filled")
+    wait_for("the stops have fired", lambda: count("stop_fired") == len(TRIGGERS))
+    await_position(cluster)
+    expect(count("stop_placed") == len(TRIGGERS), "a stop was placed again")
 
 
 def await_health(cluster):
@@ -154,12 +204,16 @@ def await_health(cluster):
 @contextlib.contextmanager
 def released_cluster(binaries):
     with exchange(binaries) as market, pooled(binaries, market) as cluster:
+        move_price(cluster, MARK)
         cluster.write("pool.yaml", ("balance: regions", "lost_after: 1s\n          balance: regions"))
         for name in ALL:
             ground.start(cluster, name, program=released_node(), config=cluster.plan.folder / "pool.yaml",
                          cluster_preferred=None)
         await_health(cluster)
-        yield cluster, OrderFlow(cluster)
+        flow = OrderFlow(cluster)
+        open_position(flow)
+        yield cluster, flow
+        check_position(cluster)
 
 
 def a_roll_keeps_every_order(binaries, _):

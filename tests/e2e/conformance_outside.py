@@ -124,3 +124,83 @@ def an_operator_closes_an_earlier_holding(binaries, venue):
         expect("outside its pools" in rig.ctl("account show"), "cafctl hides the rest")
         rig.place("short", None, 1, side="sell")
         wait_for_rows(rig, orders=-1, outside=2)
+
+
+def move_price(rig, price):
+    rig.market.tell("POST", "/market", action="price", instrument=rig.venue.instrument, price=str(price),
+                    liquidity=str(100 * rig.venue.lot))
+
+
+def net_of(rig, scope):
+    """Of the only key or pool that has a position."""
+    nets = [each["profit"]["net"] for each in rig.insist("GET", "/accounts")[1][scope] if each["positions"]]
+    return nets[0] if len(nets) == 1 else None
+
+
+async def rename(binaries, venue, is_cluster):
+    with with_a_person(binaries, venue, is_cluster) as (rig, _):
+        move_price(rig, 60_000)
+        rig.start_all()
+        socket = await rig.strategy("maker", "")
+        await place(socket, venue, "long", None, 3)
+        wait_for_rows(rig, maker=3, orders=3)
+        rig.ctl(f"limit set --pool orders --max-position {3 * venue.lot}")
+        before = wait_for("the profit is known", lambda: net_of(rig, "pools"))
+        for name in rig.names:
+            rig.kill(name)
+        rig.exchange["connections"][0]["name"] = "renamed"
+        for name in rig.names:
+            rig.start(name)
+        wait_for_rows(rig, maker=3, renamed=3)
+        wait_for("the profit has moved too", lambda: net_of(rig, "pools") == net_of(rig, "keys") == before)
+        wait_for("an event tells of the move", lambda: any(rig.events("positions_moved", name) for name in rig.names))
+        rig.refused("limit_position", "more", connection="renamed")
+        rig.ctl("flatten --key maker --reason renamed")
+        wait_for_rows(rig)
+        sold = [fill for fill in rig.market.log("order_filled") if fill["side"] == "sell"]
+        expect(sum(Decimal(fill["fill_amount"]) for fill in sold) == 3 * venue.lot, f"the flatten has sold {sold}")
+
+
+@scenario(needs=lambda venue: venue.has_positions)
+async def a_renamed_connection_keeps_its_positions(binaries, venue):
+    await rename(binaries, venue, False)
+
+
+@scenario(needs=lambda venue: venue.has_positions)
+async def a_renamed_pool_keeps_its_positions(binaries, venue):
+    await rename(binaries, venue, True)
+
+
+@scenario(needs=lambda venue: venue.has_positions)
+def a_position_stays_with_its_account_when_the_name_goes_to_another(binaries, venue):
+    with Simulator(binaries, venue, {}) as market, Rig(binaries, venue, market, False) as rig:
+        move_price(rig, 60_000)
+        rig.start_all()
+        rig.place("long", None, 3)
+        wait_for_rows(rig, orders=3)
+        secret = {"from": "env", "name": "CONFORMANCE_OTHER_SECRET"}
+        login = {**rig.exchange["auth"], "client_id": "sim-key-1", "client_secret": secret}
+        rig.exchange["connections"] = [{"name": "orders", "account": "other", "auth": login}, {"name": "old"}]
+        for _ in range(2):
+            rig.kill()
+            rig.start_all()
+            wait_for_rows(rig, old=3)
+
+
+@scenario(needs=lambda venue: venue.has_positions)
+def the_wallet_shows_what_no_fill_tells(binaries, venue):
+    def comparison():
+        return next(iter(rig.insist("GET", "/accounts")[1]["accounts"][0]["wallet"]), {})
+
+    with with_a_person(binaries, venue) as (rig, by_hand):
+        move_price(rig, 60_000)
+        rig.start_all()
+        rig.place("long", None, 3)
+        wait_for_rows(rig, orders=3)
+        wait_for("the wallet is read", comparison)
+        move_price(rig, 59_000)
+        wait_for("both show the loss", lambda: Decimal((seen := comparison())["counted"]) < 0 and not seen["differs"])
+        by_hand(20)
+        by_hand(-20)
+        wait_for("the fees of others are a difference", lambda: comparison()["differs"])
+        expect("look for other trades" in rig.ctl("account show"), "cafctl hides the difference")

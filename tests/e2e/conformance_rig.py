@@ -19,7 +19,7 @@ ALARMS = ("order_alarm", "position_differs", "protocol_fault")
 EARLY = ("over_budget", "not_live", "not_master", "stale_mark", "no_instrument_data", "too_many_requests")
 SCENARIOS = []
 os.environ.update(CONFORMANCE_SECRET="sim-secret", CONFORMANCE_WRONG_SECRET="not-the-secret",
-                  CONFORMANCE_PASSPHRASE="sim-passphrase")
+                  CONFORMANCE_PASSPHRASE="sim-passphrase", CONFORMANCE_OTHER_SECRET="sim-secret-1")
 
 
 def scenario(is_basic=False, needs=lambda venue: True):

@@ -8,5 +8,9 @@ add_test(NAME conformance_stops_extended
           stats_and_candles_follow_the_market margin_and_funding_are_the_exchanges)
 add_test(NAME conformance_outside
   COMMAND ${on_four_venues} --only a_close_by_hand_is_told_and_limits_hold_for_both_sizes)
-set_tests_properties(conformance_stops conformance_stops_extended conformance_outside PROPERTIES LABELS e2e TIMEOUT 400)
+add_test(NAME conformance_renames COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/conformance.py"
+  --bin $<TARGET_FILE_DIR:caf-node> --venue bybit-linear
+  --only a_renamed_connection_keeps_its_positions a_position_stays_with_its_account_when_the_name_goes_to_another)
+set_tests_properties(conformance_stops conformance_stops_extended conformance_outside conformance_renames
+  PROPERTIES LABELS e2e TIMEOUT 400)
 cafnode_extended(conformance_stops_extended)

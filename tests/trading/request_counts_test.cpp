@@ -12,11 +12,10 @@ using answer = session::order_outcome;
 struct order_rig {
   observe::registry metrics;
   std::shared_ptr<session::board> board = std::make_shared<session::board>();
-  std::size_t heard = 0;
 
   /// Asks for a cancel that is answered so.
   void cancel(const std::string& connection, const answer& answered) {
-    trading::counted(metrics, *board, "cancel", connection, [this](const answer&) { ++heard; })(answered);
+    trading::count_request(metrics, "cancel", board->find(connection).get(), answered);
   }
 
   std::uint64_t counted(const std::string& exchange, const std::string& outcome) {
@@ -32,7 +31,7 @@ answer outcome(session::outcome what) {
 
 } // namespace
 
-SCENARIO("an order request is counted by what became of it, and its answer goes on to who asked") {
+SCENARIO("an order request is counted by what became of it") {
   order_rig rig;
   rig.board->open("alpha", "deribit", "tokyo/deribit/alpha");
   rig.cancel("alpha", outcome(session::outcome::done));
@@ -42,7 +41,6 @@ SCENARIO("an order request is counted by what became of it, and its answer goes 
   rig.cancel("alpha", session::failure_of(session::request_end::unavailable, {}, {}));
   for (const auto* each : {"done", "refused", "in_doubt", "unanswered", "not_sent"})
     CHECK_MESSAGE(rig.counted("deribit", each) == 1, each);
-  CHECK(rig.heard == 5);
 }
 
 SCENARIO("a request for a connection that is not here is counted as one of a pool, and adds no exchange of its own") {

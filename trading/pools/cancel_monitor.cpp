@@ -10,7 +10,6 @@ namespace cafnode::pool {
 void cancel_monitor::on_applied(const pool_news& news) {
   if (news.unwanted.empty() || !at_.picture.has_caught_up)
     return;
-  const auto guard = at_.inputs.board->changing();
   for (const auto& [connection, intent] : news.unwanted)
     if (const auto* row = row_of(at_.tables().connections, connection);
         row != nullptr && !relay_.is_gone(connection, intent))
@@ -38,9 +37,7 @@ std::vector<cancel_times::waiting_order> cancel_monitor::waiting_in(const pool_s
 void cancel_monitor::tick() {
   for (const auto& [name, row] : at_.tables().pools) {
     const auto waiting = waiting_in(row.spec);
-    auto guard = at_.inputs.board->changing();
     const auto late = at_.picture.cancels_timed[name].look(waiting, at_.now());
-    guard.unlock();
     if (late)
       raise_alarm(name, *late);
   }

@@ -172,7 +172,6 @@ void cancel_relay::show() {
     for (const auto& [number, one] : watched.orders)
       if (!is_gone(name, number))
         left.emplace(std::pair{name, number}, one.since);
-  const auto guard = at_.inputs.board->changing();
   at_.picture.unwanted.swap(left);
 }
 

@@ -36,7 +36,6 @@ void hedge_announcer::hold_back(const std::vector<offered_hedges>& own, const st
   }
   if (held == at_.picture.hedges_held_back)
     return;
-  const auto guard = at_.inputs.board->changing();
   at_.picture.hedges_held_back = std::move(held);
 }
 

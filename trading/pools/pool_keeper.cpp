@@ -246,7 +246,6 @@ void pool_keeper::tick() {
 
 /// True: another second is full.
 bool pool_keeper::look() {
-  const auto guard = inputs_->board->changing();
   auto& at = parts_->at;
   at.show_lease();
   const bool is_second =
@@ -280,7 +279,7 @@ void pool_keeper::report() {
   if (log.owner.id != log_id_)
     return stop(process::make_reason(process::reason_code::peer_unavailable,
                                      "this node has let go of its log, and reads the pools anew"));
-  if (const auto guard = inputs_->board->changing(); at.picture.has_caught_up)
+  if (at.picture.has_caught_up)
     at.picture.seen.look_at_master(at.has_lease() ? log.master : std::string{});
   if (!is_due)
     return;
@@ -335,10 +334,8 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
     each.at = now();
     if (!parts_->picture->has_caught_up) // it happened before this run, at a time that the log does not keep
       each.fields.push_back(observe::kv("replayed", true));
-    if (happened::needs_person(each.kind)) {
-      const auto guard = inputs_->board->changing();
+    if (happened::needs_person(each.kind))
       parts_->picture->calls_for_help[each.subject] = each;
-    }
     inputs_->tell(std::move(each), is_alert);
   }
 }
@@ -386,7 +383,6 @@ void pool_keeper::on_end(const caf::error&) {
     parts_->log.note_published();
   const auto picture = parts_->picture;
   parts_.reset();
-  const auto guard = inputs_->board->changing();
   picture->lease_until = {};
 }
 

@@ -42,7 +42,8 @@ bool is_about_orders(const command::any& what) {
 
 pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
   shelf_->records = std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>());
-  shelf_->records->publish_to(std::make_shared<orders::order_stream>(true));
+  shelf_->records->use_pools();
+  shelf_->records->publish_orders();
 }
 
 pool_news pool_state::apply(const batch& what) {
@@ -258,6 +259,7 @@ void pool_state::take(const command::define& what) {
 void pool_state::shelve(const std::string& connection, orders::ledger book) {
   const auto& made =
       shelf_->ledgers.try_emplace(connection, connection, std::move(book), *shelf_->records).first->second;
+  shelf_->records->positions().add_ledger(connection, made.book());
   const auto& pool = *is_.spec_named(connection);
   positions(pool.account)->join(made);
   shelf_->live_orders[pool.name] += made.live_count();
@@ -389,12 +391,13 @@ std::shared_ptr<orders::order_stream> pool_state::stream() const {
 
 orders::exposure pool_state::exposure_of(std::string_view pool, std::string_view key,
                                          std::string_view instrument) const {
-  orders::exposure sum;
   const bool is_netted = !key.empty() && (is_.agreed_level < orders::features::pool_positions.level ||
                                           CAFNODE_MUTANT(position_over_pools));
-  for (const auto& [name, row] : is_netted ? connection_range{is_.connections} : is_.connections_like(pool))
-    if (is_netted || row.pool == pool)
-      sum += shelf_->ledgers.at(name).book().exposure_of(key, instrument);
+  if (!is_netted)
+    return shelf_->records->exposure_of(pool, key, instrument);
+  orders::exposure sum;
+  for (const auto& [name, row] : is_.pools)
+    sum += shelf_->records->exposure_of(name, key, instrument);
   return sum;
 }
 

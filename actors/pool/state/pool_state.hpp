@@ -16,7 +16,7 @@ namespace cafnode::pool {
 /// - the shares of an account never add up to more than the whole;
 /// - a command that cannot be applied changes nothing, and is told of as `record_set_aside`.
 ///
-/// Pure. Its ledgers and fills can be copied from by any thread.
+/// Pure.
 class pool_state {
 public:
   static constexpr std::size_t claims_max = claim_ages::kept;
@@ -43,7 +43,7 @@ public:
   /// The changes of the orders of strategies.
   [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const;
 
-  /// Of a key in that pool; of all the pool, if `key` is empty. Without corrections. Until every node knows positions
+  /// Of a key in that pool; of all the pool, if `key` is empty. Until every node knows positions
   /// by pool, that of a key is the sum over all pools.
   [[nodiscard]] orders::exposure exposure_of(std::string_view pool, std::string_view key,
                                              std::string_view instrument) const;
@@ -54,7 +54,7 @@ public:
   [[nodiscard]] std::optional<base::numeric> forgotten_part(const std::string& pool, const std::string& id) const;
   /// That are not settled; of all pools, where that is empty.
   [[nodiscard]] std::size_t live_orders(std::string_view pool = {}) const;
-  /// By the fills of all its connections, and its correction; short is negative.
+  /// Short is negative.
   [[nodiscard]] base::numeric position_of(const std::string& pool, const std::string& instrument) const;
   /// That are open, and were placed by an earlier owner: no cancel-on-disconnect is left to end them.
   [[nodiscard]] std::size_t adopted_orders(const std::string& connection) const;

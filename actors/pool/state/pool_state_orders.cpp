@@ -7,9 +7,9 @@
 #include "actors/pool/state/reserve_book.hpp"
 #include "actors/risk/cancel_counts.hpp"
 #include "actors/risk/flatten_run.hpp"
-#include "actors/risk/position_rules.hpp"
 #include "actors/risk/reserve_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
+#include "actors/risk/trading_state.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/observe/generated/event_fields.hpp"
 
@@ -107,39 +107,6 @@ bool is_halted_stray(const connection_row& row, const orders::intent* one) {
          row.halted_until_ms != 0 && row.unswept.from_ms <= row.halted_until_ms;
 }
 
-std::vector<const orders::ledger*> ledgers_of_pool(const pool_state& state, const std::string& pool) {
-  std::vector<const orders::ledger*> all;
-  for (const auto& [name, row] : state.tables().connections_like(pool))
-    if (row.pool == pool)
-      all.push_back(&state.ledger(name)->book());
-  return all;
-}
-
-void book_pool_fill(const pool_state& state, pool_row& pool, const std::string& key, const orders::told_fill& fill) {
-  const auto& name = pool.spec.name;
-  const auto size = state.exposure_of(name, key, fill.instrument).position +
-                    state.tables().rules.positions().correction(
-                        key.empty() ? risk::pool_scope(name) : risk::key_scope(key), name, fill.instrument);
-  risk::book_fill(pool.profits, {fill.instrument, key}, size, fill.side, fill.what);
-}
-
-risk::holder_sizes sizes_of_pool(const pool_state& state, const std::string& pool) {
-  risk::holder_sizes sizes;
-  risk::add_sizes(sizes, state.tables().rules, pool);
-  for (const auto* each : ledgers_of_pool(state, pool))
-    risk::add_sizes(sizes, *each);
-  return sizes;
-}
-
-void book_pool_position(const pool_state& state, pool_tables& tables, const risk::command::any& what,
-                        const risk::rule_result& result) {
-  std::vector<risk::pool_profits> pools;
-  for (const auto& name : risk::pools_of_position(what))
-    if (auto* pool = row_of(tables.pools, name))
-      pools.push_back({name, &pool->profits, sizes_of_pool(state, name)});
-  risk::book_position(pools, what, result.changes);
-}
-
 /// Whether this fill closes a position whose hedge is flattened too. A hedge order for it would open a new position.
 bool is_hedge_flattened(const pool_tables& tables, const std::string& pool, const orders::told_fill& fill) {
   if (fill.purpose != orders::purpose::flatten)
@@ -190,9 +157,9 @@ orders::applied pool_state::change(const std::string& connection, const orders::
   shelf_->live_orders.at(row.pool) += kept.book().live().size() - live_before;
   stream()->use_version({});
   if (done.fill && is_.agreed_level >= orders::features::profits.level) {
-    book_pool_fill(*this, is_.pools.at(row.pool), {}, *done.fill);
-    if (const auto one = kept.book().peek(done.intent); one && !one->origin.key.empty())
-      book_pool_fill(*this, is_.pools.at(row.pool), one->origin.key, *done.fill);
+    const auto order = kept.book().peek(done.intent);
+    risk::book_fill(is_.pools.at(row.pool).profits, shelf_->records->positions(), row.pool,
+                    order ? std::string_view{order->origin.key} : std::string_view{}, *done.fill);
   }
   static_cast<void>(kept.take_touched());
   return done;
@@ -309,8 +276,7 @@ risk::verdict pool_state::check_risk(connection_row& row, std::optional<risk::ch
     return std::nullopt;
   if (request->terms.purpose == orders::purpose::flatten && request->kind == risk::request_kind::place &&
       !CAFNODE_MUTANT(flatten_unchecked))
-    if (auto why = risk::why_not_closing(is_.rules, row.pool, request->origin.key, request->terms,
-                                         ledgers_of_pool(*this, row.pool));
+    if (auto why = risk::why_not_closing(is_.rules, row.pool, request->origin.key, request->terms, *shelf_->records);
         !why.empty())
       return risk::risk_refusal{venues::refusal_reason::not_reducing, std::move(why)};
   request->has_older_readers = !has_complete_checks(is_);
@@ -361,13 +327,7 @@ void pool_state::take(const command::rule& what) {
     news_.ruled.emplace_back(what.ticket, "the log has set this change aside");
     return;
   }
-  if (const auto* name = risk::booked_pool(*wanted)) {
-    if (auto* pool = row_of(is_.pools, *name))
-      risk::book_command(pool->profits, sizes_of_pool(*this, *name), *wanted);
-    news_.ruled.emplace_back(what.ticket, "");
-    return;
-  }
-  if (is_.rules.version() == 0)
+  if (is_.rules.version() == 0 && risk::booked_pool(*wanted) == nullptr)
     stream()->use_id(is_.revision + 1);
   if (const auto* set = std::get_if<risk::command::set_position>(&*wanted);
       set != nullptr && may_lack_fills(is_, set->pool)) {
@@ -376,18 +336,20 @@ void pool_state::take(const command::rule& what) {
                              "a fill may be on its way: nothing was changed; look at the position again");
     return;
   }
-  if (risk::needs_holdings(*wanted)) {
-    std::vector<risk::pool_ledger> ledgers;
-    for (const auto& [name, row] : is_.connections)
-      ledgers.push_back({row.pool, &shelf_->ledgers.at(name)});
-    risk::add_holdings(*wanted, is_.rules, ledgers);
+  if (const auto* replaced = std::get_if<risk::command::pool_replaced>(&*wanted)) {
+    const auto* from = row_of(is_.pools, replaced->from);
+    const auto* to = row_of(is_.pools, replaced->to);
+    if (from == nullptr || from->spec.count != 0 || to == nullptr || to->spec.count == 0) {
+      news_.ruled.emplace_back(what.ticket, "the pools have changed meanwhile");
+      return;
+    }
   }
-  const auto last_position = is_.rules.positions().last();
-  const auto result = is_.rules.apply(*wanted, sender_, has_conditional_rules(is_));
-  if (is_.rules.positions().last() != last_position)
-    book_pool_position(*this, is_, *wanted, result);
-  if (result.refusal.empty())
-    risk::follow_position(*stream(), is_.rules, *wanted, result);
+  const auto profits_of = [this](const std::string& name) {
+    auto* pool = row_of(is_.pools, name);
+    return pool != nullptr ? &pool->profits : nullptr;
+  };
+  const auto result =
+      risk::trading_state{is_.rules, *shelf_->records, profits_of}.apply(*wanted, sender_, has_conditional_rules(is_));
   if (const auto* halt = std::get_if<risk::command::halt>(&*wanted);
       halt != nullptr && result.refusal.empty() && has_conditional_rules(is_))
     halt_blocks(is_, halt->scope);
@@ -396,8 +358,6 @@ void pool_state::take(const command::rule& what) {
   if (std::holds_alternative<risk::command::flatten_progress>(*wanted))
     drop_owed_hedges(is_);
   news_.ruled.emplace_back(what.ticket, result.refusal);
-  if (std::holds_alternative<risk::command::create_key>(*wanted))
-    stream()->keep_keys([this](const std::string& key) { return is_.rules.keys().contains(key); });
   enforce(result);
 }
 
@@ -599,12 +559,7 @@ void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
 }
 
 base::numeric pool_state::position_of(const std::string& pool, const std::string& instrument) const {
-  auto size = is_.rules.positions().correction(risk::pool_scope(pool), pool, instrument);
-  for (const auto& [name, row] : is_.connections)
-    if (const auto* held = row_of(shelf_->ledgers.at(name).book().positions(), instrument);
-        held != nullptr && row.pool == pool)
-      size = size + *held;
-  return size;
+  return shelf_->records->positions().find(pool, {}, instrument).size();
 }
 
 /// For what the pool holds of each instrument that the lost session has traded, at the last price that it got. Where

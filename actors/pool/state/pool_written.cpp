@@ -2,7 +2,7 @@
 #include "actors/old_formats/pool.hpp"
 #include "actors/pool/state/pool_fields.hpp"
 #include "actors/pool/state/pool_state.hpp"
-#include "actors/risk/position_rules.hpp"
+#include "actors/risk/trading_state.hpp"
 
 namespace cafnode::pool {
 
@@ -278,16 +278,16 @@ std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
     archive->fills().recall(std::move(each));
   archive->fills().recall_last(saved.last_fill);
   made.shelf_->records = std::make_shared<orders::order_records>(std::move(archive));
-  made.shelf_->records->publish_to(std::make_shared<orders::order_stream>(true));
+  made.shelf_->records->use_pools();
+  made.shelf_->records->publish_orders();
   for (const auto& [name, row] : made.is_.connections) {
     auto book = orders::make_ledger(row.traits, {.ended_max = row.remembered});
     for (const auto& item : saved.ledgers[name])
       if (!book.recall(item))
         return std::nullopt;
-    made.stream()->add_positions(book, name);
     made.shelve(name, std::move(book));
   }
-  risk::add_corrections(*made.stream(), made.is_.rules);
+  risk::set_transfers(made.shelf_->records->positions(), made.is_.rules);
   made.stream()->restore(std::move(saved.stream));
   made.unknown_ = std::move(saved.unknown);
   return made;

@@ -1,8 +1,7 @@
 #include "actors/pool/state/verify_pools.hpp"
 
-#include "actors/orders/order_stream.hpp"
 #include "actors/pool/state/pool_state.hpp"
-#include "actors/risk/verify_rules.hpp"
+#include "actors/risk/trading_state.hpp"
 
 #include <fmt/format.h>
 
@@ -34,25 +33,12 @@ void verify_quotas(const pool_tables& tables, std::vector<std::string>& findings
       findings.push_back("the rate quotas of " + account);
 }
 
-/// The stream counts for itself what it tells strategies.
-void verify_streamed_positions(const pool_state& state, std::vector<std::string>& findings) {
-  if (state.tables().agreed_level < orders::features::pool_positions.level)
-    return;
-  for (const auto& told : state.stream()->snapshot({}).positions)
-    if (!told.key.empty() && told.size != state.exposure_of(told.pool, told.key, told.instrument).position +
-                                              state.tables().rules.positions().correction(risk::key_scope(told.key),
-                                                                                          told.pool, told.instrument))
-      findings.push_back(fmt::format("the position of the key {} in the stream, for {}", told.key,
-                                     risk::position_name(told.instrument, told.pool)));
-}
-
 } // namespace
 
 std::vector<std::string> verify(const pool_state& state) {
-  auto findings = risk::verify(state.tables().rules);
+  auto findings = risk::verify(state.tables().rules, *state.records());
   verify_ledgers(state, findings);
   verify_quotas(state.tables(), findings);
-  verify_streamed_positions(state, findings);
   return findings;
 }
 

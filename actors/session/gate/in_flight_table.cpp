@@ -80,10 +80,13 @@ permission_check permission_of(const gate_core& core, std::uint64_t intent, bool
   const bool is_restore = !is_edit && (one->attempts.size() > 1 || one->latest().may_again);
   if (risk::is_exempt(one->asked, is_restore ? risk::request_kind::restore : risk::request_kind::place))
     return {};
-  return [board = outside.risk, pool = outside.tenure ? outside.tenure->pool : core.context.config.name,
-          origin = one->origin, is_reduce_only = one->asked.reduce_only,
-          needs_lease = !one->asked.is_protective]() -> std::optional<not_sent> {
-    auto why = risk::check_permission(*board->rules(), pool, origin, is_reduce_only, needs_lease);
+  // The client that calls this has the same context. Two words fit into a function without an allocation.
+  return [&context = core.context, intent]() -> std::optional<not_sent> {
+    const auto order = context.orders->book().peek(intent);
+    const auto& pool = context.outside.tenure ? context.outside.tenure->pool : context.config.name;
+    auto why = order ? risk::check_permission(*context.outside.risk->rules(), pool, order->origin,
+                                              order->asked.reduce_only, !order->asked.is_protective)
+                     : std::nullopt;
     return why ? std::optional{not_sent{std::move(why->text), false, why->reason}} : std::nullopt;
   };
 }

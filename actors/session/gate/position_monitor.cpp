@@ -35,6 +35,12 @@ std::function<bool(std::string_view)> holdable(const session_outside& outside, c
   };
 }
 
+/// The exchange has just stopped showing a position that we count. Its instrument may have been delisted.
+bool has_vanished(const orders::position_row& row, const orders::position_row* earlier) {
+  return row.exchange == base::numeric{} && !row.ours.is_zero() &&
+         (earlier == nullptr || earlier->exchange != row.exchange);
+}
+
 /// An instrument that the table lacks may have been listed since it was read: it has ended only if the table would also
 /// refuse an order for it.
 std::function<bool(std::string_view)> ended(const session_outside& outside, std::int64_t at_ms, base::moment now) {
@@ -159,6 +165,9 @@ void position_monitor::take_listing(const orders::listed_positions& all) {
     const auto earlier = std::ranges::find(before, row.instrument, &orders::position_row::instrument);
     if (row.compared_ms != 0 && !row.beside.is_zero() && earlier != before.end() && earlier->compared_ms == 0)
       add_search(row.instrument, unwatched_since_ms(core_.context, row.instrument, all.at_ms));
+    if (const auto& instruments = core_.context.outside.instruments;
+        instruments && has_vanished(row, earlier == before.end() ? nullptr : &*earlier))
+      instruments->doubt();
   }
   report_readings(core_.context, &all, {});
   search_outage(all);

@@ -22,15 +22,15 @@ bool is_position_in_question(const session_context& context, const risk::checked
 
 /// The home's reserve may be from before the doubt, so only the log can tell what room is left.
 bool is_doubted(const risk::rule_book& rules, const risk::checked_request& request) {
-  if (rules.positions().rows().empty())
+  if (rules.positions().rows().empty() || request.terms.reduce_only)
     return false;
-  return std::ranges::any_of(
-      std::array{risk::key_scope(request.origin.key), risk::pool_scope(request.pool)}, [&](const std::string& scope) {
-        const auto* row = rules.positions().find(scope, request.pool, request.terms.instrument);
-        return row != nullptr && !row->doubt.is_zero() &&
-               (row->doubt > base::numeric{}) == (request.terms.side == venues::side::buy) &&
-               !request.terms.reduce_only && risk::has_position_limit(rules, scope, request.terms.instrument);
-      });
+  return std::ranges::any_of(std::array{risk::key_scope(request.origin.key), risk::pool_scope(request.pool)},
+                             [&](const std::string& scope) {
+                               const auto* row = rules.positions().find(scope, request.pool, request.terms.instrument);
+                               return row != nullptr && !row->doubt.is_zero() &&
+                                      (row->doubt > base::numeric{}) == (request.terms.side == venues::side::buy) &&
+                                      risk::has_position_limit(rules, scope, request.terms.instrument);
+                             });
 }
 
 } // namespace
@@ -122,8 +122,6 @@ risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead
   auto& permit = context.outside.tenure->permit;
   const bool counts = permit.is_home() && request.kind != risk::request_kind::restore;
   clearance made;
-  if (may_go_ahead || counts) // before the rules are read: the reserves are then not older than a new limit for long
-    made.lock = permit.hold();
   const auto rules = context.outside.risk ? context.outside.risk->rules() : std::make_shared<const risk::rule_book>();
   const bool has_passed = rules == seen.passed;
   if (!has_passed)
@@ -140,9 +138,8 @@ risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead
   if (may_go_ahead && !is_position_in_question(context, request) && !is_doubted(*rules, request) &&
       (key.empty() ||
        (counts && (has_passed || (!risk::check_rules(*rules, request) && !risk::check_prices(*rules, request)))))) {
-    const auto until_ms =
-        permit.deadline_ms(made.lock, key, request.terms.instrument, risk::needs_of(*rules, request, made.draws),
-                           context.orders->latest_record());
+    const auto until_ms = permit.deadline_ms(key, request.terms.instrument, risk::needs_of(*rules, request, made.draws),
+                                             context.orders->latest_record());
     if (until_ms >= context.exchange.ms(core_.now() + context.outside.master.way))
       made.ahead_until_ms = until_ms;
   }
@@ -153,8 +150,7 @@ risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead
 
 void risk_check::written(clearance cleared) const {
   if (cleared.block)
-    core_.context.outside.tenure->permit.count(cleared.lock, core_.context.orders->latest_record(),
-                                               std::move(cleared.draws));
+    core_.context.outside.tenure->permit.count(core_.context.orders->latest_record(), std::move(cleared.draws));
 }
 
 risk_check::clearance risk_check::clear(preview& seen, bool may_go_ahead) const {
@@ -164,19 +160,14 @@ risk_check::clearance risk_check::clear(preview& seen, bool may_go_ahead) const 
     return clear_in_pool(seen, may_go_ahead);
   if (!board)
     return {};
-  auto lock = board->admit();
   const auto rules = board->rules();
   if (rules != seen.passed)
     add_evidence(*rules, seen.request);
   const auto exposure = [&context](std::string_view key, std::string_view instrument) {
-    orders::exposure sum; // a connection has a ledger for each client ID that it has had
-    for (const auto& each : context.orders->records().opened())
-      if (each->connection() == context.orders->connection())
-        sum += each->read([&](const orders::ledger& book) { return book.exposure_of(key, instrument); });
-    return sum;
+    return context.orders->records().exposure_of(context.orders->connection(), key, instrument);
   };
   const auto check = rules == seen.passed ? risk::check_totals : risk::check_all;
-  return {check(*rules, seen.request, exposure, board->own_rates()), {}, std::move(lock)};
+  return {check(*rules, seen.request, exposure, board->own_rates())};
 }
 
 std::chrono::milliseconds risk_check::restore_within(const orders::intent& one) const {

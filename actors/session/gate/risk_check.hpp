@@ -3,8 +3,6 @@
 #include "actors/risk/limit_cache.hpp"
 #include "actors/session/gate/edit_table.hpp"
 
-#include <mutex>
-
 namespace cafnode::session::gate {
 
 /// Holds a gate's orders, edits and restores to the risk rules. For a node's own connection its word is final. In a
@@ -25,7 +23,6 @@ public:
   struct clearance {
     risk::verdict refusal{};
     std::optional<orders::command::risk_evidence> evidence{}; // for the ledger's command
-    std::unique_lock<std::mutex> lock{};                      // to be held until the ledger has that command
     std::int64_t ahead_until_ms = 0; // the deadline of a request that need not wait for its record; 0: it has to
     std::optional<orders::command::block_use> block{}; // for the ledger's command
     risk::reserves draws{};

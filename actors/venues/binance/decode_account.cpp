@@ -37,7 +37,7 @@ constexpr key_set<14> position_keys{"position",
                                      "positionInitialMargin"}};
 constexpr key_set<2> income_keys{"income", 2, {"symbol", "time"}};
 constexpr key_set<6> balance_keys{
-    "balance", 2, {"asset", "walletBalance", "availableBalance", "crossUnPnl", "initialMargin", "maintMargin"}};
+    "balance", 2, {"asset", "walletBalance", "availableBalance", "unrealizedProfit", "initialMargin", "maintMargin"}};
 
 /// What is needed of an order beside its report, to tell why it ended.
 struct order_words {

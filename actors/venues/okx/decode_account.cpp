@@ -239,6 +239,23 @@ bool read_fill_field(reader& in, std::size_t key, std::string_view name, fill_ro
   }
 }
 
+/// The profit of a liquidation's order has its penalty, and that of its trade has not.
+void add_penalty(reader& in, reader::mark start, order_trade& to) {
+  static constexpr key_set<2> profit_keys{"order", 0, {"pnl", "fillPnl"}};
+  const auto end = in.here();
+  std::array<base::numeric, 2> profits{};
+  std::size_t stated = 0;
+  in.go_to(start);
+  const bool is_read = in.walk(profit_keys, [&](std::size_t key, std::string_view name) {
+    stated += quoted(in).empty() ? 0U : 1U;
+    return read_rounded(in, name, profits.at(key));
+  });
+  if (is_read && stated == profits.size())
+    to.fee += std::min(base::numeric{}, profits[0] - profits[1]);
+  in.forget_fault(); // the trade counts also without its penalty
+  in.go_to(end);
+}
+
 /// OKX writes a fee that is paid as a negative number.
 base::numeric fee_paid(base::numeric written) noexcept {
   return -written;
@@ -273,6 +290,7 @@ venues::fill_report order_row::fill() const {
 }
 
 bool read_row(reader& in, order_row& to) {
+  const auto start = in.here();
   order_words words;
   const auto read = [&](std::size_t key, std::string_view name) { return read_order_field(in, key, name, to, words); };
   if (!venues::json::walk_plain<venues::json::blanks::are_absent>(in, order_keys, read)) {
@@ -288,6 +306,8 @@ bool read_row(reader& in, order_row& to) {
   if (to.order.order_id.empty() && to.order.label.empty())
     return in.fail(fault_kind::wrong_shape, "has neither an id nor a label", "order");
   complete_order(to, words);
+  if (to.category.ends_with("liquidation") && to.trade.amount == to.order.filled)
+    add_penalty(in, start, to.trade);
   return true;
 }
 

@@ -68,6 +68,15 @@ OUTSIDE_POSITION = Object(
     Field("instrument", TEXT),
     Field("size", DECIMAL, "short is negative"))
 
+WALLET = Object(
+    "wallet_comparison", "The profit of an account's pools, [beside the change of its equity]"
+    "(../guides/losses.md#compared-with-the-wallet).",
+    Field("currency", TEXT),
+    Field("since_ms", INTEGER, "Unix time of this node's first reading of the day"),
+    Field("equity_change", DECIMAL, "since then, by the exchange"),
+    Field("counted", DECIMAL, "the profit of the pools since then"),
+    Field("differs", BOOLEAN, "the two differ by more than 0.01 % of the open positions' value"))
+
 ACCOUNT = Object(
     "exchange_account", "An account at an exchange.",
     Field("name", TEXT, "with its exchange, as in `deribit/main`"),
@@ -78,7 +87,8 @@ ACCOUNT = Object(
     Field("total", OrNull(BALANCE), "the whole account in USD, where its currencies are margined together"),
     Field("balances", ListOf(BALANCE)),
     Field("positions", ListOf(EXCHANGE_POSITION)),
-    Field("outside", ListOf(OUTSIDE_POSITION), "with the sizes of its pools, these add up to the account's"))
+    Field("outside", ListOf(OUTSIDE_POSITION), "with the sizes of its pools, these add up to the account's"),
+    Field("wallet", ListOf(WALLET), "empty in the view of one key"))
 
 EXPOSURE = Object(
     "coin_exposure", "The net position in one coin over all exchanges, without options and combinations.",

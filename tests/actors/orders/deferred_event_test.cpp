@@ -8,8 +8,8 @@ using namespace cafnode;
 
 TEST_CASE("a new order's event waits for the end of the cycle, but never for a later change") {
   const auto records = std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>());
-  const auto stream = std::make_shared<orders::order_stream>();
-  records->publish_to(stream);
+  records->publish_orders();
+  const auto stream = records->stream();
   const auto ledger = records->open("deribit/alpha", {"alpha", "test", 64, ".-", 1'700'000'000'000});
   const auto place = [&ledger](std::string id) {
     orders::command::place what;

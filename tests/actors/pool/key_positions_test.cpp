@@ -88,6 +88,26 @@ TEST_CASE_FIXTURE(two_pool_rig, "a key has a position and a limit in each pool")
   CHECK(place("h-1", "turn", 250) == "passes");
 }
 
+TEST_CASE_FIXTURE(two_pool_rig, "a pool takes over another's positions once, with their doubts and their profits") {
+  trade("q-1", "long", 100);
+  bool is_liquidated = false;
+  SUBCASE("as they are") {}
+  SUBCASE("after a liquidation") {
+    is_liquidated = true;
+    rule(moved("t1"));
+  }
+  const risk::command::pool_replaced replaced{"deribit/main", "q", "h", 1};
+  CHECK(rule(replaced).events.at(0).kind == "positions_moved");
+  CHECK(rule(replaced).events.empty());
+  restart_from_checkpoint();
+  CHECK((shown("q").is_zero() && state.position_of("q", "BTC").is_zero()));
+  CHECK((shown("h") == whole(100) && state.position_of("h", "BTC") == whole(100)));
+  CHECK(state.tables().pools.at("q").profits.rows.empty());
+  CHECK(state.tables().pools.at("h").profits.rows.at({"BTC", "maker"}).total.size == whole(100));
+  CHECK(place("h-1", "more", 100) == (is_liquidated ? "halted" : "limit_position"));
+  CHECK_FALSE(is_restricted());
+}
+
 TEST_CASE("while an older node is a member, the log nets a key's pools and knows its ids by pool, as that node does") {
   two_pool_rig rig{false};
   rig.trade("q-1", "long", 100);

@@ -45,7 +45,7 @@ TEST_CASE_FIXTURE(strategy_rig,
 }
 
 TEST_CASE("a reader of some pools gets their events only, numbered without gaps, also after a checkpoint") {
-  order_stream stream{true};
+  order_stream stream{std::make_shared<orders::position_table>(true)};
   stream.include_all_orders({});
   auto book = orders::make_ledger({"q-1", "pool", 64, ".-", 1}, {});
   for (const auto* connection : {"a-1", "b-1", "a-2", "c-1", "b-1"}) {
@@ -54,7 +54,7 @@ TEST_CASE("a reader of some pools gets their events only, numbered without gaps,
   }
   orders::stream_scope scope;
   scope.pools = {"a", "c"};
-  order_stream read{true};
+  order_stream read{std::make_shared<orders::position_table>(true)};
   read.restore(stream.saved());
   for (const auto* each : {&stream, &read}) {
     CHECK((each->snapshot(scope).orders.size() == 3 && each->last(scope) == 3));
@@ -65,7 +65,7 @@ TEST_CASE("a reader of some pools gets their events only, numbered without gaps,
   CHECK((read.id(scope) == stream.id(scope) && stream.id(scope) != stream.id()));
   auto of_older_node = stream.saved();
   of_older_node.counts.reset();
-  order_stream apart{true};
+  order_stream apart{std::make_shared<orders::position_table>(true)};
   apart.restore(of_older_node);
   CHECK((apart.id(scope) != stream.id(scope) && apart.last(scope) == 0));
 }
@@ -129,7 +129,7 @@ TEST_CASE_FIXTURE(strategy_rig, "expiry ends a key's position, also after a chec
 
 TEST_CASE("the stream keeps a bounded number of events and fills, and a checkpoint fewer") {
   auto book = orders::make_ledger({"q-1", "pool", 64, ".-", 1}, {});
-  order_stream stream;
+  order_stream stream{std::make_shared<orders::position_table>()};
   const auto apply = [&](const orders::command::any& what) { stream.follow(book, "q-1", what, book.apply(what)); };
   const pool_rig rig;
   for (std::uint64_t each = 1; each <= order_stream::events_kept / 2 + 1; ++each) {
@@ -139,7 +139,7 @@ TEST_CASE("the stream keeps a bounded number of events and fills, and a checkpoi
   CHECK_FALSE(stream.after("maker", 1, 1));
   CHECK(stream.after("maker", 2, 1).value().at(0)->number == 3);
   CHECK(stream.fills("maker").size() == order_stream::fills_kept);
-  order_stream read;
+  order_stream read{std::make_shared<orders::position_table>()};
   read.restore(stream.saved());
   CHECK(read.last("maker") == stream.last("maker"));
   CHECK(read.after("maker", read.last("maker") - order_stream::events_written / 4, 1));

@@ -14,7 +14,7 @@ struct flatten_rig : holdings_rig {
     pool().orders = {{"a", "LINEAR", venues::side::sell, dec("5"), "stop@a", true, true}};
   }
 
-  flatten_step step(base::duration later = 200ms) { return run.next(rule, held, marks(), busy, now += later); }
+  flatten_step step(base::duration later = 200ms) { return run.next(rule, as_read(), marks(), busy, now += later); }
 
   void change_rules(const command::any& what) {
     auto rules = *held.rules;
@@ -214,17 +214,20 @@ TEST_CASE("a loss limit is reached once until a resume, and never weakens a halt
 
 TEST_CASE_FIXTURE(flatten_rig, "a key's flatten does not take from another key what may be closed already") {
   trade("LINEAR", "10", "100", "b");
-  SUBCASE("by an order without a key") {
-    trade("LINEAR", "-2", "100", "");
-  }
-  SUBCASE("by a liquidation") {
-    liquidate("-6", "60");
-  }
+  trade("LINEAR", "-2", "100", "");
   CHECK(step().orders.at(0).amount == dec("3"));
   trade("LINEAR", "-3", "129");
   const auto last = step();
   CHECK((last.orders.empty() && last.cancels.empty()));
   CHECK(last.left.at(0).why.find("cafctl position set") != std::string::npos);
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "a key's flatten closes what a liquidation has left it, and no more") {
+  trade("LINEAR", "10", "100", "b");
+  liquidate("-6", "60");
+  CHECK(step().orders.at(0).amount == dec("3"));
+  trade("LINEAR", "-3", "129");
+  CHECK(step().orders.empty());
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "a pool's flatten asks for no more than a liquidation has left") {
@@ -270,12 +273,24 @@ TEST_CASE_FIXTURE(flatten_rig, "a pool's flatten closes nothing for a key or a p
   CHECK(step().orders.empty());
 }
 
+TEST_CASE_FIXTURE(flatten_rig, "nothing is flat before the exchange has listed the account's positions") {
+  run = {"pool:p", now};
+  trade("LINEAR", "-5", "129");
+  pool().orders.clear();
+  pool().is_read = false;
+  CHECK(step().left.at(0).why == "the exchange has not said what the account holds");
+  CHECK(view().missing.at(0) == "the positions of x/main, which the exchange has not listed yet");
+  pool().is_read = true;
+  const auto last = step();
+  CHECK((last.is_over && last.left.empty()));
+}
+
 TEST_CASE_FIXTURE(flatten_rig, "a pool's flatten closes all that is left when shares are no whole steps") {
   run = {"pool:p", now};
   trade("LINEAR", "5", "100", "b");
   liquidate("-5", "60");
   trade("LINEAR", "1", "100", "c");
-  for (const std::string wanted : {"c1", "a2", "b2", "a1"}) {
+  for (const std::string wanted : {"c1", "a2", "b3"}) {
     const auto order = step().orders.at(0);
     CHECK(order.key + order.amount.to_string() == wanted);
     trade("LINEAR", (-order.amount).to_string(), "129", order.key);

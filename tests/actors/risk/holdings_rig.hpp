@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/old_formats/forced_shares.hpp"
 #include "actors/orders/instrument_table.hpp"
 #include "actors/risk/valuation.hpp"
 #include "tests/actors/risk/risk_samples.hpp"
@@ -75,13 +76,20 @@ struct holdings_rig {
             }};
   }
 
+  /// As the account service gives them.
+  [[nodiscard]] holdings as_read() const {
+    auto copy = held;
+    old_formats::apply_forced_shares(copy);
+    return copy;
+  }
+
   /// Of the key "a".
   [[nodiscard]] day_loss loss(const std::string& currency) const {
-    return loss_of(held, "key:a", currency, rate_table{held.tables}, heard(), now_ms);
+    return loss_of(as_read(), "key:a", currency, rate_table{held.tables}, heard(), now_ms);
   }
 
   [[nodiscard]] account_view view(const account_query& query = {}) const {
-    return value_holdings(held, query, rate_table{held.tables}, heard(), now_ms);
+    return value_holdings(as_read(), query, rate_table{held.tables}, heard(), now_ms);
   }
 
   [[nodiscard]] position_view position() const { return view().pools.at(0).positions.at(0); }

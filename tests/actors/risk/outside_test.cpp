@@ -1,9 +1,10 @@
+#include "actors/orders/order_records.hpp"
 #include "actors/risk/operator_closes.hpp"
 #include "actors/risk/order_check.hpp"
 #include "actors/risk/outside_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/risk/rule_codec.hpp"
-#include "actors/risk/verify_rules.hpp"
+#include "actors/risk/trading_state.hpp"
 #include "runtime/base/rng.hpp"
 #include "tests/actors/risk/holdings_rig.hpp"
 
@@ -38,7 +39,11 @@ struct outside_rig : holdings_rig {
     held.rules = std::make_shared<rule_book>(rules);
     pool().outside.clear();
     add_outside(held, {});
-    REQUIRE(verify(rules).empty());
+    orders::order_records records{std::make_unique<orders::ledger_archive>()};
+    REQUIRE(verify(rules, records).empty() ==
+            (correction_of("").is_zero() && correction_of("a").is_zero() && correction_of("b").is_zero()));
+    set_transfers(records.positions(), rules);
+    REQUIRE(verify(rules, records).empty());
     return result;
   }
 
@@ -95,7 +100,7 @@ struct outside_rig : holdings_rig {
     request.terms.instrument = "LINEAR";
     request.terms.side = side;
     return !check_position(rules, request, [this](std::string_view key, std::string_view) {
-      return orders::exposure{pool().size_of("LINEAR", key) - correction_of(std::string{key})};
+      return orders::exposure{pool().size_of("LINEAR", key)};
     });
   }
 

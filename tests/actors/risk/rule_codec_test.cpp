@@ -24,7 +24,8 @@ std::vector<command::any> every_command() {
       command::book_values{
           "r", {{{"BTC", {"future", dec("1")}}}, {{"BTC", {dec("2"), 3, true}}}, {{{"BTC", "USD"}, {dec("4"), 5}}}}},
       command::outside_changed{
-          "a", {"r"}, true, {{"BTC", "t", dec("1"), dec("2"), 3}}, {{"BTC", dec("4"), 5, 6, true, true}}}};
+          "a", {"r"}, true, {{"BTC", "t", dec("1"), dec("2"), 3}}, {{"BTC", dec("4"), 5, 6, true, true}}},
+      command::pool_replaced{"a", "q", "r", 7}};
 }
 
 template<class Read>

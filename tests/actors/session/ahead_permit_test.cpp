@@ -18,11 +18,11 @@ ahead_permit::terms granted(std::int64_t amount, std::uint64_t logged) {
 
 TEST_CASE("a request goes ahead only for a key and an instrument of the block, and until its end") {
   ahead_permit permit;
-  CHECK(permit.deadline_ms(permit.hold(), "maker", "BTC", {}, 0) == 0);
+  CHECK(permit.deadline_ms("maker", "BTC", {}, 0) == 0);
   permit.set(granted(100, 0));
-  CHECK(permit.deadline_ms(permit.hold(), "maker", "BTC", {}, 0) == 2'000);
-  CHECK(permit.deadline_ms(permit.hold(), "taker", "BTC", {}, 0) == 0);
-  CHECK(permit.deadline_ms(permit.hold(), "maker", "ETH", {}, 0) == 0);
+  CHECK(permit.deadline_ms("maker", "BTC", {}, 0) == 2'000);
+  CHECK(permit.deadline_ms("taker", "BTC", {}, 0) == 0);
+  CHECK(permit.deadline_ms("maker", "ETH", {}, 0) == 0);
   CHECK(permit.covers("maker", "BTC", 1'999));
   CHECK_FALSE(permit.covers("maker", "BTC", 2'000));
 }
@@ -30,20 +30,20 @@ TEST_CASE("a request goes ahead only for a key and an instrument of the block, a
 TEST_CASE("what the log lacks counts against the reserve until the log has it") {
   ahead_permit permit;
   permit.set(granted(100, 0));
-  permit.count(permit.hold(), 1, buys_of(60));
-  CHECK(permit.deadline_ms(permit.hold(), "maker", "BTC", buys_of(40), 1) != 0);
-  CHECK(permit.deadline_ms(permit.hold(), "maker", "BTC", buys_of(41), 1) == 0);
+  permit.count(1, buys_of(60));
+  CHECK(permit.deadline_ms("maker", "BTC", buys_of(40), 1) != 0);
+  CHECK(permit.deadline_ms("maker", "BTC", buys_of(41), 1) == 0);
   permit.set(granted(100, 0));
-  CHECK(permit.deadline_ms(permit.hold(), "maker", "BTC", buys_of(41), 1) == 0);
+  CHECK(permit.deadline_ms("maker", "BTC", buys_of(41), 1) == 0);
   permit.set(granted(70, 1));
-  CHECK(permit.deadline_ms(permit.hold(), "maker", "BTC", buys_of(70), 1) != 0);
+  CHECK(permit.deadline_ms("maker", "BTC", buys_of(70), 1) != 0);
 }
 
 TEST_CASE("a home is ahead of the log by a bounded number of records") {
   ahead_permit permit;
   permit.set(granted(100, 5));
-  CHECK(permit.deadline_ms(permit.hold(), "maker", "BTC", {}, 4 + ahead_permit::unlogged_max) != 0);
-  CHECK(permit.deadline_ms(permit.hold(), "maker", "BTC", {}, 5 + ahead_permit::unlogged_max) == 0);
+  CHECK(permit.deadline_ms("maker", "BTC", {}, 4 + ahead_permit::unlogged_max) != 0);
+  CHECK(permit.deadline_ms("maker", "BTC", {}, 5 + ahead_permit::unlogged_max) == 0);
 }
 
 } // namespace cafnode::session

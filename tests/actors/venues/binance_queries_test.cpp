@@ -304,7 +304,8 @@ TEST_CASE("binance: balances, and the account's name among them") {
   rig one;
   one.go_live();
   one.venue->list_balances(one.now, one);
-  one.answer(R"({"assets":[{"asset":"USDT","walletBalance":"100","crossUnPnl":"-1.5","availableBalance":"80",)"
+  one.answer(R"({"assets":[{"asset":"USDT","walletBalance":"100","unrealizedProfit":"-1.5","crossUnPnl":"-1",)"
+             R"("availableBalance":"80",)"
              R"("initialMargin":"18.5","maintMargin":"2"}],"positions":[]})");
   const auto balance = one.take<balances_listed>().balances.at(0);
   CHECK((balance.initial_margin == number("18.5") && balance.maintenance_margin == number("2")));

@@ -210,6 +210,25 @@ TEST_CASE("okx: a liquidation is a warning, and no fill") {
   CHECK(warning.forced_trade.value().forced == forced_by::liquidation);
 }
 
+TEST_CASE("okx: the penalty of a liquidation counts as its fee") {
+  const auto fee_with = [](const char* order_profit, const char* trade_profit) {
+    rig one;
+    one.go_live();
+    one.push("orders", order_row({{"clOrdId", ""},
+                                  {"category", "full_liquidation"},
+                                  {"tradeId", "0"},
+                                  {"fillSz", "2"},
+                                  {"accFillSz", "2"},
+                                  {"fillFee", "-1"},
+                                  {"pnl", order_profit},
+                                  {"fillPnl", trade_profit}}));
+    return one.take<upkeep_failed>().forced_trade.value().fee;
+  };
+  CHECK(fee_with("-130", "-100") == number("31"));
+  CHECK(fee_with("-100", "-100") == number("1"));
+  CHECK(fee_with("-130", "") == number("1"));
+}
+
 TEST_CASE("okx: only a spot pair pays fees in its base coin") {
   const auto is_in_base = [](const char* instrument, const char* coin) {
     rig one;

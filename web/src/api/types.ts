@@ -608,6 +608,7 @@ export interface ExchangeAccount {
   balances: AccountBalance[];
   positions: ExchangePosition[];
   outside: OutsidePosition[];
+  wallet: WalletComparison[];
 }
 
 export interface ExchangeHistory {
@@ -1873,4 +1874,12 @@ export interface VoterPlacement {
   takeover_us?: number | null;
   voters?: string[];
   why_not?: string;
+}
+
+export interface WalletComparison {
+  currency: string;
+  since_ms: number;
+  equity_change: string;
+  counted: string;
+  differs: boolean;
 }

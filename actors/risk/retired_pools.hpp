@@ -1,0 +1,13 @@
+#pragma once
+
+#include "actors/risk/holdings.hpp"
+
+// Positions belong to their account. When a pool or a connection is renamed or removed, another one of that account
+// takes them over, so that limits and flatten still reach them. Pure.
+
+namespace cafnode::risk {
+
+/// One for each retired pool that still has a position or a profit, and whose account has another pool here.
+[[nodiscard]] std::vector<command::pool_replaced> find_replaced_pools(const holdings& held, std::int64_t now_ms);
+
+} // namespace cafnode::risk

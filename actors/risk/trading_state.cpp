@@ -1,0 +1,158 @@
+#include "actors/risk/trading_state.hpp"
+
+#include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/order_stream.hpp"
+#include "actors/risk/position_rules.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+namespace cafnode::risk {
+
+namespace {
+
+using orders::position_table;
+
+void add_sizes(holder_sizes& to, const std::string& instrument, const position_table::rows_by_key& rows) {
+  for (const auto& [key, row] : rows)
+    if (!row.size().is_zero())
+      to[{instrument, key}] = row.size();
+}
+
+holder_sizes sizes_in(const position_table& positions, std::string_view pool, const std::string& instrument) {
+  holder_sizes sizes;
+  add_sizes(sizes, instrument, positions.rows_of(pool, instrument));
+  return sizes;
+}
+
+std::vector<filled_size> filled_sizes(const position_table& positions, const std::vector<std::string>& pools,
+                                      const std::set<std::string>& instruments) {
+  std::vector<filled_size> sizes;
+  for (const auto& pool : std::set<std::string>{pools.begin(), pools.end()})
+    for (const auto& instrument : instruments)
+      for (const auto& [key, row] : positions.rows_of(pool, instrument))
+        if (!row.filled.is_zero())
+          sizes.push_back({instrument, pool, key, row.filled});
+  return sizes;
+}
+
+std::set<std::string> instruments_in(const command::outside_changed& what) {
+  std::set<std::string> instruments;
+  for (const auto& trade : what.trades)
+    instruments.insert(trade.instrument);
+  for (const auto& reading : what.readings)
+    instruments.insert(reading.instrument);
+  return instruments;
+}
+
+} // namespace
+
+/// The rules know no ledger, so a command about a position gets what it needs of them.
+void trading_state::add_holdings(command::any& what) const {
+  const auto& positions = records_.positions();
+  if (auto* set = std::get_if<command::set_position>(&what)) {
+    set->filled = positions.find(set->pool, key_in(set->scope), set->instrument).filled;
+    set->has_orders = has_orders_that_may_trade(records_.ledgers_of(set->pool), key_in(set->scope), set->instrument);
+  } else if (auto* moved = std::get_if<command::position_moved>(&what)) {
+    std::vector<pool_ledger> ledgers;
+    for (const auto& pool : std::set<std::string>{moved->pools.begin(), moved->pools.end()})
+      for (const auto* ledger : records_.ledgers_of(pool))
+        ledgers.push_back({pool, ledger});
+    moved->holders = holders_of(*moved, rules_, ledgers);
+    moved->filled = filled_sizes(positions, moved->pools, {moved->instrument});
+  } else if (auto* changed = std::get_if<command::outside_changed>(&what)) {
+    changed->filled = filled_sizes(positions, changed->pools, instruments_in(*changed));
+  } else if (auto* replaced = std::get_if<command::pool_replaced>(&what)) {
+    std::set<std::string> instruments;
+    for (const auto& [instrument, rows] : positions.rows_of(replaced->from))
+      instruments.insert(instrument);
+    replaced->filled = filled_sizes(positions, {replaced->from}, instruments);
+  }
+}
+
+void trading_state::book_profits(const command::any& what, const rule_result& result) {
+  if (const auto* replaced = std::get_if<command::pool_replaced>(&what)) {
+    auto* from = profits_(replaced->from);
+    auto* to = profits_(replaced->to);
+    if (from != nullptr && to != nullptr)
+      move_profits(*from, *to);
+    return;
+  }
+  const auto* moved = std::get_if<command::position_moved>(&what);
+  std::vector<pool_profits> pools;
+  for (const auto& pool : pools_of_position(what))
+    if (auto* book = profits_(pool))
+      pools.push_back(
+          {pool, book, moved != nullptr ? sizes_in(records_.positions(), pool, moved->instrument) : holder_sizes{}});
+  book_position(pools, what, result.changes);
+}
+
+rule_result trading_state::apply(command::any what, const std::string& sender, bool has_conditions) {
+  if (const auto* pool = booked_pool(what)) {
+    const auto* booked = std::get_if<command::book_profit>(&what);
+    if (auto* book = profits_(*pool))
+      book_command(
+          *book, booked != nullptr ? sizes_in(records_.positions(), *pool, booked->instrument) : holder_sizes{}, what);
+    return {};
+  }
+  add_holdings(what);
+  const auto last_position = rules_.positions().last();
+  auto result = rules_.apply(what, sender, has_conditions);
+  const bool has_moved_pool = std::holds_alternative<command::pool_replaced>(what) && result.refusal.empty();
+  if (rules_.positions().last() != last_position || has_moved_pool) {
+    set_transfers(records_.positions(), rules_);
+    book_profits(what, result);
+  }
+  if (const auto& stream = records_.stream(); stream && std::holds_alternative<command::create_key>(what))
+    stream->keep_keys([this](const std::string& key) { return rules_.keys().contains(key); });
+  return result;
+}
+
+void set_transfers(position_table& positions, const rule_book& rules) {
+  std::vector<orders::key_position> transfers;
+  for (const auto& [name, row] : rules.positions().rows())
+    if (!row.correction.is_zero())
+      transfers.push_back({std::string{key_in(row.scope)}, row.instrument, row.correction, row.pool});
+  positions.set_transfers(std::move(transfers));
+}
+
+void book_fill(profit_book& profits, const position_table& positions, std::string_view pool, std::string_view key,
+               const orders::told_fill& fill) {
+  const auto book_for = [&](std::string_view holder) {
+    book_fill(profits, {fill.instrument, std::string{holder}}, positions.find(pool, holder, fill.instrument).size(),
+              fill.side, fill.what);
+  };
+  book_for({});
+  if (!key.empty())
+    book_for(key);
+}
+
+holder_sizes sizes_of(const position_table& positions, std::string_view pool) {
+  holder_sizes sizes;
+  for (const auto& [instrument, rows] : positions.rows_of(pool))
+    add_sizes(sizes, instrument, rows);
+  return sizes;
+}
+
+std::vector<std::string> verify(const rule_book& rules, const orders::order_records& records) {
+  std::vector<std::string> findings;
+  for (const auto& [number, lease] : rules.leases())
+    if (number > rules.last_lease() || lease.holders.empty() || rules.find_key(lease.key) == nullptr)
+      findings.push_back(fmt::format("lease {} of the key {}", number, lease.key));
+  for (const auto& [scope, flatten] : rules.flattens())
+    if (!rules.halts().contains(scope))
+      findings.push_back("the halt of the flatten of " + scope);
+  for (const auto& [name, row] : rules.positions().rows())
+    if (row.number > rules.positions().last() || (row.is_certain && !row.doubt.is_zero()))
+      findings.push_back(fmt::format("the row of {} for {}", row.scope, position_name(row.instrument, row.pool)));
+  auto recounted = records.recount_positions();
+  set_transfers(recounted, rules);
+  for (const auto& row : records.positions().differences_from(recounted))
+    findings.push_back(fmt::format("the position of {} in {}", row.key.empty() ? "the pool" : "the key " + row.key,
+                                   position_name(row.instrument, row.pool)));
+  return findings;
+}
+
+} // namespace cafnode::risk
