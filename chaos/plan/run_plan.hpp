@@ -86,6 +86,23 @@ struct stop_step {
 /// One simulation run as data: what exists, what users ask for, and what breaks. It is drawn from a seed by independent
 /// random streams, so taking one part out leaves the others as they were. Times count from the start of the nodes, or,
 /// with a pool, from when the pool is healthy.
+enum class account_event : std::uint8_t {
+  midnight,
+  expiry,
+  delisting,
+  key_trades,
+  person_trades,
+  liquidation,
+  loss,
+  loss_without_prices
+};
+
+/// What happens to an account, in this order. A node is lost at each event.
+struct account_plan {
+  bool has_earlier_holding = false;
+  std::vector<account_event> events{};
+};
+
 struct run_plan {
   std::uint64_t seed = 0;
   life_size size; // of this run
@@ -110,6 +127,7 @@ struct run_plan {
   std::vector<planned_fault> etcd_faults{}; // their types are in etcd_fault_names; the target is a node or "master"
   std::optional<hedge_plan> hedging{};
   std::optional<std::vector<stop_step>> stops{}; // in place of users and strategies
+  std::optional<account_plan> account{};         // likewise
 };
 
 /// "c3", as the nodes of lives call their connections.

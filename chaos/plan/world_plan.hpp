@@ -89,6 +89,7 @@ struct world_plan {
   bool orders_by_rest = false;
   std::int64_t edits_max = 0;                // of one order; zero: more than a run makes
   bool keeps_lag = false;                    // no fault makes the exchange lag by more than that
+  std::chrono::seconds time_of_day{0};       // in UTC, at which it begins
   bool has_makers = true;                    // false: a book has only what the run puts there
   std::chrono::milliseconds cancel_after{0}; // where that switch is a timer; zero: it is none, or it is off
   std::chrono::milliseconds socket_age{0};   // at which the exchange ends a socket; zero: at none within a run

@@ -18,10 +18,10 @@ cafnode_module(chaos_checker
 # The runner, and the plans of runs with pools.
 cafnode_module(chaos_run
   HEADERS aimed_plan.hpp cancel_clock.hpp etcd_plan.hpp hedge_load.hpp hedge_plan.hpp pool_monitor.hpp pool_plan.hpp
-          stop_plan.hpp
+          stop_plan.hpp account_plan.hpp
           direct_plan.hpp proxy_operator.hpp push_load.hpp replay.hpp simulation_run.hpp
   SOURCES aimed_plan.cpp cancel_clock.cpp etcd_plan.cpp hedge_load.cpp hedge_plan.cpp pool_monitor.cpp pool_plan.cpp
-          stop_plan.cpp
+          stop_plan.cpp account_plan.cpp
           direct_plan.cpp proxy_operator.cpp push_load.cpp replay.cpp simulation_run.cpp
   DEPS cafnode::chaos_checker cafnode::chaos_fixture cafnode::chaos_strategies cafnode::rollout
   PRIVATE_DEPS Boost::json fmt::fmt)

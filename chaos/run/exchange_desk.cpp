@@ -94,6 +94,29 @@ void exchange_desk::set_price(const std::string& instrument, const std::string& 
            {"action", "price"}, {"instrument", instrument}, {"price", price}, {"liquidity", liquidity}}));
 }
 
+void exchange_desk::stop_funding(const std::string& instrument) {
+  call("POST", "/market",
+       json::serialize(json::object{{"action", "price"}, {"instrument", instrument}, {"funding_rate", "0"}}));
+}
+
+void exchange_desk::set_expiry(const std::string& instrument, base::duration after) {
+  const auto after_ms = std::chrono::floor<std::chrono::milliseconds>(after).count();
+  call("POST", "/market",
+       json::serialize(json::object{{"action", "price"}, {"instrument", instrument}, {"expires_in_ms", after_ms}}));
+}
+
+exchange_desk::books_row exchange_desk::books(const std::string& account, const std::string& instrument) {
+  const auto answer = call("GET", fmt::format("/books?account={}&instrument={}", account, instrument));
+  const auto* rows = answer.body.if_array();
+  if (rows == nullptr || rows->empty())
+    return {};
+  const auto number = [&row = rows->front()](std::string_view name) {
+    return base::numeric::parse(text_at(row, name)).value();
+  };
+  return {number("size"), number("realized_profit") + number("open_profit") - number("fees") + number("funding"),
+          text_at(rows->front(), "currency"), number("mark_price")};
+}
+
 bool exchange_desk::cancel(const std::string& order_id) {
   return call("POST", "/market", fmt::format(R"({{"action":"cancel","order_id":"{}","reason":"by others"}})", order_id))
              .status == done;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "chaos/plan/fault_order.hpp"
+#include "runtime/base/numeric.hpp"
 #include "sim/host/control_api.hpp"
 
 #include <chrono>
@@ -54,6 +55,19 @@ public:
 
   /// Moves the mark and the last price, and offers so much on each side of them.
   void set_price(const std::string& instrument, const std::string& price, const std::string& liquidity);
+  void stop_funding(const std::string& instrument);
+  /// At Deribit. Its list shows that time from now on.
+  void set_expiry(const std::string& instrument, base::duration after);
+
+  struct books_row {
+    base::numeric size{};
+    base::numeric net{}; // profit, after fees and funding
+    std::string currency{};
+    base::numeric mark{};
+  };
+
+  /// What the simulator itself has booked for that account.
+  [[nodiscard]] books_row books(const std::string& account, const std::string& instrument);
 
 private:
   sim::control_answer call(std::string method, const std::string& path, std::string body = {});

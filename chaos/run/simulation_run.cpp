@@ -1,6 +1,5 @@
 #include "chaos/run/simulation_run.hpp"
 
-#include "actors/egress/board.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "chaos/etcd/virtual_etcd.hpp"
 #include "chaos/plan/catalogue.hpp"
@@ -12,6 +11,7 @@
 #include "chaos/run/proxy_operator.hpp"
 #include "chaos/run/push_load.hpp"
 #include "chaos/run/replay.hpp"
+#include "chaos/strategies/account_trial.hpp"
 #include "chaos/strategies/stop_load.hpp"
 #include "chaos/strategies/strategy_load.hpp"
 #include "chaos/strategies/two_pool_trial.hpp"
@@ -175,6 +175,19 @@ simulation_run::~simulation_run() = default;
 void simulation_run::run() {
   const base::point_scope asked{points_};
   look_each_second();
+  if (plan_.account) { // as with stops, the other rules' history ends before the first order
+    const account_hooks hooks{[this](const fault_order& fault) { strike(fault); },
+                              [this](const other_operation& wanted) { workload_.ask(wanted); },
+                              [this] { return is_settled(); }, [this](std::string line) { note(std::move(line)); }};
+    open_account(*world_, plan_, hooks);
+    warm_up();
+    auto all = history();
+    const auto found = try_account(*world_, plan_, hooks);
+    all.observed = overdue_;
+    all.hits = faults_.hits();
+    all.fingerprint = fingerprint_of(*world_);
+    return close_history(std::move(all), found);
+  }
   warm_up();
   if (plan_.stops)
     return run_stops();

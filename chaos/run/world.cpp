@@ -25,11 +25,15 @@ computer_traits traits_of(const node_plan& plan) {
   return {{plan.drift_ppm, plan.ahead}, plan.seed, plan.order, plan.messages_per_turn, plan.orders_remembered};
 }
 
+base::moment beginning_of(const world_plan& plan) {
+  return {world::beginning.steady, world::beginning.wall + plan.time_of_day};
+}
+
 } // namespace
 
 sim::virtual_options exchange_options_of(const world_plan& plan) {
   sim::virtual_options options;
-  options.start = world::beginning;
+  options.start = beginning_of(plan);
   options.front.seed = plan.exchange_seed;
   options.travel = {plan.travel_least, plan.travel_most};
   options.front.settings = boost::json::parse(plan.exchange_settings).as_object();
@@ -50,7 +54,7 @@ sim::virtual_options exchange_options_of(const world_plan& plan) {
 
 world::world(const world_plan& plan, const world_plan* hedge_target)
     : plan_{plan},
-      time_{beginning, {plan.order, plan.order_seed}},
+      time_{beginning_of(plan), {plan.order, plan.order_seed}},
       exchange_{exchange_options_of(plan)},
       exchange_in_time_{exchange_} {
   time_.add(exchange_in_time_);

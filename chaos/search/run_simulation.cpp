@@ -1,20 +1,17 @@
 #include "chaos/search/run_simulation.hpp"
 
 #include "actors/venues/registry.hpp"
-#include "chaos/etcd/virtual_etcd.hpp"
+#include "chaos/run/account_plan.hpp"
 #include "chaos/run/etcd_plan.hpp"
-#include "chaos/run/hedge_load.hpp"
 #include "chaos/run/hedge_plan.hpp"
-#include "chaos/run/pool_monitor.hpp"
-#include "chaos/run/push_load.hpp"
 #include "chaos/run/simulation_run.hpp"
 #include "chaos/run/stop_plan.hpp"
 #include "chaos/search/life_line.hpp"
 #include "chaos/search/machine_guard.hpp"
 #include "chaos/search/mutants.hpp"
 #include "chaos/search/pool_mutants.hpp"
+#include "chaos/search/required_hazards.hpp"
 #include "chaos/search/shrink.hpp"
-#include "chaos/strategies/stop_checker.hpp"
 
 #include <fmt/format.h>
 
@@ -24,43 +21,9 @@ namespace cafnode::chaos {
 
 namespace {
 
-/// Something that a sweep of so many runs has to count at least once.
-struct required_hazard {
-  std::string_view name;
-  std::uint64_t runs = 0;
-};
-
-std::vector<required_hazard> hazards_of(const run_choice& choice) {
-  std::vector<required_hazard> all;
-  const auto add = [&all](const auto& names, std::uint64_t runs) {
-    for (const std::string_view name : names)
-      all.push_back({name, runs});
-  };
-  if (choice.kind == run_kind::hedges) {
-    add(hedge_hazards, 300);
-    return all;
-  }
-  if (choice.kind == run_kind::stops) {
-    add(stop_hazards, 100);
-    return all;
-  }
-  if (choice.kind != run_kind::nodes) {
-    add(pool_hazards, 1'000);
-    add(strategy_teeth, 1'000);
-    add(direct_teeth, 3'000);
-    add(push_teeth, 1'000);
-    add(pool_checks, 100);
-  }
-  if (choice.kind == run_kind::etcd)
-    add(etcd_fault_names, 1'000);
-  all.push_back({"liquidated", 300});
-  if (choice.kind != run_kind::nodes)
-    add(std::array{"position_restricted", "position_set", "position_set_refused", "position_told", "position_doubted",
-                   "outside_held"},
-        1'000);
-  if (venues::find_venue(conf::word_of(choice.size.venue))->address.region_status != 0)
-    all.push_back({"region_refused", 1'000});
-  return all;
+/// The rules of orders see nothing of such a run.
+bool has_own_rules(run_kind kind) {
+  return kind == run_kind::stops || kind == run_kind::accounts;
 }
 
 /// By chance, a lease runs out without a master about once in a thousand runs. A sweep of that size must not miss it.
@@ -74,6 +37,8 @@ run_plan draw_plan(const run_choice& choice, const driver::trial& wanted) {
   auto size = choice.size;
   size.nodes = std::max(size.nodes, wanted.nodes_min);
   size.venue = venue_named(wanted.venue).value_or(size.venue);
+  if (choice.kind == run_kind::accounts)
+    return draw_account_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::stops)
     return draw_stop_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::pools && borrows_halt_plan(wanted.seed))
@@ -145,6 +110,12 @@ driver::simulation_info run_simulation::info() const {
             .mutants = stop_mutants,
             .seeds = 500,
             .hunt_seeds = 1'000};
+  case run_kind::accounts:
+    return {.name = "accounts",
+            .help = "Simulate an account's positions and profit, with trades by hand, missing prices and midnight",
+            .mutants = account_mutants,
+            .seeds = 100,
+            .hunt_seeds = 100};
   case run_kind::nodes:
     break;
   }
@@ -202,7 +173,7 @@ std::string run_simulation::summary(const driver::sweep_totals& totals) const {
                           totals.repeated, orders_, fills_);
   for (const auto& [type, count] : hits_)
     text += fmt::format(" {} {}", type, count);
-  text += "\n" + (choice_.kind == run_kind::stops ? std::string{} : found_.to_text());
+  text += "\n" + (has_own_rules(choice_.kind) ? std::string{} : found_.to_text());
   std::string hazards;
   for (const auto& each : hazards_of(choice_))
     hazards += fmt::format(" {} {}", each.name, totals.count(each.name));
@@ -213,7 +184,7 @@ std::string run_simulation::summary(const driver::sweep_totals& totals) const {
 
 std::vector<std::string> run_simulation::problems(const driver::sweep_totals& totals) const {
   auto found =
-      choice_.kind == run_kind::stops ? std::vector<std::string>{} : found_.why_red(choice_.kind != run_kind::nodes);
+      has_own_rules(choice_.kind) ? std::vector<std::string>{} : found_.why_red(choice_.kind != run_kind::nodes);
   for (auto& each : missing_proxy_hazards(totals.counters, simulated(choice_.size.venue).address_load))
     found.push_back(std::move(each));
   auto required = hazards_of(choice_);

@@ -111,6 +111,15 @@ set_tests_properties(large_checkpoint_ends
 add_test(NAME stop_mutants COMMAND caf-chaos stops --mutants)
 set_tests_properties(stop_mutants PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 
+foreach(venue IN ITEMS deribit bybit okx binance)
+  add_test(NAME some_${venue}_accounts COMMAND caf-chaos accounts --venue ${venue} --seeds 6)
+  add_test(NAME many_${venue}_accounts COMMAND caf-chaos accounts --venue ${venue} --first 7 --seeds 200)
+  set_tests_properties(some_${venue}_accounts PROPERTIES LABELS chaos TIMEOUT 600)
+  set_tests_properties(many_${venue}_accounts PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+endforeach()
+add_test(NAME account_mutants COMMAND caf-chaos accounts --mutants)
+set_tests_properties(account_mutants PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
+
 add_test(NAME some_hedges COMMAND caf-chaos hedges --seeds 12)
 add_test(NAME hedge_limit_beside_key_limit COMMAND caf-chaos hedges --first 293 --seeds 1)
 add_test(NAME hedge_resumed_after_limits COMMAND caf-chaos hedges --first 908 --seeds 1)

@@ -1,0 +1,39 @@
+#include "chaos/run/account_plan.hpp"
+
+#include "chaos/run/pool_plan.hpp"
+
+namespace cafnode::chaos {
+
+run_plan draw_account_plan(std::uint64_t seed, conf::venue venue) {
+  using namespace std::chrono_literals;
+  using enum account_event;
+  const auto drawn = draw_pool_plan(seed, venue);
+  auto chance = stream(seed, "account plan");
+  run_plan plan;
+  plan.seed = drawn.seed;
+  plan.size = drawn.size;
+  plan.world = drawn.world;
+  plan.takes_rare_branches = false; // they include nodes of an older version, which keep no `outside`
+  auto& world = plan.world;
+  world.market = 0;
+  world.has_makers = false;
+  world.proxies.reset();
+  world.time_of_day = 24h - 25s;
+  world.pool->rules.cover = conf::pool_cover::none;
+  world.pool->rules.cover_instrument.clear();
+  for (auto& node : world.nodes) // the rule on days needs one midnight
+    node.ahead = {};
+  // Only an account that nobody else touches has the profit of its pool.
+  const bool has_others = chance.chance(1, 2);
+  auto& account = plan.account.emplace(account_plan{has_others && chance.chance(2, 3), {midnight}});
+  if (venue == conf::venue::deribit && chance.chance(2, 3)) // the other simulators' instruments never end
+    account.events.push_back(chance.chance(1, 2) ? expiry : delisting);
+  for (int count = 0; count < 3; ++count)
+    account.events.push_back(has_others && chance.chance(2, 3) ? person_trades
+                             : chance.chance(1, 4)             ? liquidation
+                                                               : key_trades);
+  account.events.push_back(chance.chance(1, 2) ? loss : loss_without_prices);
+  return plan;
+}
+
+} // namespace cafnode::chaos

@@ -1,0 +1,10 @@
+#pragma once
+
+#include "chaos/plan/run_plan.hpp"
+
+namespace cafnode::chaos {
+
+/// A pool's run about positions and profit, which begins shortly before midnight.
+[[nodiscard]] run_plan draw_account_plan(std::uint64_t seed, conf::venue venue);
+
+} // namespace cafnode::chaos

@@ -1,0 +1,52 @@
+#include "chaos/search/required_hazards.hpp"
+
+#include "actors/venues/registry.hpp"
+#include "chaos/etcd/virtual_etcd.hpp"
+#include "chaos/run/hedge_load.hpp"
+#include "chaos/run/pool_monitor.hpp"
+#include "chaos/run/push_load.hpp"
+#include "chaos/strategies/account_trial.hpp"
+#include "chaos/strategies/stop_checker.hpp"
+
+namespace cafnode::chaos {
+
+std::vector<required_hazard> hazards_of(const run_choice& choice) {
+  std::vector<required_hazard> all;
+  const auto add = [&all](const auto& names, std::uint64_t runs) {
+    for (const std::string_view name : names)
+      all.push_back({name, runs});
+  };
+  if (choice.kind == run_kind::hedges) {
+    add(hedge_hazards, 300);
+    return all;
+  }
+  if (choice.kind == run_kind::accounts) {
+    add(account_hazards, 40);
+    if (choice.size.venue == conf::venue::deribit)
+      add(std::array{"future_expired", "future_delisted"}, 40);
+    return all;
+  }
+  if (choice.kind == run_kind::stops) {
+    add(stop_hazards, 100);
+    return all;
+  }
+  if (choice.kind != run_kind::nodes) {
+    add(pool_hazards, 1'000);
+    add(strategy_teeth, 1'000);
+    add(direct_teeth, 3'000);
+    add(push_teeth, 1'000);
+    add(pool_checks, 100);
+  }
+  if (choice.kind == run_kind::etcd)
+    add(etcd_fault_names, 1'000);
+  all.push_back({"liquidated", 300});
+  if (choice.kind != run_kind::nodes)
+    add(std::array{"position_restricted", "position_set", "position_set_refused", "position_told", "position_doubted",
+                   "outside_held"},
+        1'000);
+  if (venues::find_venue(conf::word_of(choice.size.venue))->address.region_status != 0)
+    all.push_back({"region_refused", 1'000});
+  return all;
+}
+
+} // namespace cafnode::chaos

@@ -1,0 +1,36 @@
+#pragma once
+
+#include "chaos/plan/run_plan.hpp"
+#include "chaos/run/world.hpp"
+#include "chaos/strategies/strategy_checker.hpp"
+
+#include <array>
+#include <functional>
+
+namespace cafnode::chaos {
+
+/// What the run does for the trial.
+struct account_hooks {
+  std::function<void(const fault_order&)> strike;
+  std::function<void(const other_operation&)> trade_by_hand;
+  std::function<bool()> is_settled;
+  std::function<void(std::string)> note; // a line of the run's story
+};
+
+inline constexpr auto account_hazards =
+    std::to_array<std::string_view>({"earlier_holding", "traded_by_hand", "account_liquidated", "midnight_crossed",
+                                     "profit_compared", "loss_with_prices", "loss_without_prices", "all_nodes_down"});
+
+/// Before the nodes have read the account: it may hold something already.
+void open_account(world& where, const run_plan& plan, const account_hooks& hooks);
+
+/// Two keys trade through a day's events, and a node is lost at each. Time passes meanwhile. After each event the nodes
+/// are held to the simulator's own books:
+///
+/// - `rows_wrong`: the pool and `outside` add up to the account's position;
+/// - `profit_wrong`: the pool's net profit is the account's, where nobody else has traded, and its keys add up to it;
+/// - `day_wrong`: so is the profit since midnight;
+/// - `risk_beyond_loss`: a key beyond its loss limit sends no order that adds risk, also while prices are missing.
+[[nodiscard]] strategy_findings try_account(world& where, const run_plan& plan, const account_hooks& hooks);
+
+} // namespace cafnode::chaos
