@@ -93,9 +93,9 @@ private:
   std::map<std::string, account_state> accounts_;
   std::map<std::string, account_events> events_;
   std::vector<trade> trades_;
+  std::uint64_t seq_ = 1'000'000;
   std::vector<std::uint64_t> book_seqs_;
   const order_row* placing_ = nullptr;
-  std::uint64_t seq_ = 1'000'000;
 };
 
 /// The settings of a host that serves Bybit.
