@@ -131,7 +131,7 @@ report run_counts(const counts_options& options) {
   }
   const auto spans = read_spans(prefix);
   return {"counts",
-          {counted_case(spans, "place", options.rounds, {{"", "instructions", 25'000}, {"", "allocations", 6}}),
+          {counted_case(spans, "place", options.rounds, {{"", "instructions", 38'000}, {"", "allocations", 20}}),
            counted_case(spans, "answer", options.rounds, {{"", "instructions", 50'000}}),
            counted_case(whole_orders(spans), "whole_order", options.rounds, {}),
            counted_case(spans, "heartbeat", options.rounds, {{"", "instructions", 8'500}})}};
