@@ -458,7 +458,7 @@ rule_result rule_book::editor::take(const command::pool_replaced& what) {
       limits.mapped().is_loss_reached = false; // so the new name is halted too
       has_moved_limits = book_.limits_.insert(std::move(limits)).inserted;
     }
-  if (*count == 0 && what.filled.empty() && !has_moved_limits)
+  if (*count == 0 && !has_moved_limits)
     return {};
   return {
       {},

@@ -97,6 +97,12 @@ TEST_CASE_FIXTURE(two_pool_rig, "a pool takes over another's positions once, wit
     rule(moved("t1"));
   }
   const risk::command::pool_replaced replaced{"deribit/main", "q", "h", 1};
+  CHECK(rule(replaced).events.empty()); // "q" is still configured
+  const auto other = state.tables().pools.at("h").spec;
+  for (const auto& [node, report] : up)
+    say(node, command::offer{{other}});
+  pass(5s);
+  REQUIRE(state.tables().pools.at("q").spec.count == 0);
   CHECK(rule(replaced).events.at(0).kind == "positions_moved");
   CHECK(rule(replaced).events.empty());
   restart_from_checkpoint();

@@ -25,7 +25,7 @@ std::vector<command::any> every_command() {
           "r", {{{"BTC", {"future", dec("1")}}}, {{"BTC", {dec("2"), 3, true}}}, {{{"BTC", "USD"}, {dec("4"), 5}}}}},
       command::outside_changed{
           "a", {"r"}, true, {{"BTC", "t", dec("1"), dec("2"), 3}}, {{"BTC", dec("4"), 5, 6, true, true}}},
-      command::pool_replaced{"a", "q", "r", 7}};
+      command::pool_replaced{"a", "p", "r", 7}};
 }
 
 template<class Read>
@@ -45,9 +45,9 @@ TEST_CASE("each rule command is read as it was written, whole or not at all") {
   CHECK_FALSE(read_command("\x07"));
 }
 
-TEST_CASE("a node of level 8 is sent no values, no fees of liquidations and no trades of others") {
+TEST_CASE("a node of level 8 is sent no values, no fees of liquidations, no trades of others and no renames") {
   const auto all = every_command();
-  CHECK(std::ranges::count_if(all, [](const auto& each) { return missing_feature(each, 8).has_value(); }) == 3);
+  CHECK(std::ranges::count_if(all, [](const auto& each) { return missing_feature(each, 8).has_value(); }) == 4);
   CHECK_FALSE(missing_feature(command::book_profit{"r", "BTC"}, 8));
 }
 
