@@ -1,5 +1,6 @@
 #include "chaos/run/account_plan.hpp"
 
+#include "chaos/plan/chance.hpp"
 #include "chaos/run/pool_plan.hpp"
 
 namespace cafnode::chaos {

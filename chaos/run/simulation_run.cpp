@@ -1,5 +1,6 @@
 #include "chaos/run/simulation_run.hpp"
 
+#include "actors/egress/board.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "chaos/etcd/virtual_etcd.hpp"
 #include "chaos/plan/catalogue.hpp"
@@ -17,8 +18,6 @@
 #include "chaos/strategies/two_pool_trial.hpp"
 
 #include <fmt/format.h>
-
-#include <algorithm>
 
 namespace cafnode::chaos {
 

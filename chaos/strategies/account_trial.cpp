@@ -3,7 +3,9 @@
 #include "actors/pool/pool_board.hpp"
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/profit_rules.hpp"
+#include "chaos/plan/chance.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
+#include "chaos/run/node_text.hpp"
 #include "sim/dialects/deribit/instruments.hpp"
 #include "trading/strategy_service.hpp"
 
