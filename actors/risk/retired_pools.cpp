@@ -24,7 +24,7 @@ bool is_new(const pool_holdings& pool, std::int64_t now_ms) {
   });
 }
 
-/// Null: there is none. A pool that has traded for longer must not be stopped by another one's loss or limits.
+/// Null: there is none. A pool that has traded for longer must not be stopped by another one's loss, limits or halt.
 const pool_holdings* successor_of(const holdings& held, const pool_holdings& retired, std::int64_t now_ms) {
   const auto has_limits = [&held](const pool_holdings& pool) {
     return held.rules->limits().contains(pool_scope(pool.name));
@@ -35,7 +35,8 @@ const pool_holdings* successor_of(const holdings& held, const pool_holdings& ret
       continue;
     if (is_new(pool, now_ms) && (pool.profits.rows.empty() || !has_limits(pool)))
       return &pool;
-    if (older == nullptr && !has_limits(pool) && !has_limits(retired))
+    if (older == nullptr && !has_limits(pool) && !has_limits(retired) &&
+        !held.rules->halts().contains(pool_scope(retired.name)))
       older = &pool;
   }
   return older;

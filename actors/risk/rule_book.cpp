@@ -458,13 +458,18 @@ rule_result rule_book::editor::take(const command::pool_replaced& what) {
       limits.mapped().is_loss_reached = false; // so the new name is halted too
       has_moved_limits = book_.limits_.insert(std::move(limits)).inserted;
     }
-  if (*count == 0 && !has_moved_limits)
-    return {};
-  return {
-      {},
-      {{happened::positions_moved, pool_scope(what.to),
-        fmt::format("it has taken over the positions{} of {}, which {} no longer has",
-                    has_moved_limits ? ", the profit and the limits" : " and the profit", what.from, what.account)}}};
+  rule_result result;
+  if (*count != 0 || has_moved_limits)
+    result.news.push_back(
+        {happened::positions_moved, pool_scope(what.to),
+         fmt::format("it has taken over the positions{} of {}, which {} no longer has",
+                     has_moved_limits ? ", the profit and the limits" : " and the profit", what.from, what.account)});
+  // The old name keeps its halt, since a flatten may rest on it.
+  if (const auto halt = book_.halts_.find(pool_scope(what.from));
+      halt != book_.halts_.end() && !book_.halts_.contains(pool_scope(what.to)))
+    for (auto& each : take(command::halt{pool_scope(what.to), halt->second}).news)
+      result.news.push_back(std::move(each));
+  return result;
 }
 
 rule_result rule_book::editor::take(const command::flatten& what) {

@@ -73,10 +73,11 @@ std::string wallets_text(const value& accounts, const look& how) {
     for (const auto& wallet : list_at(account, "/wallet"))
       if (const auto since_ms = count_at(wallet, "/since_ms"); is_so(wallet, "/differs"))
         out += tinted(fmt::format(
-                          "since {:02}:{:02} UTC the equity of {} has changed by {} {}, and its pools count {}: "
+                          "since {:02}:{:02} UTC the equity of {} has changed by {} {}, but its pools count {} {}: "
                           "look for other trades, transfers or fees at the exchange",
                           since_ms / 3'600'000 % 24, since_ms / 60'000 % 60, text_at(account, "/name"),
-                          text_at(wallet, "/equity_change"), text_at(wallet, "/currency"), text_at(wallet, "/counted")),
+                          text_at(wallet, "/equity_change"), text_at(wallet, "/currency"), text_at(wallet, "/counted"),
+                          text_at(wallet, "/currency")),
                       tint::warn, how) +
                "\n";
   return out;

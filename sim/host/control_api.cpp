@@ -374,7 +374,8 @@ control_answer control_api::move_price(const json::object& body, bool releases) 
                         releases,
                         expires_in ? std::optional{expires_in->whole_part()} : std::nullopt};
   if (!dialect_.market()->move_price(move, host_.now()))
-    return wrong(404, expires_in ? "no such 'instrument', or this venue's never expire" : "no such 'instrument'");
+    return wrong(404,
+                 expires_in ? "no such 'instrument' is listed, or the venue is not Deribit" : "no such 'instrument'");
   dialect_.publish();
   return {200, json::object{{"done", true}}};
 }

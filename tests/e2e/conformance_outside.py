@@ -145,6 +145,7 @@ async def rename(binaries, venue, is_cluster):
         await place(socket, venue, "long", None, 3)
         wait_for_rows(rig, maker=3, orders=3)
         rig.ctl(f"limit set --pool orders --max-position {3 * venue.lot}")
+        rig.ctl("halt --pool orders --reason renaming")
         before = wait_for("the profit is known", lambda: net_of(rig, "pools"))
         for name in rig.names:
             rig.kill(name)
@@ -154,6 +155,8 @@ async def rename(binaries, venue, is_cluster):
         wait_for_rows(rig, maker=3, renamed=3)
         wait_for("the profit has moved too", lambda: net_of(rig, "pools") == net_of(rig, "keys") == before)
         wait_for("an event tells of the move", lambda: any(rig.events("positions_moved", name) for name in rig.names))
+        rig.refused("halted", "early", connection="renamed")
+        rig.ctl("resume --pool renamed")
         rig.refused("limit_position", "more", connection="renamed")
         rig.ctl("flatten --key maker --reason renamed")
         wait_for_rows(rig)

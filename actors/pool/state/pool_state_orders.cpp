@@ -355,6 +355,9 @@ void pool_state::take(const command::rule& what) {
     halt_blocks(is_, halt->scope);
   if (const auto* lost = std::get_if<risk::command::loss_reached>(&*wanted); lost != nullptr && result.refusal.empty())
     halt_blocks(is_, lost->scope);
+  if (const auto* replaced = std::get_if<risk::command::pool_replaced>(&*wanted);
+      replaced != nullptr && !result.news.empty() && result.news.back().kind == risk::happened::halted)
+    halt_blocks(is_, risk::pool_scope(replaced->to));
   if (std::holds_alternative<risk::command::flatten_progress>(*wanted))
     drop_owed_hedges(is_);
   news_.ruled.emplace_back(what.ticket, result.refusal);
