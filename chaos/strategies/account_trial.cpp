@@ -245,7 +245,11 @@ private:
 
   /// The limit is 1 % of the position, and the price falls by 5 %.
   void lose(bool has_prices) {
+    move_price(price_); // the other traders may have emptied the book
+    const auto held_before = books().size;
     trade("limited", lot);
+    if (books().size == held_before)
+      return blame("never_healthy", "the key with the loss limit has not traded");
     const auto value = market_.value_of(market_.amount_of(numeric::whole(lot)), numeric::whole(price_));
     const auto parts = market_.units_per_coin == 0 ? 100 * price_ : 100;
     const risk::loss_limit limit{quotient(value, numeric::whole(parts), base::rounding::nearest).rounded(8),
