@@ -104,15 +104,25 @@ std::vector<venues::funding_payment> merged_payments(const std::vector<venues::f
   return all;
 }
 
-/// A retired pool counts for as long as it has a position, or a profit to hand over.
+void mark_retired(const orders::order_records& records, const risk::holdings& held) {
+  std::set<std::string, std::less<>> retired;
+  for (const auto& pool : held.pools)
+    if (pool.is_retired && !pool.orders.empty())
+      retired.insert(pool.name);
+  orders::on_trading_thread([&] {
+    for (auto* account : records.accounts())
+      account->set_retired(retired);
+  });
+}
+
+/// A retired pool counts for as long as it has an order or a position, or something to hand over.
 bool is_forgotten(const risk::holdings& held, const risk::pool_holdings& pool) {
   const bool has_successor = held.stores_values && std::ranges::any_of(held.pools, [&pool](const auto& other) {
                                return other.account == pool.account && !other.is_retired;
                              });
-  return pool.is_retired &&
-         (has_successor && pool.orders.empty()
-              ? pool.sizes.empty()
-              : std::ranges::all_of(pool.sizes, [](const auto& each) { return each.second.is_zero(); }));
+  return pool.is_retired && pool.orders.empty() &&
+         (has_successor ? pool.sizes.empty() && !risk::has_rules_to_hand_over(held, pool)
+                        : std::ranges::all_of(pool.sizes, [](const auto& each) { return each.second.is_zero(); }));
 }
 
 /// A copy of the mark prices. What it was asked for is wanted from its end on.
@@ -210,7 +220,7 @@ void account_service::read_pools(risk::holdings& to, risk::which_orders which) c
           const auto ledger = picture.state.ledger(connection);
           risk::add_orders(made.orders, ledger->book(), made.is_retired ? risk::which_orders::all : which);
           // The log has no comparisons. A connection makes one as soon as it is live.
-          made.is_read = made.is_read || each.said.is_live || !ledger->book().positions().empty();
+          made.is_read = made.is_read || each.said.is_live || !ledger->book().sums().all().empty();
           if (const auto* owner = pool::row_of(tables.nodes, each.node);
               owner != nullptr && !each.said.block.instruments.empty())
             made.entry_read = std::min(made.entry_read, owner->seen);
@@ -398,7 +408,7 @@ std::vector<risk::position_left> account_service::outside_pools(const std::strin
     return left;
   for (const auto& each : inputs_.board->all())
     if (const auto ledger = each->orders(); ledger && !is_of_pool(*each) && risk::reaches(scope, each->name()))
-      for (const auto& [instrument, size] : ledger->read([](const orders::ledger& book) { return book.positions(); }))
+      for (const auto& [instrument, size] : ledger->read([](const orders::ledger& book) { return book.sums().all(); }))
         if (!size.is_zero())
           left.push_back(
               {each->name(), instrument, size, "a cluster flattens only pools, and this is a node's own connection"});
@@ -413,10 +423,10 @@ void account_service::keep_books() {
       return;
     books_due_ = now.steady + books_every;
   }
-  if (const auto all = records();
-      !all || (all->latest_fills(1).empty() && inputs_.risk->rules()->positions().rows().empty()))
+  if (const auto all = records(); !all || all->accounts().empty())
     return;
   if (const auto held = read(risk::which_orders::none); held.is_current && held.is_counted) {
+    mark_retired(*records(), held);
     const auto prices = marks();
     book_market(held, prices, now);
     book_funding(held, now);

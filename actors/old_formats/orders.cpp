@@ -8,10 +8,10 @@
 namespace cafnode::orders {
 
 template<class Archive>
-void old_fields(Archive& all, leg_book& of) {
-  all(of.forgotten_until_ms_, of.positions_, of.trades_);
+void old_fields(Archive& all, stored_legs& of) {
+  all(of.legs.forgotten_until_ms_, of.sums, of.legs.trades_);
   if constexpr (Archive::is_reading)
-    of.index_trades();
+    of.legs.index_trades();
 }
 
 /// Two lists of windows, each with its subject: those of timers, and those of labels.
@@ -296,10 +296,10 @@ bool read(std::string_view bytes, orders::told_fill& fill) {
 
 /// Legs are of format 2, positions of keys of 3, losses of 6: without them a snapshot keeps its older format.
 static bool is_left_out(const orders::ledger_item& item) {
-  const auto* legs = std::get_if<orders::leg_book>(&item);
+  const auto* stored = std::get_if<orders::stored_legs>(&item);
   const auto* positions = std::get_if<orders::key_positions>(&item);
   const auto* losses = std::get_if<orders::loss_windows>(&item);
-  return (legs != nullptr && legs->is_empty()) || (positions != nullptr && positions->rows.empty()) ||
+  return (stored != nullptr && stored->legs.is_empty()) || (positions != nullptr && positions->rows.empty()) ||
          (losses != nullptr && losses->is_empty());
 }
 
@@ -430,9 +430,9 @@ std::string fit_to_decimals(orders::command::any& what, const orders::ledger& bo
         else if constexpr (requires { one.report; })
           fit(one.report);
         else if constexpr (requires { one.fill; })
-          why_not = fit(one.fill, book.positions());
+          why_not = fit(one.fill, book.sums().all());
         else if constexpr (requires { one.leg; })
-          why_not = fit(one.leg, book.legs().positions());
+          why_not = fit(one.leg, book.sums().legs());
         if constexpr (requires { one.fill; })
           if (!why_not.empty() && is_counted(one.fill, book))
             why_not.clear();

@@ -40,9 +40,13 @@ bool is_unsettled(const attempt& which) noexcept {
          (which.is_known() && which.lacks_trades());
 }
 
+void add(position_sizes& to, const fill_sums& sums) {
+  add(to, sums.all());
+  add(to, sums.legs());
+}
+
 void add(own_positions& to, const ledger& book) {
-  add(to.sizes, book.positions());
-  add(to.sizes, book.legs().positions());
+  add(to.sizes, book.sums());
   for (const auto& [number, one] : book.live()) {
     to.traded.insert(one.asked.instrument);
     if (std::any_of(one.attempts.begin(), one.attempts.end(), is_unsettled))
@@ -210,20 +214,41 @@ void account_positions::join(const kept_ledger& ledger) {
 
 own_positions account_positions::own() const {
   own_positions sum;
+  const auto add_ledger = [&](const kept_ledger& kept) {
+    if (is_retired(kept.name())) // its orders stay in doubt for good, which must not stop the comparison
+      add(sum.sizes, kept.book().sums());
+    else
+      add(sum, kept.book());
+  };
   for (const auto* each : ledgers_)
-    each->read([&sum](const ledger& book) { add(sum, book); });
+    add_ledger(*each);
   const auto opened = records_->opened();
   for (const auto& member : members_) { // of connections that are not configured any more
     const auto is_it = [&member](const auto& each) { return each->name() == member; };
     if (std::any_of(ledgers_.begin(), ledgers_.end(), is_it))
       continue;
-    // Nobody hears of their fills before they have their connection again: till then nothing is known for sure.
     if (const auto left = std::find_if(opened.begin(), opened.end(), is_it); left != opened.end())
-      (*left)->read([&sum](const ledger& book) { add(sum, book); });
-    else
-      add(sum.sizes, records_->positions_left(member));
+      add_ledger(**left);
+    else if (const auto* sums = records_->sums_of(member))
+      add(sum.sizes, *sums);
   }
   return sum;
+}
+
+bool account_positions::is_retired(std::string_view ledger_name) const {
+  return !retired_.empty() && retired_.contains(records_->positions().pool_of(pool_of_ledger(*records_, ledger_name)));
+}
+
+bool account_positions::give_to_retired(const venues::fill_report& trade) {
+  if (retired_.empty() || records_->positions().has_pools())
+    return false;
+  return std::ranges::any_of(records_->opened(), [&](const auto& kept) {
+    if (!members_.contains(kept->name()) || !is_retired(kept->name()))
+      return false;
+    if (owner_of(trade, kept->book(), trade.at_ms) == owner::will_be_ledger)
+      records_->learn_for(kept->name(), trade);
+    return owner_of(trade, kept->book(), trade.at_ms) == owner::ledger;
+  });
 }
 
 // -- comparing --------------------------------------------------------------------------------------------------------
@@ -329,10 +354,11 @@ void account_positions::listed(comparer who, listed_positions all, base::time_po
 
 /// None: a ledger has it.
 std::optional<unknown_trade> account_positions::unknown(const venues::fill_report& trade) {
-  auto whose = owner::others;
+  auto whose = give_to_retired(trade) ? owner::ledger : owner::others;
   for (const auto* each : ledgers_)
-    if (whose == owner::others)
-      whose = each->read([&](const ledger& book) { return owner_of(trade, book, check_.listed_ms()); });
+    if (const auto found = whose == owner::others ? owner_of(trade, each->book(), check_.listed_ms()) : whose;
+        found == owner::ledger || !is_retired(each->name()))
+      whose = found;
   if (whose == owner::ledger)
     return std::nullopt;
   if (whose == owner::will_be_ledger) {
@@ -392,12 +418,13 @@ bool account_positions::take_if_foreign(const venues::fill_report& trade) {
   heard_.push_back(std::move(name));
   if (heard_.size() > heard_max)
     heard_.pop_front();
-  const auto is_not_its = [&trade](const auto& kept) {
-    return kept->read([&trade](const ledger& book) {
-      return owner_of(trade, book, trade.at_ms) == owner::others && !may_be_of_stop(trade, book);
-    });
+  if (give_to_retired(trade))
+    return false;
+  const auto is_not_its = [&](const auto& kept) {
+    return is_retired(kept->name()) ||
+           (owner_of(trade, kept->book(), trade.at_ms) == owner::others && !may_be_of_stop(trade, kept->book()));
   };
-  // A connection that is not configured any more may have left orders.
+  // A connection that has not started yet may have orders.
   return std::ranges::all_of(ledgers_, is_not_its) &&
          (members_.size() == ledgers_.size() || std::ranges::all_of(records_->opened(), is_not_its));
 }

@@ -47,6 +47,10 @@ public:
   /// A ledger of a connection to this account. It stands for as long as the records do.
   void join(const kept_ledger& ledger);
 
+  /// These pools have left the configuration, so no connection hears the fills of their open orders. A single node
+  /// gives such fills to their ledgers. In a cluster only an owner may, so there they count as trades by others.
+  void set_retired(std::set<std::string, std::less<>> pools) { retired_ = std::move(pools); }
+
   // -- comparing: asked again and again by each live connection -------------------------------------------------------
 
   using comparer = const void*; // names a connection
@@ -86,6 +90,8 @@ public:
 
   [[nodiscard]] const std::string& name() const noexcept { return name_; }
 
+  [[nodiscard]] const order_records& records() const noexcept { return *records_; }
+
   void each_ledger(const std::function<void(const ledger&)>& look) const;
 
   /// Those of the account's connections.
@@ -109,6 +115,9 @@ private:
   [[nodiscard]] own_positions own() const;
   [[nodiscard]] std::optional<unknown_trade> unknown(const venues::fill_report& trade);
   [[nodiscard]] unknown_trade latest_fill(std::string_view instrument) const;
+  [[nodiscard]] bool is_retired(std::string_view ledger_name) const;
+  /// True if a retired pool's ledger has the trade, if only from now on.
+  bool give_to_retired(const venues::fill_report& trade);
   void rest(base::time_point now);
   void begin_trades();
   void write_down(bool is_due);
@@ -117,6 +126,7 @@ private:
   order_records* records_; // never null
   std::vector<const kept_ledger*> ledgers_;
   std::set<std::string, std::less<>> members_; // names of all ledgers that the account ever had
+  std::set<std::string, std::less<>> retired_;
   position_check check_;
   std::int64_t noted_ms_ = 0;
   bool was_listed_ = false;

@@ -5,7 +5,6 @@
 #include <map>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace cafnode::orders {
 
@@ -27,31 +26,19 @@ struct exposure {
 
 using exposures = std::map<std::string, exposure, std::less<>>; // by instrument
 
-/// What a snapshot has of an exposure_book. Open amounts are counted anew from the orders.
-struct key_positions {
-  std::vector<std::pair<std::pair<std::string, std::string>, numeric>> rows{}; // by key and instrument; none is zero
-  base::unknown_fields unknown{};
-};
-
-/// The exposure of each strategy key in one ledger. The empty key has the open amounts of all orders, and no positions:
-/// the ledger keeps those. Pure.
+/// The open amounts of each strategy key in one ledger; its rows have no position. The empty key has those of all
+/// orders. Pure.
 class exposure_book {
 public:
   /// Adds what is open of the order, or takes it out before the order changes.
   void count(const intent& one, bool adds);
-  void add_fill(const intent& one, const fill& what);
-  void expire(std::string_view instrument);
 
   [[nodiscard]] exposure of(std::string_view key, std::string_view instrument) const;
 
   [[nodiscard]] const std::map<std::string, exposures, std::less<>>& by_key() const noexcept { return rows_; }
 
-  [[nodiscard]] key_positions saved() const;
-  void restore(const key_positions& saved);
-
 private:
   std::map<std::string, exposures, std::less<>> rows_;
-  base::unknown_fields unknown_; // of what was restored
 };
 
 } // namespace cafnode::orders

@@ -112,6 +112,12 @@ std::optional<intent> kept_ledger::cancel_later(std::string_view name, std::func
   return one;
 }
 
+void kept_ledger::learn_alone(const venues::fill_report& fill) {
+  const auto order = book_.peek(book_.number_of(fill.label.empty() ? fill.order_id : fill.label));
+  if (auto done = order ? apply(command::traded{fill, !order->origin.key.empty()}) : applied{}; done.fill)
+    untold_.push_back(std::move(*done.fill));
+}
+
 void kept_ledger::take_wishes() {
   for (const auto& each : std::exchange(wishes_, {}))
     apply(each);

@@ -59,6 +59,9 @@ public:
   std::optional<intent> cancel_later(std::string_view name, std::function<void()> kept,
                                      const std::string& note = {}) const;
 
+  /// A fill that comes while nobody has the ledger. Whoever goes on with it tells of the fill.
+  void learn_alone(const venues::fill_report& fill);
+
   /// Does what was asked for while nobody had the ledger.
   void take_wishes();
 

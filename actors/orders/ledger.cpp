@@ -360,8 +360,7 @@ std::shared_ptr<const intent> ledger::peek(std::uint64_t number) const {
 
 exposure ledger::exposure_of(std::string_view key, std::string_view instrument) const {
   auto found = exposures_.of(key, instrument);
-  if (const auto held = key.empty() ? positions_.find(instrument) : positions_.end(); held != positions_.end())
-    found.position = held->second;
+  found.position = sums_.of(key, instrument);
   return found;
 }
 

@@ -5,6 +5,7 @@
 #include "actors/orders/ended_shelf.hpp"
 #include "actors/orders/exposure_book.hpp"
 #include "actors/orders/fill_feed.hpp"
+#include "actors/orders/fill_sums.hpp"
 #include "actors/orders/intent.hpp"
 #include "actors/orders/label.hpp"
 #include "actors/orders/leg_book.hpp"
@@ -144,15 +145,18 @@ public:
 
   [[nodiscard]] std::size_t doubt_count() const noexcept { return in_doubt_; }
 
-  /// What the fills add up to, by instrument; short is negative.
-  [[nodiscard]] const std::map<std::string, numeric, std::less<>>& positions() const noexcept { return positions_; }
+  [[nodiscard]] const fill_sums& sums() const noexcept { return sums_; }
 
-  /// Of one strategy key; of all orders, if `key` is empty.
+  /// False: it has no order and no position of a strategy key, and had none since it was read from a snapshot.
+  [[nodiscard]] bool has_keys() const noexcept {
+    return !sums_.by_key().empty() || exposures_.by_key().upper_bound(std::string_view{}) != exposures_.by_key().end();
+  }
+
+  /// The fills and the open orders of one strategy key; of all orders, if `key` is empty.
   [[nodiscard]] exposure exposure_of(std::string_view key, std::string_view instrument) const;
 
   [[nodiscard]] const exposure_book& exposures() const noexcept { return exposures_; }
 
-  /// What combinations have traded in their legs. `positions` counts the combinations themselves.
   [[nodiscard]] const leg_book& legs() const noexcept { return legs_; }
 
   [[nodiscard]] const loss_windows& losses() const noexcept { return losses_; }
@@ -218,9 +222,9 @@ private:
   leg_book legs_;
   loss_windows losses_;
   exposure_book exposures_;
+  fill_sums sums_;
   std::map<std::string, std::uint64_t, std::less<>> ids_;       // of users, of the unsettled
   std::multimap<std::string, place_of, std::less<>> order_ids_; // of the unsettled; some count per instrument
-  std::map<std::string, numeric, std::less<>> positions_;       // bounded by what an exchange lists
   std::vector<std::uint64_t> touched_;
   std::size_t open_ = 0;
   std::size_t in_doubt_ = 0;

@@ -320,9 +320,7 @@ std::optional<told_fill> ledger::add_fill(intent& one, attempt& which, const ven
     which.report.filled = which.traded;
     which.report.average_price = {};
   }
-  exposures_.add_fill(one, made);
-  auto& position = positions_[one.asked.instrument];
-  position = position + made.position_change(one.asked.side);
+  sums_.add(one.origin.key, one.asked.instrument, made.position_change(one.asked.side));
   return told_fill{0,
                    {},
                    one.number,
@@ -373,13 +371,15 @@ applied ledger::apply(const command::traded& what) {
 }
 
 applied ledger::apply(const command::leg_traded& what) {
-  return {has_own_label(*this, what.leg.label) && legs_.add(what), 0, {}};
+  const auto& leg = what.leg;
+  if (!has_own_label(*this, leg.label) || !legs_.add(what))
+    return {};
+  sums_.add_leg(leg.instrument, leg.side == venues::side::buy ? leg.amount : -leg.amount);
+  return {true};
 }
 
 applied ledger::apply(const command::expired& what) {
-  exposures_.expire(what.instrument);
-  const bool had_legs = legs_.expire(what.instrument);
-  return {positions_.erase(what.instrument) > 0 || had_legs, 0, {}};
+  return {sums_.expire(what.instrument), 0, {}};
 }
 
 applied ledger::apply(const command::errored& what) {

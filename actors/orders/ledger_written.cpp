@@ -97,7 +97,7 @@ void ledger::shelve(std::uint64_t number) {
 }
 
 void ledger::write(const std::function<void(std::string_view)>& item) const {
-  item(record_of(item_kind::head, ledger_head{birth_ms_, last_, positions_, unknown_}));
+  item(record_of(item_kind::head, ledger_head{birth_ms_, last_, sums_.all(), unknown_}));
   for (const auto& [number, one] : live_)
     item(record_of(item_kind::live, one));
   const auto ended = record_of(item_kind::ended);
@@ -106,8 +106,8 @@ void ledger::write(const std::function<void(std::string_view)>& item) const {
     item(text.assign(ended).append(packed));
     return true;
   });
-  item(record_of(item_kind::legs, legs_));
-  item(record_of(item_kind::key_positions, exposures_.saved()));
+  item(record_of(item_kind::legs, stored_legs{legs_, sums_.legs()}));
+  item(record_of(item_kind::key_positions, sums_.saved_keys()));
   item(record_of(item_kind::losses, losses_));
 }
 
@@ -124,7 +124,7 @@ bool ledger::recall(std::string_view item) {
     birth_ms_ = head->birth_ms;
     labels_.use_birth(birth_ms_);
     last_ = head->last;
-    positions_ = std::move(head->positions);
+    sums_.restore_all(std::move(head->positions));
     unknown_ = std::move(head->unknown);
   } else if (auto* live = std::get_if<item_kind::live>(&read)) {
     const auto [kept, is_new] = live_.try_emplace(live->number, std::move(*live));
@@ -135,10 +135,11 @@ bool ledger::recall(std::string_view item) {
     touched_.push_back(kept->first);
   } else if (const auto* settled = std::get_if<item_kind::ended>(&read)) {
     ended_.put(*settled);
-  } else if (auto* legs = std::get_if<item_kind::legs>(&read)) {
-    legs_ = std::move(*legs);
+  } else if (auto* stored = std::get_if<item_kind::legs>(&read)) {
+    legs_ = std::move(stored->legs);
+    sums_.restore_legs(std::move(stored->sums));
   } else if (const auto* positions = std::get_if<item_kind::key_positions>(&read)) {
-    exposures_.restore(*positions);
+    sums_.restore_keys(*positions);
   } else {
     losses_ = std::get<item_kind::losses>(std::move(read));
   }

@@ -19,8 +19,6 @@ bool leg_book::add(const command::leg_traded& what) {
   const auto& leg = what.leg;
   if ((leg.lacks & (venues::field_amount | venues::field_side | venues::field_instrument)) != 0 || has(leg))
     return false;
-  auto& position = positions_[leg.instrument];
-  position = position + (leg.side == venues::side::buy ? leg.amount : -leg.amount);
   ids_.emplace(leg.trade_id, leg.order_id);
   trades_.push_back(
       {leg.trade_id, leg.order_id, leg.label, what.combination_trade_id, leg.fee, leg.fee_currency, leg.at_ms});

@@ -179,27 +179,25 @@ account_positions& order_records::account(const std::string& name) {
   return *place;
 }
 
-std::vector<const account_positions*> order_records::accounts() const {
+std::vector<account_positions*> order_records::accounts() const {
   return on_trading_thread([&] {
-    std::vector<const account_positions*> all;
+    std::vector<account_positions*> all;
     for (const auto& [name, each] : accounts_)
       all.push_back(each.get());
     return all;
   });
 }
 
-std::map<std::string, numeric, std::less<>> order_records::positions_left(std::string_view ledger) const {
-  const auto with_legs = [](const orders::ledger& book) {
-    auto all = book.positions();
-    for (const auto& [instrument, size] : book.legs().positions())
-      all[instrument] = all[instrument] + size;
-    return all;
-  };
+const fill_sums* order_records::sums_of(std::string_view ledger) const {
   if (const auto known = open_.find(ledger); known != open_.end())
-    return with_legs(known->second->book());
+    return &known->second->book().sums();
   const auto found = found_->ledgers().find(ledger);
-  return found == found_->ledgers().end() ? std::map<std::string, numeric, std::less<>>{}
-                                          : with_legs(found->second.book);
+  return found == found_->ledgers().end() ? nullptr : &found->second.book.sums();
+}
+
+void order_records::learn_for(std::string_view ledger, const venues::fill_report& fill) {
+  if (const auto known = open_.find(ledger); known != open_.end())
+    known->second->learn_alone(fill);
 }
 
 std::string order_records::note(std::string_view name) const {

@@ -123,10 +123,13 @@ public:
   account_positions& account(const std::string& name);
 
   /// All that were asked for, by name.
-  [[nodiscard]] std::vector<const account_positions*> accounts() const;
+  [[nodiscard]] std::vector<account_positions*> accounts() const;
 
-  /// What the fills of the ledger of this name add up to, whether anybody has opened it or not.
-  [[nodiscard]] std::map<std::string, numeric, std::less<>> positions_left(std::string_view ledger) const;
+  /// Of the ledger of this name, whether anybody has opened it or not. Null: there is none.
+  [[nodiscard]] const fill_sums* sums_of(std::string_view ledger) const;
+
+  /// Gives the ledger of this name a fill that no connection hears for it.
+  void learn_for(std::string_view ledger, const venues::fill_report& fill);
 
   // -- notes ----------------------------------------------------------------------------------------------------------
 

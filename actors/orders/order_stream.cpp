@@ -76,7 +76,7 @@ std::vector<key_position> positions_in(const position_table& table, const stream
       for (const auto& [key, row] : rows)
         if (!key.empty() && (scope.key.empty() || key == scope.key) && !row.size().is_zero())
           positions.push_back({key, instrument, row.size(), pool});
-      if (const auto size = position_table::filled_without_key(rows);
+      if (const auto size = position_table::without_key(rows).size();
           scope.key.empty() && has_all_orders && !size.is_zero())
         positions.push_back({{}, instrument, size, pool});
     }
@@ -109,7 +109,7 @@ numeric order_stream::position_of(std::string_view key, std::string_view pool, s
 
 numeric order_stream::position_after_fill(const order_view& order) const {
   const auto pool = positions_->pool_of(order.connection);
-  return order.key.empty() ? position_table::filled_without_key(positions_->rows_of(pool, order.terms.instrument))
+  return order.key.empty() ? position_table::without_key(positions_->rows_of(pool, order.terms.instrument)).filled
                            : position_of(order.key, pool, order.terms.instrument);
 }
 
@@ -136,8 +136,7 @@ void order_stream::adopt(const ledger& book, std::string_view connection) {
 
 void order_stream::follow(const ledger& book, std::string_view connection, const command::any& what,
                           const applied& done) {
-  // Only the row of all orders: this is no strategy's. A ledger that was read from a checkpoint may lack that row.
-  if (!has_all_orders_ && book.exposures().by_key().size() < 2)
+  if (!has_all_orders_ && !book.has_keys())
     return;
   bool has_news = false;
   const auto look_at = [&](const intent& one) {

@@ -103,6 +103,8 @@ public:
 
   [[nodiscard]] numeric position_of(std::string_view key, std::string_view pool, std::string_view instrument) const;
 
+  [[nodiscard]] const position_table& positions() const noexcept { return *positions_; }
+
   /// Takes in what a ledger has before it is followed.
   void adopt(const ledger& book, std::string_view connection);
   /// `what` was applied to `book`, with that result.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/orders/fill_sums.hpp"
 #include "runtime/base/numeric.hpp"
 
 #include <cstddef>
@@ -13,9 +14,6 @@
 #include <vector>
 
 namespace cafnode::orders {
-
-/// Positions by instrument; short is negative.
-using position_sizes = std::map<std::string, base::numeric, std::less<>>;
 
 /// What the ledgers of an account say at one moment.
 struct own_positions {

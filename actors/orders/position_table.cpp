@@ -38,12 +38,12 @@ void position_table::drop_if_empty(std::string_view pool, std::string_view instr
 }
 
 void position_table::add_ledger(std::string_view connection, const ledger& stored) {
-  for (const auto& [instrument, size] : stored.positions())
+  for (const auto& [instrument, size] : stored.sums().all())
     open(pool_of(connection), instrument)[{}].filled += size;
-  for (const auto& [key, exposures] : stored.exposures().by_key())
-    for (const auto& [instrument, exposure] : exposures)
-      if (!exposure.position.is_zero() && !CAFNODE_MUTANT(stream_position_unsaved))
-        open(pool_of(connection), instrument)[key].filled += exposure.position;
+  for (const auto& [key, sizes] : stored.sums().by_key())
+    for (const auto& [instrument, size] : sizes)
+      if (!size.is_zero() && !CAFNODE_MUTANT(stream_position_unsaved))
+        open(pool_of(connection), instrument)[key].filled += size;
 }
 
 void position_table::add_fill(std::string_view connection, std::string_view key, std::string_view instrument,
@@ -56,7 +56,7 @@ void position_table::add_fill(std::string_view connection, std::string_view key,
 
 void position_table::expire(std::string_view connection, const ledger& holder, std::string_view instrument) {
   for (auto& [key, held] : open(pool_of(connection), instrument))
-    held.filled += -holder.exposure_of(key, instrument).position;
+    held.filled += -holder.sums().of(key, instrument);
   drop_if_empty(pool_of(connection), instrument);
 }
 
@@ -83,11 +83,15 @@ const position_table::rows_by_instrument& position_table::rows_of(std::string_vi
   return entry_or_empty(rows_, pool);
 }
 
-base::numeric position_table::filled_without_key(const rows_by_key& rows) noexcept {
-  base::numeric sum;
+position_table::row position_table::without_key(const rows_by_key& rows) noexcept {
+  row rest = entry_or_empty(rows, {});
+  const bool has_transfers = !rest.transferred.is_zero();
   for (const auto& [key, held] : rows)
-    sum += key.empty() ? held.filled : -held.filled;
-  return sum;
+    if (!key.empty()) {
+      rest.filled += -held.filled;
+      rest.transferred += has_transfers ? -held.transferred : base::numeric{};
+    }
+  return rest;
 }
 
 std::vector<key_position> position_table::differences_from(const position_table& other) const {

@@ -67,8 +67,9 @@ public:
 
   [[nodiscard]] const by_name<rows_by_instrument>& by_pool() const noexcept { return rows_; }
 
-  /// What the fills of orders without a key add up to.
-  [[nodiscard]] static base::numeric filled_without_key(const rows_by_key& rows) noexcept;
+  /// The pool less its keys. Transfers count only once the pool has some: an operator sets a key before its pool, and
+  /// what the key has lost would turn up here meanwhile.
+  [[nodiscard]] static row without_key(const rows_by_key& rows) noexcept;
 
   /// The rows in which the two differ, each with its size here.
   [[nodiscard]] std::vector<key_position> differences_from(const position_table& other) const;

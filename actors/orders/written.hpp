@@ -156,10 +156,10 @@ void fields(Archive& all, leg_book::trade& of) {
 }
 
 template<class Archive>
-void fields(Archive& all, leg_book& of) {
-  all(of.unknown_, of.forgotten_until_ms_, of.positions_, of.trades_);
+void fields(Archive& all, stored_legs& of) {
+  all(of.legs.unknown_, of.legs.forgotten_until_ms_, of.sums, of.legs.trades_);
   if constexpr (Archive::is_reading)
-    of.index_trades();
+    of.legs.index_trades();
 }
 
 template<class Archive>
@@ -189,7 +189,7 @@ void fields(Archive& all, key_positions& of) {
 }
 
 /// One item of a ledger's snapshot.
-using ledger_item = std::variant<ledger_head, intent, intent, leg_book, key_positions, loss_windows>;
+using ledger_item = std::variant<ledger_head, intent, intent, stored_legs, key_positions, loss_windows>;
 
 /// The indexes of its alternatives.
 namespace item_kind {

@@ -64,14 +64,14 @@ bool is_new_trade(const outside_entry& entry, const foreign_trade& trade) {
 class account_rows {
 public:
   account_rows(position_book& book, account_instrument place, const std::vector<std::string>& pools,
-               const std::vector<filled_size>& filled, std::vector<row_change>& changes)
+               const std::vector<held_size>& held, std::vector<row_change>& changes)
       : book_{book}, place_{std::move(place)}, pools_{pools}, changes_{changes} {
-    for (const auto& each : filled)
+    for (const auto& each : held)
       if (each.instrument == place_.second)
         sizes_[{each.pool, each.key}] += each.size;
     for (const auto& [name, row] : book.rows())
       if (row.instrument == place_.second && std::ranges::count(pools, row.pool) != 0)
-        sizes_[{row.pool, std::string{key_in(row.scope)}}] += row.correction;
+        sizes_.try_emplace({row.pool, std::string{key_in(row.scope)}}); // it may be flat, and doubted
   }
 
   /// Null: there is no room.
@@ -247,7 +247,7 @@ bool is_news(const position_book& book, const std::string& account, const positi
 std::vector<row_change> book_outside(position_book& book, const command::outside_changed& what) {
   std::vector<row_change> changes;
   const auto rows_of = [&](const std::string& instrument) {
-    return account_rows{book, {what.account, instrument}, what.pools, what.filled, changes};
+    return account_rows{book, {what.account, instrument}, what.pools, what.held, changes};
   };
   std::set<std::string> traded;
   for (const auto& trade : what.trades)
@@ -272,7 +272,7 @@ std::vector<row_change> book_outside(position_book& book, const command::outside
 
 std::vector<row_change> book_move(position_book& book, const command::position_moved& what) {
   std::vector<row_change> changes;
-  account_rows rows{book, {what.account, what.instrument}, what.pools, what.filled, changes};
+  account_rows rows{book, {what.account, what.instrument}, what.pools, what.held, changes};
   const account_trade trade{what.change, what.price, what.fee, what.fee_currency, what.at_ms};
   auto* entry = rows.open_entry();
   if (entry == nullptr || what.pools.empty())

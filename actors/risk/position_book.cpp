@@ -121,11 +121,11 @@ bool position_book::apply(const row_change& change, position_cause cause) {
 
 std::optional<std::size_t> position_book::replace_pool(const command::pool_replaced& what) {
   std::map<std::pair<std::string, std::string>, base::numeric> sizes; // by key and instrument
-  for (const auto& row : what.filled)
+  for (const auto& row : what.held)
     sizes[{row.key, row.instrument}] += row.size;
   for (const auto& [name, row] : rows_)
     if (row.pool == what.from)
-      sizes[{std::string{key_in(row.scope)}, row.instrument}] += row.correction;
+      sizes.try_emplace({std::string{key_in(row.scope)}, row.instrument});
   const auto holder_in = [](const std::string& pool, const std::string& key) {
     return position_holder{key.empty() ? pool_scope(pool) : key_scope(key), pool};
   };
@@ -147,7 +147,16 @@ std::optional<std::size_t> position_book::replace_pool(const command::pool_repla
     to.correction += to.change = size;
     from.at_ms = to.at_ms = what.at_ms;
   }
+  successors_.erase(what.to);
+  if (successors_.size() >= successors_max)
+    successors_.erase(successors_.begin());
+  successors_[what.from] = what.to;
   return sizes.size();
+}
+
+std::string_view position_book::successor_of(std::string_view pool) const {
+  const auto found = successors_.find(pool);
+  return found == successors_.end() ? std::string_view{} : found->second;
 }
 
 /// An entry that holds nothing only tells repeated trades from new ones, so the oldest of those makes room.

@@ -69,6 +69,7 @@ public:
   static constexpr std::size_t rows_max = 4'096;
   static constexpr std::size_t plain_rows_max = 64; // certain and without a correction: they are kept only to be told
   static constexpr std::size_t moves_kept = 1'024;
+  static constexpr std::size_t successors_max = 256;
 
   /// A change of an account's position that was taken. Every connection of the account may report it.
   struct move {
@@ -92,6 +93,9 @@ public:
 
   /// Transfers all rows of one pool to another, with their doubts. Gives how many there were; none: there is no room.
   std::optional<std::size_t> replace_pool(const command::pool_replaced& what);
+
+  /// The pool that has last taken over from this one; empty: none has.
+  [[nodiscard]] std::string_view successor_of(std::string_view pool) const;
 
   [[nodiscard]] bool has_room_for(std::size_t more_rows) const noexcept { return rows_.size() + more_rows <= rows_max; }
 
@@ -131,6 +135,7 @@ private:
   std::deque<move> moves_;
   std::uint64_t last_ = 0;
   std::map<account_instrument, outside_entry> outside_;
+  std::map<std::string, std::string, std::less<>> successors_;
   base::unknown_fields unknown_;
 };
 

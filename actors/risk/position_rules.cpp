@@ -31,34 +31,27 @@ bool has_orders_that_may_trade(const std::vector<const orders::kept_ledger*>& le
 }
 
 std::vector<position_holder> holders_of(const command::position_moved& what, const rule_book& rules,
-                                        const std::vector<pool_ledger>& ledgers) {
-  const auto is_meant = [&what](const std::string& pool) { return std::ranges::count(what.pools, pool) != 0; };
-  std::map<std::pair<std::string, std::string>, orders::exposure> held; // by scope and pool
-  std::set<std::pair<std::string, std::string>> holders;
-  for (const auto& each : ledgers) {
-    if (!is_meant(each.pool))
-      continue;
-    for (const auto& named : what.holders)
-      if (named.pool == each.pool)
-        holders.emplace(named.scope, named.pool);
-    each.ledger->read([&](const orders::ledger& book) {
-      held[{pool_scope(each.pool), each.pool}] += book.exposure_of({}, what.instrument);
-      for (const auto& [key, rows] : book.exposures().by_key())
-        if (!key.empty())
-          held[{key_scope(key), each.pool}] += book.exposure_of(key, what.instrument);
-    });
-  }
+                                        const orders::order_records& records) {
   const bool has_expired = what.cause == position_cause::expiry;
-  for (const auto& [name, row] : rules.positions().rows()) {
-    if (row.instrument != what.instrument || !is_meant(row.pool))
-      continue;
-    held[{row.scope, row.pool}].position += row.correction;
-    if (!row.is_certain || (has_expired && !row.correction.is_zero()))
-      holders.emplace(row.scope, row.pool);
+  std::set<std::pair<std::string, std::string>> holders; // scopes and pools
+  for (const auto& pool : what.pools) {
+    const auto add = [&](std::string_view key) {
+      holders.emplace(key.empty() ? pool_scope(pool) : key_scope(key), pool);
+    };
+    for (const auto& named : what.holders)
+      if (named.pool == pool && !records.ledgers_of(pool).empty())
+        holders.emplace(named.scope, pool);
+    for (const auto& [key, row] : records.positions().rows_of(pool, what.instrument))
+      if (!(has_expired ? row.transferred : row.size()).is_zero())
+        add(key);
+    for (const auto* kept : records.ledgers_of(pool))
+      for (const auto& [key, open] : kept->book().exposures().by_key())
+        if (!has_expired && !kept->book().exposures().of(key, what.instrument).is_empty())
+          add(key);
+    for (const auto& [name, row] : rules.positions().rows())
+      if (!row.is_certain && row.pool == pool && row.instrument == what.instrument)
+        holders.emplace(row.scope, pool);
   }
-  for (const auto& [holder, exposure] : held)
-    if (!exposure.is_empty() && !has_expired)
-      holders.insert(holder);
   std::vector<position_holder> found;
   found.reserve(holders.size());
   for (const auto& [scope, pool] : holders)

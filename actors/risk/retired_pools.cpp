@@ -24,19 +24,27 @@ bool is_new(const pool_holdings& pool, std::int64_t now_ms) {
   });
 }
 
+/// What a retired pool's orders still trade belongs where its positions have gone. Null: there is none.
+const pool_holdings* earlier_successor(const holdings& held, const pool_holdings& retired) {
+  const auto pool =
+      std::ranges::find(held.pools, held.rules->positions().successor_of(retired.name), &pool_holdings::name);
+  return pool != held.pools.end() && !pool->is_retired && pool->account == retired.account ? &*pool : nullptr;
+}
+
 /// Null: there is none. A pool that has traded for longer must not be stopped by another one's loss, limits or halt.
 const pool_holdings* successor_of(const holdings& held, const pool_holdings& retired, std::int64_t now_ms) {
   const auto has_limits = [&held](const pool_holdings& pool) {
     return held.rules->limits().contains(pool_scope(pool.name));
   };
+  if (const auto* earlier = earlier_successor(held, retired))
+    return earlier;
   const pool_holdings* older = nullptr;
   for (const auto& pool : held.pools) {
     if (pool.is_retired || pool.account != retired.account || !admits_holders(*held.rules, retired, pool))
       continue;
     if (is_new(pool, now_ms) && (pool.profits.rows.empty() || !has_limits(pool)))
       return &pool;
-    if (older == nullptr && !has_limits(pool) && !has_limits(retired) &&
-        !held.rules->halts().contains(pool_scope(retired.name)))
+    if (older == nullptr && !has_limits(pool) && !has_rules_to_hand_over(held, retired))
       older = &pool;
   }
   return older;
@@ -44,12 +52,18 @@ const pool_holdings* successor_of(const holdings& held, const pool_holdings& ret
 
 } // namespace
 
+bool has_rules_to_hand_over(const holdings& held, const pool_holdings& retired) {
+  const auto scope = pool_scope(retired.name);
+  const auto halt = held.rules->halts().find(scope);
+  return (held.rules->limits().contains(scope) || (halt != held.rules->halts().end() && !halt->second.is_local)) &&
+         earlier_successor(held, retired) == nullptr;
+}
+
 std::vector<command::pool_replaced> find_replaced_pools(const holdings& held, std::int64_t now_ms) {
   std::vector<command::pool_replaced> commands;
   for (const auto& pool : held.pools) {
     const bool has_room = held.rules->positions().has_room_for(2 * pool.sizes.size());
-    // Nobody hears the fills of its open orders.
-    const bool is_due = pool.is_retired && !pool.sizes.empty() && pool.orders.empty() && has_room;
+    const bool is_due = pool.is_retired && (!pool.sizes.empty() || has_rules_to_hand_over(held, pool)) && has_room;
     if (const auto* successor = is_due ? successor_of(held, pool, now_ms) : nullptr;
         successor != nullptr && successor->is_here && successor->is_read)
       commands.push_back({pool.account, pool.name, successor->name, now_ms});

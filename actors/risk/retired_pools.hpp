@@ -7,7 +7,10 @@
 
 namespace cafnode::risk {
 
-/// One for each retired pool that still has a position or a profit, and whose account has another pool here.
+/// Whether it has limits or a halt that no other pool has got yet.
+[[nodiscard]] bool has_rules_to_hand_over(const holdings& held, const pool_holdings& retired);
+
+/// One for each retired pool that has a position, a profit or such rules, and whose account has another pool here.
 [[nodiscard]] std::vector<command::pool_replaced> find_replaced_pools(const holdings& held, std::int64_t now_ms);
 
 } // namespace cafnode::risk

@@ -430,7 +430,7 @@ rule_result rule_book::editor::take(const command::set_position& what) {
   if (auto why = why_unknown(what.scope); !why.empty())
     return {std::move(why)};
   const auto name = position_name(what.instrument, what.pool);
-  const auto counted = what.filled + book_.positions_.correction(what.scope, what.pool, what.instrument);
+  const auto counted = what.held;
   if (what.has_orders && !CAFNODE_MUTANT(position_set_during_fill))
     return {fmt::format("orders of {} are open, and a fill may be on its way: nothing was changed; cancel them, "
                         "then look at the position again. A protective stop can stay while it is known to wait",
@@ -448,27 +448,25 @@ rule_result rule_book::editor::take(const command::set_position& what) {
 }
 
 rule_result rule_book::editor::take(const command::pool_replaced& what) {
+  const bool is_first = book_.positions_.successor_of(what.from) != what.to;
   const auto count = what.from == what.to ? std::nullopt : book_.positions_.replace_pool(what);
   if (!count)
     return {"there is no room for the positions of " + what.from};
-  bool has_moved_limits = false;
-  if (!book_.limits_.contains(pool_scope(what.to)))
-    if (auto limits = book_.limits_.extract(pool_scope(what.from))) {
-      limits.key() = pool_scope(what.to);
-      limits.mapped().is_loss_reached = false; // so the new name is halted too
-      has_moved_limits = book_.limits_.insert(std::move(limits)).inserted;
-    }
+  // The old name keeps its limits and its halt, since it may come back.
+  const auto from = pool_scope(what.from);
+  const auto to = pool_scope(what.to);
+  const bool takes_limits =
+      is_first && book_.limits_.contains(from) && !book_.limits_.contains(to) && book_.limits_.size() < scopes_max;
+  if (takes_limits) // so a loss halts the new name too
+    book_.limits_.emplace(to, book_.limits_.at(from)).first->second.is_loss_reached = false;
   rule_result result;
-  if (*count != 0 || has_moved_limits)
+  if (*count != 0 || takes_limits)
     result.news.push_back(
-        {happened::positions_moved, pool_scope(what.to),
+        {happened::positions_moved, to,
          fmt::format("it has taken over the positions{} of {}, which {} no longer has",
-                     has_moved_limits ? ", the profit and the limits" : " and the profit", what.from, what.account)});
-  // The old name keeps its halt, since a flatten may rest on it.
-  if (const auto halt = book_.halts_.find(pool_scope(what.from));
-      halt != book_.halts_.end() && !book_.halts_.contains(pool_scope(what.to)))
-    for (auto& each : take(command::halt{pool_scope(what.to), halt->second}).news)
-      result.news.push_back(std::move(each));
+                     takes_limits ? ", the profit and the limits" : " and the profit", what.from, what.account)});
+  if (const auto halt = book_.halts_.find(from); is_first && halt != book_.halts_.end() && !book_.halts_.contains(to))
+    std::ranges::move(take(command::halt{to, halt->second}).news, std::back_inserter(result.news));
   return result;
 }
 

@@ -54,8 +54,8 @@ struct position_holder {
   friend bool operator==(const position_holder&, const position_holder&) = default;
 };
 
-/// What the fills of a key or a whole pool add up to.
-struct filled_size {
+/// A row of the position table.
+struct held_size {
   std::string instrument;
   std::string pool;
   std::string key; // empty: the whole pool
@@ -204,8 +204,8 @@ struct position_moved {
   std::string fee_currency{};
   /// The trade comes out of the rows of those who held what it has closed. Needs features::outside_positions.
   bool changes_rows = false;
-  base::numeric step{};              // of the instrument's amounts, to which shares are rounded; zero: not known
-  std::vector<filled_size> filled{}; // from trading_state, and not stored
+  base::numeric step{};          // of the instrument's amounts, to which shares are rounded; zero: not known
+  std::vector<held_size> held{}; // from trading_state, and not stored
 };
 
 /// What an account holds outside its pools has changed. Every node may report the same.
@@ -215,7 +215,7 @@ struct outside_changed {
   bool is_shared = false;              // with another program, so no row is doubted
   std::vector<foreign_trade> trades{}; // oldest first
   std::vector<position_reading> readings{};
-  std::vector<filled_size> filled{}; // from trading_state, and not stored
+  std::vector<held_size> held{}; // from trading_state, and not stored
 };
 
 /// Refused while an order is open that is no waiting protective stop, or if a fill has come since its sender looked.
@@ -229,7 +229,7 @@ struct set_position {
   std::string reason{};
   std::int64_t at_ms = 0;
   read_version read{};
-  base::numeric filled{};               // from trading_state, and not stored: the sum of the scope's fills
+  base::numeric held{};                 // from trading_state, and not stored
   bool has_orders = false;              // likewise
   std::optional<base::numeric> price{}; // at which the difference is booked; needs features::outside_positions
 };
@@ -283,7 +283,7 @@ struct pool_replaced {
   std::string from{};
   std::string to{};
   std::int64_t at_ms = 0;
-  std::vector<filled_size> filled{}; // from trading_state, and not stored
+  std::vector<held_size> held{}; // from trading_state, and not stored
 };
 
 using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,

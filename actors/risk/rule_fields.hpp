@@ -55,7 +55,7 @@ void fields(Archive& all, position_book::move& of) {
 
 template<class Archive>
 void fields(Archive& all, position_book& of) {
-  all(of.unknown_, of.rows_, of.moves_, of.last_, of.outside_);
+  all(of.unknown_, of.rows_, of.moves_, of.last_, of.outside_, of.successors_);
 }
 
 template<class Archive>

@@ -27,14 +27,14 @@ holder_sizes sizes_in(const position_table& positions, std::string_view pool, co
   return sizes;
 }
 
-std::vector<filled_size> filled_sizes(const position_table& positions, const std::vector<std::string>& pools,
-                                      const std::set<std::string>& instruments) {
-  std::vector<filled_size> sizes;
+std::vector<held_size> held_sizes(const position_table& positions, const std::vector<std::string>& pools,
+                                  const std::set<std::string>& instruments) {
+  std::vector<held_size> sizes;
   for (const auto& pool : std::set<std::string>{pools.begin(), pools.end()})
     for (const auto& instrument : instruments)
       for (const auto& [key, row] : positions.rows_of(pool, instrument))
-        if (!row.filled.is_zero())
-          sizes.push_back({instrument, pool, key, row.filled});
+        if (!row.size().is_zero())
+          sizes.push_back({instrument, pool, key, row.size()});
   return sizes;
 }
 
@@ -53,22 +53,18 @@ std::set<std::string> instruments_in(const command::outside_changed& what) {
 void trading_state::add_holdings(command::any& what) const {
   const auto& positions = records_.positions();
   if (auto* set = std::get_if<command::set_position>(&what)) {
-    set->filled = positions.find(set->pool, key_in(set->scope), set->instrument).filled;
+    set->held = positions.find(set->pool, key_in(set->scope), set->instrument).size();
     set->has_orders = has_orders_that_may_trade(records_.ledgers_of(set->pool), key_in(set->scope), set->instrument);
   } else if (auto* moved = std::get_if<command::position_moved>(&what)) {
-    std::vector<pool_ledger> ledgers;
-    for (const auto& pool : std::set<std::string>{moved->pools.begin(), moved->pools.end()})
-      for (const auto* ledger : records_.ledgers_of(pool))
-        ledgers.push_back({pool, ledger});
-    moved->holders = holders_of(*moved, rules_, ledgers);
-    moved->filled = filled_sizes(positions, moved->pools, {moved->instrument});
+    moved->holders = holders_of(*moved, rules_, records_);
+    moved->held = held_sizes(positions, moved->pools, {moved->instrument});
   } else if (auto* changed = std::get_if<command::outside_changed>(&what)) {
-    changed->filled = filled_sizes(positions, changed->pools, instruments_in(*changed));
+    changed->held = held_sizes(positions, changed->pools, instruments_in(*changed));
   } else if (auto* replaced = std::get_if<command::pool_replaced>(&what)) {
     std::set<std::string> instruments;
     for (const auto& [instrument, rows] : positions.rows_of(replaced->from))
       instruments.insert(instrument);
-    replaced->filled = filled_sizes(positions, {replaced->from}, instruments);
+    replaced->held = held_sizes(positions, {replaced->from}, instruments);
   }
 }
 

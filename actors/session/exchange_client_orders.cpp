@@ -249,8 +249,7 @@ bool exchange_client::trades(std::string_view instrument) {
   if (!context_->config.has_orders)
     return false;
   const auto& book = context_->orders->book();
-  const auto held = book.positions().find(instrument);
-  return (held != book.positions().end() && !held->second.is_zero()) ||
+  return !book.sums().of({}, instrument).is_zero() ||
          std::ranges::any_of(book.live(), [&](const auto& each) { return each.second.asked.instrument == instrument; });
 }
 

@@ -22,6 +22,11 @@ std::string pool_of(const session_context& context, std::string_view connection)
   return std::string{context.outside.tenure ? orders::pool_of_connection(connection) : connection};
 }
 
+/// In a cluster those of the log, which has the fills of all nodes.
+const orders::order_records& records_of(const session_context& context) {
+  return context.positions != nullptr ? context.positions->records() : context.orders->records();
+}
+
 void add_holder(position_moved& what, std::string scope, const std::string& pool) {
   if (std::ranges::none_of(what.holders, [&](const auto& each) { return each.scope == scope && each.pool == pool; }))
     what.holders.push_back({std::move(scope), pool});
@@ -76,20 +81,16 @@ void report(const session_context& context, position_moved what) {
   what.pools = {pool_of(context, context.orders->connection())};
   if (context.positions != nullptr)
     add_pools_of_account(context, what.pools);
-  std::vector<risk::pool_ledger> ledgers;
   if (context.positions != nullptr)
-    for (const auto* each : context.positions->ledgers()) {
-      const auto pool = pool_of(context, each->connection());
-      ledgers.push_back({pool, each});
-      if (each->read([&what](const orders::ledger& book) { return book.positions().contains(what.instrument); }))
+    for (const auto* each : context.positions->ledgers())
+      if (const auto pool = pool_of(context, each->connection()); each->book().sums().all().contains(what.instrument))
         add_holder(what, risk::pool_scope(pool), pool);
-    }
   if (const auto stream = board->stream())
     for (const auto& each : stream->fills(std::string_view{}))
       if (!each->order.key.empty() && each->order.terms.instrument == what.instrument &&
           each->fill->what.at_ms >= what.since_ms)
         add_holder(what, risk::key_scope(each->order.key), pool_of(context, each->order.connection));
-  for (const auto& holder : risk::holders_of(what, *board->rules(), ledgers))
+  for (const auto& holder : risk::holders_of(what, *board->rules(), records_of(context)))
     add_holder(what, holder.scope, holder.pool);
   board->report_position(std::move(what));
 }
@@ -287,16 +288,12 @@ std::set<std::string> instruments_at_stake(const session_context& context, std::
   std::set<std::string, std::less<>> connections;
   for (const auto* each : context.positions->ledgers()) {
     connections.emplace(each->connection());
-    const auto scope = risk::pool_scope(pool_of(context, each->connection()));
-    each->read([&](const orders::ledger& book) {
-      for (const auto& [key, rows] : book.exposures().by_key())
-        for (const auto& [instrument, row] : rows)
-          if (!key.empty() && !row.position.is_zero())
-            all.insert(instrument);
-      for (const auto& [instrument, size] : book.positions())
-        if (!size.is_zero() && risk::has_position_limit(*rules, scope, instrument))
+    const auto pool = pool_of(context, each->connection());
+    for (const auto& [instrument, rows] : records_of(context).positions().rows_of(pool))
+      for (const auto& [key, row] : rows)
+        if (!row.size().is_zero() &&
+            (!key.empty() || risk::has_position_limit(*rules, risk::pool_scope(pool), instrument)))
           all.insert(instrument);
-    });
   }
   if (const auto stream = board->stream())
     for (const auto& each : stream->fills(std::string_view{}))
@@ -309,12 +306,10 @@ std::set<std::string> instruments_at_stake(const session_context& context, std::
 void report_expiry(const session_context& context, const std::string& instrument, std::int64_t at_ms) {
   const auto& book = context.orders->book();
   const auto pool = pool_of(context, context.orders->connection());
-  const auto is_transferred = [&](const auto& each) {
-    return each.second.pool == pool && each.second.instrument == instrument && !each.second.correction.is_zero();
-  };
+  const auto is_transferred = [](const auto& each) { return !each.second.transferred.is_zero(); };
   if (!context.outside.risk ||
-      (!book.positions().contains(instrument) &&
-       std::ranges::none_of(context.outside.risk->rules()->positions().rows(), is_transferred)))
+      (!book.sums().all().contains(instrument) &&
+       std::ranges::none_of(records_of(context).positions().rows_of(pool, instrument), is_transferred)))
     return;
   position_moved what{.account = context.config.account,
                       .instrument = instrument,
@@ -323,8 +318,8 @@ void report_expiry(const session_context& context, const std::string& instrument
                       .since_ms = at_ms,
                       .at_ms = at_ms,
                       .pools = {pool}};
-  for (const auto& [key, rows] : book.exposures().by_key())
-    if (!key.empty() && !book.exposure_of(key, instrument).position.is_zero())
+  for (const auto& [key, sizes] : book.sums().by_key())
+    if (!book.sums().of(key, instrument).is_zero())
       add_holder(what, risk::key_scope(key), pool);
   context.outside.risk->report_position(std::move(what));
 }

@@ -127,7 +127,7 @@ inline constexpr std::array pool_mutants{
         .from_seed(aimed_seeds_from),
     pool_mutant{"lease_end_ignored", "actors/pool/state/pool_state_orders.cpp", "cancels nothing when a lease ends",
                 "lease_outlived"},
-    pool_mutant{"key_position_unsaved", "actors/orders/exposure_book.cpp",
+    pool_mutant{"key_position_unsaved", "actors/orders/fill_sums.cpp",
                 "leaves the positions that limits use out of a checkpoint"},
     pool_mutant{"stream_numbers_unsaved", "actors/orders/order_stream.cpp",
                 "leaves the stream's numbers out of a checkpoint", "stream_gap"},

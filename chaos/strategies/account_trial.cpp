@@ -24,8 +24,9 @@ constexpr std::int64_t opening_price = 60'000;
 constexpr std::int64_t lot = 200;             // as plans count
 constexpr std::int64_t taking_ticks = -1'200; // a person's order takes at any price of the trial
 constexpr auto account_tick = 100ms;
-constexpr auto found_within = 4min;     // two comparisons of positions, and the search of the trades
-constexpr auto limit_acts_within = 22s; // a price counts as fresh for 5 s, and may then be missing for 15 s
+constexpr auto found_within = 4min;              // two comparisons of positions, and the search of the trades
+constexpr auto limit_acts_within = 3s;           // the exchanges send a mark price each second
+constexpr auto limit_acts_unpriced_within = 22s; // a price counts as fresh for 5 s, and may then be missing for 15 s
 
 constexpr auto expires_at = 70s; // after the world's beginning
 
@@ -265,7 +266,7 @@ private:
     found_.teeth[has_prices ? "loss_with_prices" : "loss_without_prices"] += std::exchange(*sent, 0);
     has_prices_ = has_prices;
     move_price(opening_price - 3'000);
-    pass(limit_acts_within);
+    pass(has_prices ? limit_acts_within : limit_acts_unpriced_within);
     with_fault(probe);
     for (const auto end = world_.time().now() + 12s; world_.time().now() < end; pass(250ms))
       probe();

@@ -101,7 +101,7 @@ base::numeric stop_load::position_of(const std::string& key, computer& at) const
   const auto& picture = at.node()->member()->pools();
   base::numeric sum;
   for (const auto& [name, row] : picture.tables().connections)
-    sum += picture.state.ledger(name)->book().exposure_of(key, instrument_).position;
+    sum += picture.state.ledger(name)->book().sums().of(key, instrument_);
   return sum;
 }
 

@@ -56,7 +56,7 @@ bool takes_books_elsewhere(const pool_offer& before, const pool_offer& after, co
   };
   const auto has_any = [](const orders::ledger& book) {
     return !book.live().empty() ||
-           std::ranges::any_of(book.positions(), [](const auto& each) { return !each.second.is_zero(); });
+           std::ranges::any_of(book.sums().all(), [](const auto& each) { return !each.second.is_zero(); });
   };
   return market(before) != market(after) && std::ranges::any_of(state.tables().connections, [&](const auto& each) {
            return each.second.pool == before.spec.name && state.ledger(each.first)->read(has_any);

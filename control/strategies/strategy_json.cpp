@@ -3,6 +3,7 @@
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_records.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/pool/pool_board.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/accounts/account_json.hpp"
 #include "control/generated/node.hpp"
@@ -20,6 +21,23 @@ namespace {
 using pool_usage = std::map<std::pair<std::string, std::string>, orders::exposure>; // by instrument and pool
 using usage_by_scope = std::map<std::string, pool_usage, std::less<>>;
 
+/// Those of the cluster's pools and of this node's own connections. A row that was set to zero is among them.
+std::vector<orders::key_position> all_positions(const node_views& views) {
+  std::vector<orders::key_position> all;
+  const auto add = [&all](const orders::position_table& table) {
+    for (const auto& [pool, instruments] : table.by_pool())
+      for (const auto& [instrument, rows] : instruments)
+        for (const auto& [key, row] : rows)
+          if (!row.size().is_zero() || !row.transferred.is_zero())
+            all.push_back({key, instrument, row.size(), pool});
+  };
+  if (views.pools)
+    views.pools->read([&add](const pool::pool_picture& picture) { add(picture.state.records()->positions()); });
+  if (views.records)
+    orders::on_trading_thread([&] { add(views.records->positions()); });
+  return all;
+}
+
 usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
   usage_by_scope usage;
   for (const auto& holder : order_holders(views)) {
@@ -36,17 +54,19 @@ usage_by_scope usage_of(const node_views& views, const risk::rule_book& rules) {
         for (const auto& [instrument, row] : rows)
           if (!row.is_empty() && (is_shown || !key.empty()))
             usage[key.empty() ? scope : risk::key_scope(key)][{instrument, pool}] += row;
-      for (const auto& [instrument, size] : book.positions())
-        if (is_shown && !size.is_zero())
-          usage[scope][{instrument, pool}].position += size;
     });
   }
   for (const auto& [scope, limits] : rules.limits())
     usage[scope];
+  const auto is_wanted = [&](const std::string& scope) {
+    return !views.pools || usage.contains(scope) || !risk::key_in(scope).empty();
+  };
   for (const auto& [name, row] : rules.positions().rows())
-    if (!views.pools || usage.contains(row.scope) || !risk::key_in(row.scope).empty())
-      if (!row.is_certain || !row.correction.is_zero())
-        usage[row.scope][{row.instrument, row.pool}].position += row.correction;
+    if (is_wanted(row.scope) && !row.is_certain)
+      usage[row.scope][{row.instrument, row.pool}];
+  for (const auto& row : all_positions(views))
+    if (const auto scope = row.key.empty() ? risk::pool_scope(row.pool) : risk::key_scope(row.key); is_wanted(scope))
+      usage[scope][{row.instrument, row.pool}].position += row.size;
   return usage;
 }
 

@@ -422,7 +422,7 @@ void write_snapshot_positions(json_writer& out, gateway_context& context, const 
   if (version == api_version::net_positions)
     write_net_positions(out, net_positions(snapshot.positions));
   else
-    write_positions(out, corrected_positions(context, scope, snapshot.positions), *context.rules());
+    write_positions(out, snapshot.positions, *context.rules());
 }
 
 void follow(client_socket& socket, const native_state& state, std::uint64_t stream, std::uint64_t after,

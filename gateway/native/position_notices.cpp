@@ -9,19 +9,9 @@ namespace cafnode::gateway {
 
 namespace {
 
-bool is_pool_corrected(const risk::rule_book& rules, std::string_view pool, std::string_view instrument) {
-  return !rules.positions().correction(risk::pool_scope(pool), pool, instrument).is_zero();
-}
-
-/// What makes a pool's rows add up to its corrected position. While only keys are corrected it is nothing: the pool's
-/// count is then the older one, and what a key has lost would turn up here.
-base::numeric keyless_correction(const risk::rule_book& rules, std::string_view pool, std::string_view instrument) {
-  base::numeric sum;
-  if (is_pool_corrected(rules, pool, instrument))
-    for (const auto& [name, row] : rules.positions().rows())
-      if (row.pool == pool && row.instrument == instrument)
-        sum = risk::key_in(row.scope).empty() ? sum + row.correction : sum - row.correction;
-  return sum;
+orders::position_table::row row_without_key(gateway_context& context, std::string_view pool,
+                                            std::string_view instrument) {
+  return orders::position_table::without_key(context.stream()->positions().rows_of(pool, instrument));
 }
 
 class position_teller {
@@ -30,7 +20,6 @@ public:
       : context_{socket.context()},
         key_{socket.key()->name},
         pools_{socket.key()->pools},
-        scope_{scope_of(*socket.key())},
         sees_all_{!socket.key()->may_trade},
         in_snapshot_{resumes ? 0 : context_.rules()->positions().last()} {}
 
@@ -51,7 +40,8 @@ public:
     if (!sees_all_)
       return text_of(*rules, *next, key_);
     const std::string key{half_told_ == peeked_ ? std::string_view{} : risk::key_in(next->scope)};
-    has_second_half_ = !key.empty() && is_pool_corrected(*rules, next->pool, next->instrument);
+    has_second_half_ =
+        !key.empty() && !context_.stream()->positions().find(next->pool, {}, next->instrument).transferred.is_zero();
     return text_of(*rules, *next, key);
   }
 
@@ -73,10 +63,7 @@ private:
   [[nodiscard]] base::numeric size_of(const std::string& key, const risk::position_entry& row) const {
     if (!key.empty())
       return context_.stream()->position_of(key, row.pool, row.instrument);
-    for (const auto& each : corrected_positions(context_, scope_, context_.stream()->snapshot(scope_).positions))
-      if (each.key.empty() && each.pool == row.pool && each.instrument == row.instrument)
-        return each.size;
-    return {};
+    return sees_all_ ? row_without_key(context_, row.pool, row.instrument).size() : base::numeric{};
   }
 
   /// Always of a key's position, or of the one without a key, also if the pool's has changed.
@@ -96,7 +83,6 @@ private:
   gateway_context& context_;
   std::string key_;
   std::vector<std::string> pools_; // empty: all
-  orders::stream_scope scope_;
   bool sees_all_;
   std::uint64_t in_snapshot_;
   std::uint64_t told_ = 0;
@@ -113,31 +99,12 @@ side_notices position_notices(client_socket& socket, bool resumes) {
   return {[teller] { return teller->peek(); }, [teller] { teller->pop(); }};
 }
 
-std::vector<orders::key_position> corrected_positions(gateway_context& context, const orders::stream_scope& scope,
-                                                      std::vector<orders::key_position> positions) {
-  if (!scope.key.empty())
-    return positions;
-  const auto rules = context.rules();
-  for (const auto& entry : rules->positions().rows()) {
-    const auto& row = entry.second;
-    if (!risk::key_in(row.scope).empty() || !scope.has_pool(row.pool))
-      continue;
-    auto keyless = std::ranges::find_if(positions, [&row](const auto& each) {
-      return each.key.empty() && each.pool == row.pool && each.instrument == row.instrument;
-    });
-    if (keyless == positions.end())
-      keyless = positions.insert(keyless, orders::key_position{{}, row.instrument, {}, row.pool});
-    if ((keyless->size += keyless_correction(*rules, row.pool, row.instrument)).is_zero())
-      positions.erase(keyless);
-  }
-  return positions;
-}
-
 base::numeric position_after(gateway_context& context, const orders::order_event& event) {
   if (!event.order.key.empty())
     return event.fill->position;
-  return event.fill->position + keyless_correction(*context.rules(), context.names.pool_of(event.order.connection),
-                                                   event.order.terms.instrument);
+  return event.fill->position +
+         row_without_key(context, context.names.pool_of(event.order.connection), event.order.terms.instrument)
+             .transferred;
 }
 
 base::numeric net_position_after(gateway_context& context, const risk::strategy_key& reader,

@@ -9,13 +9,7 @@ namespace cafnode::gateway {
 /// without a fill. A snapshot has the sizes, so without `resumes` only the uncertain positions are told at first.
 [[nodiscard]] side_notices position_notices(client_socket& socket, bool resumes);
 
-/// The positions of a snapshot of that scope. The stream knows only the fills of those without a key: this corrects
-/// them.
-[[nodiscard]] std::vector<orders::key_position> corrected_positions(gateway_context& context,
-                                                                    const orders::stream_scope& scope,
-                                                                    std::vector<orders::key_position> positions);
-
-/// The position after that fill, corrected likewise.
+/// The position after that fill. The event of an order without a key has only the sum of its fills.
 [[nodiscard]] base::numeric position_after(gateway_context& context, const orders::order_event& event);
 
 /// The position after that fill of a key, summed over the pools of `reader`.

@@ -76,7 +76,7 @@ SCENARIO("a spread's fill is one fill, and its legs move their positions, also w
   one.place.time().pass(3min);
   CHECK(one.order().filled.to_string() == "20");
   CHECK(one.order().fills.size() == 2);
-  const auto legs = one.ledger()->read([](const orders::ledger& book) { return book.legs().positions(); });
+  const auto legs = one.ledger()->read([](const orders::ledger& book) { return book.sums().legs(); });
   CHECK(legs.size() == 2);
   CHECK(legs.at("BTC-PERPETUAL").to_string() == "-20");
   CHECK(one.told("order_alarm") + one.told("position_differs") + one.told("others_traded") == 0);

@@ -207,3 +207,34 @@ def the_wallet_shows_what_no_fill_tells(binaries, venue):
         by_hand(-20)
         wait_for("the fees of others are a difference", lambda: comparison()["differs"])
         expect("look for other trades" in rig.ctl("account show"), "cafctl hides the difference")
+
+
+async def rename_with_a_stop(binaries, venue, is_cluster):
+    with with_a_person(binaries, venue, is_cluster) as (rig, _):
+        move_price(rig, 60_000)
+        rig.start_all()
+        socket = await rig.strategy("maker", "")
+        await place(socket, venue, "long", None, 3)
+        wait_for_rows(rig, maker=3, orders=3)
+        await socket.call("order.place", instrument=venue.instrument, side="sell", amount=str(venue.lot),
+                          trigger_price="59000", protective=True)
+        rig.ctl(f"limit set --pool orders --max-position {3 * venue.lot}")
+        for name in rig.names:
+            rig.kill(name)
+        rig.exchange["connections"][0]["name"] = "renamed"
+        for name in rig.names:
+            rig.start(name)
+        wait_for_rows(rig, maker=3, renamed=3)
+        rig.refused("limit_position", "more", connection="renamed")
+        move_price(rig, 58_900)
+        wait_for_rows(rig, maker=2, renamed=2)
+
+
+@scenario(needs=lambda venue: venue.has_positions)
+async def a_stop_of_a_renamed_connection_counts_when_it_fires(binaries, venue):
+    await rename_with_a_stop(binaries, venue, False)
+
+
+@scenario(needs=lambda venue: venue.has_positions)
+async def a_stop_of_a_renamed_pool_counts_when_it_fires(binaries, venue):
+    await rename_with_a_stop(binaries, venue, True)

@@ -340,16 +340,23 @@ void rule_writer::keep_marks_wanted() const {
   const auto& tables = at_.tables();
   if (tables.rules.limits().empty())
     return;
+  const auto want = [&](const std::string& pool, const std::string& key, const std::string& instrument) {
+    const auto* limits = row_of(tables.rules.limits(), key.empty() ? risk::pool_scope(pool) : risk::key_scope(key));
+    if (const auto own = limits != nullptr ? limits->of(instrument) : risk::instrument_limits{};
+        own.collar || own.value)
+      static_cast<void>(
+          at_.inputs.depot.risk->marks().ask({tables.pools.at(pool).spec.exchange, instrument}, at_.now()));
+  };
   for (const auto& [name, row] : tables.connections)
-    for (const auto& [key, instruments] : at_.picture.state.ledger(name)->book().exposures().by_key()) {
-      const auto* limits =
-          row_of(tables.rules.limits(), key.empty() ? risk::pool_scope(row.pool) : risk::key_scope(key));
-      for (const auto& [instrument, exposure] : instruments) {
-        const auto own = limits != nullptr && !exposure.is_empty() ? limits->of(instrument) : risk::instrument_limits{};
-        if (own.collar || own.value)
-          static_cast<void>(at_.inputs.depot.risk->marks().ask({tables.spec_of(row).exchange, instrument}, at_.now()));
-      }
-    }
+    for (const auto& [key, instruments] : at_.picture.state.ledger(name)->book().exposures().by_key())
+      for (const auto& [instrument, open] : instruments)
+        if (!open.is_empty())
+          want(row.pool, key, instrument);
+  for (const auto& [pool, unused] : tables.pools)
+    for (const auto& [instrument, rows] : at_.picture.state.records()->positions().rows_of(pool))
+      for (const auto& [key, held] : rows)
+        if (!key.empty() && !held.size().is_zero())
+          want(pool, key, instrument);
 }
 
 } // namespace cafnode::pool

@@ -582,7 +582,7 @@ void pool_state::cover_loss(const std::string& name, const connection_row& row) 
       cover.is_wanted &= cover.pool != row.pool || cover.until_proven.empty();
     return;
   }
-  for (const auto& traded : shelf_->ledgers.at(name).book().positions()) {
+  for (const auto& traded : shelf_->ledgers.at(name).book().sums().all()) {
     const auto size = position_of(row.pool, traded.first);
     const bool is_covered = std::ranges::any_of(is_.covers, [&](const auto& each) {
       return each.second.is_wanted && each.second.pool == row.pool && each.second.terms.instrument == traded.first;

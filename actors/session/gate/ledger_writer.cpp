@@ -286,7 +286,7 @@ void ledger_writer::learn(const venues::fill_report& fill) {
       report_uncounted_fill(core_.context, fill);
     return;
   }
-  const auto order = book.exposures().by_key().size() > 1 ? book.peek(book.number_of(fill.label)) : nullptr;
+  const auto order = book.has_keys() ? book.peek(book.number_of(fill.label)) : nullptr;
   orders::command::traded traded{fill, order && !order->origin.key.empty()};
   if (!order)
     traded.key = key_of_stray(core_, fill.label, is_adopted);

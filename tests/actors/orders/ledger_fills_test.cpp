@@ -17,7 +17,7 @@ SCENARIO("a fill counts once, for ever, and both sides of a trade of an account 
   desk.say(sold, order_state::open, 0, 1, "2");
   CHECK(desk.trade("t1", bought, 10, "1").fill);
   CHECK(desk.trade("t1", sold, 10, "2").fill);
-  CHECK(desk.book.positions().at("BTC-PERPETUAL").is_zero());
+  CHECK(desk.book.sums().all().at("BTC-PERPETUAL").is_zero());
   desk.say(bought, order_state::filled, 10, 2);
   for (int i = 0; i < 3; ++i)
     CHECK_FALSE(desk.trade("t1", bought, 10, "1").fill);

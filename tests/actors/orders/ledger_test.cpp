@@ -39,7 +39,7 @@ SCENARIO("an order that its connection's end cancelled is placed again for the r
   desk.trade("t2", again.label, 7, "2");
   CHECK(desk.book.live().empty());
   CHECK(desk.at(first).filled == whole(10));
-  CHECK(desk.book.positions().at("BTC-PERPETUAL") == whole(10));
+  CHECK(desk.book.sums().all().at("BTC-PERPETUAL") == whole(10));
 }
 
 SCENARIO("what its user does not want back is not placed again") {

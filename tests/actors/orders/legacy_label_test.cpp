@@ -53,7 +53,7 @@ SCENARIO("an order that was left resting under a legacy label is adopted, and it
   CHECK(node.at("7").number == node.at(legacy_label).number);
   CHECK(node.trade("t1", legacy_label, 4, "7").fill);
   CHECK_FALSE(node.trade("t1", legacy_label, 4, "7").fill);
-  CHECK(node.book.positions().at("BTC-PERPETUAL") == whole(4));
+  CHECK(node.book.sums().all().at("BTC-PERPETUAL") == whole(4));
 }
 
 SCENARIO("an adopted legacy order is never cancelled or placed again unasked") {
@@ -74,7 +74,7 @@ SCENARIO("a second order under an adopted legacy label is left alone, with its f
   CHECK_FALSE(node.find_open("8").changed);
   CHECK_FALSE(node.trade("t1", legacy_label, 4, "8").changed);
   CHECK(node.at(legacy_label).attempts.size() == 1);
-  CHECK(node.book.positions().empty());
+  CHECK(node.book.sums().all().empty());
 }
 
 SCENARIO("a legacy order that is newer than the ledger, of unknown age, or over is not adopted") {

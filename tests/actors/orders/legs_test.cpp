@@ -54,11 +54,11 @@ SCENARIO("a leg moves its own position once, also over a snapshot, and does not 
   for (const auto& item : snapshot_items(desk.book))
     REQUIRE(restored.book.recall(item));
   CHECK_FALSE(restored.book.apply(sold_leg(label)).changed);
-  CHECK(restored.book.legs().positions().at("BTC-26MAR27") == whole(-10));
-  CHECK(restored.book.positions().empty());
+  CHECK(restored.book.sums().legs().at("BTC-26MAR27") == whole(-10));
+  CHECK(restored.book.sums().all().empty());
   CHECK(restored.at(label).filled.is_zero());
   CHECK(restored.book.apply(command::expired{"BTC-26MAR27"}).changed);
-  CHECK(restored.book.legs().positions().empty());
+  CHECK(restored.book.sums().legs().empty());
 }
 
 SCENARIO("the trade of a combination gets the fees of its own legs") {
@@ -81,9 +81,9 @@ SCENARIO("the memory of legs has a bound, and one that has left it is not counte
   for (std::size_t i = 0; i < 2 * leg_book::trades_max; ++i) {
     REQUIRE(legs.add(sold_leg("a", 100'000 + static_cast<std::int64_t>(i))));
     if (i == leg_book::trades_max)
-      at_bound = record_of(legs);
+      at_bound = record_of(stored_legs{legs, {}});
   }
-  beyond = record_of(legs);
+  beyond = record_of(stored_legs{legs, {}});
   CHECK(beyond.size() <= at_bound.size() + 1);
   CHECK_FALSE(legs.add(sold_leg("a", 100'000)));
 }

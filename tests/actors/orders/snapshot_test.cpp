@@ -35,7 +35,7 @@ SCENARIO("a ledger that is read from a snapshot is the one that wrote it, and go
   CHECK(second.book.doubt_count() == first.book.doubt_count());
   CHECK(second.book.number_of("mine") == 1);
   CHECK(second.book.number_of("1") == 1);
-  CHECK(second.book.positions() == first.book.positions());
+  CHECK(second.book.sums().all() == first.book.sums().all());
   CHECK(second.place() == first.place());
   AND_THEN("what is no item is refused") {
     CHECK_FALSE(second.book.recall(""));

@@ -22,7 +22,7 @@ SCENARIO("what was stored in format 2 is read, whole") {
   CHECK(state.order("q", "errored").value().latest().refusal == "19999 new_error");
   CHECK_FALSE(state.order("q", "cancelled").value().is_wanted);
   CHECK(state.order("q", "spread").value().filled.is_zero());
-  const auto& legs = state.ledger("q-1")->book().legs().positions();
+  const auto& legs = state.ledger("q-1")->book().sums().legs();
   CHECK(legs.at("LEG-1") == whole(5));
   CHECK_FALSE(legs.contains("LEG-2"));
   CHECK(state.tables().extension.edits.of("q-1").at(3).price == whole(97));

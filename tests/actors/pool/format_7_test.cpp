@@ -108,7 +108,7 @@ SCENARIO("what was stored of pools in format 7 is read, whole") {
   CHECK(tables.claim_of("q", "big")->parts.size() == 2);
   CHECK(state.stream()->fills("maker").size() == 1);
   CHECK(state.ledger("q-1")->book().losses().was_cancelling("label", 5));
-  CHECK(state.ledger("q-1")->book().legs().positions().at("LEG") == whole(3));
+  CHECK(state.ledger("q-1")->book().sums().legs().at("LEG") == whole(3));
 }
 
 SCENARIO("what was stored of a node's own orders in format 7 is read, whole") {
@@ -125,7 +125,7 @@ SCENARIO("what was stored of a node's own orders in format 7 is read, whole") {
   const auto& book = archive.ledgers().at("alpha").book;
   CHECK(book.find(book.number_of("pepe@maker")).value().price.to_string() == "0.000000012345");
   CHECK(book.exposure_of("maker", "PEPE").position == book.exposure_of({}, "PEPE").position);
-  CHECK(book.positions().at("PEPE").to_string() == "200000000000000");
+  CHECK(book.sums().all().at("PEPE").to_string() == "200000000000000");
   CHECK(book.ended().size() == 1);
   CHECK(archive.fills().all().at(0).what.fee.to_string() == "0.000000000001");
 }

@@ -92,10 +92,30 @@ TEST_CASE_FIXTURE(holdings_rig,
   held.rules = std::make_shared<rule_book>(rules);
   CHECK(find_replaced_pools(held, now_ms).at(0).to == "r");
   pool().orders.push_back({"a", "LINEAR"});
-  CHECK(find_replaced_pools(held, now_ms).empty());
-  pool().orders.clear();
+  CHECK(find_replaced_pools(held, now_ms).at(0).to == "r");
   held.pools.back().profits.rows[{"LINEAR", ""}].since_ms = now_ms;
   CHECK(find_replaced_pools(held, now_ms).empty());
+  accept(rules, command::pool_replaced{"x/main", "p", "r", now_ms});
+  held.rules = std::make_shared<rule_book>(rules);
+  CHECK(find_replaced_pools(held, now_ms).at(0).to == "r"); // a later fill follows the earlier positions
+}
+
+TEST_CASE_FIXTURE(holdings_rig, "a new name gets the limits and the halt once, also without any position") {
+  rule_book rules;
+  accept(rules, command::set_limits{.scope = pool_scope("p"), .loss = loss_limit{dec("10"), "USDT"}});
+  accept(rules, command::halt{pool_scope("p"), {}});
+  held.rules = std::make_shared<rule_book>(rules);
+  pool().is_retired = true;
+  held.pools.push_back({"q", "x", "x/main"});
+  const auto replaced = find_replaced_pools(held, now_ms).at(0);
+  accept(rules, replaced);
+  for (const auto* name : {"p", "q"})
+    CHECK((rules.limits().at(pool_scope(name)).loss && rules.halts().contains(pool_scope(name))));
+  accept(rules, command::resume{pool_scope("q")});
+  held.rules = std::make_shared<rule_book>(rules);
+  CHECK(find_replaced_pools(held, now_ms).empty());
+  accept(rules, replaced);
+  CHECK_FALSE(rules.halts().contains(pool_scope("q")));
 }
 
 } // namespace cafnode::risk

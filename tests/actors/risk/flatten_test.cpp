@@ -314,7 +314,7 @@ TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps the stops of a position that was
   }
   const auto step_after_setting = [&](const std::string& scope, const char* at_exchange) {
     command::set_position what{scope, "p", "LINEAR"};
-    what.was = what.filled = dec("5");
+    what.was = what.held = dec("5");
     change_rules(what);
     set(std::string{key_in(scope)}, "0");
     run = {scopes[0], now};

@@ -20,10 +20,10 @@ struct outside_rig : holdings_rig {
     prices["LINEAR"] = "100";
   }
 
-  [[nodiscard]] std::vector<filled_size> filled() {
-    std::vector<filled_size> sizes;
+  [[nodiscard]] std::vector<held_size> rows() {
+    std::vector<held_size> sizes;
     for (const auto& [holder, size] : pool().sizes)
-      sizes.push_back({holder.first, "p", holder.second, size - correction_of(holder.second)});
+      sizes.push_back({holder.first, "p", holder.second, size});
     return sizes;
   }
 
@@ -49,13 +49,13 @@ struct outside_rig : holdings_rig {
 
   rule_result by_hand(std::string_view change, std::string_view price = "100", bool is_shared = false) {
     last_trade = {"LINEAR", std::to_string(++now_ms), dec(change), dec(price), now_ms};
-    return run(command::outside_changed{"x/main", {"p"}, is_shared, {last_trade}, {}, filled()});
+    return run(command::outside_changed{"x/main", {"p"}, is_shared, {last_trade}, {}, rows()});
   }
 
   rule_result read(std::string_view beside, bool is_confirmed = true, std::int64_t after_ms = 60'000) {
     now_ms += after_ms;
     const position_reading reading{"LINEAR", dec(beside), now_ms - 3'000, now_ms, is_confirmed};
-    return run(command::outside_changed{"x/main", {"p"}, false, {}, {reading}, filled()});
+    return run(command::outside_changed{"x/main", {"p"}, false, {}, {reading}, rows()});
   }
 
   rule_result force(std::string_view change, std::string_view price, std::int64_t ago_ms = 0) {
@@ -71,7 +71,7 @@ struct outside_rig : holdings_rig {
                                        .fee = dec("4"),
                                        .changes_rows = true,
                                        .step = dec("1"),
-                                       .filled = filled()});
+                                       .held = rows()});
   }
 
   void set_at(std::string_view size, std::optional<base::numeric> price) {
@@ -82,7 +82,7 @@ struct outside_rig : holdings_rig {
                               .size = dec(size),
                               .was = was,
                               .at_ms = now_ms,
-                              .filled = was - correction_of("a"),
+                              .held = was,
                               .price = price});
   }
 
@@ -203,7 +203,7 @@ TEST_CASE_FIXTURE(outside_rig, "a trade counts once, whoever reports it and what
   CHECK_FALSE(is_news(rules.positions(), "x/main", last_trade));
   auto twin = last_trade;
   twin.id = "in the same millisecond";
-  run(command::outside_changed{"x/main", {"p"}, false, {last_trade, twin, twin}, {}, filled()});
+  run(command::outside_changed{"x/main", {"p"}, false, {last_trade, twin, twin}, {}, rows()});
   CHECK(outside() == "-8");
   read("0", true, 2'000);
   CHECK(outside() == "-8");
@@ -268,7 +268,7 @@ TEST_CASE_FIXTURE(outside_rig, "an operator's reduce-only order closes an earlie
   };
   CHECK(closes(false).empty());
   auto close = closes(true).at(0);
-  close.filled = filled();
+  close.held = rows();
   CHECK(run(close).news.empty());
   CHECK(size_of("") == "0");
   CHECK(outside() == "20");

@@ -277,7 +277,7 @@ SCENARIO("when an order that was proven absent turns out to have traded, its rep
   at.world.pass(100ms);
   CHECK(at.request("cancel o2") != 0);
   CHECK(at.notices->count("order_alarm") == 1);
-  CHECK(at.book().positions().at("BTC-PERPETUAL") == first.amount);
+  CHECK(at.book().sums().all().at("BTC-PERPETUAL") == first.amount);
 }
 
 SCENARIO("an order that the exchange may have forgotten is not placed again") {

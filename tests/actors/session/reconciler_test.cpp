@@ -182,7 +182,7 @@ SCENARIO("an instrument that has expired leaves the positions") {
   CHECK(one.context->positions->rows().size() == 1);
   one.serve(90s, "positions", list);
   CHECK(one.context->positions->rows().empty());
-  CHECK(one.book().positions().empty());
+  CHECK(one.book().sums().all().empty());
 }
 
 SCENARIO("an instrument that the list lacks leaves the positions only if it cannot have been listed since") {
@@ -203,10 +203,10 @@ SCENARIO("an instrument that the list lacks leaves the positions only if it cann
   const auto list = [&](venues::request_id id) { one.peer_says(venues::positions_listed{id, {}, one.now_ms(), 0}); };
   one.list_instrument(0, 2min);
   one.serve(30s, "positions", list);
-  CHECK(one.book().positions().size() == 1);
+  CHECK(one.book().sums().all().size() == 1);
   one.list_instrument(0);
   one.serve(60s, "positions", list);
-  CHECK(one.book().positions().empty());
+  CHECK(one.book().sums().all().empty());
 }
 
 SCENARIO("a new time alone in the open orders does not blame the stream") {

@@ -242,7 +242,7 @@ SCENARIO("after a rollback a fill is found in an instrument that the copy never 
   restarted one;
   one.list_closed({one.lost(1, 2)});
   one.peer_says(venues::fills_listed{one.request("trades  "), {one.fill_of(5)}});
-  CHECK(one.book().positions().at("ETH-PERPETUAL") == base::numeric::whole(3));
+  CHECK(one.book().sums().all().at("ETH-PERPETUAL") == base::numeric::whole(3));
   CHECK(one.request("closed ETH-PERPETUAL") != 0);
 }
 
@@ -388,7 +388,7 @@ SCENARIO("a new owner in a restored pool goes live at once, and searches until t
   one.serve(3s);
   one.lags = false;
   one.serve(10s);
-  CHECK(one.book().positions().size() == found);
+  CHECK(one.book().sums().all().size() == found);
   CHECK(std::cmp_equal(one.markers(), found));
 }
 
