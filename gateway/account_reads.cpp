@@ -12,6 +12,7 @@ constexpr const char* accounts_caller = "#accounts";
 
 void read_report(gateway_context& context, const std::string& account, const trading_pool& pool) {
   const auto report = std::make_shared<risk::account_report>();
+  report->asked_at = context.loop.now();
   const auto unanswered = std::make_shared<int>(2);
   for (const auto what : {exchange_read::kind::positions, exchange_read::kind::balances})
     context.market.read_private(
@@ -86,12 +87,15 @@ void answer_leverage(gateway_context& context, const net::http_request& request,
   if (!pool)
     return reply->send(control::to_response({404, "not_found", pool.fault(), {}}));
   context.market.set_leverage(
-      "#operator", pool.value(), instrument, leverage, [reply, name, instrument, leverage](const read_result& said) {
-        if (said.reason != venues::refusal_reason::none)
-          return reply->send(control::to_response(leverage_fault(said)));
-        const control::api::leverage result{.pool = name, .instrument = instrument, .leverage = leverage};
-        reply->send({200, "application/json", to_json(result)});
-      });
+      "#operator", pool.value(), instrument, leverage,
+      context.telling_of_leverage(risk::pool_scope(name), name, instrument, leverage,
+                                  [reply, name, instrument, leverage](const read_result& said) {
+                                    if (said.reason != venues::refusal_reason::none)
+                                      return reply->send(control::to_response(leverage_fault(said)));
+                                    const control::api::leverage result{
+                                        .pool = name, .instrument = instrument, .leverage = leverage};
+                                    reply->send({200, "application/json", to_json(result)});
+                                  }));
 }
 
 } // namespace cafnode::gateway

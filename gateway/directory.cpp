@@ -5,6 +5,7 @@
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/offer_board.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "actors/risk/order_check.hpp"
 #include "actors/session/depot.hpp"
 #include "runtime/base/built_in_place.hpp"
 
@@ -201,6 +202,21 @@ std::shared_ptr<const orders::kept_ledger> directory::ledger_of(const std::strin
     });
   const auto record = inputs_.board->find(connection);
   return record ? record->orders() : nullptr;
+}
+
+std::vector<orders::intent> directory::stops_under_halt(const risk::rule_book& rules, const std::string& key) {
+  std::vector<orders::intent> stops;
+  const auto* rights = rules.halts().empty() ? nullptr : rules.find_key(key);
+  if (rights == nullptr)
+    return stops;
+  for (const auto& pool : pools_of(*rights))
+    for (const auto& connection :
+         risk::check_unhalted(rules, pool.name, key) ? connections_of(pool.name) : std::vector<std::string>{})
+      if (const auto ledger = ledger_of(connection))
+        for (const auto& [number, order] : ledger->book().live())
+          if (order.origin.is_by_operator && order.origin.key == key && order.asked.is_protective && order.is_wanted)
+            stops.push_back(order);
+  return stops;
 }
 
 std::optional<orders::order_view> directory::find_order(const std::string& pool, const std::string& keyed_id) const {

@@ -22,6 +22,10 @@ namespace cafnode::pool {
 class pool_board;
 } // namespace cafnode::pool
 
+namespace cafnode::risk {
+class rule_book;
+} // namespace cafnode::risk
+
 namespace cafnode::session {
 class board;
 class depot;
@@ -95,6 +99,8 @@ public:
   [[nodiscard]] std::optional<orders::order_view> find_by_order_id(std::string_view order_id) const;
   /// The key's orders among the latest that are over, the newest first. All orders, if `key` is empty.
   [[nodiscard]] std::vector<orders::order_view> ended_orders(const std::string& pool, std::string_view key) const;
+  /// The protective stops that an operator has placed for this key in the pools where a halt holds it.
+  [[nodiscard]] std::vector<orders::intent> stops_under_halt(const risk::rule_book& rules, const std::string& key);
   /// The pool of a connection.
   [[nodiscard]] std::string pool_of(const std::string& connection) const;
   /// Empty: the configuration no longer has that pool. Valid until the next call.

@@ -1,6 +1,7 @@
 #include "gateway/gateway.hpp"
 
 #include "actors/orders/early_stream.hpp"
+#include "actors/risk/account_board.hpp"
 #include "gateway/account_reads.hpp"
 #include "gateway/native/native_call.hpp"
 #include "gateway/native/native_socket.hpp"
@@ -65,6 +66,7 @@ gateway::~gateway() {
   context_->risk->on_change("gateway", {});
   context_->risk->early()->on_change({});
   context_->risk->marks().on_demand({});
+  context_->risk->accounts().on_hurry({});
   if (stream_)
     stream_->on_change({});
   context_->orders.stop();
@@ -77,6 +79,13 @@ void gateway::start(std::string url) {
   context_->risk->on_change("gateway", waker());
   context_->risk->early()->on_change(waker());
   context_->risk->marks().on_demand([this, post = context_->loop.post] { post([this] { hurry(); }); });
+  if (context_->loop.make_link)
+    context_->risk->accounts().on_hurry([this, post = context_->loop.post] {
+      post([this] {
+        read_accounts(*context_);
+        hurry();
+      });
+    });
   take_news();
   tick();
 }

@@ -25,13 +25,24 @@ gateway_context::gateway_context(gateway_inputs given, relay_finder find_relay)
              std::move(find_relay),
              [this] { hub->flush(); }},
       early{risk->early(), [this](const orders::order_view& order) { waits.note_order(order.id, order.key); }},
-      orders{loop, inputs.orders, inputs.strategies},
+      orders{loop, inputs.orders, inputs.strategies, names},
       status{{loop, names, inputs.names, *risk, inputs.node, inputs.ask_node}},
       backlogs{*loop.clock} {}
 
 void gateway_context::report(const login_fault& fault) {
   if (auto event = refused.add(*rules(), fault, loop.clock->now()); event && inputs.publish)
     inputs.publish(std::move(*event));
+}
+
+on_read gateway_context::telling_of_leverage(std::string scope, const std::string& pool, const std::string& instrument,
+                                             base::numeric leverage, on_read done) const {
+  return [publish = inputs.publish, clock = loop.clock, scope = std::move(scope), done = std::move(done),
+          cause = "the leverage of " + risk::position_name(instrument, pool) + " is " +
+                  leverage.to_string()](const read_result& said) {
+    if (said.reason == refusal_reason::none && publish)
+      publish({0, clock->now(), std::string{risk::happened::leverage_set}, scope, cause, {}, {}});
+    done(said);
+  };
 }
 
 void gateway_context::ring_order_followers() {

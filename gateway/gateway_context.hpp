@@ -41,7 +41,7 @@ struct gateway_inputs {
   /// Whether the node could trade, through this pool unless that is empty. Empty: it always could.
   std::function<bool(std::string_view pool)> is_node_ready{};
   std::shared_ptr<std::atomic<bool>> is_full{};  // where the gateway shows that it has no room; null: nowhere
-  std::function<void(observe::event)> publish{}; // of refused logins; may be empty
+  std::function<void(observe::event)> publish{}; // of refused logins and of leverage; may be empty
   /// Shared by all incarnations, or a restart would end these sessions and cancel their orders.
   std::shared_ptr<sessions_by_key> kept_sessions = std::make_shared<sessions_by_key>();
 };
@@ -69,6 +69,10 @@ struct gateway_context {
 
   /// Lets the operator know of a refused login.
   void report(const login_fault& fault);
+
+  /// A completion for a change of leverage, which publishes the event before it calls `done`.
+  [[nodiscard]] on_read telling_of_leverage(std::string scope, const std::string& pool, const std::string& instrument,
+                                            base::numeric leverage, on_read done) const;
 
   const gateway_inputs inputs;
   const event_loop& loop;

@@ -1,5 +1,6 @@
 #include "gateway/order_entry.hpp"
 
+#include "gateway/directory.hpp"
 #include "trading/strategy_service.hpp"
 
 #include <algorithm>
@@ -26,13 +27,20 @@ session::order_outcome refusal_without_lease(const session::order_outcome& faile
                              "there is no lease: " + failed.text);
 }
 
+session::order_outcome barred_by_halt(std::string_view outcome) {
+  return session::refusal_of(refusal_reason::halted,
+                             "this key is halted, and an operator guards its position with a stop: " +
+                                 std::string{outcome});
+}
+
 } // namespace
 
 order_entry::order_entry(const event_loop& loop, std::shared_ptr<trading::order_service> orders,
-                         std::shared_ptr<trading::strategy_service> strategies)
+                         std::shared_ptr<trading::strategy_service> strategies, directory& names)
     : loop_{std::make_shared<const event_loop>(event_loop{loop.clock, loop.post, loop.dispatch, {}, {}, loop.is_here})},
       orders_{std::move(orders)},
       strategies_{std::move(strategies)},
+      names_{names},
       id_prefix_{"g" + loop.random_hex(id_prefix_bytes) + "-"} {}
 
 on_outcome order_entry::on_loop(on_outcome done) const {
@@ -42,6 +50,16 @@ on_outcome order_entry::on_loop(on_outcome done) const {
     else
       loop->post([done = std::move(done), outcome] { done(outcome); });
   };
+}
+
+bool order_entry::is_barred(std::string_view key, const std::function<bool(const orders::intent&)>& is_meant) const {
+  const auto rules = strategies_->board()->rules();
+  return !rules->halts().empty() && std::ranges::any_of(names_.stops_under_halt(*rules, std::string{key}), is_meant);
+}
+
+bool order_entry::is_barred(const std::string& keyed_id) const {
+  return is_barred(orders::key_of_id(keyed_id),
+                   [&keyed_id](const orders::intent& stop) { return stop.id == keyed_id; });
 }
 
 bool order_entry::must_wait(const session::place_order& order, std::uint64_t last_cancel) const {
@@ -71,6 +89,8 @@ void order_entry::place(const std::string& pool, session::place_order order, mil
 }
 
 void order_entry::edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done) {
+  if (is_barred(order.name))
+    return done(barred_by_halt("nothing was changed"));
   order.waits_at_most = session::order_wait_max;
   const auto held = std::ranges::find_if(held_, [&order](const auto& each) { return each.order.id == order.name; });
   if (held != held_.end())
@@ -81,11 +101,21 @@ void order_entry::edit(const std::string& pool, session::edit_order order, milli
 
 void order_entry::cancel(const std::string& pool, std::string name, milliseconds timeout, on_outcome done,
                          bool is_early) {
+  if (is_barred(name))
+    return done(barred_by_halt("it stays"));
   release([&name](const auto& held) { return held.id == name; });
   orders_->cancel(pool, {std::move(name), session::order_wait_max, is_early}, timeout, on_loop(std::move(done)));
 }
 
 void order_entry::cancel_all(trading::cancel_all_request wanted, milliseconds timeout, on_cancelled done) {
+  if (wanted.filter.with_protective &&
+      is_barred(wanted.filter.key, [&wanted](const orders::intent& stop) { return wanted.filter.matches(stop); })) {
+    wanted.filter.with_protective = false;
+    done = [done = std::move(done)](const trading::cancel_all_result& answer) {
+      done(answer ? base::failure{barred_by_halt("the protective stops stay, and the other orders are cancelled")}
+                  : base::failure{answer.fault()});
+    };
+  }
   release([&wanted](const auto& held) { return matches(wanted.filter, held); });
   const auto number = ++last_cancel_;
   cancels_.emplace(number, open_cancel{wanted.filter, loop_->now() + cancel_spread});

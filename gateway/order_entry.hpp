@@ -16,6 +16,8 @@ class strategy_service;
 
 namespace cafnode::gateway {
 
+class directory;
+
 using session::on_outcome;
 using session::refusal_reason;
 
@@ -26,8 +28,9 @@ public:
   using on_lease = std::function<void(const base::result<std::uint64_t, session::order_outcome>&)>;
   using on_cancelled = trading::on_cancelled;
 
+  /// `names` outlives it.
   order_entry(const event_loop& loop, std::shared_ptr<trading::order_service> orders,
-              std::shared_ptr<trading::strategy_service> strategies);
+              std::shared_ptr<trading::strategy_service> strategies, directory& names);
 
   /// In a cluster, a cancel of all orders also takes those that reach a node before the cancel has. So an order waits
   /// for the answer to one that would match it, for a second at most, or until a later request concerns it.
@@ -69,6 +72,9 @@ private:
     std::vector<std::function<void()>> edits{}; // that follow it
   };
 
+  /// A halted key must not take away the stop with which an operator guards its position.
+  [[nodiscard]] bool is_barred(std::string_view key, const std::function<bool(const orders::intent&)>& is_meant) const;
+  [[nodiscard]] bool is_barred(const std::string& keyed_id) const;
   [[nodiscard]] on_outcome on_loop(on_outcome done) const;
   [[nodiscard]] bool must_wait(const session::place_order& order, std::uint64_t last_cancel) const;
   /// Passes on the held orders that need not wait any more, and those that are `wanted`.
@@ -77,6 +83,7 @@ private:
   std::shared_ptr<const event_loop> loop_; // without its sockets: completions keep it, and may outlive the thread
   std::shared_ptr<trading::order_service> orders_;
   std::shared_ptr<trading::strategy_service> strategies_;
+  directory& names_;
   std::map<std::pair<std::string, std::string>, std::vector<on_lease>> holding_; // by key and session
   std::map<std::uint64_t, open_cancel> cancels_; // by their number; clients' limits on open requests bound both
   std::list<held_order> held_;

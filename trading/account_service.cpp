@@ -5,8 +5,8 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/state/verify_pools.hpp"
+#include "actors/risk/closing_rules.hpp"
 #include "actors/risk/due_bookings.hpp"
-#include "actors/risk/flatten_run.hpp"
 #include "actors/risk/operator_closes.hpp"
 #include "actors/risk/retired_pools.hpp"
 #include "actors/session/depot.hpp"
@@ -218,7 +218,7 @@ void account_service::read_pools(risk::holdings& to, risk::which_orders which) c
       for (const auto& [connection, each] : tables.connections_like(name))
         if (each.pool == name) {
           const auto ledger = picture.state.ledger(connection);
-          risk::add_orders(made.orders, ledger->book(), made.is_retired ? risk::which_orders::all : which);
+          risk::add_orders(made, ledger->book(), made.is_retired ? risk::which_orders::all : which);
           // The log has no comparisons. A connection makes one as soon as it is live.
           made.is_read = made.is_read || each.said.is_live || !ledger->book().sums().all().empty();
           if (const auto* owner = pool::row_of(tables.nodes, each.node);
@@ -254,7 +254,7 @@ void account_service::read_own(risk::holdings& to, risk::which_orders which) con
     const auto ledger = each->orders();
     made.is_complete = ledger != nullptr;
     if (ledger)
-      risk::add_orders(made.orders, ledger->book(), which);
+      risk::add_orders(made, ledger->book(), which);
   }
   for (const auto* account : records.accounts()) {
     for (auto& pool : to.pools)
@@ -264,7 +264,7 @@ void account_service::read_own(risk::holdings& to, risk::which_orders which) con
         auto& made = add_pool(connection, account->name());
         made.is_retired = true;
         for (const auto* kept : records.ledgers_of(connection))
-          risk::add_orders(made.orders, kept->book(), risk::which_orders::all);
+          risk::add_orders(made, kept->book(), risk::which_orders::all);
       }
   }
 }

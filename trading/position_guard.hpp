@@ -10,6 +10,10 @@
 #include <memory>
 #include <mutex>
 
+namespace cafnode::session {
+class board;
+} // namespace cafnode::session
+
 namespace cafnode::trading {
 
 class account_service;
@@ -21,6 +25,7 @@ struct flatten_report {
   bool is_running = false; // the request's time is up, and the flatten goes on
   std::vector<risk::position_left> left{};
   std::vector<std::string> warnings{};
+  bool stands = false; // the nodes go on closing what is left
 
   [[nodiscard]] bool is_flat() const noexcept { return !is_running && left.empty(); }
 };
@@ -35,10 +40,12 @@ struct guard_inputs {
   std::shared_ptr<order_service> orders;
   std::shared_ptr<strategy_service> strategies;
   std::function<void(observe::event)> tell{}; // may be empty
+  std::shared_ptr<const session::board> board{};
+  const base::clock_source* clock = nullptr;
 };
 
-/// Watches the loss limits, and carries out the flattens that the rules give to this node. It also books
-/// prices and funding. Both limits and flattens are rules, so they outlive its process. Any thread.
+/// Watches the loss limits and the exits, and works on the targets that the rules give to this node. It also books
+/// prices and funding. Both limits and targets are rules, so they outlive its process. Any thread.
 class position_guard {
 public:
   /// `system` outlives it.

@@ -26,7 +26,7 @@ enum class after_loss : std::uint8_t {
 enum class purpose : std::uint8_t {
   user,
   hedge,   // the cluster's own, against a fill or a loss: limits do not apply to it, and its fills are not hedged
-  flatten, // closes a position: if it is reduce-only, no halt, lease or limit applies. Needs features::profits
+  flatten, // the guard's, to close a position: no halt, lease or limit applies. Needs features::profits
 };
 
 /// What a user asked for. The same id again has to say the same.

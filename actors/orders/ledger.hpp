@@ -56,6 +56,8 @@ struct applied {
 /// - nothing is too old to be contradicted by the exchange.
 class ledger {
 public:
+  static constexpr std::size_t failed_stops_max = 1'024;
+
   /// `birth_ms` is when its numbers began: no other ledger of this connection has the same.
   ledger(label_shape labels, std::int64_t birth_ms, ledger_limits limits = {});
 
@@ -159,6 +161,9 @@ public:
 
   [[nodiscard]] const leg_book& legs() const noexcept { return legs_; }
 
+  /// The numbers of the latest protective stops that have ended unasked and unfilled. No snapshot has them.
+  [[nodiscard]] const std::vector<std::uint64_t>& failed_stops() const noexcept { return failed_stops_; }
+
   [[nodiscard]] const loss_windows& losses() const noexcept { return losses_; }
 
   [[nodiscard]] const label_shape& labels() const noexcept { return labels_; }
@@ -226,6 +231,7 @@ private:
   std::map<std::string, std::uint64_t, std::less<>> ids_;       // of users, of the unsettled
   std::multimap<std::string, place_of, std::less<>> order_ids_; // of the unsettled; some count per instrument
   std::vector<std::uint64_t> touched_;
+  std::vector<std::uint64_t> failed_stops_;
   std::size_t open_ = 0;
   std::size_t in_doubt_ = 0;
   base::unknown_fields unknown_; // of its snapshot's head

@@ -92,6 +92,12 @@ void ledger::shelve(std::uint64_t number) {
       at = at->second.intent == number ? order_ids_.erase(at) : std::next(at);
   if (!one.id.empty() && !CAFNODE_MUTANT(id_left_indexed))
     ids_.erase(one.id);
+  if (one.asked.is_protective && one.is_wanted && one.remainder() > numeric{} &&
+      std::ranges::any_of(one.attempts, &attempt::is_known) && std::ranges::count(failed_stops_, number) == 0) {
+    if (failed_stops_.size() == failed_stops_max)
+      failed_stops_.erase(failed_stops_.begin());
+    failed_stops_.push_back(number);
+  }
   ended_.put(std::move(found->second));
   live_.erase(found);
 }

@@ -14,6 +14,7 @@ namespace {
 using base::numeric;
 
 constexpr std::string_view label_prefix = "cafmark";
+constexpr std::string_view closing_prefix = "cafflat";
 constexpr auto market_distance = numeric::whole(4); // a factor of the price; Bybit refuses a tenth
 constexpr auto upward = base::rounding::away_from_zero;
 constexpr auto downward = base::rounding::toward_zero;
@@ -69,6 +70,31 @@ std::optional<venues::order_request> marker_for(const venues::instrument_rules& 
   const auto for_value = unit_value <= numeric{} ? numeric{} : quotient(rules.value_min, unit_value, upward);
   marker.amount = std::max({rules.amount_min, rules.amount_step, for_value}).rounded_to(rules.amount_step, upward);
   return marker;
+}
+
+std::optional<venues::order_request> reducing_marker_for(const venues::instrument_rules& rules, venues::side side,
+                                                         numeric mark) {
+  if (rules.kind != "future" || rules.is_spread || rules.tick <= numeric{} || mark <= numeric{})
+    return std::nullopt;
+  // A band stops high bids and low offers, and these are neither.
+  const auto distance = quotient(mark, market_distance, downward);
+  const auto price = side == venues::side::sell ? mark + distance : mark - distance;
+  venues::order_request marker;
+  marker.instrument = rules.name;
+  marker.side = side;
+  marker.tif = venues::time_in_force::immediate_or_cancel;
+  marker.reduce_only = true;
+  marker.price = price.rounded_to(tick_at(rules, price), downward);
+  marker.amount = std::max(rules.amount_min, rules.amount_step);
+  return marker;
+}
+
+std::string closing_label(const label_shape& labels, std::int64_t at_ms) {
+  return fmt::format("{}{}{:x}", closing_prefix, labels.tag(), at_ms);
+}
+
+bool is_closing_label(std::string_view label) noexcept {
+  return label.starts_with(closing_prefix);
 }
 
 std::string marker_label(const label_shape& labels, std::int64_t at_ms) {

@@ -39,6 +39,13 @@ account_report account_board::latest_report(const std::string& account, base::ti
 void account_board::hurry(const std::string& account) {
   const std::lock_guard guard{mutex_};
   rows_[account].is_hurried = true;
+  if (wake_)
+    wake_();
+}
+
+void account_board::on_hurry(std::function<void()> wake) {
+  const std::lock_guard guard{mutex_};
+  wake_ = std::move(wake);
 }
 
 bool account_board::is_watched(const std::string& account, base::time_point now) const {

@@ -15,7 +15,7 @@ namespace cafnode::risk {
 class account_board {
 public:
   static constexpr std::chrono::seconds report_every{5};
-  static constexpr std::chrono::seconds hurried_every{2};
+  static constexpr std::chrono::milliseconds hurried_every{100};
   static constexpr std::chrono::seconds wanted_for{90};
   static constexpr std::chrono::seconds first_within{3};
   static constexpr std::size_t payments_max = 1'024; // of an account, that wait; the others are read again
@@ -55,6 +55,8 @@ public:
   [[nodiscard]] std::optional<dated_price> delivery_of(const std::string& account, const std::string& instrument) const;
 
   // For the gateway.
+  /// `wake` is called by `hurry`, and must return at once. An empty one ends that.
+  void on_hurry(std::function<void()> wake);
   [[nodiscard]] std::vector<due_read> take_due(base::time_point now);
   /// A report with `trouble` leaves the figures of the report before.
   void set_report(const std::string& account, account_report report);
@@ -82,6 +84,7 @@ private:
 
   mutable std::mutex mutex_;
   viewer source_;
+  std::function<void()> wake_;
   std::map<std::string, row> rows_; // by account; bounded by the configuration
 };
 

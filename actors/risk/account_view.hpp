@@ -63,6 +63,7 @@ struct account_report {
   std::optional<venues::balance_report> total{}; // see venues::balances_listed
   std::int64_t at_ms = 0;                        // 0: it was not read yet
   std::string trouble{};                         // why the latest reading has failed
+  base::time_point asked_at{};
 };
 
 /// What one currency of an account has gained since a reading of this day, by the exchange and by the pools' profit.

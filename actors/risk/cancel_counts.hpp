@@ -22,7 +22,8 @@ public:
   [[nodiscard]] std::size_t of(const rule_news& news) const {
     if (news.kind == happened::lease_ended)
       return by_lease_.contains(news.lease) ? by_lease_.at(news.lease) : 0;
-    if (news.kind == happened::flatten_started || news.kind == happened::loss_limit_reached)
+    if (news.kind == happened::flatten_started || news.kind == happened::loss_limit_reached ||
+        news.kind == happened::protection_restored)
       return 0; // the halt or the lease has them
     if (news.kind != happened::position_uncertain)
       return total_;

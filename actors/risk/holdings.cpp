@@ -4,6 +4,50 @@
 
 namespace cafnode::risk {
 
+namespace {
+
+held_order held_order_of(const orders::intent& order) {
+  const auto& latest = order.latest();
+  const bool is_limit = order.asked.kind == venues::order_kind::limit;
+  const bool is_protective = order.asked.is_protective && order.is_wanted;
+  const bool is_open = latest.standing == orders::standing::open;
+  auto trigger = order.asked.trigger;
+  if (trigger)
+    trigger->price = order.trigger_price;
+  return {.key = order.origin.key,
+          .instrument = order.asked.instrument,
+          .side = order.asked.side,
+          .amount = orders::open_amount(order),
+          .name = order.id.empty() ? order.attempts.front().report.label : order.id,
+          .is_stop = is_protective && (!order.has_fired || is_limit),
+          .stops_loss = is_protective && !order.has_fired && trigger && trigger->kind == venues::stop_kind::stop_loss &&
+                        latest.is_known() && !latest.is_over(),
+          .price = is_limit ? std::optional{order.price} : std::nullopt,
+          .trigger = std::move(trigger),
+          .filled = order.filled,
+          .placed_ms = order.placed_ms,
+          .is_wanted = order.is_wanted,
+          .is_exit = order.asked.is_protective || !order.partner.empty(),
+          .has_fired = order.has_fired,
+          .rests = is_open && !latest.edit,
+          .is_stalled = is_protective && order.has_fired && !is_limit && is_open &&
+                        latest.report.kind == venues::order_kind::limit &&
+                        latest.report.state == venues::order_state::open,
+          .is_closing = order.asked.purpose == orders::purpose::flatten};
+}
+
+failed_stop failed_stop_of(const orders::intent& stop) {
+  const auto& latest = stop.latest();
+  failed_stop failed{held_order_of(stop), std::max(latest.report.updated_ms, latest.planned_ms),
+                     latest.refusal.empty() ? latest.report.cancel_reason : latest.refusal,
+                     latest.report.state == venues::order_state::cancelled &&
+                         latest.report.cause() == venues::cancel_cause::user};
+  failed.order.amount = stop.remainder();
+  return failed;
+}
+
+} // namespace
+
 base::numeric pool_holdings::size_of(const std::string& instrument, std::string_view key) const {
   const auto found = sizes.find({instrument, std::string{key}});
   return found == sizes.end() ? base::numeric{} : found->second;
@@ -19,21 +63,15 @@ const venues::instrument_rules* pool_holdings::rules_of(std::string_view instrum
   return found == listed.end() ? nullptr : &found->second;
 }
 
-void add_orders(std::vector<held_order>& to, const orders::ledger& book, which_orders which) {
+void add_orders(pool_holdings& to, const orders::ledger& book, which_orders which) {
   if (which == which_orders::none)
     return;
-  for (const auto& [number, one] : book.live()) {
-    const bool is_stop =
-        one.asked.is_protective && one.is_wanted && (!one.has_fired || one.asked.kind == venues::order_kind::limit);
-    if (!is_stop && which == which_orders::stops)
-      continue;
-    const auto trigger = one.trigger();
-    const auto& latest = one.latest();
-    to.push_back({one.origin.key, one.asked.instrument, one.asked.side, orders::open_amount(one),
-                  one.id.empty() ? latest.report.label : one.id, is_stop,
-                  is_stop && trigger && trigger->kind == venues::stop_kind::stop_loss && latest.is_known() &&
-                      !latest.is_over()});
-  }
+  for (const auto& [number, order] : book.live())
+    if (which == which_orders::all || order.asked.is_protective || !order.partner.empty())
+      to.orders.push_back(held_order_of(order));
+  for (const auto number : book.failed_stops())
+    if (const auto stop = book.live().contains(number) ? nullptr : book.peek(number); stop && stop->is_wanted)
+      to.failed_stops.push_back(failed_stop_of(*stop));
 }
 
 base::numeric account_size(const holdings& held, const std::string& account, const std::string& instrument) {

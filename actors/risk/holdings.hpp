@@ -3,6 +3,7 @@
 #include "actors/risk/profit_rules.hpp"
 #include "actors/risk/rule_book.hpp"
 #include "actors/venues/instrument.hpp"
+#include "runtime/base/time.hpp"
 
 #include <functional>
 #include <memory>
@@ -21,10 +22,34 @@ struct held_order {
   std::string key;
   std::string instrument;
   venues::side side = venues::side::buy;
-  base::numeric amount{};  // that can still trade
-  std::string name{};      // its ID, or its label
-  bool is_stop = false;    // protective and wanted, and no market order yet
-  bool stops_loss = false; // also a stop-loss, which waits at the exchange for its trigger
+  base::numeric amount{};                   // that can still trade
+  std::string name{};                       // its ID, or its label
+  bool is_stop = false;                     // protective and wanted, and no market order yet
+  bool stops_loss = false;                  // also a stop-loss, which waits at the exchange for its trigger
+  std::optional<base::numeric> price{};     // none: a market order
+  std::optional<venues::trigger> trigger{}; // as it is wanted, also once it has fired
+  base::numeric filled{};
+  std::int64_t placed_ms = 0;
+  bool is_wanted = true;
+  bool is_exit = false; // protective, or one of a pair
+  bool has_fired = false;
+  bool rests = false;      // the exchange has it for sure, with no edit under way
+  bool is_stalled = false; // a protective market stop, of which the exchange has made a limit order that rests
+  bool is_closing = false; // the guard's
+};
+
+/// A protective stop that has ended unasked and unfilled.
+struct failed_stop {
+  held_order order; // `amount` is what it has left
+  std::int64_t ended_ms = 0;
+  std::string reason{};
+  bool is_by_person = false; // somebody has cancelled it at the exchange
+};
+
+/// What an exchange has said of an account's positions.
+struct account_reading {
+  rule_book::by_name<base::numeric> sizes{}; // none is zero
+  base::time_point asked_at{};
 };
 
 /// What one pool has at one moment. A single node's connection counts as a pool.
@@ -44,6 +69,7 @@ struct pool_holdings {
   std::uint64_t entry_read = UINT64_MAX;
   bool is_read = true;     // false: the exchange has not listed the positions of its account yet
   bool is_retired = false; // it has left the configuration
+  std::vector<failed_stop> failed_stops{};
 
   [[nodiscard]] base::numeric size_of(const std::string& instrument, std::string_view key = {}) const;
   [[nodiscard]] base::numeric outside_size(std::string_view instrument) const;
@@ -59,9 +85,10 @@ struct holdings {
   instrument_tables tables{};
   bool is_current = true;      // false: the node is out of touch with the cluster's log
   bool is_counted = true;      // false: not every node knows features::profits
-  bool stores_values = true;   // false: not every node knows features::market_values
+  bool stores_values = true;   // false: not every node knows features::market_values and standing_targets
   std::int64_t started_ms = 0; // when this node did
   std::uint64_t entry = 0;     // the latest of the pools' log
+  rule_book::by_name<account_reading> readings{}; // by account; the guard adds them
 };
 
 /// The fresh mark price of an instrument at an exchange.
@@ -70,7 +97,8 @@ using mark_source =
 
 enum class which_orders : std::uint8_t { none, stops, all };
 
-void add_orders(std::vector<held_order>& to, const orders::ledger& book, which_orders which);
+/// `stops` are all exits.
+void add_orders(pool_holdings& to, const orders::ledger& book, which_orders which);
 
 /// How much of a position an order of this side can close; negative if it would add to it.
 [[nodiscard]] inline base::numeric closable(base::numeric size, venues::side side) noexcept {

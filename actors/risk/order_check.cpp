@@ -26,8 +26,16 @@ std::array<std::string, 2> scopes_of(std::string_view pool, const orders::order_
   return {origin.key.empty() ? std::string{} : key_scope(origin.key), pool_scope(pool)};
 }
 
+bool passes_all_rules(const checked_request& request) {
+  return is_exempt(request.terms, request.kind) || (request.frees_exits && request.only_shrinks);
+}
+
+bool is_free_stop(const checked_request& request) {
+  return request.frees_exits && request.terms.is_protective && request.terms.reduce_only;
+}
+
 bool is_unchecked(const checked_request& request) {
-  return is_exempt(request.terms, request.kind) ||
+  return passes_all_rules(request) ||
          (request.is_hedge && (request.has_older_readers || CAFNODE_MUTANT(hedge_unlimited))) ||
          (request.kind == request_kind::edit && CAFNODE_MUTANT(edit_unchecked)) ||
          (request.kind == request_kind::restore && CAFNODE_MUTANT(restore_unchecked));
@@ -150,7 +158,7 @@ verdict check_value(const std::string& scope, numeric limit, const checked_reque
   const auto unit_size = request.evidence ? request.evidence->unit_size : numeric{};
   const auto value = request.evidence && request.evidence->is_inverse ? orders::in_units(terms.amount, unit_size)
                                                                       : value_at(price, terms.amount, unit_size);
-  if (value <= limit)
+  if (value <= limit || is_free_stop(request))
     return std::nullopt;
   return risk_refusal{
       refusal_reason::limit_value,
@@ -216,10 +224,15 @@ checked_request placing(std::string pool, const orders::command::place& what) {
           what.evidence};
 }
 
-checked_request editing(std::string pool, const orders::intent& one, numeric amount, numeric price) {
+checked_request editing(std::string pool, const orders::intent& one, numeric amount, numeric price,
+                        std::optional<numeric> trigger_price) {
   auto request = changing(request_kind::edit, std::move(pool), one);
   request.terms.amount = amount;
   request.terms.price = price;
+  if (request.terms.trigger && trigger_price)
+    request.terms.trigger->price = *trigger_price;
+  request.only_shrinks =
+      one.asked.reduce_only && amount < one.amount && price == one.price && request.terms.trigger == one.trigger();
   request.growth = std::max(numeric{}, amount - one.filled - orders::open_amount(one));
   return request;
 }
@@ -243,11 +256,9 @@ std::optional<checked_request> request_in(const std::string& pool, const orders:
     return std::nullopt;
   const auto& one = found->second;
   // An edit's amount is that of the latest attempt.
-  auto request = edit != nullptr
-                     ? editing(pool, one, edit->to.amount + one.filled - one.latest().traded, edit->to.price)
-                     : restoring(pool, one);
-  if (edit != nullptr && request.terms.trigger)
-    request.terms.trigger->price = edit->to.trigger_price;
+  auto request = edit != nullptr ? editing(pool, one, edit->to.amount + one.filled - one.latest().traded,
+                                           edit->to.price, edit->to.trigger_price)
+                                 : restoring(pool, one);
   request.evidence = edit != nullptr ? edit->evidence : again->evidence;
   return request;
 }
@@ -259,8 +270,12 @@ verdict check_permission(const rule_book& rules, std::string_view pool, const or
   return check_halts(rules, pool, origin, is_reduce_only, false);
 }
 
+verdict check_unhalted(const rule_book& rules, std::string_view pool, const std::string& key) {
+  return check_halts(rules, pool, {key}, false, false);
+}
+
 verdict check_rules(const rule_book& rules, const checked_request& request) {
-  if (is_exempt(request.terms, request.kind))
+  if (passes_all_rules(request))
     return std::nullopt;
   if (auto refused = check_permission(rules, request.pool, request.origin, request.terms.reduce_only,
                                       !request.terms.is_protective)) {
@@ -272,7 +287,7 @@ verdict check_rules(const rule_book& rules, const checked_request& request) {
     return refused;
   return for_limits(rules, request, [&request](const std::string& scope, const applied_limits& all) -> verdict {
     const auto limit = all.limits.amount;
-    if (!limit || request.terms.amount <= *limit)
+    if (!limit || request.terms.amount <= *limit || is_free_stop(request))
       return std::nullopt;
     return risk_refusal{refusal_reason::limit_amount,
                         fmt::format("the amount is {}, and {} allows {}", request.terms.amount.to_string(),

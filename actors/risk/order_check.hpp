@@ -23,10 +23,10 @@ namespace cafnode::risk {
 
 enum class request_kind : std::uint8_t { place, edit, restore };
 
-/// Whether no rule stops it: it closes a position for `flatten`, or puts a protective stop back.
+/// Whether no rule stops it: the guard closes a position with it, or puts a protective stop back.
 [[nodiscard]] inline bool is_exempt(const orders::order_terms& terms, request_kind kind) noexcept {
-  return terms.reduce_only &&
-         (terms.purpose == orders::purpose::flatten || (terms.is_protective && kind == request_kind::restore));
+  return terms.purpose == orders::purpose::flatten ||
+         (terms.reduce_only && terms.is_protective && kind == request_kind::restore);
 }
 
 /// What one scope allows in one instrument.
@@ -57,6 +57,10 @@ struct checked_request {
   /// How much of a limit is kept for homes, and is not this request's to use. Empty: nothing.
   std::function<base::numeric(const reserve& limit)> reserved{};
   std::shared_ptr<const resolved_limits> resolved{}; // if null or of other rules, each check looks its limits up
+  bool only_shrinks = false; // an edit that lowers the amount of a reduce-only order, and changes nothing else
+  /// All who judge it have features::standing_targets. Then no rule stops such an edit, and a protective stop has no
+  /// limit of its amount or its value.
+  bool frees_exits = false;
 };
 
 /// Those of the request's key, then those of its pool.
@@ -70,7 +74,7 @@ struct checked_request {
 
 [[nodiscard]] checked_request placing(std::string pool, const orders::command::place& what);
 [[nodiscard]] checked_request editing(std::string pool, const orders::intent& one, base::numeric amount,
-                                      base::numeric price);
+                                      base::numeric price, std::optional<base::numeric> trigger_price = {});
 [[nodiscard]] checked_request restoring(std::string pool, const orders::intent& one);
 
 /// The request in a command that has not been applied to `book` yet; none: it is of another kind, or changes nothing.
@@ -98,6 +102,8 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
 [[nodiscard]] verdict check_permission(const rule_book& rules, std::string_view pool,
                                        const orders::order_origin& origin, bool is_reduce_only,
                                        bool needs_lease = true);
+/// For a key's request that adds risk without being an order, or takes protection away. Any halt refuses it.
+[[nodiscard]] verdict check_unhalted(const rule_book& rules, std::string_view pool, const std::string& key);
 /// The key, its lease, halts, and the size of the order.
 [[nodiscard]] verdict check_rules(const rule_book& rules, const checked_request& request);
 /// Refuses what adds to a risk that a loss limit cannot see. Orders that rest already can be moved and restored.

@@ -110,6 +110,16 @@ std::shared_ptr<const loss_gaps> risk_board::gaps() const {
   return gaps_;
 }
 
+std::vector<std::string> risk_board::missing_protection() const {
+  const std::lock_guard guard{mutex_};
+  return missing_protection_;
+}
+
+void risk_board::publish_missing_protection(std::vector<std::string> sentences) {
+  const std::lock_guard guard{mutex_};
+  missing_protection_ = std::move(sentences);
+}
+
 void risk_board::publish_gaps(loss_gaps gaps) {
   auto next = gaps.empty() ? nullptr : std::make_shared<const loss_gaps>(std::move(gaps));
   if (next || this->gaps())

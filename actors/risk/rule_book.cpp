@@ -177,6 +177,7 @@ public:
   rule_result take(const command::set_position& what);
   rule_result take(const command::pool_replaced& what);
   rule_result take(const command::flatten& what);
+  rule_result take(const command::close_for_stop& what);
   rule_result take(const command::flatten_progress& what);
   rule_result take(const command::loss_reached& what);
   rule_result take(const command::book_profit& what);
@@ -188,6 +189,9 @@ public:
   rule_news end_lease(std::uint64_t number, const std::string& why);
 
 private:
+  rule_result start_flatten(const command::flatten& what, halt_mode mode);
+  rule_result note_stop_progress(flatten_rule& target, const command::flatten_progress& what);
+
   rule_book& book_;
   std::string sender_;
 };
@@ -336,12 +340,22 @@ rule_result rule_book::editor::take(const command::halt& what) {
 }
 
 rule_result rule_book::editor::take(const command::resume& what) {
-  if (book_.halts_.erase(what.scope) == 0)
-    return {why_unknown(what.scope)};
+  rule_result result;
+  for (auto& [name, target] : book_.stop_targets_)
+    if (!target.is_over && target.stop && target.stop->scope() == what.scope) {
+      if (target.is_overdue())
+        result.news.push_back({happened::protection_restored, what.scope, "the stop " + name + " is withdrawn"});
+      target.is_over = true;
+    }
+  if (book_.halts_.erase(what.scope) == 0) {
+    result.refusal = why_unknown(what.scope);
+    return result;
+  }
   book_.flattens_.erase(what.scope);
   if (const auto limits = book_.limits_.find(what.scope); limits != book_.limits_.end())
     limits->second.is_loss_reached = false;
-  return {{}, {{happened::resumed, what.scope, "its halt is lifted"}}};
+  result.news.push_back({happened::resumed, what.scope, "its halt is lifted"});
+  return result;
 }
 
 rule_result rule_book::editor::take(const command::hold_lease& what) {
@@ -471,20 +485,68 @@ rule_result rule_book::editor::take(const command::pool_replaced& what) {
 }
 
 rule_result rule_book::editor::take(const command::flatten& what) {
+  return start_flatten(what, halt_mode::halted);
+}
+
+rule_result rule_book::editor::start_flatten(const command::flatten& what, halt_mode mode) {
   const auto known = book_.halts_.find(what.scope);
-  auto result = known != book_.halts_.end() && covers(known->second, {})
-                    ? rule_result{}
-                    : take(command::halt{what.scope, {halt_mode::halted, false, what.reason, what.at_ms}});
+  halt_rule halt{mode, false, what.reason, what.at_ms};
+  auto result = known == book_.halts_.end()    ? take(command::halt{what.scope, halt})
+                : !covers(known->second, halt) ? take(command::halt{what.scope, stricter_of(known->second, halt)})
+                                               : rule_result{};
   if (!result.refusal.empty())
     return result;
   book_.flattens_[what.scope] = {++book_.last_flatten_, what.slippage, sender_, true};
+  book_.flattens_[what.scope].closes_account = what.closes_account;
   result.news.push_back({happened::flatten_started, what.scope,
                          fmt::format("its positions are closed within {} % of the mark price: {}",
                                      what.slippage.to_string(), what.reason)});
   return result;
 }
 
+rule_result rule_book::editor::take(const command::close_for_stop& what) {
+  auto& targets = book_.stop_targets_;
+  const auto& rest = what.rest;
+  if (targets.contains(rest.name()))
+    return {"that stop is known"};
+  if (targets.size() >= stop_targets_max) {
+    const auto oldest = std::ranges::min_element(targets, {}, [](const auto& each) {
+      return std::pair{!each.second.is_over, each.second.number};
+    });
+    if (!oldest->second.is_over)
+      return {fmt::format("the rests of {} stops are being closed already", stop_targets_max)};
+    targets.erase(oldest);
+  }
+  targets[rest.name()] = {
+      .number = ++book_.last_flatten_, .slippage = what.slippage, .node = sender_, .is_automatic = true, .stop = rest};
+  return {{},
+          {{happened::stop_continued, rest.scope(),
+            fmt::format("the stop {} has left {} {} open, which the nodes now close", rest.name(),
+                        rest.amount.to_string(), rest.instrument)}}};
+}
+
+rule_result rule_book::editor::note_stop_progress(flatten_rule& target, const command::flatten_progress& what) {
+  const auto scope = target.stop->scope();
+  const auto name = "the stop " + target.stop->name();
+  const bool was_overdue = target.is_overdue();
+  target.node = sender_;
+  target.is_over = what.is_over;
+  if (what.is_over || what.is_overdue)
+    target.left = what.left;
+  rule_result result;
+  if (target.is_overdue() && !was_overdue)
+    result.news.push_back({happened::protection_missing, scope, name + ": " + left_text(what.left)});
+  if (what.is_over)
+    result.news.push_back({happened::stop_completed, scope, "nothing is left of " + name});
+  if (what.is_over && was_overdue)
+    result.news.push_back({happened::protection_restored, scope, "nothing is left of " + name});
+  return result;
+}
+
 rule_result rule_book::editor::take(const command::flatten_progress& what) {
+  for (auto& [name, target] : book_.stop_targets_)
+    if (target.number == what.number && !target.is_over && target.stop)
+      return note_stop_progress(target, what);
   const auto found =
       std::ranges::find(book_.flattens_, what.number, [](const auto& each) { return each.second.number; });
   if (found == book_.flattens_.end() || found->second.is_over)
@@ -495,14 +557,19 @@ rule_result rule_book::editor::take(const command::flatten_progress& what) {
     halt.at_ms = what.at_ms;
   if (std::exchange(rule.node, sender_) != sender_)
     rule.is_attended = false;
-  if (!what.is_over)
+  if (!what.is_over && !what.is_overdue)
     return {};
-  rule.is_over = true;
+  const bool was_overdue = rule.is_overdue();
+  rule.is_over = what.is_over;
   rule.left = what.left;
   if (!what.left.empty())
-    return {{}, {{happened::flatten_failed, scope, left_text(what.left)}}};
+    return was_overdue ? rule_result{} : rule_result{{}, {{happened::flatten_failed, scope, left_text(what.left)}}};
+  if (!what.is_over)
+    return {};
   auto result = rule.lifts_halt ? take(command::resume{scope}) : rule_result{};
   result.news.insert(result.news.begin(), {happened::flatten_done, scope, "no position is left"});
+  if (was_overdue)
+    result.news.push_back({happened::protection_restored, scope, "its flatten has closed all positions"});
   return result;
 }
 
@@ -517,7 +584,8 @@ rule_result rule_book::editor::take(const command::loss_reached& what) {
   halt_rule halt{halt_mode::reduce_only, false, text, what.at_ms};
   if (const auto known = book_.halts_.find(what.scope); known != book_.halts_.end())
     halt = stricter_of(known->second, halt);
-  auto result = limit->flatten_slippage ? take(command::flatten{what.scope, *limit->flatten_slippage, text, what.at_ms})
+  auto result = limit->flatten_slippage ? start_flatten({what.scope, *limit->flatten_slippage, text, what.at_ms},
+                                                        what.admits_exits ? halt_mode::reduce_only : halt_mode::halted)
                                         : take(command::halt{what.scope, halt});
   if (!result.refusal.empty())
     return result;
@@ -560,12 +628,13 @@ rule_news rule_book::editor::end_lease(std::uint64_t number, const std::string& 
 
 rule_result rule_book::lose_node(const std::string& node, const std::string& successor) {
   rule_result result;
-  for (auto& [scope, flatten] : flattens_)
-    if (flatten.node == node && !flatten.is_over) {
-      flatten.node = successor;
-      flatten.is_attended = false;
-      ++version_;
-    }
+  for (auto* targets : {&flattens_, &stop_targets_})
+    for (auto& [name, target] : *targets)
+      if (target.node == node && !target.is_over) {
+        target.node = successor;
+        target.is_attended = false;
+        ++version_;
+      }
   for (auto next = leases_.begin(); next != leases_.end();) {
     auto& lease = (next++)->second;
     if (std::erase(lease.holders, node) == 0)
@@ -594,6 +663,17 @@ void rule_book::restart() {
   for (auto& [scope, flatten] : flattens_)
     flatten.is_attended = false;
   last_lease_ = (last_lease_ / leases_of_one_run + 1) * leases_of_one_run;
+}
+
+std::vector<std::pair<std::string, const flatten_rule*>> rule_book::standing_targets() const {
+  std::vector<std::pair<std::string, const flatten_rule*>> targets;
+  for (const auto& [name, target] : stop_targets_)
+    if (!target.is_over && target.stop)
+      targets.emplace_back(target.stop->scope(), &target);
+  for (const auto& [scope, target] : flattens_)
+    if (!target.is_over)
+      targets.emplace_back(scope, &target);
+  return targets;
 }
 
 const strategy_key* rule_book::find_key(std::string_view name) const {

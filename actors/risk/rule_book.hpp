@@ -32,16 +32,27 @@ inline constexpr std::string_view loss_unknown = "loss_unknown";
 inline constexpr std::string_view flatten_started = "flatten_started";
 inline constexpr std::string_view flatten_done = "flatten_done";
 inline constexpr std::string_view flatten_failed = "flatten_failed";
+inline constexpr std::string_view stop_continued = "stop_continued";
+inline constexpr std::string_view stop_completed = "stop_completed";
+inline constexpr std::string_view protection_missing = "protection_missing";
+inline constexpr std::string_view protection_restored = "protection_restored";
+inline constexpr std::string_view leverage_set = "leverage_set";
 inline constexpr std::string_view state_inconsistent = "state_inconsistent";
 inline constexpr std::array kinds{
-    key_created,        key_revoked,        limits_changed,     halted,       resumed,         lease_ended,
-    position_uncertain, position_set,       loss_limit_reached, loss_unknown, flatten_started, flatten_done,
-    flatten_failed,     state_inconsistent, positions_moved};
+    key_created,         key_revoked,        limits_changed,     halted,         resumed,         lease_ended,
+    position_uncertain,  position_set,       loss_limit_reached, loss_unknown,   flatten_started, flatten_done,
+    flatten_failed,      state_inconsistent, positions_moved,    stop_continued, stop_completed,  protection_missing,
+    protection_restored, leverage_set};
 
 /// Whether money is at risk until a person acts.
 [[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {
   return kind == position_uncertain || kind == loss_limit_reached || kind == loss_unknown || kind == flatten_failed ||
-         kind == state_inconsistent;
+         kind == state_inconsistent || kind == protection_missing;
+}
+
+/// Whether the alert hooks hear of it, on a single node as in a cluster.
+[[nodiscard]] constexpr bool is_alert(std::string_view kind) noexcept {
+  return needs_person(kind) || kind == halted || kind == protection_restored;
 }
 } // namespace happened
 
@@ -67,17 +78,21 @@ struct strategy_lease {
   base::unknown_fields unknown{};
 };
 
-/// The latest flatten of a scope. A resume drops it.
+/// A target: the latest flatten of a scope, or the rest of a stop. It stands until it is reached, or a resume ends it.
 struct flatten_rule {
   std::uint64_t number = 0; // rises, over all scopes
   base::numeric slippage{}; // percent from the mark price
   std::string node{};       // that carries it out
-  bool is_attended = false; // a person waits for it at that node, so it gives up soon
+  bool is_attended = false; // a person waits for it at that node, so it is overdue soon
   bool lifts_halt = false;  // once all is closed: nothing but the end of a lease has halted the scope
   bool is_over = false;
-  std::vector<position_left> left{};
-  bool is_automatic = false; // a loss limit or the end of a lease has asked for it, so it follows the market
+  std::vector<position_left> left{}; // when it ended, or became overdue
+  bool is_automatic = false;         // no person has asked for it, so it follows the market
   base::unknown_fields unknown{};
+  bool closes_account = false;
+  std::optional<stop_rest> stop{};
+
+  [[nodiscard]] bool is_overdue() const noexcept { return !is_over && !left.empty(); }
 };
 
 struct rule_news {
@@ -122,6 +137,7 @@ public:
   static constexpr std::size_t scopes_max = 512;       // with limits, with halts, and with a known change
   static constexpr std::size_t limit_rows_max = 4'096; // of all scopes
   static constexpr std::size_t leases_max = 32;        // of one key
+  static constexpr std::size_t stop_targets_max = 2'048;
 
   template<class Row>
   using by_name = std::map<std::string, Row, std::less<>>;
@@ -160,6 +176,12 @@ public:
 
   [[nodiscard]] const by_name<flatten_rule>& flattens() const noexcept { return flattens_; }
 
+  /// By stop_rest::name. Those that are over stay while there is room, so that no stop is taken up twice.
+  [[nodiscard]] const by_name<flatten_rule>& stop_targets() const noexcept { return stop_targets_; }
+
+  /// The flattens and the rests of stops that are not over, each with its scope.
+  [[nodiscard]] std::vector<std::pair<std::string, const flatten_rule*>> standing_targets() const;
+
   /// Null: there is none, or it is revoked.
   [[nodiscard]] const strategy_key* find_key(std::string_view name) const;
   /// Null: there is none.
@@ -188,7 +210,8 @@ private:
   std::uint64_t others_changed_ = 0; // the latest version that was dropped from there
   position_book positions_;
   by_name<flatten_rule> flattens_; // by scope; each has a halt
-  std::uint64_t last_flatten_ = 0;
+  by_name<flatten_rule> stop_targets_;
+  std::uint64_t last_flatten_ = 0; // of both
   base::unknown_fields unknown_;
 };
 

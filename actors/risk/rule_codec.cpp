@@ -76,17 +76,22 @@ void fields(Archive& all, set_position& of) {
 
 template<class Archive>
 void fields(Archive& all, flatten& of) {
-  all(of.scope, of.slippage, of.reason, of.at_ms);
+  all(of.scope, of.slippage, of.reason, of.at_ms, of.closes_account);
+}
+
+template<class Archive>
+void fields(Archive& all, close_for_stop& of) {
+  all(of.rest, of.slippage);
 }
 
 template<class Archive>
 void fields(Archive& all, flatten_progress& of) {
-  all(of.number, of.at_ms, of.is_over, of.left);
+  all(of.number, of.at_ms, of.is_over, of.left, of.is_overdue);
 }
 
 template<class Archive>
 void fields(Archive& all, loss_reached& of) {
-  all(of.scope, of.limit, of.loss, of.at_ms);
+  all(of.scope, of.limit, of.loss, of.at_ms, of.admits_exits);
 }
 
 template<class Archive>
@@ -122,6 +127,14 @@ bool needs_outside_positions(const command::any& what) {
   return moved != nullptr && moved->changes_rows;
 }
 
+bool needs_standing_targets(const command::any& what) {
+  const auto* flatten = std::get_if<command::flatten>(&what);
+  const auto* progress = std::get_if<command::flatten_progress>(&what);
+  const auto* reached = std::get_if<command::loss_reached>(&what);
+  return (flatten != nullptr && flatten->closes_account) || (progress != nullptr && progress->is_overdue) ||
+         (reached != nullptr && reached->admits_exits);
+}
+
 template<class Value>
 std::optional<Value> read_any_format(std::string_view bytes) {
   Value value;
@@ -147,7 +160,8 @@ std::optional<orders::feature> missing_feature(const command::any& what, std::ui
                                                                 {8, "book_profit"},
                                                                 {9, "book_values"},
                                                                 {9, "outside_changed"},
-                                                                {9, "pool_replaced"}});
+                                                                {9, "pool_replaced"},
+                                                                {9, "close_for_stop"}});
   if (level < orders::features::profits.level && needs_profits(what))
     return orders::features::profits;
   if (const auto* booked = std::get_if<command::book_profit>(&what);
@@ -155,6 +169,8 @@ std::optional<orders::feature> missing_feature(const command::any& what, std::ui
     return orders::features::market_values;
   if (level < orders::features::outside_positions.level && needs_outside_positions(what))
     return orders::features::outside_positions;
+  if (level < orders::features::standing_targets.level && needs_standing_targets(what))
+    return orders::features::standing_targets;
   return orders::missing_feature_of(what, level, kinds);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/risk/market_values.hpp"
+#include "actors/venues/order.hpp"
 #include "runtime/base/numeric.hpp"
 #include "runtime/base/secret.hpp"
 #include "runtime/base/unknown_fields.hpp"
@@ -124,6 +125,23 @@ struct position_left {
   base::unknown_fields unknown{};
 };
 
+/// What a protective stop was to close, and has not.
+struct stop_rest {
+  std::string stop{}; // its ID, or its label
+  std::string pool{};
+  std::string key{}; // empty: it has none
+  std::string instrument{};
+  venues::side side = venues::side::sell;
+  base::numeric amount{};
+  base::numeric kept{}; // of the position: the stop was not for that
+  base::unknown_fields unknown{};
+
+  [[nodiscard]] std::string scope() const { return key.empty() ? pool_scope(pool) : key_scope(key); }
+
+  /// An ID stands for one order of a pool.
+  [[nodiscard]] std::string name() const { return stop + " in " + pool; }
+};
+
 enum class halt_mode : std::uint8_t { halted, reduce_only };
 
 struct halt_rule {
@@ -240,14 +258,22 @@ struct flatten {
   base::numeric slippage{}; // percent from the mark price
   std::string reason{};
   std::int64_t at_ms = 0;
+  bool closes_account = false; // also what the accounts hold outside their pools; needs features::standing_targets
 };
 
-/// The sending node carries this flatten out from now on, or has ended it.
+/// Has the sending node close that rest. Refused if it is known. Needs features::standing_targets.
+struct close_for_stop {
+  stop_rest rest{};
+  base::numeric slippage{}; // percent from the mark price
+};
+
+/// The sending node carries this flatten or this stop's rest out from now on, or has ended it.
 struct flatten_progress {
   std::uint64_t number = 0;
   std::int64_t at_ms = 0;
   bool is_over = false;
   std::vector<position_left> left{};
+  bool is_overdue = false; // `left` raises the alert, and the work goes on; needs features::standing_targets
 };
 
 /// Refused if that is known already, or if the scope has another limit by now.
@@ -256,6 +282,7 @@ struct loss_reached {
   loss_limit limit{};
   base::numeric loss{};
   std::int64_t at_ms = 0;
+  bool admits_exits = false; // the halt of its flatten is reduce-only; needs features::standing_targets
 };
 
 /// For a pool's profit_book; the rules do not change. It gives a price to what came or went without a fill, or it
@@ -288,7 +315,7 @@ struct pool_replaced {
 
 using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,
                          set_position, flatten, flatten_progress, loss_reached, book_profit, book_values,
-                         outside_changed, pool_replaced>;
+                         outside_changed, pool_replaced, close_for_stop>;
 
 } // namespace command
 

@@ -61,7 +61,7 @@ void fields(Archive& all, position_book& of) {
 template<class Archive>
 void fields(Archive& all, rule_book& of) {
   all(of.unknown_, of.version_, of.last_lease_, of.keys_, of.limits_, of.halts_, of.leases_, of.changed_,
-      of.others_changed_, of.positions_, of.flattens_, of.last_flatten_);
+      of.others_changed_, of.positions_, of.flattens_, of.last_flatten_, of.stop_targets_);
 }
 
 template<class Archive>
@@ -90,8 +90,14 @@ void fields(Archive& all, position_left& of) {
 }
 
 template<class Archive>
+void fields(Archive& all, stop_rest& of) {
+  all(of.unknown, of.stop, of.pool, of.key, of.instrument, of.side, of.amount, of.kept);
+}
+
+template<class Archive>
 void fields(Archive& all, flatten_rule& of) {
-  all(of.unknown, of.number, of.slippage, of.node, of.is_attended, of.lifts_halt, of.is_over, of.left, of.is_automatic);
+  all(of.unknown, of.number, of.slippage, of.node, of.is_attended, of.lifts_halt, of.is_over, of.left, of.is_automatic,
+      of.closes_account, of.stop);
 }
 
 template<class Archive>

@@ -98,10 +98,11 @@ void exchange_client::on_command(const order_command& command) {
   const bool is_query = std::holds_alternative<orders::question>(command.what);
   const bool adds_risk = std::holds_alternative<venues::order_request>(command.what) ||
                          std::holds_alternative<venues::edit_request>(command.what);
-  // After a rollback, going live waits for a marker.
+  // After a rollback, going live waits for a marker. Closing an account waits for nothing.
   const auto* order = std::get_if<venues::order_request>(&command.what);
-  const bool is_marker = order != nullptr && orders::is_marker_label(order->label);
-  const bool takes_it = !adds_risk || phase_.current() == phase::live || (is_marker && unfit_.empty());
+  const bool is_unlogged =
+      order != nullptr && (orders::is_marker_label(order->label) || orders::is_closing_label(order->label));
+  const bool takes_it = !adds_risk || phase_.current() == phase::live || (is_unlogged && unfit_.empty());
   const bool may = has_links() && resumed_ && !stopping_ && takes_it;
   epoch_ = CAFNODE_MUTANT(lease_unchecked) ? 0 : command.epoch;
   const bool is_deposed = epoch_ != 0 && !permit_.holds(epoch_); // so that it is refused, and not left in doubt

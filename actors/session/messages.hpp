@@ -143,6 +143,15 @@ struct close_connection {
 /// Compare what is known of the open orders with what the exchange says of them, at once. Operator to gate.
 struct look_now {};
 
+/// A reduce-only, immediate-or-cancel order for an account's position, which no ledger and no log records. It gets no
+/// answer: the exchange's list of positions shows what it has done. Position guard to gate.
+struct close_unlogged {
+  std::string instrument;
+  venues::side side = venues::side::sell;
+  base::numeric amount;
+  base::numeric price;
+};
+
 /// Cancels were written into the ledger by kept_ledger::cancel_later. To the gate, which sends them.
 struct cancels_written {};
 
@@ -189,4 +198,5 @@ CAFNODE_LOCAL_MESSAGE(cafnode::session::order_news)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::news_ended)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::close_connection)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::look_now)
+CAFNODE_LOCAL_MESSAGE(cafnode::session::close_unlogged)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::cancels_written)

@@ -95,6 +95,7 @@ caf::behavior order_gate::behave() {
       },
       [this](orders_held asked) { on_held(asked); },
       [this](look_now) { on_look_now(); },
+      [this](const close_unlogged& wanted) { parts_->reconciler.unlogged().close(wanted); },
       [this](cancels_written) { attend(); },
       [this](const cancels_committed& cancels) {
         parts_->cancels.note_committed(cancels.intents);

@@ -2,6 +2,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/marker.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/outside_rules.hpp"
@@ -51,6 +52,12 @@ void add_pools_of_account(const session_context& context, std::vector<std::strin
   for (const auto& connection : context.positions->connections())
     if (auto pool = pool_of(context, connection); std::ranges::count(pools, pool) == 0)
       pools.push_back(std::move(pool));
+}
+
+bool do_pools_hold(const session_context& context, std::string_view instrument) {
+  return std::ranges::any_of(context.positions->connections(), [&](const std::string& connection) {
+    return !records_of(context).positions().find(pool_of(context, connection), {}, instrument).size().is_zero();
+  });
 }
 
 void report_outside(const session_context& context, risk::command::outside_changed what) {
@@ -206,7 +213,8 @@ void report_foreign_trade(const session_context& context, const venues::fill_rep
   if (!step || !context.positions->take_if_foreign(trade))
     return;
   auto moved = difference_by(trade);
-  if (context.config.gate.exclusive_account) {
+  if (context.config.gate.exclusive_account ||
+      (orders::is_closing_label(trade.label) && do_pools_hold(context, trade.instrument))) {
     moved.price = trade.price;
     moved.fee = trade.fee;
     moved.fee_currency = trade.fee_currency;

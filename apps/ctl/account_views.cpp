@@ -285,7 +285,7 @@ std::string flatten_text(const value& result, const std::string& whose, const lo
     return fmt::format("{} is flat, and halted until `cafctl resume --{}`\n", whose,
                        whose.starts_with("all") ? "all" : whose);
   auto out = fmt::format("{} is halted, but not flat{}:\n", whose,
-                         is_so(result, "/running") ? " yet; the flatten goes on" : "");
+                         is_so(result, "/running") || is_so(result, "/standing") ? " yet; the flatten goes on" : "");
   for (const auto& each : list_at(result, "/left"))
     out += "  " +
            wrapped(fmt::format("{} {} in {}: {}", text_at(each, "/size"), text_at(each, "/instrument"),

@@ -232,6 +232,8 @@ exit_code set_position(const options& chosen, const position_options& wanted) {
 exit_code flatten_positions(const options& chosen, const flatten_options& wanted) {
   constexpr std::chrono::seconds for_trading{10}; // more than the node tries in vain
   auto body = scope_fields(wanted.scope);
+  if (wanted.closes_account)
+    body["account"] = true;
   body["slippage_percent"] = without_sign(wanted.slippage, '%');
   if (!wanted.reason.empty())
     body["reason"] = on_one_line(wanted.reason);

@@ -63,6 +63,7 @@ struct flatten_options {
   rule_scope scope;
   std::string slippage = "1";
   std::string reason;
+  bool closes_account = false;
 };
 
 /// As they were typed; empty: not given.

@@ -152,6 +152,8 @@ void add_flatten(CLI::App& app, line& said) {
   flatten->add_option("--slippage", wanted->slippage, "How many percent from the mark price it may trade")
       ->check(check_text)
       ->capture_default_str();
+  flatten->add_flag("--account", wanted->closes_account,
+                    "Also close what the accounts held before these nodes, or got from others");
   flatten->add_option("--reason", wanted->reason, "Shown in each refusal")->check(check_text);
 }
 

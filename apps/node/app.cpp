@@ -35,7 +35,7 @@ void tell_rule_news(control::telemetry& told, observe::event happened) {
   if (const auto level = needs_person ? observe::level::error : observe::level::info; observe::channel::enabled(level))
     log.write(level, happened.kind, {observe::kv("subject", happened.subject), observe::kv("cause", happened.cause)});
   told.publish_beside_log(happened);
-  if (needs_person)
+  if (risk::happened::is_alert(happened.kind))
     told.alert(std::move(happened));
 }
 

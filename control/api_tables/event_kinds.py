@@ -127,7 +127,10 @@ STRATEGIES = (
                                  "`subject` is `key:NAME` or `pool:NAME`.",
            "flatten_started": "A [flatten](../guides/losses.md#flatten) has begun. `subject` is its scope.",
            "flatten_done": "A flatten has closed all positions of its `subject`.",
-           "flatten_failed": "A flatten has ended, and `cause` says what is left of its `subject`.",
+           "flatten_failed": "A flatten is overdue or cannot close all, and `cause` says what is left of its `subject`.",
+           "stop_continued": "A protective stop has [left a part of its position](../guides/stops.md#a-stop-that-fails), "
+                             "and the nodes close that. `subject` is `key:NAME` or `pool:NAME`.",
+           "stop_completed": "The nodes have closed what a protective stop had left.",
            "position_set": "A person has set a position. `subject` is `key:NAME` or `pool:NAME`, and `cause` has the "
                            "old and the new size.",
            "positions_moved": "A pool or a connection has left the configuration, and the `subject` has "
@@ -135,6 +138,12 @@ STRATEGIES = (
           Field("orders_cancelled", INTEGER, "the orders whose cancels begin because of it"),
           REPLAYED),
     Event({"loss_unknown": "The loss limit of the `subject` lacks a fresh value at this node, and `cause` names it."}),
+    Event({"protection_missing": "A position of the `subject` [lacks its stop](../guides/stops.md#alerts), or the rest "
+                                 "of a stop is overdue. `cause` names both.",
+           "protection_restored": "What `protection_missing` or `flatten_failed` has told is over."},
+          optional("orders_cancelled", INTEGER, "always 0"), REPLAYED),
+    Event({"leverage_set": "The exchange has taken a new leverage. `subject` is `key:NAME`, or `pool:NAME` if an "
+                           "operator has asked. `cause` has the instrument and the leverage."}),
     Event({"state_inconsistent": "The node's [own check](../concepts/guarantees.md#the-state-checks-itself) "
                                  "has failed. `subject` is the node, and `cause` names the sum."}),
     Event({"login_refused": "The gateway has refused a login. A key has "

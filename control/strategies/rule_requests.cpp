@@ -161,6 +161,9 @@ reading<risk::command::flatten> read_flatten(std::string_view body) {
   wanted.slippage = read_slippage(fields.slippage_percent).value_or(base::numeric::whole(1));
   wanted.reason =
       fields.reason.is_given() ? shortened(fields.reason.text(text_kind::path)) : "an operator has asked to flatten it";
+  wanted.closes_account = fields.account.flag();
+  if (wanted.closes_account && !risk::key_in(wanted.scope).empty())
+    fields.account.forbid("is for a pool or for all, since an account is more than a key");
   return with_scope(fields, std::move(wanted), "key, pool and all");
 }
 

@@ -187,11 +187,17 @@ std::vector<std::string> risk_troubles(const node_views& views) {
     return scope;
   };
   for (const auto& [scope, flatten] : rules->flattens())
-    if (!flatten.is_over)
+    if (!flatten.is_over && flatten.left.empty())
       all.push_back(
           fmt::format("the flatten of {} is running: `cafctl account show` shows what is left", in_words(scope)));
     else if (!flatten.left.empty())
-      all.push_back(fmt::format("the flatten of {} has failed: {}", in_words(scope), risk::left_text(flatten.left)));
+      all.push_back(fmt::format("the flatten of {} has failed: {}{}", in_words(scope), risk::left_text(flatten.left),
+                                flatten.is_over ? "" : ". It goes on until a resume"));
+  for (const auto& [name, target] : rules->stop_targets())
+    if (!target.is_over)
+      all.push_back(fmt::format("the stop {} has not closed its position, and the nodes try until a resume{}", name,
+                                target.left.empty() ? "" : ": " + risk::left_text(target.left)));
+  std::ranges::move(views.risk->missing_protection(), std::back_inserter(all));
   if (const auto gaps = views.risk->gaps())
     for (const auto& [scope, gap] : *gaps)
       all.push_back(fmt::format("the loss limit of {} lacks {}: only reduce-only orders pass{}", in_words(scope),

@@ -277,7 +277,8 @@ std::string flatten_json(const risk::command::flatten& wanted, const trading::fl
                                           .running = report.is_running,
                                           .slippage_percent = wanted.slippage,
                                           .left = api::list_of(report.left, position),
-                                          .warnings = report.warnings});
+                                          .warnings = report.warnings,
+                                          .standing = report.stands});
 }
 
 } // namespace

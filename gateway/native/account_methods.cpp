@@ -1,3 +1,4 @@
+#include "actors/risk/order_check.hpp"
 #include "gateway/native/native_call.hpp"
 #include "trading/strategy_service.hpp"
 
@@ -90,6 +91,8 @@ void set_account_leverage(native_call& call) {
   if (!call.key().may_set_leverage)
     return call.refuse(refusal_reason::not_permitted,
                        fmt::format("the key {} was made without --may-set-leverage", call.key().name));
+  if (const auto halted = risk::check_unhalted(*call.context().rules(), pool->name, call.key().name))
+    return call.refuse(halted->reason, halted->text + ": only an operator can set the leverage now");
   if (call.socket->is_request_stale()) // its client may have set another leverage elsewhere by now
     return call.refuse(refusal_reason::expired, stall_watch::refusal_text);
   const auto answer = [respond = call.respond, name = pool->name, instrument, leverage](const read_result& said) {
@@ -105,7 +108,9 @@ void set_account_leverage(native_call& call) {
       failed.sent = session::was_sent::yes;
     respond(base::failure{native_error(failed)});
   };
-  call.context().market.set_leverage(call.key().name, *pool, instrument, leverage, answer);
+  call.context().market.set_leverage(
+      call.key().name, *pool, instrument, leverage,
+      call.context().telling_of_leverage(risk::key_scope(call.key().name), pool->name, instrument, leverage, answer));
 }
 
 constexpr std::array methods_of_accounts{

@@ -417,8 +417,8 @@ void write_logged_fill(json_writer& out, gateway_context& context, const risk::s
   write_fill(out, event, pool, context.names.exchange_of(pool), position);
 }
 
-void write_snapshot_positions(json_writer& out, gateway_context& context, const orders::stream_scope& scope,
-                              const orders::stream_snapshot& snapshot, api_version version) {
+void write_snapshot_positions(json_writer& out, gateway_context& context, const orders::stream_snapshot& snapshot,
+                              api_version version) {
   if (version == api_version::net_positions)
     write_net_positions(out, net_positions(snapshot.positions));
   else
@@ -473,7 +473,7 @@ void begin_stream(client_socket& socket, const native_state& state, std::optiona
     for (const auto& each : snapshot.orders)
       if (is_shown(each, state.version))
         write_order(out, each, context.names.pool_of(each.connection));
-    write_snapshot_positions(out.close_array(), context, scope, snapshot, state.version);
+    write_snapshot_positions(out.close_array(), context, snapshot, state.version);
   }
   respond(finished(out));
   auto first = snapshot.number;
@@ -539,7 +539,7 @@ void list_positions(native_call& call) {
     return;
   json_writer out;
   const auto scope = scope_of(call.key());
-  write_snapshot_positions(out.open_object(), call.context(), scope, stream->snapshot(scope), call.state->version);
+  write_snapshot_positions(out.open_object(), call.context(), stream->snapshot(scope), call.state->version);
   call.respond(finished(out));
 }
 

@@ -227,7 +227,11 @@ async def rename_with_a_stop(binaries, venue, is_cluster):
         wait_for_rows(rig, maker=3, renamed=3)
         rig.refused("limit_position", "more", connection="renamed")
         move_price(rig, 58_900)
-        wait_for_rows(rig, maker=2, renamed=2)
+        if is_cluster:  # only an owner writes a ledger, and that one has none
+            wait_for_rows(rig, maker=3, renamed=3, outside=-1)
+            wait_for("the key is told", lambda: rig.events("position_uncertain"))
+        else:
+            wait_for_rows(rig, maker=2, renamed=2)
 
 
 @scenario(needs=lambda venue: venue.has_positions)

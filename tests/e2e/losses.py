@@ -104,12 +104,13 @@ def compare_profit(binaries: Path, row: str) -> None:
         expect_books_agree(rig)
         said = rig.ctl("account show")
         expect("?" not in said and "could not be read" not in said and "inexact" not in said, f"{row}: {said}")
+        rig.ctl("flatten --all --slippage 50")  # beyond the price band of each exchange
         if rig.venue.has_positions:
-            rig.ctl("flatten --all --slippage 50")  # beyond the price band of each exchange
             expect(lots_held(rig) == 0, f"{row} is not flat")
-        else:
-            expect("no reduce-only orders" in rig.ctl("flatten --all", 1), "the spot position is not explained")
-            rig.expect_placed(3)
+        else:  # a fee in the coin leaves a rest
+            expect(0 <= Decimal(holding(rig)["size"]) < rig.venue.lot / 10, f"{row} has {holding(rig)}")
+            sold = sum(Decimal(each["fill_amount"]) for each in market.log("order_filled") if each["side"] == "sell")
+            expect(sold > 17 * rig.venue.lot, f"{row} has sold {sold}")
 
 
 def compare_profits(binaries: Path, *rows: str) -> None:
@@ -278,7 +279,7 @@ def a_restarted_node_flattens_a_key_that_had_a_lease(binaries: Path, _: object) 
         expect(lots_held(rig) == 0 and not market.ask("/orders"), "something is left")
 
 
-def a_cluster_flattens_once_and_needs_a_majority(binaries: Path, _: object) -> None:
+def a_cluster_flattens_once_and_keeps_it_for_a_majority(binaries: Path, _: object) -> None:
     with trading(binaries, BYBIT, is_cluster=True) as (rig, market):
         move(rig, 60_000)
         buy_with_stop(rig, "maker", 10)
@@ -297,12 +298,12 @@ def a_cluster_flattens_once_and_needs_a_majority(binaries: Path, _: object) -> N
         rig.kill(FRANKFURT)
         wait_for("its lease is over", lambda: rig.request("GET", "/pools/orders")[1].get("state") != "healthy")
         code, said = rig.ask(TOKYO, "flatten", "--all")
-        expect(code != 0 and "has halted" in said and "no position" in said, said)
-        expect(lots_held(rig) == 50 and stops_at(rig) == 1, "it has traded or cancelled the stop without a majority")
+        expect(code != 0 and "has halted" in said and "stands" in said, said)
+        expect(stops_at(rig) == 1, "it has cancelled the stop without a majority")
         rig.start(SINGAPORE)
         rig.start(FRANKFURT)
         rig.wait_until_ready()
-        rig.ctl("flatten --all", by=FRANKFURT)
+        wait_for("the log takes the flatten", lambda: rig.events("flatten_done")[-1]["subject"] == "all")
         expect(lots_held(rig) == 0 and not market.ask("/orders"), "something is left")
         expect(holding(rig, "maker", FRANKFURT) == holding(rig, "maker"), "a restart has changed the profit")
 
@@ -437,8 +438,8 @@ def close_for_key(binaries: Path, is_cluster: bool) -> None:
         expect("belongs to no key" in said, f"nobody is warned: {said}")
         wait_for("it has traded", lambda: holding(rig)["size"] == "0.02")
         expect("another's position" in refusal(rig, "flatten --key maker"), "the cause is not named")
-        said = rig.ctl("position set BTCUSDT 0 --key maker --reason closed")
-        expect("guard no position" in said, f"its stop is not named: {said}")
+        rig.ctl("position set BTCUSDT 0 --key maker --reason closed")
+        wait_for("its stop cannot take the other key's position", lambda: stops_at(rig) == 1)
         expect("`cafctl resume --key maker`" in rig.ctl("flatten --key maker"), "the way on is not named")
         expect(lots_held(rig) == 20 and stops_at(rig) == 1, "the other key has lost its position or its stop")
 
@@ -526,7 +527,7 @@ if __name__ == "__main__":
     check("losses", [profit_agrees_for_linear_inverse_and_spot, an_operator_has_stops_and_leverage,
                      a_loss_limit_restricts_or_flattens, profit_agrees_on_the_other_markets,
                      a_flatten_says_what_is_left, a_flatten_needs_market_data,
-                     a_restarted_node_flattens_a_key_that_had_a_lease, a_cluster_flattens_once_and_needs_a_majority,
+                     a_restarted_node_flattens_a_key_that_had_a_lease, a_cluster_flattens_once_and_keeps_it_for_a_majority,
                      a_flatten_outlives_its_node, a_position_that_was_set_has_no_cost,
                      a_direct_pool_is_flattened_at_its_loss_limit, a_liquidation_counts_at_its_price,
                      a_liquidation_before_the_first_start_is_not_told, an_operator_closes_for_a_key,

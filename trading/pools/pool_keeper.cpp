@@ -44,7 +44,7 @@ bool is_about_rotation(const command::any& one) {
 }
 
 bool stops_trading(const observe::event& one) {
-  return one.kind == risk::happened::halted || risk::happened::needs_person(one.kind) ||
+  return risk::happened::is_alert(one.kind) ||
          (one.kind == risk::happened::lease_ended && one.fields.front() != observe::kv("orders_cancelled", 0U));
 }
 

@@ -6,7 +6,7 @@
 #include "actors/pool/state/pool_state.hpp"
 #include "actors/pool/state/reserve_book.hpp"
 #include "actors/risk/cancel_counts.hpp"
-#include "actors/risk/flatten_run.hpp"
+#include "actors/risk/closing_rules.hpp"
 #include "actors/risk/reserve_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "actors/risk/trading_state.hpp"
@@ -280,6 +280,7 @@ risk::verdict pool_state::check_risk(connection_row& row, std::optional<risk::ch
         !why.empty())
       return risk::risk_refusal{venues::refusal_reason::not_reducing, std::move(why)};
   request->has_older_readers = !has_complete_checks(is_);
+  request->frees_exits = is_.agreed_level >= orders::features::standing_targets.level;
   if (block != nullptr)
     reserve_book{*this, row}.draw(risk::draws_of(*request, block->growth));
   if (block != nullptr && block->is_ahead) {

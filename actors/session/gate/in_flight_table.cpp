@@ -80,6 +80,10 @@ permission_check permission_of(const gate_core& core, std::uint64_t intent, bool
   const bool is_restore = !is_edit && (one->attempts.size() > 1 || one->latest().may_again);
   if (risk::is_exempt(one->asked, is_restore ? risk::request_kind::restore : risk::request_kind::place))
     return {};
+  if (const auto& latest = one->latest(); is_edit && one->asked.reduce_only && latest.edit &&
+                                          latest.edit->amount < latest.report.amount &&
+                                          latest.edit->price == latest.report.price) // no halt stops it
+    return {};
   // The client that calls this has the same context. Two words fit into a function without an allocation.
   return [&context = core.context, intent]() -> std::optional<not_sent> {
     const auto order = context.orders->book().peek(intent);

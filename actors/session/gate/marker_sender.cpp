@@ -3,13 +3,14 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/marker.hpp"
 #include "actors/orders/restore_rules.hpp"
-#include "actors/risk/flatten_run.hpp"
+#include "actors/risk/closing_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace cafnode::session::gate {
@@ -39,8 +40,8 @@ std::string text_of_doubt(std::string_view instrument, std::string_view why) {
                      instrument, why);
 }
 
-/// A marker is sent on behalf of the order in doubt. That its strategy's lease has ended is no obstacle. Nor is a halt,
-/// if a protective stop or a flatten waits for the proof.
+/// A marker is sent on behalf of the order in doubt. That its strategy's lease has ended is no obstacle. Nor is a halt
+/// or a revoked key, if a protective stop or a flatten waits for the proof.
 permission_check marker_permission(const gate_core& core, std::uint64_t intent) {
   const auto& outside = core.context.outside;
   const auto* one = core.find_live(intent);
@@ -50,11 +51,13 @@ permission_check marker_permission(const gate_core& core, std::uint64_t intent) 
   return [board = outside.risk, pool = outside.tenure ? outside.tenure->pool : core.context.config.name,
           origin = one != nullptr ? one->origin : orders::order_origin{}]() -> std::optional<not_sent> {
     const auto rules = board->rules();
+    const std::array scopes{std::string{risk::all_scope}, risk::pool_scope(pool), risk::key_scope(origin.key)};
+    if (std::ranges::any_of(scopes, [&rules](const auto& scope) { return risk::is_being_flattened(*rules, scope); }))
+      return std::nullopt;
     if (!origin.key.empty() && rules->find_key(origin.key) == nullptr)
       return not_sent{"its key is revoked", false, refusal_reason::not_permitted};
-    for (const auto& scope : {std::string{risk::all_scope}, risk::pool_scope(pool), risk::key_scope(origin.key)})
-      if (rules->halts().contains(scope) && !risk::is_being_flattened(*rules, scope))
-        return not_sent{"it is under a halt", false, refusal_reason::halted};
+    if (std::ranges::any_of(scopes, [&rules](const auto& scope) { return rules->halts().contains(scope); }))
+      return not_sent{"it is under a halt", false, refusal_reason::halted};
     return std::nullopt;
   };
 }
@@ -113,7 +116,9 @@ std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& 
   if (sent_at_.size() >= markers_per_minute || !core_.may_decide() || CAFNODE_MUTANT(marker_unsent))
     return orders::marking::withheld;
   const auto& proof = core_.context.config.care.proof;
-  auto marker = orders::marker_for(*rules, proof, fresh_price(instrument));
+  auto marker = reducing_marker(task, *rules);
+  if (!marker)
+    marker = orders::marker_for(*rules, proof, fresh_price(instrument));
   if (!marker && orders::marker_needs_ticker(*rules, proof) && awaits_ticker(instrument)) {
     if (auto& last = tickers_.at(instrument); last.token == 0 && ticker_goes_first(core_, task))
       ask_ticker(core_, instrument, last);
@@ -123,11 +128,21 @@ std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& 
     return withhold("no price is known at which it cannot trade");
   if (const auto used = tickers_.find(instrument); used != tickers_.end())
     used->second.pause = {};
-  // It takes the credits that cancels leave: lost orders may hold all others, and a cancel may wait for its proof.
-  if (core_.policy.admit_cancel(true, at, {venues::endpoint_place, instrument}) != gate_verdict::pass)
+  if (!sender_.admit(instrument))
     return std::nullopt;
   send(std::move(*marker), std::move(stopped));
   return orders::marking::sent;
+}
+
+/// An account without free margin can reduce, but not open. An exit in doubt says on which side.
+std::optional<venues::order_request> marker_sender::reducing_marker(const orders::errand& task,
+                                                                    const venues::instrument_rules& rules) const {
+  const auto& context = core_.context;
+  const auto* order = core_.find_live(task.intent);
+  if (!refused_.contains(rules.name) || order == nullptr || !order->asked.reduce_only || !context.outside.risk)
+    return std::nullopt;
+  const auto mark = context.outside.risk->marks().ask({context.config.exchange, rules.name}, core_.now().steady).mark;
+  return mark ? orders::reducing_marker_for(rules, order->asked.side, *mark) : std::nullopt;
 }
 
 venues::market_price marker_sender::fresh_price(const std::string& instrument) const {
@@ -154,18 +169,11 @@ void marker_sender::send(venues::order_request marker, permission_check stopped)
   sent_at_.push_back(now.steady);
   withheld_since_.erase(marker.instrument);
   tickers_.erase(marker.instrument);
-  labelled_ms_ = std::max(labelled_ms_ + 1, core_.context.exchange.ms(now));
-  marker.label = orders::marker_label(core_.book().labels(), labelled_ms_);
-  marker.valid_until_ms = core_.valid_until_ms(now);
-  const auto token = core_.next_token();
-  auto slot = core_.policy.take_slot();
-  slot.set_deadline(now.steady + core_.context.config.gate.valid_for);
-  sent_.emplace(token, sent_marker{marker.instrument, std::move(slot)});
-  core_.send({token, std::move(marker), core_.epoch(), std::move(stopped)});
+  marker.label = orders::marker_label(core_.book().labels(), sender_.next_label_ms());
+  sender_.send(std::move(marker), core_.valid_until_ms(now), core_.epoch(), std::move(stopped));
 }
 
-/// The answer proves nothing: only the list does. A marker that does not show there is followed by another.
-bool marker_sender::take(const order_news& news) {
+bool marker_sender::take_ticker(const order_news& news) {
   for (auto& [instrument, ticker] : tickers_)
     if (ticker.token == news.token) {
       ticker.token = 0;
@@ -175,34 +183,27 @@ bool marker_sender::take(const order_news& news) {
         ticker.pause = unsent_ticker_pause;
       return true;
     }
-  auto one = sent_.extract(news.token);
-  if (!one)
-    return false;
-  const auto at = core_.now().steady;
-  if (std::holds_alternative<not_sent>(news.what)) {
-    one.mapped().slot.unsent(at);
-    orders::errand task; // nobody should wait for it to show
-    task.what.ask.instrument = one.mapped().instrument;
-    core_.care.marked(task, orders::marking::withheld, core_.book(), core_.now());
-  } else {
-    one.mapped().slot.settle(std::get_if<venues::request_failed>(&news.what), at);
-  }
-  core_.policy.answered();
-  const auto* failed = std::get_if<venues::request_failed>(&news.what);
-  if (failed != nullptr && failed->disposition == venues::disposition::back_off)
-    core_.policy.drain(at);
-  else if (failed != nullptr && failed->code != 0 &&
-           (failed->is_unlisted || failed->disposition != venues::disposition::unknown))
-    warn(one.mapped().instrument, failed->text);
-  return true;
+  return false;
 }
 
-void marker_sender::forget() {
-  tickers_.clear();
-  for (auto& [token, each] : std::exchange(sent_, {})) {
-    each.slot.lost(core_.now().steady);
-    core_.policy.answered();
+/// The answer proves nothing: only the list does. A marker that does not show there is followed by another.
+void marker_sender::answered(const unlogged_orders::answer& answer) {
+  const auto& instrument = answer.order.instrument;
+  if (!answer.was_sent) {
+    orders::errand task; // nobody should wait for it to show
+    task.what.ask.instrument = instrument;
+    return core_.care.marked(task, orders::marking::withheld, core_.book(), core_.now());
   }
+  const auto* failed = answer.failure;
+  const bool is_refused = failed != nullptr && failed->code != 0 &&
+                          failed->disposition != venues::disposition::back_off &&
+                          (failed->is_unlisted || failed->disposition != venues::disposition::unknown);
+  if (is_refused)
+    warn(instrument, failed->text);
+  if (is_refused && !answer.order.reduce_only) // so the two kinds take turns while both are refused
+    refused_.insert(instrument);
+  else
+    refused_.erase(instrument);
 }
 
 /// On a busy account another order serves before anybody has to know.

@@ -1,9 +1,11 @@
 #pragma once
 
 #include "actors/session/gate/gate_core.hpp"
+#include "actors/session/gate/unlogged_orders.hpp"
 
 #include <deque>
 #include <map>
+#include <set>
 
 namespace cafnode::session::gate {
 
@@ -11,23 +13,20 @@ namespace cafnode::session::gate {
 /// since the order in doubt may use up the limit. It obeys halts, the rate budget and the node's lease.
 class marker_sender {
 public:
-  explicit marker_sender(gate_core& core) : core_{core} {}
+  marker_sender(gate_core& core, unlogged_orders& sender) : core_{core}, sender_{sender} {}
 
   /// Sends those that are due.
   void serve();
   /// Sends one now, in the instrument of `task`. None: it waits for the rate budget, or for the ticker.
   [[nodiscard]] std::optional<orders::marking> try_to_send(const orders::errand& task);
-  /// False: this is no answer to a marker, or to the question for its price.
-  bool take(const order_news& news);
+  /// False: this is no answer to the question for a marker's price.
+  bool take_ticker(const order_news& news);
+  void answered(const unlogged_orders::answer& answer);
+
   /// The connection that would have answered is gone.
-  void forget();
+  void forget() { tickers_.clear(); }
 
 private:
-  struct sent_marker {
-    std::string instrument;
-    rate_slot slot;
-  };
-
   struct ticker_reading {
     std::uint64_t token = 0; // 0: no question is under way
     base::time_point asked_at{};
@@ -37,14 +36,17 @@ private:
 
   [[nodiscard]] venues::market_price fresh_price(const std::string& instrument) const;
   [[nodiscard]] bool awaits_ticker(const std::string& instrument);
+  /// None: the marker that opens serves.
+  [[nodiscard]] std::optional<venues::order_request> reducing_marker(const orders::errand& task,
+                                                                     const venues::instrument_rules& rules) const;
   void send(venues::order_request marker, permission_check stopped);
   void warn(const std::string& instrument, std::string_view why);
   void warn_if_lasting(const orders::errand& task, std::string_view why);
 
   gate_core& core_;
-  std::map<std::uint64_t, sent_marker> sent_;              // by token; bounded by gate_limits::in_flight_max
+  unlogged_orders& sender_;
+  std::set<std::string> refused_;                          // the instruments whose latest marker that opens was refused
   std::map<std::string, ticker_reading> tickers_;          // by instrument, until a marker is sent
-  std::int64_t labelled_ms_ = 0;                           // in the latest label
   std::deque<base::time_point> sent_at_;                   // of those of the last minute
   std::map<std::string, base::time_point> withheld_since_; // by instrument, until one is sent or none is due
   base::time_point withheld_at_{};

@@ -1,6 +1,7 @@
 #include "actors/session/gate/reconciler.hpp"
 
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/marker.hpp"
 #include "actors/orders/order_names.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
@@ -98,6 +99,7 @@ void reconciler::begin() {
   announced_ = false;
   asked_.clear();
   markers_.forget();
+  unlogged_.forget();
   stream_.heard();
   core_.apply(orders::command::lost{});
   doubted_before_.clear();
@@ -217,7 +219,12 @@ bool reconciler::take(const order_news& news) {
   const auto question = asked_.extract(news.token);
   if (question)
     answered(question.mapped(), news);
-  return !question.empty() || rollback_.take(news) || markers_.take(news);
+  if (!question.empty() || rollback_.take(news) || markers_.take_ticker(news))
+    return true;
+  const auto answer = unlogged_.take(news);
+  if (answer && orders::is_marker_label(answer->order.label))
+    markers_.answered(*answer);
+  return answer.has_value();
 }
 
 void reconciler::answered(const orders::errand& asked, const order_news& news) {

@@ -39,6 +39,8 @@ public:
 
   [[nodiscard]] marker_sender& markers() noexcept { return markers_; }
 
+  [[nodiscard]] unlogged_orders& unlogged() noexcept { return unlogged_; }
+
 private:
   bool conclude_proven();
   void watch_reports(bool is_last_look);
@@ -51,7 +53,8 @@ private:
 
   gate_core& core_;
   ledger_writer& writer_;
-  marker_sender markers_{core_};
+  unlogged_orders unlogged_{core_};
+  marker_sender markers_{core_, unlogged_};
   rollback_checker rollback_{core_, writer_, markers_};
   order_restorer restorer_;
   cancel_queue& cancels_;

@@ -46,10 +46,8 @@ risk::checked_request risk_check::placing(const place_order& wanted) const {
 }
 
 risk::checked_request risk_check::editing(const orders::intent& one, const waiting_edit& edit) const {
-  auto request = risk::editing(pool(), one, edit.amount.value_or(one.amount), edit.price.value_or(one.price));
-  if (request.terms.trigger && edit.trigger_price)
-    request.terms.trigger->price = *edit.trigger_price;
-  return request;
+  return risk::editing(pool(), one, edit.amount.value_or(one.amount), edit.price.value_or(one.price),
+                       edit.trigger_price);
 }
 
 risk::checked_request risk_check::restoring(const orders::intent& one) const {
@@ -90,6 +88,7 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
   if (!outside.risk)
     return {.request = std::move(request)};
   auto rules = outside.risk->rules();
+  request.frees_exits = request.terms.reduce_only && core_.context.can_write(orders::features::standing_targets);
   if (!rules->limits().empty())
     request.resolved = limits_.of(rules, request);
   if (auto refused = risk::check_rules(*rules, request)) {

@@ -113,7 +113,8 @@ FLATTEN_REQUEST = Object(
     "flatten_request", "What to flatten.",
     *HALT_SCOPE,
     optional("slippage_percent", DECIMAL, "how far from the mark price it may trade: at most 50, by default 1"),
-    optional("reason", TEXT, "it is cut after 200 bytes"))
+    optional("reason", TEXT, "it is cut after 200 bytes"),
+    optional("account", BOOLEAN, "also close what the accounts hold outside their pools; not with `key`"))
 
 POSITION_LEFT = Object(
     "position_left", "What a flatten has not closed.",
@@ -129,7 +130,8 @@ FLATTEN_RESULT = Object(
     Field("running", BOOLEAN, "the request's time is up, and the flatten goes on"),
     Field("slippage_percent", DECIMAL),
     Field("left", ListOf(POSITION_LEFT)),
-    Field("warnings", ListOf(TEXT), "positions that a flatten does not close, such as earlier holdings"))
+    Field("warnings", ListOf(TEXT), "positions that a flatten does not close, such as earlier holdings"),
+    optional("standing", BOOLEAN, "the nodes go on closing what is left, until a resume"))
 
 LEVERAGE = Object(
     "leverage", "The leverage of an instrument, for the whole account of a pool.",
@@ -149,7 +151,7 @@ AREA = Area("Accounts", (
           "Halts a key, a pool or all, cancels their orders and closes their positions.", {200: FLATTEN_RESULT},
           query=(TIMEOUT,), body=FLATTEN_REQUEST,
           notes="Give exactly one of `key`, `pool` and `all`. The status is 200 also if something is left: read "
-                "`flat`. Without a master the status is 503 or 504, and only this node has halted. See "
+                "`flat`. Without a master the status is 503 or 504, and only this node has halted and closes. See "
                 "[Flatten](../guides/losses.md#flatten)."),
     Route("POST /api/v1/leverage", "trade", "get_from_gateway", "Sets the leverage of an instrument.",
           {200: LEVERAGE}, query=(IGNORED_TIMEOUT,), body=LEVERAGE,

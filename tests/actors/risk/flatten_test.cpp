@@ -1,5 +1,5 @@
-#include "actors/risk/flatten_run.hpp"
 #include "actors/risk/rule_codec.hpp"
+#include "actors/risk/target_run.hpp"
 #include "tests/actors/risk/holdings_rig.hpp"
 
 namespace cafnode::risk {
@@ -14,7 +14,9 @@ struct flatten_rig : holdings_rig {
     pool().orders = {{"a", "LINEAR", venues::side::sell, dec("5"), "stop@a", true, true}};
   }
 
-  flatten_step step(base::duration later = 200ms) { return run.next(rule, as_read(), marks(), busy, now += later); }
+  target_step step(base::duration later = 200ms) { return run.next(rule, as_read(), marks(), busy, now += later); }
+
+  void state(rule_book::by_name<base::numeric> sizes) { held.readings["x/main"] = {std::move(sizes), now}; }
 
   void change_rules(const command::any& what) {
     auto rules = *held.rules;
@@ -23,7 +25,7 @@ struct flatten_rig : holdings_rig {
   }
 
   base::time_point now{};
-  flatten_run run{"key:a", now};
+  target_run run{"key:a", now};
   flatten_rule rule{1, dec("1"), "node", true};
   std::set<position_place> busy;
 };
@@ -55,12 +57,13 @@ TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps to its first price, and cancels 
 
 TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps the stop of a holding that it leaves open") {
   trade("LINEAR", "-5", "129");
-  run.stated("x/main", {}, now); // too early to tell
+  state({}); // too early to tell
+  run = {"key:a", now += 1ms};
   const auto first = step();
   CHECK((first.cancels.empty() && first.readings.contains("x/main")));
-  run.stated("x/main", {{"LINEAR", dec("5")}}, now);
-  const auto last = step(flatten_run::attended_patience);
-  CHECK((last.cancels.empty() && last.is_over));
+  state({{"LINEAR", dec("5")}});
+  const auto last = step(target_run::attended_patience);
+  CHECK((last.cancels.empty() && last.is_overdue && !last.is_over));
   CHECK(last.left.at(0).size == dec("5"));
 }
 
@@ -69,53 +72,72 @@ TEST_CASE_FIXTURE(flatten_rig, "a new reading decides on a stop, and not the las
   trade("LINEAR", "2", "129", "b");
   pool().outside["LINEAR"] = dec("5");
   CHECK(step().cancels.empty());
-  run.stated("x/main", {{"LINEAR", dec("2")}}, now);
+  state({{"LINEAR", dec("2")}});
   CHECK(step().cancels.size() == 1);
 }
 
-TEST_CASE_FIXTURE(flatten_rig, "a flatten leaves to other orders what they may close") {
+TEST_CASE_FIXTURE(flatten_rig, "a flatten leaves to other orders what they may close, unless it is alone on its side") {
   pool().orders.push_back({"a", "LINEAR", venues::side::sell, dec("4"), "in doubt"});
+  CHECK(step().orders.at(0).amount == dec("5"));
+  trade("LINEAR", "1", "100", "b");
   CHECK(step().orders.at(0).amount == dec("1"));
   busy.emplace("p", "LINEAR");
   CHECK(step().orders.empty());
 }
 
-TEST_CASE_FIXTURE(flatten_rig, "a flatten sends nothing without a mark price, and gives up sooner if a person waits") {
+TEST_CASE_FIXTURE(flatten_rig,
+                  "a flatten sends nothing without a mark price, and is overdue sooner if a person waits") {
   prices.clear();
   CHECK(step().orders.empty());
-  CHECK(!step().is_over);
-  CHECK(step(flatten_run::attended_patience).is_over);
+  CHECK(!step().is_overdue);
+  CHECK(step(target_run::attended_patience).is_overdue);
   rule.is_attended = false;
-  CHECK(!step().is_over);
-  CHECK(step(flatten_run::patience).is_over);
+  CHECK(!step().is_overdue);
+  CHECK(step(target_run::patience).is_overdue);
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "an overdue flatten goes on, with a pause that has a bound") {
+  std::size_t sent = 0;
+  for (const auto end = now + 1h; now < end;)
+    for (const auto& order : step(100ms).orders) {
+      ++sent;
+      run.answered(order.place, "overloaded", false, now);
+    }
+  CHECK(sent > 1h / target_run::pause_max - 10);
+  CHECK(sent < 1h / target_run::pause_max + 10);
+  CHECK((step().is_overdue && !step().is_over));
+  held.stores_values = false; // the log of an older node takes no order after the alert
+  CHECK(step().is_over);
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "a flatten that has waited for an order in doubt still tries the market") {
+  trade("LINEAR", "1", "100", "b");
   pool().orders.push_back({"a", "LINEAR", venues::side::sell, dec("5"), "in doubt"});
   CHECK(step().orders.empty());
-  CHECK(!step(flatten_run::patience - 100ms).is_over);
+  CHECK(!step(target_run::patience - 100ms).is_overdue);
   pool().orders.pop_back();
   CHECK(step().orders.size() == 1);
-  CHECK(step(flatten_run::attended_patience - 100ms).orders.size() == 1);
-  CHECK(step().is_over);
+  CHECK(step(target_run::attended_patience - 100ms).orders.size() == 1);
+  CHECK(step().is_overdue);
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "an outage does not use up the time that a flatten gives the market") {
   run.answered(step().orders.at(0).place, "no connection", true, now);
-  CHECK(!step().is_over);
+  CHECK(!step().is_overdue);
   const auto after_outage = step(20s);
   run.answered(after_outage.orders.at(0).place, "", false, now);
   CHECK(step(1s).orders.size() == 1);
-  CHECK(step(flatten_run::attended_patience).is_over);
+  CHECK(step(target_run::attended_patience).is_overdue);
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "a flatten rests while its node is out of touch with the log") {
   held.is_current = false;
   CHECK(step().orders.empty());
-  CHECK(!step(flatten_run::patience).is_over);
+  CHECK(!step(target_run::patience).is_overdue);
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "a flatten waits until a home that sends ahead of the log has read the halt") {
+  trade("LINEAR", "1", "100", "b");
   held.entry = 8;
   pool().entry_read = 7;
   CHECK(step().orders.empty());
@@ -236,7 +258,7 @@ TEST_CASE_FIXTURE(flatten_rig, "a pool's flatten asks for no more than a liquida
   CHECK(step().orders.at(0).amount == dec("3"));
 }
 
-TEST_CASE_FIXTURE(flatten_rig, "an automatic flatten follows the market once a second, and not for ever") {
+TEST_CASE_FIXTURE(flatten_rig, "an automatic flatten follows the market once a second, however far it goes") {
   rule.is_attended = false;
   rule.is_automatic = true;
   CHECK(step().orders.at(0).price == dec("129"));
@@ -245,13 +267,13 @@ TEST_CASE_FIXTURE(flatten_rig, "an automatic flatten follows the market once a s
   CHECK(step(1s).orders.at(0).price == dec("99"));
   prices["LINEAR"] = "200";
   CHECK(step(1s).orders.at(0).price == dec("129"));
-  for (int left = flatten_run::follows_max - 2; left > 0; --left) {
+  for (int left = 100; left > 0; --left) {
     trade("LINEAR", "1", "100");
     prices["LINEAR"] = std::to_string(49 + left);
     step(1s);
   }
   prices["LINEAR"] = "10";
-  CHECK(step(1s).orders.at(0).price == dec("49.5"));
+  CHECK(step(1s).orders.at(0).price == dec("10"));
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "an operator's flatten does not follow the market") {
@@ -281,6 +303,8 @@ TEST_CASE_FIXTURE(flatten_rig, "nothing is flat before the exchange has listed t
   CHECK(step().left.at(0).why == "the exchange has not said what the account holds");
   CHECK(view().missing.at(0) == "the positions of x/main, which the exchange has not listed yet");
   pool().is_read = true;
+  CHECK_FALSE(step().is_over);
+  state({});
   const auto last = step();
   CHECK((last.is_over && last.left.empty()));
 }
@@ -317,14 +341,120 @@ TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps the stops of a position that was
     what.was = what.held = dec("5");
     change_rules(what);
     set(std::string{key_in(scope)}, "0");
-    run = {scopes[0], now};
+    run = {scopes[0], now += 1ms};
     CHECK(step().cancels.empty());
-    run.stated("x/main", {{"LINEAR", dec(at_exchange)}}, now);
+    state({{"LINEAR", dec(at_exchange)}});
     return step();
   };
   const auto first = step_after_setting(scopes[0], "5");
   CHECK((first.cancels.empty() && first.left.at(0).size == dec("5")));
   CHECK(step_after_setting(scopes[1], "0").cancels.size() == 1);
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "only the exchange's word makes all flat, and what it holds outside is named") {
+  run = {"all", now};
+  trade("LINEAR", "-5", "129");
+  pool().orders.clear();
+  CHECK(step().readings.contains("x/main"));
+  state({{"LINEAR", dec("5")}}); // it lags behind the fill
+  const auto lagging = step();
+  CHECK((lagging.orders.empty() && !lagging.is_over));
+  pool().outside["LINEAR"] = dec("5");
+  const auto last = step();
+  CHECK((last.orders.empty() && last.is_over && last.left.at(0).size == dec("5")));
+  rule.closes_account = true;
+  CHECK_FALSE(step().is_over);
+}
+
+TEST_CASE_FIXTURE(flatten_rig,
+                  "the smaller of two opposite keys is closed by a plain order, once the exchange agrees") {
+  trade("LINEAR", "-8", "100", "b");
+  CHECK(step().orders.empty());
+  state({{"LINEAR", dec("-8")}}); // somebody has closed it by hand
+  CHECK(step().orders.empty());
+  state({{"LINEAR", dec("-3")}});
+  const auto order = step().orders.at(0);
+  CHECK((order.amount == dec("5") && !order.is_reduce_only));
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "no order trades against what the account holds outside its pools") {
+  pool().outside["LINEAR"] = dec("-8");
+  state({{"LINEAR", dec("-3")}});
+  const auto only = step();
+  CHECK((only.orders.empty() && only.is_overdue));
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "spot and its hedge are closed in slices, and neither alone") {
+  trade("LINEAR", "45", "100");
+  trade("SPOT", "-50", "100");
+  CHECK(step().orders.empty()); // the spot pair has no price
+  prices["SPOT"] = "130";
+  const auto first = step().orders;
+  REQUIRE(first.size() == 2);
+  CHECK((first[0].amount == dec("10") && first[1].amount == dec("10") && !first[1].is_reduce_only));
+  trade("LINEAR", "-10", "129");
+  const auto second = step().orders;
+  REQUIRE(second.size() == 1);
+  CHECK((second[0].place.second == "SPOT" && second[0].amount == dec("20")));
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "the account's own bid is cancelled once a closing order has failed") {
+  pool().orders.push_back(
+      {.key = "b", .instrument = "LINEAR", .amount = dec("1"), .name = "near", .price = dec("129.5")});
+  pool().orders.push_back({.key = "b", .instrument = "LINEAR", .amount = dec("1"), .name = "far", .price = dec("120")});
+  const auto first = step();
+  CHECK(first.cancels.empty());
+  run.answered(first.orders.at(0).place, "it would trade with its own account", false, now);
+  CHECK(step().cancels == decltype(first.cancels){{"p", "near"}});
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop closes its amount, and no later position") {
+  pool().orders.clear();
+  rule.stop = stop_rest{"stop@a", "p", "a", "LINEAR", venues::side::sell, dec("3"), dec("2")};
+  CHECK(step().orders.at(0).amount == dec("3"));
+  trade("LINEAR", "-1", "129");
+  CHECK(step().orders.at(0).amount == dec("2"));
+  trade("LINEAR", "10", "129");
+  CHECK(step().orders.at(0).amount == dec("2"));
+  trade("LINEAR", "-2", "129");
+  CHECK(step().is_over);
+}
+
+TEST_CASE("an overdue flatten raises its alert once, and stands until a resume") {
+  auto rules = book_with_flattening_key();
+  accept(rules, command::flatten{"key:maker", dec("1")});
+  const command::flatten_progress overdue{1, 7, false, {{"p", "BTC", dec("1"), "why"}}, true};
+  CHECK(missing_feature(overdue, 8));
+  CHECK(accept(rules, overdue).news.at(0).kind == happened::flatten_failed);
+  CHECK(accept(rules, overdue).news.empty());
+  CHECK(is_being_flattened(read_rules(written(rules)).value(), "key:maker"));
+  accept(rules, command::resume{"key:maker"});
+  CHECK(rules.standing_targets().empty());
+}
+
+TEST_CASE("the rest of a stop is taken up once, and outlives its node until a resume") {
+  auto rules = book_with_flattening_key();
+  const command::close_for_stop close{{"s@maker", "p", "maker", "BTC", venues::side::sell, dec("3")}, dec("1")};
+  accept(rules, read_command(written(command::any{close})).value());
+  rules = read_rules(written(rules)).value();
+  rules.lose_node("a", "b");
+  CHECK(rules.standing_targets().at(0).second->node == "b");
+  accept(rules, command::resume{"key:maker"});
+  CHECK(rules.standing_targets().empty());
+  CHECK(is_refused(rules, close));
+}
+
+TEST_CASE("the stops that the rules remember have a bound, and no standing one is forgotten") {
+  rule_book rules;
+  const auto close = [](std::size_t number) {
+    return command::close_for_stop{{std::to_string(number), "p"}, dec("1")};
+  };
+  for (std::size_t number = 0; number < rule_book::stop_targets_max; ++number)
+    accept(rules, close(number));
+  CHECK(is_refused(rules, close(rule_book::stop_targets_max)));
+  accept(rules, command::flatten_progress{1, 7, true});
+  accept(rules, close(rule_book::stop_targets_max));
+  CHECK(rules.stop_targets().size() == rule_book::stop_targets_max);
 }
 
 } // namespace cafnode::risk

@@ -1,0 +1,231 @@
+#include "actors/risk/closing_rules.hpp"
+
+#include "actors/orders/kept_ledger.hpp"
+#include "actors/orders/number_rules.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::risk {
+
+namespace {
+
+using base::numeric;
+
+numeric held_on(numeric size, venues::side side) {
+  return std::max(numeric{}, closable(size, side));
+}
+
+/// What is left to close if the holder's orders on that side still trade: all of them, or only the guard's.
+numeric room_of(const pool_holdings& pool, const std::string& instrument, std::string_view key, venues::side side,
+                bool counts_all) {
+  auto room = closable(pool.size_of(instrument, key), side);
+  for (const auto& order : pool.orders)
+    if (order.instrument == instrument && (key.empty() || order.key == key) && order.side == side && !order.is_stop &&
+        (counts_all || order.is_closing))
+      room = room - order.amount;
+  return room;
+}
+
+/// What the account holds on the order's side beyond the scope. `lacking` is by how much the keys of the pool count
+/// more than it holds, as after a close by an order without a key.
+struct others_positions {
+  numeric of_traders{};
+  numeric outside{};
+  numeric lacking{};
+};
+
+others_positions others_of(const closing_order& order, const holdings& held, const pool_holdings& pool,
+                           std::string_view scope) {
+  const auto& instrument = order.place.second;
+  const auto key = key_in(scope);
+  others_positions others{.outside = held_on(pool.outside_size(instrument), order.side)};
+  for (const auto& other : held.pools)
+    if (other.account == pool.account && other.name != pool.name && (!key.empty() || !reaches(scope, other.name)))
+      others.of_traders += held_on(other.size_of(instrument), order.side);
+  if (key.empty())
+    return others;
+  auto without_key = closable(pool.size_of(instrument), order.side);
+  for (const auto& [holder, size] : pool.sizes)
+    if (holder.first == instrument && !holder.second.empty()) {
+      without_key += -closable(size, order.side);
+      others.of_traders += holder.second == key ? numeric{} : held_on(size, order.side);
+    }
+  others.lacking = others.of_traders.is_zero() ? numeric{} : std::max(numeric{}, -without_key - others.outside);
+  others.of_traders += std::max(numeric{}, without_key);
+  return others;
+}
+
+/// What trades by others may have closed of the position.
+numeric doubt_of(const holdings& held, const closing_order& order, std::string_view scope) {
+  const auto& [pool, instrument] = order.place;
+  const auto* entry =
+      held.rules->positions().find(key_in(scope).empty() ? pool_scope(pool) : std::string{scope}, pool, instrument);
+  return entry != nullptr ? held_on(-entry->doubt, order.side) : numeric{};
+}
+
+/// The exchange would refuse a reduce-only order, since the account holds nothing on that side. A plain order has no
+/// such bound, so all that is counted must be sure.
+closing_limit limit_plain(const closing_order& order, const holdings& held, const pool_holdings& pool,
+                          const closing_context& context) {
+  const auto& instrument = order.place.second;
+  const bool has_positions = pool.rules_of(instrument)->enforces_reduce_only();
+  if (!is_certain(held, pool, {instrument, std::string{key_in(context.scope)}}))
+    return {"it is uncertain, and may be closed already: correct it with `cafctl position set`", false, has_positions};
+  if (!held.stores_values)
+    return {"no reduce-only order can close it, and a node of the cluster runs an older version"};
+  if (!has_positions)
+    return {};
+  if (!pool.outside_size(instrument).is_zero())
+    return {"the account does not hold it, and an order would trade against what others hold there", false, true};
+  auto without_key = pool.size_of(instrument);
+  for (const auto& [holder, size] : pool.sizes)
+    without_key += holder.first == instrument && !holder.second.empty() ? -size : numeric{};
+  if (!key_in(context.scope).empty() && closable(without_key, order.side) < numeric{})
+    return {"an order without a key may have closed it: use `cafctl position set`, or flatten the pool"};
+  if (context.stated_size != account_size(held, pool.account, instrument))
+    return {"others on its account hold the opposite, and the exchange has not confirmed that", true, true};
+  return {};
+}
+
+} // namespace
+
+closing_limit limit_closing(closing_order& order, const holdings& held, const pool_holdings& pool,
+                            const closing_context& context) {
+  const auto& instrument = order.place.second;
+  const auto& listed = *pool.rules_of(instrument);
+  const auto least = least_order(listed);
+  const auto others = others_of(order, held, pool, context.scope);
+  auto of_account = closable(account_size(held, pool.account, instrument) + pool.outside_size(instrument), order.side);
+  if (of_account < least && context.stated_size)
+    of_account = closable(*context.stated_size, order.side);
+  order.is_reduce_only = listed.enforces_reduce_only() && of_account >= least;
+  if (auto plain = order.is_reduce_only ? closing_limit{} : limit_plain(order, held, pool, context);
+      !plain.why_not.empty())
+    return plain;
+  // Alone on its side, the scope needs to wait for nothing: the exchange holds the order to what is left of it.
+  const bool is_alone = order.is_reduce_only && others.of_traders.is_zero() && others.outside.is_zero();
+  const auto room = [&](bool counts_all) {
+    return std::min(room_of(pool, instrument, order.key, order.side, counts_all),
+                    room_of(pool, instrument, key_in(context.scope), order.side, counts_all));
+  };
+  const bool is_crowded = room(true) < std::min(order.amount, room(false));
+  order.amount = std::min(order.amount, room(!is_alone));
+  if (order.amount < least || !(is_alone || context.knows_all_orders))
+    return {"an order that could close it may still be open", true, false, is_crowded};
+  if (!is_alone) {
+    const auto own = closable(pool.size_of(instrument, key_in(context.scope)), order.side);
+    order.amount = std::min(order.amount, own - std::max(others.lacking, doubt_of(held, order, context.scope)));
+  }
+  if (order.amount < least)
+    return {"it may be closed already, so an order could take another's position: use `cafctl position set`, or "
+            "flatten the pool"};
+  // Some exchanges refuse all of an order that is larger than the account's position.
+  for (const auto most : {order.is_reduce_only ? of_account : numeric{}, listed.amount_max})
+    order.amount = most >= least ? std::min(order.amount, most) : order.amount;
+  order.amount = order.amount.rounded_to(listed.amount_step, base::rounding::toward_zero);
+  return {.is_crowded = is_crowded};
+}
+
+/// The account may hold less than the keys count, so those come first that surely hold theirs.
+void give_to_key(closing_order& order, const holdings& held, const pool_holdings& pool, numeric least) {
+  const auto& instrument = order.place.second;
+  std::multimap<std::pair<bool, bool>, std::string> ranked;
+  for (const auto& [holder, size] : pool.sizes)
+    if (holder.first == instrument && !holder.second.empty() && closable(size, order.side) >= least)
+      ranked.emplace(std::pair{room_of(pool, instrument, holder.second, order.side, true) < least,
+                               !is_certain(held, pool, holder)},
+                     holder.second);
+  if (!ranked.empty())
+    order.key = ranked.begin()->second;
+}
+
+numeric size_to_close(const holdings& held, std::string_view scope, const pool_holdings& pool,
+                      const std::string& instrument) {
+  const auto size = pool.size_of(instrument, key_in(scope));
+  const auto* listed = pool.rules_of(instrument);
+  if (scope != all_scope || listed == nullptr || !listed->enforces_reduce_only())
+    return size;
+  const auto net = account_size(held, pool.account, instrument);
+  return std::clamp(size, std::min(numeric{}, net), std::max(numeric{}, net));
+}
+
+numeric least_order(const venues::instrument_rules& listed, numeric price) {
+  constexpr auto upward = base::rounding::away_from_zero;
+  const auto unit = listed.unit_size.is_zero() ? numeric::whole(1) : listed.unit_size;
+  const auto unit_value = listed.is_inverse ? unit : product(unit, price, base::rounding::toward_zero);
+  const auto for_value = price > numeric{} && unit_value > numeric{}
+                             ? quotient(listed.value_min, unit_value, upward).rounded_to(listed.amount_step, upward)
+                             : numeric{};
+  return std::max({listed.amount_min, listed.amount_step, numeric::from_units(1), for_value});
+}
+
+numeric worst_price(const venues::instrument_rules& listed, numeric mark, numeric percent, venues::side side) {
+  const auto price =
+      mark - closable(multiply_divide(mark, percent, numeric::whole(100), base::rounding::toward_zero), side);
+  return price.rounded_to(orders::tick_at(listed, price),
+                          side == venues::side::sell ? base::rounding::away_from_zero : base::rounding::toward_zero);
+}
+
+bool reaches(std::string_view scope, std::string_view pool) {
+  return !scope.starts_with(pool_prefix) || scope == pool_scope(pool);
+}
+
+std::vector<std::string> flatten_warnings(const std::string& scope, const holdings& held) {
+  std::set<std::string> all;
+  const auto key = key_in(scope);
+  for (const auto& pool : held.pools) {
+    if (!reaches(scope, pool.name))
+      continue;
+    for (const auto& [holder, size] : pool.sizes) {
+      if (size.is_zero() || (!key.empty() && holder.second != key))
+        continue;
+      const auto name = position_name(holder.first, pool.name);
+      const auto* listed = pool.rules_of(holder.first);
+      if (key.empty() && size_to_close(held, scope, pool, holder.first).is_zero())
+        all.insert(fmt::format("{} still counts {} of {}, which others {} offset",
+                               holder.second.empty() ? "the pool" : "the key " + holder.second, size.to_string(), name,
+                               pool.size_of(holder.first).is_zero() ? "in that pool" : "on that account"));
+      else if (listed != nullptr && listed->kind == "spot" && holder.second == key)
+        all.insert(
+            fmt::format("{} of {} is left in coins; less than the smallest order stays", size.to_string(), name));
+    }
+    for (const auto& [instrument, size] : pool.outside)
+      if (key.empty())
+        all.insert(fmt::format("{} also holds {} {} from before these nodes or from others, which only `flatten "
+                               "--account` closes",
+                               pool.account, size.to_string(), instrument));
+  }
+  return {all.begin(), all.end()};
+}
+
+bool is_being_flattened(const rule_book& rules, std::string_view scope) {
+  const auto found = rules.flattens().find(scope);
+  return found != rules.flattens().end() && !found->second.is_over;
+}
+
+std::string why_not_closing(const rule_book& rules, const std::string& pool, const std::string& key,
+                            const orders::order_terms& terms, const orders::order_records& records) {
+  const auto fits = [&](const std::string& holder) {
+    auto room = closable(records.positions().find(pool, holder, terms.instrument).size(), terms.side);
+    for (const auto* kept : records.ledgers_of(pool)) {
+      for (const auto& [number, one] : kept->book().live())
+        if (one.asked.purpose == orders::purpose::flatten && one.asked.instrument == terms.instrument &&
+            one.asked.side == terms.side && (holder.empty() || one.origin.key == holder))
+          room = room - orders::open_amount(one);
+    }
+    return terms.amount <= room;
+  };
+  const bool is_for_stop = std::ranges::any_of(rules.stop_targets(), [&](const auto& each) {
+    const auto& rest = each.second.stop;
+    return !each.second.is_over && rest && rest->pool == pool && rest->key == key &&
+           rest->instrument == terms.instrument;
+  });
+  const bool is_for_key = is_for_stop || is_being_flattened(rules, key_scope(key));
+  if (!is_for_key && !is_being_flattened(rules, pool_scope(pool)) && !is_being_flattened(rules, all_scope))
+    return "its flatten has ended";
+  return fits(key) && (is_for_key || fits({})) ? "" : "another order has closed that position, or is closing it";
+}
+
+} // namespace cafnode::risk

@@ -1,0 +1,67 @@
+#pragma once
+
+#include "actors/orders/intent.hpp"
+#include "actors/risk/holdings.hpp"
+#include "actors/risk/loss_gap.hpp"
+
+// How much of a position the guard may close, and by which kind of order. An exchange holds a reduce-only order only to
+// the account's position, so these rules keep it from what others hold. Pure.
+
+namespace cafnode::risk {
+
+/// A limit order that trades at once or not at all.
+struct closing_order {
+  position_place place;
+  std::string key; // whose position it closes; empty: no key's
+  venues::side side = venues::side::sell;
+  base::numeric amount{};
+  base::numeric price{};
+  bool is_reduce_only = true;
+};
+
+/// What the caller knows beside the holdings.
+struct closing_context {
+  std::string_view scope;
+  bool knows_all_orders = true;               // of the pool: no home may have sent one that the log lacks
+  std::optional<base::numeric> stated_size{}; // of the account, by a reading since the position last changed
+};
+
+struct closing_limit {
+  std::string why_not{};   // empty: the order can be sent
+  bool is_passing = false; // the obstacle is an order of ours, or a reading that is on its way
+  bool needs_reading = false;
+  bool is_crowded = false; // the holder's own orders take a part of what is to be closed
+};
+
+/// Lowers the order's amount to what may be closed now, and says whether it is reduce-only.
+[[nodiscard]] closing_limit limit_closing(closing_order& order, const holdings& held, const pool_holdings& pool,
+                                          const closing_context& context);
+
+/// A pool is closed key by key, so that each key is flat too. Gives the order to the next key that holds something.
+void give_to_key(closing_order& order, const holdings& held, const pool_holdings& pool, base::numeric least);
+
+/// What the scope is to close in that pool; short is negative. Pools of one account that offset each other are flat.
+[[nodiscard]] base::numeric size_to_close(const holdings& held, std::string_view scope, const pool_holdings& pool,
+                                          const std::string& instrument);
+
+/// The least amount that the exchange takes. Only an order that can open a position needs a least value too.
+[[nodiscard]] base::numeric least_order(const venues::instrument_rules& listed, base::numeric price = {});
+
+/// On the tick that is next within the slippage.
+[[nodiscard]] base::numeric worst_price(const venues::instrument_rules& listed, base::numeric mark,
+                                        base::numeric percent, venues::side side);
+
+/// Whether the scope has positions in this pool.
+[[nodiscard]] bool reaches(std::string_view scope, std::string_view pool);
+
+/// What stays when this scope is flat: sentences.
+[[nodiscard]] std::vector<std::string> flatten_warnings(const std::string& scope, const holdings& held);
+
+[[nodiscard]] bool is_being_flattened(const rule_book& rules, std::string_view scope);
+
+/// Why the log refuses this closing order; empty: it fits. A late or second order could otherwise close what another
+/// key or pool holds, or open the opposite position.
+[[nodiscard]] std::string why_not_closing(const rule_book& rules, const std::string& pool, const std::string& key,
+                                          const orders::order_terms& terms, const orders::order_records& records);
+
+} // namespace cafnode::risk

@@ -1,0 +1,236 @@
+#include "actors/risk/exit_watch.hpp"
+
+#include "actors/risk/closing_rules.hpp"
+#include "runtime/base/points.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::risk {
+
+namespace {
+
+using base::numeric;
+
+std::string scope_of_holder(const pool_holdings& pool, const std::string& key) {
+  return key.empty() ? pool_scope(pool.name) : key_scope(key);
+}
+
+std::string holder_text(const pool_holdings& pool, const held_order& order) {
+  return position_name(order.instrument, pool.name) + (order.key.empty() ? "" : " of the key " + order.key);
+}
+
+bool is_stop_loss(const held_order& order) {
+  return order.trigger && order.trigger->kind == venues::stop_kind::stop_loss;
+}
+
+bool is_beyond_trigger(const held_order& stop, numeric price) {
+  const bool fires_below = is_stop_loss(stop) == (stop.side == venues::side::sell);
+  return stop.trigger && (fires_below ? price <= stop.trigger->price : price >= stop.trigger->price);
+}
+
+/// What an exit could close of its own key's position on the account; none: no other key holds that side, so the
+/// exchange cuts it in time.
+std::optional<numeric> own_share(const holdings& held, const pool_holdings& pool, const held_order& exit) {
+  numeric own;
+  bool do_others_hold = false;
+  for (const auto& other : held.pools)
+    for (auto row = other.sizes.lower_bound({exit.instrument, {}});
+         other.account == pool.account && row != other.sizes.end() && row->first.first == exit.instrument; ++row) {
+      const auto size = closable(row->second, exit.side);
+      own += row->first.second == exit.key ? size : numeric{};
+      do_others_hold =
+          do_others_hold || (!row->first.second.empty() && row->first.second != exit.key && size > numeric{});
+    }
+  return do_others_hold ? std::optional{std::max(numeric{}, own)} : std::nullopt;
+}
+
+bool is_too_large(const holdings& held, const pool_holdings& pool, const held_order& exit) {
+  return exit.is_exit && exit.is_wanted && !exit.key.empty() && !pool.is_retired &&
+         exit.amount > own_share(held, pool, exit).value_or(exit.amount);
+}
+
+/// The key's own orders that trade before the market gets to this stop, as the entry for which it waits.
+numeric entries_before(const pool_holdings& pool, const held_order& stop) {
+  numeric sum;
+  for (const auto& order : pool.orders)
+    if (order.key == stop.key && order.instrument == stop.instrument && order.side != stop.side && !order.is_exit &&
+        (!order.price || (is_stop_loss(stop) && !order.trigger &&
+                          closable(*order.price - stop.trigger->price, stop.side) >= numeric{})))
+      sum += order.amount;
+  return sum;
+}
+
+/// A row that is a guess, or that an operator is just setting, must not cost a position its stop.
+bool is_size_sure(const holdings& held, const pool_holdings& pool, const held_order& exit) {
+  const auto* entry = held.rules->positions().find(key_scope(exit.key), pool.name, exit.instrument);
+  if (entry == nullptr || entry->cause != position_cause::set)
+    return entry == nullptr || entry->is_certain;
+  auto without_key = pool.size_of(exit.instrument) + pool.outside_size(exit.instrument);
+  for (const auto& [holder, size] : pool.sizes)
+    without_key += holder.first == exit.instrument && !holder.second.empty() ? -size : numeric{};
+  return closable(without_key, exit.side) <= numeric{};
+}
+
+} // namespace
+
+struct exit_watch::turn {
+  const holdings& held;
+  const mark_source& marks;
+  base::moment at;
+  step result{};
+  std::map<std::string, base::time_point> since{};
+  std::map<std::string, base::time_point> asked{};
+  std::map<std::string, bool> failures{};
+  std::map<std::string, numeric> coverages{};
+  std::map<std::string, alert> alerts{};
+
+  void raise(const pool_holdings& pool, const held_order& order, const std::string& text) {
+    const auto holder = holder_text(pool, order);
+    alerts.try_emplace(holder, alert{scope_of_holder(pool, order.key), pool.name, holder + " " + text});
+  }
+};
+
+bool exit_watch::needs_all_orders(const holdings& held) {
+  return std::ranges::any_of(held.pools, [&held](const pool_holdings& pool) {
+    return std::ranges::any_of(pool.orders, [&](const held_order& exit) { return is_too_large(held, pool, exit); });
+  });
+}
+
+bool exit_watch::has_lasted(turn& now, const std::string& name, base::duration span) {
+  const auto* since = entry_of(since_, name);
+  return now.at.steady - (now.since[name] = since != nullptr ? *since : now.at.steady) >= span;
+}
+
+bool exit_watch::is_due(turn& now, const std::string& name) {
+  const auto* asked = entry_of(asked_, name);
+  const bool is_due = asked == nullptr || now.at.steady - *asked >= asked_again_after;
+  now.asked[name] = is_due ? now.at.steady : *asked;
+  return is_due;
+}
+
+exit_watch::step exit_watch::next(const holdings& held, const mark_source& marks, base::moment now) {
+  turn made{held, marks, now};
+  has_work_ = false;
+  for (const auto& pool : held.pools) {
+    if (pool.is_retired)
+      continue;
+    for (const auto& stop : pool.failed_stops)
+      look_at_failure(made, pool, stop);
+    for (const auto& order : pool.orders)
+      if (order.is_exit && order.is_wanted)
+        look_at_exit(made, pool, order);
+    look_at_coverage(made, pool);
+  }
+  for (const auto& [name, standing] : made.alerts)
+    if (!alerts_.contains(name))
+      made.result.raised.push_back(standing);
+  for (const auto& [name, earlier] : alerts_)
+    if (!made.alerts.contains(name))
+      made.result.cleared.push_back(earlier);
+  since_ = std::move(made.since);
+  asked_ = std::move(made.asked);
+  failures_ = std::move(made.failures);
+  coverages_ = std::move(made.coverages);
+  alerts_ = std::move(made.alerts);
+  return std::move(made.result);
+}
+
+void exit_watch::continue_stop(turn& now, const pool_holdings& pool, const held_order& stop) {
+  const auto size = closable(pool.size_of(stop.instrument, stop.key), stop.side);
+  stop_rest rest{stop.name, pool.name, stop.key, stop.instrument, stop.side, std::min(stop.amount, size)};
+  // Other stops of this position may have failed too, and their rests are not closed yet.
+  auto unclaimed = size;
+  const auto claim = [&](const stop_rest& other) {
+    if (other.pool == rest.pool && other.key == rest.key && other.instrument == rest.instrument)
+      unclaimed = std::min(unclaimed, other.kept);
+  };
+  for (const auto& [scope, target] : now.held.rules->standing_targets())
+    if (target->stop)
+      claim(*target->stop);
+  std::ranges::for_each(now.result.rests, claim);
+  rest.kept = std::max(numeric{}, unclaimed - rest.amount);
+  if (size > numeric{} && !now.held.rules->stop_targets().contains(rest.name()) && is_due(now, "rest " + rest.name()))
+    now.result.rests.push_back(std::move(rest));
+}
+
+/// It goes by the position and the market, since an exchange's reason can mean several things.
+void exit_watch::look_at_failure(turn& now, const pool_holdings& pool, const failed_stop& stop) {
+  const auto& order = stop.order;
+  const auto name = stop_rest{order.name, pool.name}.name();
+  const auto* known = entry_of(failures_, name);
+  const auto* row = entry_of(pool.profits.rows, holder_name{order.instrument, order.key});
+  const auto age = std::chrono::milliseconds{base::to_unix_ms(now.at.wall) - stop.ended_ms};
+  const bool is_replaced = !order.has_fired && std::ranges::any_of(pool.orders, [&](const held_order& other) {
+    return other.is_stop && other.key == order.key && other.instrument == order.instrument &&
+           other.side == order.side && is_stop_loss(other) == is_stop_loss(order) && other.placed_ms > stop.ended_ms;
+  });
+  const bool matters = (known != nullptr ? *known : age < failure_age_max) && !is_replaced &&
+                       closable(pool.size_of(order.instrument, order.key), order.side) > numeric{} &&
+                       (row == nullptr || row->since_ms <= stop.ended_ms) &&
+                       !now.held.rules->stop_targets().contains(name);
+  now.failures[name] = matters;
+  if (!matters)
+    return;
+  has_work_ = true;
+  const auto mark = now.marks(pool.exchange, order.instrument);
+  const bool is_passed = order.has_fired || (mark && is_beyond_trigger(order, *mark));
+  // A stop with a limit keeps its limit, and nobody fights a person's cancel.
+  if (is_passed && !order.price && !stop.is_by_person && now.held.stores_values && !CAFNODE_MUTANT(stop_rest_left))
+    continue_stop(now, pool, order);
+  else if (is_stop_loss(order) && has_lasted(now, "failed " + name, settles_in))
+    now.raise(pool, order,
+              fmt::format("has lost its stop {}, which {}: place a new one, or close the position", order.name,
+                          stop.is_by_person ? "was cancelled at the exchange" : "has ended (" + stop.reason + ")"));
+}
+
+void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_order& exit) {
+  has_work_ = true;
+  const auto name = stop_rest{exit.name, pool.name}.name();
+  const auto size = closable(pool.size_of(exit.instrument, exit.key), exit.side);
+  if (exit.is_stalled && now.held.stores_values && has_lasted(now, "stalled " + name, settles_in))
+    continue_stop(now, pool, exit);
+  else if (exit.is_stop && is_stop_loss(exit) && size > numeric{} && (exit.has_fired || !exit.stops_loss) &&
+           has_lasted(now, "away " + name, missing_max))
+    now.raise(pool, exit,
+              fmt::format("is not guarded: its stop {} {}", exit.name,
+                          exit.has_fired ? "has fired, and rests at its limit" : "is not at the exchange"));
+  if (!is_too_large(now.held, pool, exit) || !now.held.stores_values || !pool.is_complete ||
+      !is_size_sure(now.held, pool, exit) || CAFNODE_MUTANT(exit_not_trimmed))
+    return;
+  auto allowed = own_share(now.held, pool, exit).value_or(exit.amount) + entries_before(pool, exit);
+  if (const auto* listed = pool.rules_of(exit.instrument)) {
+    allowed = allowed.rounded_to(listed->amount_step, base::rounding::toward_zero);
+    allowed = allowed < least_order(*listed) ? numeric{} : allowed;
+  }
+  if (exit.amount > allowed && has_lasted(now, "large " + name, settles_in) && (allowed.is_zero() || exit.rests) &&
+      is_due(now, "trim " + name))
+    now.result.trims.push_back(
+        {pool.name, exit.name, allowed.is_zero() ? std::nullopt : std::optional{exit.filled + allowed}});
+}
+
+/// A stop for a part of a position is no fault. A position that has grown beyond the stops for all of it is one.
+void exit_watch::look_at_coverage(turn& now, const pool_holdings& pool) {
+  std::map<std::pair<std::string, venues::side>, std::pair<const held_order*, numeric>> sums;
+  for (const auto& order : pool.orders)
+    if (order.is_stop && is_stop_loss(order))
+      sums.try_emplace({holder_text(pool, order), order.side}, &order, numeric{}).first->second.second += order.amount;
+  for (const auto& [position, sum] : sums) {
+    const auto& [stop, amount] = sum;
+    const auto name = position.first + (position.second == venues::side::sell ? " long" : " short");
+    const auto size = closable(pool.size_of(stop->instrument, stop->key), stop->side);
+    const auto* before = entry_of(coverages_, name);
+    if (size <= amount) {
+      now.coverages[name] = amount;
+    } else if (before != nullptr && amount >= *before) { // else its holder has asked for a smaller stop
+      now.coverages[name] = amount;
+      if (has_lasted(now, "outgrown " + name, missing_max))
+        now.raise(pool, *stop,
+                  fmt::format("has grown to {}, and its stops close {}", size.to_string(), amount.to_string()));
+    }
+  }
+}
+
+} // namespace cafnode::risk

@@ -1,0 +1,67 @@
+#pragma once
+
+#include "actors/risk/holdings.hpp"
+
+namespace cafnode::risk {
+
+/// Compares the protective stops and the pairs of exits with their holders' positions. Pure.
+class exit_watch {
+public:
+  static constexpr std::chrono::milliseconds settles_in{500}; // a fill can be known a moment after the next order
+  static constexpr std::chrono::seconds asked_again_after{2};
+  static constexpr std::chrono::seconds missing_max{10};  // then a position without its stop raises the alert
+  static constexpr std::chrono::hours failure_age_max{1}; // an older one is of a position that somebody has seen to
+
+  /// An exit that is to become smaller, or to go.
+  struct trim {
+    std::string pool;
+    std::string name;
+    std::optional<base::numeric> amount; // in all, fills included; none: it is cancelled
+  };
+
+  /// A position that lacks a stop which was asked for.
+  struct alert {
+    std::string scope;
+    std::string pool;
+    std::string text;
+  };
+
+  struct step {
+    std::vector<stop_rest> rests{}; // that are to become targets
+    std::vector<trim> trims{};
+    std::vector<alert> raised{};
+    std::vector<alert> cleared{};
+  };
+
+  /// Whether `next` needs all open orders, and not only the exits.
+  [[nodiscard]] static bool needs_all_orders(const holdings& held);
+
+  [[nodiscard]] step next(const holdings& held, const mark_source& marks, base::moment now);
+
+  /// Those that stand, by position.
+  [[nodiscard]] const std::map<std::string, alert>& alerts() const noexcept { return alerts_; }
+
+  /// False: there was no exit at the last step.
+  [[nodiscard]] bool has_work() const noexcept { return has_work_; }
+
+private:
+  struct turn;
+
+  /// Whether a condition of that name has held for so long, without a step between in which it did not.
+  bool has_lasted(turn& now, const std::string& name, base::duration span);
+  /// Whether it may be asked for now, for the first time or again.
+  bool is_due(turn& now, const std::string& name);
+  void continue_stop(turn& now, const pool_holdings& pool, const held_order& stop);
+  void look_at_failure(turn& now, const pool_holdings& pool, const failed_stop& stop);
+  void look_at_exit(turn& now, const pool_holdings& pool, const held_order& exit);
+  void look_at_coverage(turn& now, const pool_holdings& pool);
+
+  std::map<std::string, base::time_point> since_; // of the conditions of the last step
+  std::map<std::string, base::time_point> asked_;
+  std::map<std::string, bool> failures_;           // by stop: whether it still matters
+  std::map<std::string, base::numeric> coverages_; // by position: the amount of stops that once covered all of it
+  std::map<std::string, alert> alerts_;
+  bool has_work_ = false;
+};
+
+} // namespace cafnode::risk

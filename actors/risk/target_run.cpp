@@ -1,0 +1,408 @@
+#include "actors/risk/target_run.hpp"
+
+#include "actors/orders/instrument_table.hpp"
+#include "runtime/base/points.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::risk {
+
+namespace {
+
+using base::numeric;
+
+bool is_of_holder(const held_order& order, const std::string& instrument, std::string_view key) {
+  return order.instrument == instrument && (key.empty() || order.key == key);
+}
+
+venues::side closing_side(numeric size) {
+  return size > numeric{} ? venues::side::sell : venues::side::buy;
+}
+
+numeric size_in(const account_reading& reading, const std::string& instrument) {
+  const auto* size = entry_of(reading.sizes, instrument);
+  return size != nullptr ? *size : numeric{};
+}
+
+/// An account of spot pairs has no list of positions.
+bool has_positions(const holdings& held, const pool_holdings& pool) {
+  const auto* table = entry_of(held.tables, pool.exchange);
+  return table == nullptr || std::ranges::any_of((*table)->all(), &venues::instrument_rules::enforces_reduce_only);
+}
+
+} // namespace
+
+/// A position that is still open, and the order for it.
+struct target_run::leg {
+  const pool_holdings* pool = nullptr;
+  position* known = nullptr;
+  numeric size{};
+  closing_order order{};
+  numeric mark{}; // zero: there is none
+  obstacle why = obstacle::none;
+  std::string text{};
+  bool is_crowded = false;
+
+  void block(obstacle kind, std::string reason) {
+    why = kind;
+    text = std::move(reason);
+  }
+};
+
+struct target_run::turn {
+  const flatten_rule& rule;
+  const holdings& held;
+  const mark_source& marks;
+  const std::set<position_place>& busy;
+  base::time_point at;
+  target_step step{};
+  std::vector<leg> legs{};
+  obstacle slowest = obstacle::none; // `none` also with what a target leaves alone
+  bool is_busy = false;
+
+  void leave(position_left what, obstacle why) {
+    slowest = std::max(slowest, why);
+    if (step.left.size() < left_max)
+      step.left.push_back(std::move(what));
+  }
+};
+
+void target_run::anchor::follow(numeric mark, venues::side side, base::time_point now) {
+  const auto worse = side == venues::side::sell ? std::min(first, mark) : std::max(first, mark);
+  if (worse != price && now - taken_at >= follow_every)
+    *this = {first, worse, now};
+}
+
+target_step target_run::next(const flatten_rule& rule, const holdings& held, const mark_source& marks,
+                             const std::set<position_place>& busy, base::time_point now) {
+  turn made{rule, held, marks, busy, now};
+  waited_ += now - std::exchange(waits_since_, std::nullopt).value_or(now);
+  halt_entry_ = rule.stop ? 0 : std::min(halt_entry_, held.entry);
+  for (const auto& pool : held.pools)
+    if (rule.stop ? pool.name == rule.stop->pool : reaches(scope_, pool.name))
+      look_at_pool(made, pool);
+  send_orders(made);
+  if (!held.is_current) {
+    note_progress(now);
+    for (auto& each : made.step.left)
+      each.why = "this node does not reach a master";
+    return {.left = std::move(made.step.left)};
+  }
+  pace_readings(made);
+  if (made.slowest == obstacle::own_orders)
+    waits_since_ = now;
+  const bool has_market_refused =
+      rule.is_attended && made.slowest == obstacle::market && now - progressed_ - waited_ >= attended_patience;
+  made.step.is_over = made.slowest == obstacle::none && !made.is_busy;
+  made.step.is_overdue =
+      made.slowest != obstacle::none && (made.slowest == obstacle::lasting || has_market_refused ||
+                                         now - progressed_ >= (rule.stop ? stop_patience : patience));
+  // The log of an older node ends a flatten with its alert.
+  if (made.step.is_overdue && (!held.stores_values || CAFNODE_MUTANT(target_given_up)))
+    return {.left = std::move(made.step.left), .is_over = !made.is_busy};
+  return std::move(made.step);
+}
+
+void target_run::note_progress(base::time_point now) {
+  progressed_ = now;
+  waited_ = {};
+}
+
+void target_run::pace_readings(turn& now) {
+  if (now.step.readings.empty() || now.at < readings_due_)
+    return now.step.readings.clear();
+  readings_due_ = now.at + reading_pause_;
+  reading_pause_ = std::min<base::duration>(2 * reading_pause_, reading_pause_max);
+}
+
+const account_reading* target_run::reading_of(const turn& now, const std::string& account) const {
+  const auto* reading = entry_of(now.held.readings, account);
+  return reading != nullptr && reading->asked_at >= changed_ ? reading : nullptr;
+}
+
+void target_run::look_at_pool(turn& now, const pool_holdings& pool) {
+  const auto key = key_in(scope_);
+  std::set<std::string> instruments;
+  for (const auto& [holder, size] : pool.sizes)
+    if (holder.second == key)
+      instruments.insert(holder.first);
+  for (const auto& order : pool.orders)
+    if (key.empty() || order.key == key)
+      instruments.insert(order.instrument);
+  const auto open_before = now.legs.size();
+  for (const auto& instrument : now.rule.stop ? std::set{now.rule.stop->instrument} : instruments)
+    look_at(now, pool, instrument);
+  const auto* rights = now.held.rules->find_key(key);
+  if (!knows_all_of(pool) &&
+      (rights == nullptr || rights->pools.empty() || std::ranges::count(rights->pools, pool.name) != 0))
+    now.leave({pool.name, "any instrument", {}, "not all of its orders and fills are known yet"}, obstacle::own_orders);
+  else if (key.empty() && !now.rule.stop && !pool.is_retired && now.legs.size() == open_before)
+    compare_with_exchange(now, pool);
+}
+
+/// Short is negative. What is too small for any order of a spot pair counts as closed: a fee in the coin leaves such.
+numeric target_run::open_size(const turn& now, const pool_holdings& pool, const std::string& instrument) {
+  auto& known = positions_[{pool.name, instrument}];
+  auto size = size_to_close(now.held, scope_, pool, instrument);
+  if (const auto& stop = now.rule.stop) {
+    const auto closed = std::max(numeric{}, closable(known.size - size, stop->side));
+    stop_left_ = std::min(stop_left_ ? *stop_left_ - closed : stop->amount, closable(size, stop->side) - stop->kept);
+  }
+  if (known.size != size) {
+    known = {size, known.mark, known.narrowed};
+    note_progress(changed_ = readings_due_ = now.at);
+    reading_pause_ = pause_min;
+  }
+  if (now.rule.stop)
+    size = closable(std::max(numeric{}, *stop_left_), now.rule.stop->side);
+  const auto* listed = pool.rules_of(instrument);
+  if (size.is_zero() || listed == nullptr || listed->kind != "spot")
+    return size;
+  const auto price = known.mark ? known.mark->price : now.marks(pool.exchange, instrument).value_or(numeric{});
+  const auto limit = price > numeric{} ? worst_price(*listed, price, now.rule.slippage, closing_side(size)) : price;
+  return size.magnitude() < least_order(*listed, limit) ? numeric{} : size;
+}
+
+void target_run::look_at(turn& now, const pool_holdings& pool, const std::string& instrument) {
+  const auto size = open_size(now, pool, instrument);
+  auto& known = positions_[{pool.name, instrument}];
+  now.is_busy = now.is_busy || now.busy.contains({pool.name, instrument});
+  if (size.is_zero())
+    return now.rule.stop ? void() : end_orders(now, pool, instrument, known);
+  closing_order order{{pool.name, instrument}, std::string{key_in(scope_)}, closing_side(size), size.magnitude()};
+  plan_order(now, now.legs.emplace_back(leg{&pool, &known, size, std::move(order)}));
+}
+
+void target_run::plan_order(turn& now, leg& planned) const {
+  const auto& pool = *planned.pool;
+  auto& known = *planned.known;
+  auto& order = planned.order;
+  const auto* listed = pool.rules_of(order.place.second);
+  if (listed == nullptr)
+    return planned.block(obstacle::market,
+                         "the node has not read it in the exchange's instrument list, so nothing was sent");
+  if (listed->is_spread || (!listed->enforces_reduce_only() && listed->kind != "spot"))
+    return planned.block(obstacle::lasting,
+                         "combinations have no reduce-only orders: resume, and close it with an order");
+  if (order.amount < least_order(*listed))
+    return planned.block(obstacle::lasting, "it is less than the smallest order");
+  const auto fresh = now.marks(pool.exchange, listed->name).value_or(numeric{});
+  if (fresh > numeric{} && !known.mark)
+    known.mark = anchor{fresh, fresh, now.at};
+  if (!known.mark)
+    return planned.block(obstacle::market,
+                         "there is no fresh mark price to measure the slippage from, so nothing was sent");
+  if (fresh > numeric{} && now.rule.is_automatic)
+    known.mark->follow(fresh, order.side, now.at);
+  planned.mark = known.mark->price;
+  order.price = worst_price(*listed, planned.mark, now.rule.slippage, order.side);
+  if (known.narrowed > 1) { // the band moves with the market
+    const auto percent = quotient(now.rule.slippage, numeric::whole(known.narrowed), base::rounding::toward_zero);
+    const auto inside = worst_price(*listed, fresh > numeric{} ? fresh : planned.mark, percent, order.side);
+    order.price = order.side == venues::side::sell ? std::max(order.price, inside) : std::min(order.price, inside);
+  }
+  if (order.key.empty() && !now.rule.stop)
+    give_to_key(order, now.held, pool, least_order(*listed, listed->kind == "spot" ? order.price : numeric{}));
+  const auto* reading = reading_of(now, pool.account);
+  auto limit = limit_closing(
+      order, now.held, pool,
+      {scope_, knows_all_of(pool), reading != nullptr ? std::optional{size_in(*reading, listed->name)} : std::nullopt});
+  planned.is_crowded = limit.is_crowded;
+  if (limit.needs_reading)
+    now.step.readings.insert(pool.account);
+  if (!limit.why_not.empty())
+    planned.block(!limit.is_passing     ? obstacle::lasting
+                  : limit.needs_reading ? obstacle::market
+                                        : obstacle::own_orders,
+                  std::move(limit.why_not));
+}
+
+void target_run::send_orders(turn& now) {
+  const auto coins_in = [](const leg& planned, numeric size) -> std::optional<numeric> {
+    const auto& instrument = planned.order.place.second;
+    const auto* listed = planned.pool->rules_of(instrument);
+    const auto* row = entry_of(planned.pool->profits.rows, holder_name{instrument, {}});
+    const auto price = planned.mark.is_zero() && row != nullptr ? row->last_price : planned.mark;
+    return listed != nullptr ? coins_of(*listed, size, price) : std::nullopt;
+  };
+  const auto coin_of = [](const leg& planned) {
+    return planned.pool->rules_of(planned.order.place.second)->base_currency;
+  };
+  const auto is_under_way = [&now](const leg& planned) {
+    return now.busy.contains(planned.order.place) || std::ranges::any_of(planned.pool->orders, [&](const auto& order) {
+             return order.is_closing && order.instrument == planned.order.place.second;
+           });
+  };
+  balance_.clear();
+  for (const auto& planned : now.legs)
+    if (const auto coins = coins_in(planned, planned.size))
+      balance_.add(coin_of(planned), *coins,
+                   is_under_way(planned) ? coins_in(planned, planned.known->last_order).value_or(numeric{}) : numeric{},
+                   planned.why != obstacle::none && !(planned.why == obstacle::own_orders && is_under_way(planned)));
+  for (auto& planned : now.legs) {
+    auto& order = planned.order;
+    auto& known = *planned.known;
+    const auto coins = planned.why == obstacle::none ? coins_in(planned, order.amount) : std::nullopt;
+    if (const auto room = coins ? balance_.room(coin_of(planned), order.side) : std::nullopt; room && *room < *coins) {
+      const auto& listed = *planned.pool->rules_of(order.place.second);
+      const auto least = least_order(listed, order.is_reduce_only ? numeric{} : order.price);
+      const auto slice = std::max(least, multiply_divide(order.amount, *room, *coins, base::rounding::toward_zero)
+                                             .rounded_to(listed.amount_step, base::rounding::toward_zero));
+      order.amount = order.amount - slice < least ? order.amount : slice;
+      if (room->is_zero())
+        planned.block(obstacle::lasting,
+                      "it offsets another position in " + listed.base_currency + ", which is not closed");
+    }
+    cancel_obstacles(now, planned);
+    if (planned.why == obstacle::none) {
+      if (now.at >= known.due && !now.busy.contains(order.place)) {
+        if (known.due == base::time_point{}) // a first order is sent, however late it became possible
+          note_progress(now.at);
+        known.due = now.at + known.pause;
+        known.last_order = order.amount;
+        if (coins)
+          balance_.take(coin_of(planned), order.side, coins_in(planned, order.amount).value_or(numeric{}));
+        now.step.orders.push_back(order);
+      }
+      planned.block(known.is_outage ? obstacle::own_orders : obstacle::market,
+                    !known.failure.empty()
+                        ? known.failure
+                        : fmt::format("it has not traded at {} or better, within {} % of the mark price {}",
+                                      order.price.to_string(), now.rule.slippage.to_string(),
+                                      planned.mark.to_string()));
+    }
+    now.leave({order.place.first, order.place.second, planned.size, std::move(planned.text)}, planned.why);
+  }
+}
+
+/// The holder's own orders may take the position, and an exchange refuses an order that would trade with the account's.
+/// Other traders' quotes stay until a try has failed.
+void target_run::cancel_obstacles(turn& now, const leg& planned) const {
+  auto& known = *planned.known;
+  const auto& order = planned.order;
+  const bool is_retried = planned.why == obstacle::none && known.has_failed && !known.is_outage && now.at >= known.due;
+  if (now.at < known.cancels_due || !(is_retried || planned.is_crowded))
+    return;
+  for (const auto& pool : now.held.pools)
+    for (const auto& other : pool.orders) {
+      if (pool.account != planned.pool->account || other.instrument != order.place.second || !other.is_wanted ||
+          other.is_closing || (other.trigger && !other.has_fired) || other.is_stop)
+        continue;
+      const bool is_own = &pool == planned.pool && is_of_holder(other, other.instrument, key_in(scope_));
+      const bool would_trade = other.price && closable(*other.price - order.price, order.side) >= numeric{};
+      if (other.side == order.side ? is_own && planned.is_crowded : is_retried && would_trade) {
+        now.step.cancels.emplace_back(pool.name, other.name);
+        known.cancels_due = now.at + known.pause;
+      }
+    }
+}
+
+/// Of a position that is closed. Its protective stops stay while they may guard something that the nodes do not count.
+void target_run::end_orders(turn& now, const pool_holdings& pool, const std::string& instrument,
+                            position& known) const {
+  const auto key = key_in(scope_);
+  std::vector<const held_order*> orders;
+  for (const auto& order : pool.orders)
+    if (is_of_holder(order, instrument, key))
+      orders.push_back(&order);
+  if (orders.empty())
+    return;
+  const auto keep = [&](numeric size, std::string text, obstacle why) {
+    now.leave({pool.name, instrument, size, std::move(text)}, why);
+  };
+  const auto guards = [&orders](numeric size) {
+    return std::ranges::any_of(orders, [size](const auto* stop) { return closable(size, stop->side) > numeric{}; });
+  };
+  // Any other order could still open a position that needs its stop.
+  const auto other = std::ranges::find(orders, false, &held_order::is_stop);
+  if (other == orders.end() && !(known.mark && !key.empty())) {
+    auto without_key = pool.size_of(instrument);
+    for (const auto& [holder, size] : pool.sizes)
+      without_key += holder.first == instrument && !holder.second.empty() ? -size : numeric{};
+    const auto* entry = now.held.rules->positions().find(scope_, pool.name, instrument);
+    if (!key.empty() && entry != nullptr && entry->cause == position_cause::set && guards(-entry->change) &&
+        guards(without_key))
+      return keep(without_key,
+                  "the key was set lower, but its pool still counts this, so its protective stops stay: correct that "
+                  "with `cafctl position set`",
+                  obstacle::lasting);
+    const auto* reading = reading_of(now, pool.account);
+    const auto rest = reading != nullptr
+                          ? size_in(*reading, instrument) - account_size(now.held, pool.account, instrument)
+                          : numeric{};
+    if (reading == nullptr || guards(rest)) // it reads on, since the exchange's list may lag behind a fill
+      now.step.readings.insert(pool.account);
+    if (reading == nullptr)
+      return keep({}, "the exchange has not said what the account holds, so its protective stops stay",
+                  obstacle::market);
+    if (guards(rest))
+      return keep(rest, "the account holds it beyond what these nodes count, so it stays, with its protective stops",
+                  now.rule.closes_account || rest != pool.outside_size(instrument) ? obstacle::market : obstacle::none);
+  }
+  if (knows_all_of(pool) && now.at >= known.cancels_due) {
+    known.cancels_due = now.at + pause_max;
+    for (const auto* order : orders)
+      if (other == orders.end() || (!order->is_stop && order->is_wanted && !order->is_closing))
+        now.step.cancels.emplace_back(pool.name, order->name);
+  }
+  keep({}, fmt::format("the order {} may still be open", (other == orders.end() ? orders.front() : *other)->name),
+       obstacle::own_orders);
+}
+
+/// Only the exchange's word makes a pool flat.
+void target_run::compare_with_exchange(turn& now, const pool_holdings& pool) const {
+  const auto is_left = [&now, &pool](const std::string& instrument) {
+    return std::ranges::any_of(now.step.left, [&](const position_left& left) {
+      const auto other = std::ranges::find(now.held.pools, left.pool, &pool_holdings::name);
+      return other->account == pool.account && left.instrument == instrument;
+    });
+  };
+  const auto* reading = reading_of(now, pool.account);
+  if (pool.is_read && !has_positions(now.held, pool))
+    return;
+  if (reading == nullptr) {
+    now.step.readings.insert(pool.account);
+    if (!is_left("any instrument"))
+      now.leave({pool.name, "any instrument", {}, "the exchange has not said what the account holds"},
+                pool.is_read ? obstacle::market : obstacle::own_orders);
+    return;
+  }
+  for (const auto& [instrument, size] : reading->sizes) {
+    const auto rest = size - account_size(now.held, pool.account, instrument);
+    const bool is_known = rest == pool.outside_size(instrument) && !now.rule.closes_account;
+    if (rest.is_zero() || is_left(instrument) || (is_known && scope_ != all_scope))
+      continue;
+    if (!is_known)
+      now.step.readings.insert(pool.account);
+    now.leave({pool.name, instrument, rest,
+               now.rule.closes_account ? "the account holds it beyond what these nodes count, and it has not traded yet"
+                                       : "the account holds it beyond what these nodes count: `flatten --account` "
+                                         "closes that too"},
+              is_known ? obstacle::none : obstacle::market);
+  }
+}
+
+void target_run::answered(const position_place& place, std::string failure, bool is_outage, base::time_point now) {
+  constexpr std::size_t failure_bytes_max = 300;
+  auto& known = positions_[place];
+  if (known.size.is_zero() || known.due == base::time_point{}) // its fill came first
+    return;
+  known.failure = std::move(failure.erase(std::min(failure.size(), failure_bytes_max)));
+  known.is_outage = is_outage;
+  known.has_failed = true;
+  known.due = now + known.pause;
+  known.pause = std::min<base::duration>(2 * known.pause, pause_max);
+}
+
+void target_run::narrow(const position_place& place) {
+  constexpr std::int64_t narrowed_max = 256;
+  if (auto& known = positions_[place]; known.narrowed < narrowed_max) {
+    known.narrowed *= 2;
+    known.pause = pause_min;
+  }
+}
+
+} // namespace cafnode::risk

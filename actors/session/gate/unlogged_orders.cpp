@@ -1,0 +1,68 @@
+#include "actors/session/gate/unlogged_orders.hpp"
+
+#include "actors/orders/marker.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace cafnode::session::gate {
+
+bool unlogged_orders::admit(const std::string& instrument) {
+  return core_.policy.admit_cancel(true, core_.now().steady, {venues::endpoint_place, instrument}) ==
+         gate_verdict::pass;
+}
+
+std::int64_t unlogged_orders::next_label_ms() {
+  return labelled_ms_ = std::max(labelled_ms_ + 1, core_.context.exchange.ms(core_.now()));
+}
+
+void unlogged_orders::send(venues::order_request order, std::int64_t valid_until_ms, std::uint64_t epoch,
+                           permission_check stopped) {
+  order.valid_until_ms = valid_until_ms;
+  const auto token = core_.next_token();
+  auto slot = core_.policy.take_slot();
+  slot.set_deadline(core_.now().steady + core_.context.config.gate.valid_for);
+  sent_.emplace(token, sent_order{order, std::move(slot)});
+  core_.send({token, std::move(order), epoch, std::move(stopped)});
+}
+
+void unlogged_orders::close(const close_unlogged& wanted) {
+  if (!core_.can_cancel || !admit(wanted.instrument)) // the guard asks again
+    return;
+  venues::order_request order;
+  order.instrument = wanted.instrument;
+  order.side = wanted.side;
+  order.amount = wanted.amount;
+  order.price = wanted.price;
+  order.tif = venues::time_in_force::immediate_or_cancel;
+  order.reduce_only = true;
+  order.label = orders::closing_label(core_.book().labels(), next_label_ms());
+  const auto now = core_.now();
+  send(std::move(order), core_.context.exchange.ms(now + core_.context.config.gate.valid_for), 0, {});
+}
+
+std::optional<unlogged_orders::answer> unlogged_orders::take(const order_news& news) {
+  auto sent = sent_.extract(news.token);
+  if (!sent)
+    return std::nullopt;
+  const auto now = core_.now().steady;
+  answer taken{std::move(sent.mapped().order), !std::holds_alternative<not_sent>(news.what),
+               std::get_if<venues::request_failed>(&news.what)};
+  if (taken.was_sent)
+    sent.mapped().slot.settle(taken.failure, now);
+  else
+    sent.mapped().slot.unsent(now);
+  core_.policy.answered();
+  if (taken.failure != nullptr && taken.failure->disposition == venues::disposition::back_off)
+    core_.policy.drain(now);
+  return taken;
+}
+
+void unlogged_orders::forget() {
+  for (auto& [token, sent] : std::exchange(sent_, {})) {
+    sent.slot.lost(core_.now().steady);
+    core_.policy.answered();
+  }
+}
+
+} // namespace cafnode::session::gate

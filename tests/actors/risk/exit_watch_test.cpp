@@ -1,0 +1,158 @@
+#include "actors/risk/account_close.hpp"
+#include "actors/risk/exit_watch.hpp"
+#include "tests/actors/risk/holdings_rig.hpp"
+
+namespace cafnode::risk {
+
+namespace {
+
+/// The key "a" is long 5, with a protective stop at 90.
+struct exit_rig : holdings_rig {
+  exit_rig() {
+    prices["LINEAR"] = "100";
+    trade("LINEAR", "5", "100");
+    pool().orders = {{.key = "a",
+                      .instrument = "LINEAR",
+                      .side = venues::side::sell,
+                      .amount = dec("5"),
+                      .name = "stop@a",
+                      .is_stop = true,
+                      .stops_loss = true,
+                      .trigger = venues::trigger{dec("90")},
+                      .is_exit = true,
+                      .rests = true}};
+    now.wall += std::chrono::milliseconds{now_ms};
+  }
+
+  exit_watch::step step(base::duration later = 1s) {
+    now.steady += later;
+    return watch.next(held, marks(), now);
+  }
+
+  failed_stop& fail_stop() {
+    pool().failed_stops.push_back({pool().orders.at(0), now_ms, "a reason that nobody knows"});
+    pool().orders.clear();
+    return pool().failed_stops.back();
+  }
+
+  base::moment now{};
+  exit_watch watch;
+};
+
+struct account_rig : holdings_rig {
+  account_rig() {
+    prices["LINEAR"] = "100";
+    held.is_current = false;
+    trade("LINEAR", "5", "100");
+  }
+
+  /// The exchange answers each reading with that size.
+  std::vector<closing_order> orders_at(const char* size) {
+    if (!closing.next(held, {"x/main"}, marks(), now += 3s).readings.empty())
+      held.readings["x/main"] = {dec(size).is_zero() ? rule_book::by_name<base::numeric>{}
+                                                     : rule_book::by_name<base::numeric>{{"LINEAR", dec(size)}},
+                                 now};
+    return closing.next(held, {"x/main"}, marks(), now).orders;
+  }
+
+  base::time_point now{};
+  account_close closing{"all", dec("1"), false, now};
+};
+
+} // namespace
+
+TEST_CASE_FIXTURE(exit_rig, "a stop shrinks with its position where it could take another key's") {
+  trade("LINEAR", "-3", "100");
+  step();
+  CHECK(step().trims.empty());
+  trade("LINEAR", "5", "100", "b");
+  CHECK(step().trims.empty()); // a fill may be on its way
+  CHECK(step().trims.at(0).amount == dec("2"));
+  CHECK(step().trims.empty());
+  trade("LINEAR", "-2", "100");
+  CHECK_FALSE(step().trims.at(0).amount);
+}
+
+TEST_CASE_FIXTURE(exit_rig, "a stop may wait for an entry that trades before it") {
+  trade("LINEAR", "-5", "100");
+  trade("LINEAR", "5", "100", "b");
+  pool().orders.push_back({.key = "a", .instrument = "LINEAR", .amount = dec("5"), .price = dec("95")});
+  step();
+  CHECK(step().trims.empty());
+  pool().orders.back().price = dec("85");
+  step();
+  CHECK(step().trims.size() == 1);
+}
+
+TEST_CASE_FIXTURE(exit_rig, "a stop that has failed is an alert, and a target once the market has passed it") {
+  fail_stop();
+  step();
+  CHECK(step().raised.at(0).text.find("stop@a") != std::string::npos);
+  CHECK(step().raised.empty());
+  prices["LINEAR"] = "89";
+  const auto passed = step();
+  CHECK((passed.rests.at(0).amount == dec("5") && passed.rests.at(0).kept.is_zero() && passed.cleared.size() == 1));
+}
+
+TEST_CASE_FIXTURE(exit_rig, "the guard does not fight a person's cancel, and keeps a stop's limit") {
+  auto& stop = fail_stop();
+  SUBCASE("cancelled") {
+    stop.is_by_person = true;
+  }
+  SUBCASE("with a limit") {
+    stop.order.price = dec("89");
+  }
+  prices["LINEAR"] = "80";
+  CHECK(step().rests.empty());
+  CHECK(step().raised.size() == 1);
+  trade("LINEAR", "-5", "80");
+  CHECK(step().cleared.size() == 1);
+  trade("LINEAR", "5", "80");
+  step();
+  CHECK(step().raised.empty());
+}
+
+TEST_CASE_FIXTURE(exit_rig, "two stops that fail together close both their amounts") {
+  pool().orders.at(0).amount = dec("2");
+  auto second = fail_stop();
+  second.order.name = "second@a";
+  pool().failed_stops.push_back(second);
+  prices["LINEAR"] = "80";
+  const auto rests = step().rests;
+  CHECK((rests.at(0).kept == dec("3") && rests.at(1).kept == dec("1")));
+}
+
+TEST_CASE_FIXTURE(exit_rig, "a position that outgrows its stop is an alert, and a cancel that was asked for is none") {
+  step();
+  trade("LINEAR", "3", "100");
+  CHECK(step().raised.empty());
+  CHECK(step(exit_watch::missing_max).raised.size() == 1);
+  pool().orders.clear();
+  CHECK(step().cleared.size() == 1);
+  CHECK(step(exit_watch::missing_max).raised.empty());
+}
+
+TEST_CASE_FIXTURE(exit_rig, "a stop for a part of a position is no alert") {
+  trade("LINEAR", "3", "100");
+  step();
+  CHECK(step(exit_watch::missing_max).raised.empty());
+}
+
+TEST_CASE_FIXTURE(account_rig, "without a log an account is closed by the exchange's word, once") {
+  const auto order = orders_at("6").at(0);
+  CHECK((order.amount == dec("6") && order.price == dec("99") && order.is_reduce_only));
+  CHECK(closing.next(held, {"x/main"}, marks(), now + 1min).orders.empty()); // it needs a new reading
+  CHECK(orders_at("0").empty());
+  CHECK(orders_at("4").empty());
+}
+
+TEST_CASE_FIXTURE(account_rig, "closing an account spares what is outside unless asked, and strips no hedge") {
+  pool().outside["LINEAR"] = dec("2");
+  CHECK(orders_at("7").empty());
+  closing = {"all", dec("1"), true, now};
+  CHECK(orders_at("7").at(0).amount == dec("7"));
+  trade("SPOT", "-5", "100");
+  CHECK(orders_at("7").empty());
+}
+
+} // namespace cafnode::risk

@@ -1,0 +1,141 @@
+#!/usr/bin/env python3
+"""Stops and flatten on a bad day, on real processes."""
+import asyncio
+from decimal import Decimal
+from pathlib import Path
+
+from conformance_outside import wait_for_rows, with_a_person
+from conformance_rig import Rig, trading
+from conformance_venues import VENUES
+from losses import BYBIT, buy_with_stop, holding, lots_held, move, refusal, stops_at, troubles
+from real_cluster import ALL
+from real_processes import check, expect, wait_for
+
+
+def stop_amounts(rig: Rig) -> list[Decimal]:
+    return sorted(Decimal(str(each["amount"])) / rig.venue.lot for each in rig.market.ask("/orders")
+                  if "trigger_price" in each)
+
+
+def sell_for(rig: Rig, key: str, lots: int) -> None:
+    rig.ctl(f"order place orders sell {lots * rig.venue.lot} {rig.venue.instrument} --market --reduce-only --key {key}")
+
+
+def shrink_stop(binaries: Path, row: str, is_cluster: bool) -> None:
+    with trading(binaries, VENUES[row], is_cluster=is_cluster) as (rig, _market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "swing", 10)
+        buy_with_stop(rig, "other", 20)
+        rig.ctl("halt --all --reduce-only")
+        sell_for(rig, "swing", 8)
+        rig.ctl("halt --all")
+        wait_for(f"{row}: the stop has shrunk", lambda: stop_amounts(rig) == [2, 20])
+        rig.ctl("halt --all --reduce-only")
+        sell_for(rig, "swing", 2)
+        wait_for(f"{row}: the stop is gone", lambda: stop_amounts(rig) == [20])
+        expect(not rig.events("protection_missing"), "that is an alert")
+
+
+def a_stop_shrinks_with_its_position_also_under_a_halt(binaries: Path, _: object) -> None:
+    shrink_stop(binaries, "bybit-linear", False)
+
+
+def a_stop_shrinks_on_the_other_exchanges(binaries: Path, _: object) -> None:
+    for row in ("deribit", "okx-swap", "binance"):
+        shrink_stop(binaries, row, row == "binance")
+
+
+def a_stop_closes_its_key_against_an_opposite_one(binaries: Path, _: object) -> None:
+    async def sell_short() -> None:
+        socket = await rig.strategy("short", "--lease off")
+        await socket.call("order.place", instrument="BTCUSDT", side="sell", amount="0.03", type="market")
+    with trading(binaries, BYBIT) as (rig, _market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "long", 10)
+        rig.ctl("order cancel bid@long")
+        asyncio.run(sell_short())
+        wait_for("the account is short", lambda: lots_held(rig) == -20)
+        move(rig, 39_000)
+        wait_for("the rest is closed", lambda: rig.events("stop_completed"))
+        expect(lots_held(rig) == -30 and holding(rig, "long")["size"] == "0", f"{lots_held(rig)} lots are held")
+        expect(len(rig.events("stop_continued")) == 1 and not rig.events("halted"), "it is not just that")
+
+
+def a_stop_that_a_person_cancels_is_an_alert(binaries: Path, _: object) -> None:
+    with trading(binaries, BYBIT) as (rig, market):
+        rig.allowed_alarms = ("order_alarm",)
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10)
+        rig.ctl("order cancel bid@maker")
+        stop = market.ask("/orders")[0]
+        market.tell("POST", "/market", action="cancel", order_id=str(stop["order_id"]), instrument="BTCUSDT")
+        wait_for("the status names it", lambda: "has lost its stop stop@maker" in troubles(rig))
+        move(rig, 39_000)
+        rig.ctl("order place orders sell 0.01 BTCUSDT --trigger-price 30000 --protective --key maker")
+        wait_for("the alert is over", lambda: rig.events("protection_restored"))
+        expect(len(rig.events("protection_missing")) == 1 and lots_held(rig) == 10, "the node has fought the cancel")
+
+
+def close_account(binaries: Path, is_cluster: bool) -> None:
+    with with_a_person(binaries, BYBIT, is_cluster) as (rig, by_hand):
+        move(rig, 60_000)
+        by_hand(50)
+        rig.start_all()
+        buy_with_stop(rig, "maker", 10)
+        expect("--account" in refusal(rig, "flatten --all") and lots_held(rig) == 50, "the holding is not named")
+        expect("account" in refusal(rig, "flatten --key maker --account"), "a key closes an account")
+        rig.ctl("flatten --all --account")
+        expect(lots_held(rig) == 0 and stops_at(rig) == 0, "something is left")
+        wait_for_rows(rig)
+
+
+def an_earlier_holding_is_closed_only_when_asked(binaries: Path, _: object) -> None:
+    close_account(binaries, False)
+
+
+def a_cluster_closes_an_earlier_holding(binaries: Path, _: object) -> None:
+    close_account(binaries, True)
+
+
+def a_node_without_a_majority_closes_the_account(binaries: Path, _: object) -> None:
+    with trading(binaries, BYBIT, is_cluster=True) as (rig, _market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10)
+        rig.by = rig.get("/pools/orders")["connections"][0]["node"]
+        others = [name for name in ALL if name != rig.by]
+        for name in others:
+            rig.kill(name)
+        refusal(rig, "flatten --all")
+        wait_for("the account is flat", lambda: lots_held(rig) == 0)
+        for name in others:
+            rig.start(name)
+        wait_for("the log has it", lambda: rig.events("flatten_done", rig.by))
+        expect(holding(rig, "maker", rig.by)["size"] == "0" and stops_at(rig) == 0, "the key still counts it")
+
+
+def a_halted_key_takes_no_protection_away(binaries: Path, _: object) -> None:
+    async def misbehave() -> None:
+        socket = await rig.strategy("bot", "--lease off --may-set-leverage")
+        await socket.call("order.place", instrument="BTCUSDT", side="buy", amount="0.01", type="market")
+        await socket.call("account.set_leverage", instrument="BTCUSDT", leverage=5)
+        wait_for("the key holds it", lambda: holding(rig, "bot").get("size") == "0.01")
+        rig.ctl("order place orders sell 0.01 BTCUSDT --trigger-price 50000 --protective --key bot --id guard")
+        rig.ctl("halt --key bot --reduce-only")
+        await socket.refused("halted", "account.set_leverage", instrument="BTCUSDT", leverage=100)
+        await socket.refused("halted", "order.cancel", id="guard")
+        await socket.refused("halted", "order.edit", id="guard", trigger_price="1000")
+        await socket.refused("halted", "order.cancel_all", protective=True)
+        expect(stops_at(rig) == 1, "the stop is gone")
+        rig.ctl("resume --key bot")
+        await socket.call("order.cancel", id="guard")
+    with trading(binaries, BYBIT) as (rig, _market):
+        move(rig, 60_000)
+        asyncio.run(misbehave())
+        expect([each["subject"] for each in rig.events("leverage_set")] == ["key:bot"], "not one change is on record")
+
+
+if __name__ == "__main__":
+    check("protection", [a_stop_shrinks_with_its_position_also_under_a_halt, a_stop_shrinks_on_the_other_exchanges,
+                         a_stop_closes_its_key_against_an_opposite_one, a_stop_that_a_person_cancels_is_an_alert,
+                         an_earlier_holding_is_closed_only_when_asked, a_cluster_closes_an_earlier_holding,
+                         a_node_without_a_majority_closes_the_account, a_halted_key_takes_no_protection_away], at_once=2)

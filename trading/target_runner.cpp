@@ -1,0 +1,226 @@
+#include "trading/target_runner.hpp"
+
+#include "actors/orders/position_table.hpp"
+#include "actors/risk/account_board.hpp"
+#include "actors/session/board.hpp"
+#include "actors/session/messages.hpp"
+#include "runtime/process/tell.hpp"
+#include "trading/account_service.hpp"
+#include "trading/order_service.hpp"
+#include "trading/strategy_service.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::trading {
+
+namespace {
+
+constexpr auto stop_slippage = base::numeric::whole(1); // percent, for each try
+
+void ignore_outcome(const session::order_outcome& /*outcome*/) {}
+
+session::place_order request_for(const risk::closing_order& wanted, const std::string& id) {
+  session::place_order order;
+  order.id = wanted.key.empty() ? id : orders::keyed_id(id, wanted.key);
+  order.instrument = wanted.place.second;
+  order.side = wanted.side;
+  order.amount = wanted.amount;
+  order.price = wanted.price;
+  order.tif = venues::time_in_force::immediate_or_cancel;
+  order.reduce_only = wanted.is_reduce_only;
+  order.origin.key = wanted.key;
+  order.purpose = orders::purpose::flatten;
+  order.id_use = session::id_use::first;
+  return order;
+}
+
+/// By account, a gate of this node whose connection is live.
+std::map<std::string, caf::actor> live_gates(const guard_inputs& inputs, const risk::holdings& held) {
+  std::map<std::string, caf::actor> gates;
+  for (const auto& connection : inputs.board->all()) {
+    const std::string_view name = connection->name();
+    const auto pool = std::ranges::find(held.pools, inputs.is_clustered ? orders::pool_of_connection(name) : name,
+                                        &risk::pool_holdings::name);
+    if (auto gate = pool != held.pools.end() && connection->is_live() ? connection->gate() : caf::actor{})
+      gates.try_emplace(pool->account, std::move(gate));
+  }
+  return gates;
+}
+
+} // namespace
+
+void target_runner::write(risk::command::any what) const {
+  inputs_.strategies->change(std::move(what), request_max, ignore_outcome);
+}
+
+bool target_runner::is_mine(const risk::flatten_rule& rule) const {
+  return !inputs_.is_clustered || rule.node == inputs_.node;
+}
+
+risk::holdings target_runner::read(base::moment now) const {
+  auto held = inputs_.accounts->read(risk::which_orders::all);
+  for (const auto& pool : held.pools) {
+    const auto report = inputs_.strategies->board()->accounts().latest_report(pool.account, now.steady);
+    if (report.at_ms == 0 || held.readings.contains(pool.account))
+      continue;
+    auto& reading = held.readings[pool.account] = {.asked_at = report.asked_at};
+    for (const auto& position : report.positions)
+      reading.sizes[position.instrument] += position.size;
+  }
+  return held;
+}
+
+void target_runner::ask_for(const std::set<std::string>& accounts, base::moment now) const {
+  auto& board = inputs_.strategies->board()->accounts();
+  for (const auto& account : accounts) {
+    static_cast<void>(board.report_of(account, now.steady));
+    board.hurry(account);
+  }
+}
+
+void target_runner::expect(const risk::command::flatten& wanted, std::uint64_t after, base::moment now) {
+  if (inputs_.is_clustered)
+    memory_.unlogged.insert_or_assign(wanted.scope,
+                                      target_memory::unlogged_flatten{wanted, after, now.steady + request_max});
+}
+
+void target_runner::advance(base::moment now) {
+  auto runs = std::exchange(memory_.runs, {});
+  auto accounts = std::exchange(memory_.accounts, {});
+  is_hurried_ = false;
+  if (const auto rules = inputs_.strategies->board()->rules();
+      memory_.unlogged.empty() && std::ranges::none_of(rules->standing_targets(), [this](const auto& target) {
+        return is_mine(*target.second) || target.second->closes_account;
+      }))
+    return;
+  const auto held = read(now);
+  advance_unlogged(held, now);
+  for (const auto& [scope, rule] : held.rules->standing_targets()) {
+    if (is_mine(*rule)) {
+      is_hurried_ = is_hurried_ || !rule->is_overdue();
+      memory_.runs.insert(runs.extract(rule->number));
+      auto& run = memory_.runs.try_emplace(rule->number, target_memory::run{{scope, now.steady}}).first->second;
+      advance(run, *rule, held, now);
+    }
+    if (rule->closes_account) {
+      memory_.accounts.insert(accounts.extract(rule->number));
+      auto& closing = memory_.accounts.try_emplace(rule->number, scope, rule->slippage, true, now.steady).first->second;
+      if (held.is_current) // else it may have been resumed since
+        advance(closing, held, now);
+    }
+  }
+}
+
+void target_runner::advance_unlogged(const risk::holdings& held, base::moment now) {
+  std::erase_if(memory_.unlogged, [&](const auto& each) {
+    const auto* logged = risk::entry_of(held.rules->flattens(), each.first);
+    const bool is_withdrawn = !held.rules->halts().contains(each.first) && now.steady >= each.second.writes_from;
+    return is_withdrawn || (logged != nullptr && logged->number > each.second.after);
+  });
+  for (auto& [scope, flatten] : memory_.unlogged) {
+    if (held.is_current && now.steady >= flatten.writes_from) {
+      flatten.writes_from = now.steady + request_max;
+      write(flatten.wanted);
+    }
+    if (held.is_current || !risk::key_in(scope).empty())
+      continue;
+    if (!flatten.closing)
+      flatten.closing.emplace(scope, flatten.wanted.slippage, flatten.wanted.closes_account, now.steady);
+    advance(*flatten.closing, held, now);
+  }
+}
+
+void target_runner::advance(risk::account_close& closing, const risk::holdings& held, base::moment now) const {
+  auto gates = live_gates(inputs_, held);
+  // With a log, one node is enough: that of the account's first connection.
+  std::erase_if(gates, [&held](const auto& each) {
+    const auto first = std::ranges::find_if(
+        held.pools, [&each](const auto& pool) { return pool.account == each.first && !pool.is_retired; });
+    return first == held.pools.end() || (held.is_current && !first->is_here);
+  });
+  std::set<std::string> accounts;
+  for (const auto& [account, gate] : gates)
+    accounts.insert(account);
+  const auto step = closing.next(held, accounts, inputs_.accounts->marks().fresh, now.steady);
+  for (const auto& order : step.orders)
+    process::tell_anonymous(
+        gates.at(std::ranges::find(held.pools, order.place.first, &risk::pool_holdings::name)->account),
+        session::close_unlogged{order.place.second, order.side, order.amount, order.price});
+  ask_for(step.readings, now);
+}
+
+void target_runner::advance(target_memory::run& run, const risk::flatten_rule& rule, const risk::holdings& held,
+                            base::moment now) {
+  const auto now_ms = base::to_unix_ms(now.wall);
+  // This dates the halt of a lease's end, and has every node say how far it has read.
+  if (!std::exchange(run.is_announced, true) && !rule.stop)
+    write(risk::command::flatten_progress{rule.number, now_ms});
+  auto step = run.decisions.next(rule, held, inputs_.accounts->marks().fresh, busy_, now.steady);
+  run.left = std::move(step.left);
+  for (const auto& [pool, name] : step.cancels)
+    inputs_.orders->cancel(pool, {name}, request_max, ignore_outcome);
+  for (const auto& order : step.orders)
+    if (busy_.size() < closing_orders_max)
+      send_order(order, rule.number, fmt::format("flatten-{}-{:x}-{}", rule.number, now_ms, ++orders_sent_));
+  ask_for(step.readings, now);
+  const bool has_news = step.is_over || (step.is_overdue && !rule.is_overdue());
+  if (has_news && now.steady >= run.writes_from) {
+    run.writes_from = now.steady + request_max / 4;
+    write(risk::command::flatten_progress{rule.number, now_ms, step.is_over, run.left, !step.is_over});
+  }
+}
+
+void target_runner::send_order(const risk::closing_order& wanted, std::uint64_t number, const std::string& id) {
+  using reason = session::refusal_reason;
+  busy_.insert(wanted.place);
+  inputs_.orders->place(wanted.place.first, request_for(wanted, id), request_max,
+                        here_([this, number, place = wanted.place](const session::order_outcome& said) {
+                          busy_.erase(place);
+                          const bool is_outage = !said.is_answered() || said.outcome == session::outcome::in_doubt ||
+                                                 said.reason == reason::not_live || said.reason == reason::over_budget;
+                          const auto run = memory_.runs.find(number);
+                          if (run == memory_.runs.end())
+                            return;
+                          if (said.reason == reason::price_out_of_range)
+                            run->second.decisions.narrow(place);
+                          run->second.decisions.answered(place,
+                                                         said.is_done() ? "" : "its order has failed: " + said.text,
+                                                         is_outage, inputs_.clock->now().steady);
+                        }));
+}
+
+void target_runner::watch_exits(base::moment now) {
+  auto held = inputs_.accounts->read(risk::which_orders::stops);
+  if (risk::exit_watch::needs_all_orders(held))
+    held = inputs_.accounts->read(risk::which_orders::all);
+  if (!held.is_current) // what was found stands
+    return;
+  const auto step = memory_.exits.next(held, inputs_.accounts->marks().fresh, now);
+  // Every node knows the state, and the one with the pool's first connection acts on it.
+  const auto is_here = [&held](const std::string& name) {
+    const auto pool = std::ranges::find(held.pools, name, &risk::pool_holdings::name);
+    return pool != held.pools.end() && pool->is_here;
+  };
+  for (const auto& rest : step.rests)
+    if (is_here(rest.pool))
+      write(risk::command::close_for_stop{rest, stop_slippage});
+  for (const auto& trim : step.trims)
+    if (is_here(trim.pool) && trim.amount)
+      inputs_.orders->edit(trim.pool, {trim.name, trim.amount, {}}, request_max, ignore_outcome);
+    else if (is_here(trim.pool))
+      inputs_.orders->cancel(trim.pool, {trim.name}, request_max, ignore_outcome);
+  const auto tell = [&](std::string_view kind, const risk::exit_watch::alert& alert, const std::string& prefix) {
+    if (inputs_.tell && is_here(alert.pool))
+      inputs_.tell({0, now, std::string{kind}, alert.scope, prefix + alert.text, {}, {}});
+  };
+  for (const auto& alert : step.raised)
+    tell(risk::happened::protection_missing, alert, "");
+  for (const auto& alert : step.cleared)
+    tell(risk::happened::protection_restored, alert, "this is over: ");
+  std::vector<std::string> sentences;
+  for (const auto& [position, alert] : memory_.exits.alerts())
+    sentences.push_back(alert.text);
+  inputs_.strategies->board()->publish_missing_protection(std::move(sentences));
+}
+
+} // namespace cafnode::trading

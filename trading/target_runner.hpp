@@ -1,0 +1,81 @@
+#pragma once
+
+#include "actors/risk/account_close.hpp"
+#include "actors/risk/exit_watch.hpp"
+#include "actors/risk/target_run.hpp"
+#include "trading/position_guard.hpp"
+
+namespace cafnode::trading {
+
+/// What the guard remembers of its targets. It outlives the guard's process.
+struct target_memory {
+  struct run {
+    risk::target_run decisions;
+    std::vector<risk::position_left> left{};
+    bool is_announced = false;
+    base::time_point writes_from{}; // its progress is on the way to the rules
+  };
+
+  /// A person's flatten that the log does not have yet.
+  struct unlogged_flatten {
+    risk::command::flatten wanted;
+    std::uint64_t after = 0; // the number of the scope's flatten before this one
+    base::time_point writes_from{};
+    std::optional<risk::account_close> closing{};
+  };
+
+  std::map<std::uint64_t, run> runs{};                     // by number
+  std::map<std::uint64_t, risk::account_close> accounts{}; // likewise
+  std::map<std::string, unlogged_flatten> unlogged{};      // by scope
+  risk::exit_watch exits{};
+};
+
+/// Carries out what the guard's rules decide: it sends the orders, the cancels and the edits that the targets and the
+/// exits lack, and tells of missing protection. Of the guard's thread.
+class target_runner {
+public:
+  static constexpr std::chrono::milliseconds request_max{4'000};
+  static constexpr std::size_t closing_orders_max = 64; // without an answer
+
+  /// Makes a completion for any thread, which runs on the guard's.
+  using completion_maker = std::function<session::on_outcome(session::on_outcome)>;
+
+  /// `inputs` outlives it.
+  target_runner(const guard_inputs& inputs, completion_maker here) : inputs_{inputs}, here_{std::move(here)} {}
+
+  [[nodiscard]] target_memory& memory() noexcept { return memory_; }
+
+  /// The flatten stands from now on, also if the log does not take it.
+  void expect(const risk::command::flatten& wanted, std::uint64_t after, base::moment now);
+
+  void advance(base::moment now);
+  void watch_exits(base::moment now);
+
+  /// False: no target stands, or all are overdue.
+  [[nodiscard]] bool is_hurried() const noexcept { return is_hurried_; }
+
+  [[nodiscard]] bool has_targets() const noexcept {
+    return !memory_.runs.empty() || !memory_.accounts.empty() || !memory_.unlogged.empty();
+  }
+
+  /// With the latest reading of each account.
+  [[nodiscard]] risk::holdings read(base::moment now) const;
+
+private:
+  [[nodiscard]] bool is_mine(const risk::flatten_rule& rule) const;
+  void write(risk::command::any what) const;
+  void ask_for(const std::set<std::string>& accounts, base::moment now) const;
+  void advance(target_memory::run& run, const risk::flatten_rule& rule, const risk::holdings& held, base::moment now);
+  void advance(risk::account_close& closing, const risk::holdings& held, base::moment now) const;
+  void advance_unlogged(const risk::holdings& held, base::moment now);
+  void send_order(const risk::closing_order& wanted, std::uint64_t number, const std::string& id);
+
+  const guard_inputs& inputs_;
+  completion_maker here_;
+  target_memory memory_;
+  std::set<risk::position_place> busy_;
+  std::uint64_t orders_sent_ = 0;
+  bool is_hurried_ = false;
+};
+
+} // namespace cafnode::trading
