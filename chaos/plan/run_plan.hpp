@@ -101,6 +101,7 @@ enum class account_event : std::uint8_t {
 struct account_plan {
   bool has_earlier_holding = false;
   std::vector<account_event> events{};
+  bool tries_protection = false; // instead of those events
 };
 
 struct run_plan {

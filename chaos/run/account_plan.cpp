@@ -37,4 +37,11 @@ run_plan draw_account_plan(std::uint64_t seed, conf::venue venue) {
   return plan;
 }
 
+run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue) {
+  auto plan = draw_account_plan(seed, venue);
+  plan.world.time_of_day = std::chrono::hours{12};
+  plan.account = account_plan{.tries_protection = true};
+  return plan;
+}
+
 } // namespace cafnode::chaos

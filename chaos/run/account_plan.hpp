@@ -7,4 +7,7 @@ namespace cafnode::chaos {
 /// A pool's run about positions and profit, which begins shortly before midnight.
 [[nodiscard]] run_plan draw_account_plan(std::uint64_t seed, conf::venue venue);
 
+/// The same world, for `caf-chaos protection`.
+[[nodiscard]] run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue);
+
 } // namespace cafnode::chaos

@@ -331,6 +331,15 @@ inline constexpr std::array account_mutants{
                    "lets a key add risk while its loss limit lacks a price", "risk_beyond_loss"},
 };
 
+/// Those of `caf-chaos protection`.
+inline constexpr std::array protection_mutants{
+    driver::mutant{"target_given_up", "actors/risk/target_run.cpp", "ends a flatten once it is overdue", "closed_late"},
+    driver::mutant{"stop_rest_left", "actors/risk/exit_watch.cpp", "leaves open what a stop could not close",
+                   "closed_late"},
+    driver::mutant{"exit_not_trimmed", "actors/risk/exit_watch.cpp", "lets a stop sell another key's position",
+                   "closed_others"},
+};
+
 /// Those of `caf-chaos stops`.
 inline constexpr std::array stop_mutants{
     driver::mutant{"fired_stop_waits_again", "actors/orders/stop_rules.cpp",

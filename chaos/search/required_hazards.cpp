@@ -6,6 +6,7 @@
 #include "chaos/run/pool_monitor.hpp"
 #include "chaos/run/push_load.hpp"
 #include "chaos/strategies/account_trial.hpp"
+#include "chaos/strategies/protection_trial.hpp"
 #include "chaos/strategies/stop_checker.hpp"
 
 namespace cafnode::chaos {
@@ -24,6 +25,10 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
     add(account_hazards, 40);
     if (choice.size.venue == conf::venue::deribit)
       add(std::array{"future_expired", "future_delisted"}, 40);
+    return all;
+  }
+  if (choice.kind == run_kind::protection) {
+    add(protection_hazards, 40);
     return all;
   }
   if (choice.kind == run_kind::stops) {

@@ -23,7 +23,7 @@ namespace {
 
 /// The rules of orders see nothing of such a run.
 bool has_own_rules(run_kind kind) {
-  return kind == run_kind::stops || kind == run_kind::accounts;
+  return kind == run_kind::stops || kind == run_kind::accounts || kind == run_kind::protection;
 }
 
 /// By chance, a lease runs out without a master about once in a thousand runs. A sweep of that size must not miss it.
@@ -39,6 +39,8 @@ run_plan draw_plan(const run_choice& choice, const driver::trial& wanted) {
   size.venue = venue_named(wanted.venue).value_or(size.venue);
   if (choice.kind == run_kind::accounts)
     return draw_account_plan(wanted.seed, size.venue);
+  if (choice.kind == run_kind::protection)
+    return draw_protection_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::stops)
     return draw_stop_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::pools && borrows_halt_plan(wanted.seed))
@@ -114,6 +116,12 @@ driver::simulation_info run_simulation::info() const {
     return {.name = "accounts",
             .help = "Simulate an account's positions and profit, with trades by hand, missing prices and midnight",
             .mutants = account_mutants,
+            .seeds = 100,
+            .hunt_seeds = 100};
+  case run_kind::protection:
+    return {.name = "protection",
+            .help = "Simulate stops and loss limits on a bad day: beside another key, and while orders are refused",
+            .mutants = protection_mutants,
             .seeds = 100,
             .hunt_seeds = 100};
   case run_kind::nodes:

@@ -20,10 +20,7 @@ namespace {
 using namespace std::chrono_literals;
 using base::numeric;
 
-constexpr std::int64_t opening_price = 60'000;
-constexpr std::int64_t lot = 200;             // as plans count
-constexpr std::int64_t taking_ticks = -1'200; // a person's order takes at any price of the trial
-constexpr auto account_tick = 100ms;
+constexpr std::int64_t taking_ticks = -1'200;    // a person's order takes at any price of the trial
 constexpr auto found_within = 4min;              // two comparisons of positions, and the search of the trades
 constexpr auto limit_acts_within = 3s;           // the exchanges send a mark price each second
 constexpr auto limit_acts_unpriced_within = 22s; // a price counts as fresh for 5 s, and may then be missing for 15 s
@@ -38,14 +35,8 @@ bool has_event(const run_plan& plan, account_event event) {
 std::string dated_future(const run_plan& plan) {
   if (!has_event(plan, account_event::expiry) && !has_event(plan, account_event::delisting))
     return {};
-  const auto listed = sim::default_instruments(world::beginning, numeric::whole(opening_price));
+  const auto listed = sim::default_instruments(world::beginning, numeric::whole(account_opening_price));
   return std::ranges::find(listed, "month", &sim::instrument::period)->name;
-}
-
-void offer_at(world& where, const run_plan& plan, std::int64_t price, const std::string& other_instrument = {}) {
-  const auto& market = market_of(plan.world);
-  where.desk().set_price(other_instrument.empty() ? std::string{market.instrument} : other_instrument,
-                         std::to_string(price), market.amount_of(numeric::whole(100'000)).to_string());
 }
 
 other_operation taking(bool buys, std::int64_t planned) {
@@ -61,30 +52,26 @@ std::string figure_text(risk::figure counted) {
   return counted ? counted->to_string() : "nothing";
 }
 
-class account_trial {
+class account_trial : account_driver {
 public:
   account_trial(world& where, const run_plan& plan, const account_hooks& hooks)
-      : world_{where},
-        plan_{plan},
-        hooks_{hooks},
-        market_{market_of(plan.world)},
-        chance_{stream(plan.seed, "account")},
-        future_{dated_future(plan)},
-        has_others_{plan.account->has_earlier_holding} {}
+      : account_driver{where, plan, hooks}, has_others_{plan.account->has_earlier_holding} {
+    future_ = dated_future(plan);
+  }
 
   strategy_findings run() {
     found_.teeth["earlier_holding"] += has_others_ ? 1 : 0;
     for (const auto* key : {"first", "second", "limited"})
       change(risk::command::create_key{{.name = key, .lease_ms = 0}});
-    trade("first", 3 * lot);
-    trade("second", chance_.chance(1, 3) ? -lot : 2 * lot);
+    trade("first", 3 * account_lot);
+    trade("second", chance_.chance(1, 3) ? -account_lot : 2 * account_lot);
     if (books().currency.empty())
       blame("never_healthy", "the first orders have not traded");
     if (!future_.empty()) {
       place(
-          "first", 2 * lot, 0, [](const auto&) {}, future_);
+          "first", 2 * account_lot, 0, [](const auto&) {}, future_);
       place(
-          "second", chance_.chance(1, 2) ? lot : -lot, 0, [](const auto&) {}, future_);
+          "second", chance_.chance(1, 2) ? account_lot : -account_lot, 0, [](const auto&) {}, future_);
       pass(2s);
     }
     for (const auto event : plan_.account->events)
@@ -96,94 +83,7 @@ public:
   }
 
 private:
-  // -- time, prices and requests --------------------------------------------------------------------------------------
-
-  void pass(base::duration span) {
-    for (const auto end = world_.time().now() + span; world_.time().now() < end;) {
-      for (const auto& host : world_.computers())
-        if (has_prices_ && host->node() != nullptr && !host->is_frozen(world_.time().now()))
-          supply_marks(*host);
-      world_.time().pass(std::min<base::duration>(account_tick, end - world_.time().now()));
-    }
-  }
-
-  bool pass_until(base::duration most, const std::function<bool()>& holds, base::duration step = account_tick) {
-    for (const auto end = world_.time().now() + most; !holds(); pass(step))
-      if (world_.time().now() >= end)
-        return false;
-    return true;
-  }
-
-  /// Simulated nodes have no gateway, which would read these.
-  void supply_marks(computer& host) const {
-    const auto now = host.node()->world().home().timers().now().steady;
-    auto& marks = host.node()->strategies().board()->marks();
-    for (const auto& instrument : marks.wanted(now))
-      if (instrument.second != future_)
-        marks.set(instrument, numeric::whole(price_), now);
-      else if (delivery_.instrument.empty())
-        marks.set(instrument, numeric::whole(opening_price), now);
-    auto& accounts = host.node()->strategies().board()->accounts();
-    for (const auto& read : accounts.take_due(now))
-      if (!read.delivered_in.empty() && !delivery_.instrument.empty())
-        accounts.add_delivery(read.account, delivery_);
-  }
-
-  void move_price(std::int64_t to) {
-    hooks_.note(fmt::format("PRICE {}", to));
-    offer_at(world_, plan_, price_ = to);
-  }
-
-  [[nodiscard]] computer& some_host() { return *world_.computers()[chance_.next() % world_.computers().size()]; }
-
-  void change(const risk::command::any& what) {
-    const auto is_done = std::make_shared<bool>(false);
-    some_host().node()->strategies().change(what, 3s, [is_done](const auto& said) { *is_done = said.is_done(); });
-    if (!pass_until(4s, [&is_done] { return *is_done; }))
-      blame("never_healthy", "the rules cannot be changed");
-  }
-
-  /// Without a price it is a market order. A negative amount sells.
-  void place(const std::string& key, std::int64_t planned, std::int64_t price, session::on_outcome finish,
-             const std::string& other_instrument = {}) {
-    session::place_order order;
-    order.id = orders::keyed_id(fmt::format("order-{}", ++orders_), key);
-    order.instrument = other_instrument.empty() ? market_.instrument : other_instrument;
-    order.side = planned > 0 ? venues::side::buy : venues::side::sell;
-    order.kind = price == 0 ? venues::order_kind::market : venues::order_kind::limit;
-    order.amount = market_.amount_of(numeric::whole(std::abs(planned)));
-    order.price = numeric::whole(price);
-    order.origin.key = key;
-    if (auto* node = some_host().node())
-      node->orders().place(std::string{pool_name}, std::move(order), 2s, std::move(finish));
-  }
-
-  void trade(const std::string& key, std::int64_t planned) {
-    hooks_.note(fmt::format("TRADE {} for {}", planned, key));
-    place(key, planned, 0, [](const auto&) {});
-    pass(2s);
-  }
-
   // -- events ---------------------------------------------------------------------------------------------------------
-
-  /// The fault begins just before or just after the event.
-  void with_fault(const std::function<void()>& event) {
-    const bool hits_all = chance_.chance(1, 4);
-    const auto lasts = 1ms * chance_.between(200, 6'000);
-    const bool is_first = chance_.chance(1, 2);
-    const auto apart = 1us * chance_.between(0, std::int64_t{1'000} << chance_.between(0, 10));
-    const auto strike = [&] {
-      found_.teeth["all_nodes_down"] += hits_all ? 1 : 0;
-      for (const auto& host : world_.computers())
-        if (hits_all)
-          hooks_.strike({"kill_node", host->name(), {}, lasts});
-      if (!hits_all)
-        hooks_.strike({chance_.chance(3, 4) ? "kill_node" : "freeze_node", some_host().name(), {}, lasts});
-    };
-    is_first ? strike() : event();
-    pass(apart);
-    is_first ? event() : strike();
-  }
 
   void play(account_event event) {
     switch (event) {
@@ -193,17 +93,19 @@ private:
     case account_event::delisting:
       return end_future(event == account_event::expiry);
     case account_event::key_trades:
-      move_price(opening_price + chance_.between(-250, 250));
+      move_price(account_opening_price + chance_.between(-250, 250));
       return with_fault([this] {
-        place(chance_.chance(1, 2) ? "first" : "second", chance_.chance(1, 2) ? lot : -2 * lot, 0, [](const auto&) {});
+        place(chance_.chance(1, 2) ? "first" : "second", chance_.chance(1, 2) ? account_lot : -2 * account_lot, 0,
+              [](const auto&) {});
       });
     case account_event::person_trades:
       has_others_ = true;
       ++found_.teeth["traded_by_hand"];
-      return with_fault([this] { hooks_.trade_by_hand(taking(chance_.chance(1, 3), lot * chance_.between(1, 4))); });
+      return with_fault(
+          [this] { hooks_.trade_by_hand(taking(chance_.chance(1, 3), account_lot * chance_.between(1, 4))); });
     case account_event::liquidation:
       ++found_.teeth["account_liquidated"];
-      move_price(opening_price + chance_.between(-250, 250));
+      move_price(account_opening_price + chance_.between(-250, 250));
       return with_fault([this] { hooks_.strike({"exchange_liquidate", {}, {{"how", "full"}}}); });
     case account_event::loss:
     case account_event::loss_without_prices:
@@ -221,12 +123,12 @@ private:
     pass(left - 1ms * chance_.between(0, 1'500));
     with_fault([] {});
     pass(2s);
-    move_price(opening_price - 250);
+    move_price(account_opening_price - 250);
   }
 
   /// It is delivered at a price that no node has heard.
   void end_future(bool is_announced) {
-    const auto price = opening_price + chance_.between(-500, 500);
+    const auto price = account_opening_price + chance_.between(-500, 500);
     const auto left = is_announced ? expires_at - 1us * world_.age_us() : 0us;
     if (is_announced && left < 2s)
       return blame("I3_no_rest", "the nodes have not come to rest before the expiry");
@@ -248,10 +150,10 @@ private:
   void lose(bool has_prices) {
     move_price(price_); // the other traders may have emptied the book
     const auto held_before = books().size;
-    trade("limited", lot);
+    trade("limited", account_lot);
     if (books().size == held_before)
       return blame("never_healthy", "the key with the loss limit has not traded");
-    const auto value = market_.value_of(market_.amount_of(numeric::whole(lot)), numeric::whole(price_));
+    const auto value = market_.value_of(market_.amount_of(numeric::whole(account_lot)), numeric::whole(price_));
     const auto parts = market_.units_per_coin == 0 ? 100 * price_ : 100;
     const risk::loss_limit limit{quotient(value, numeric::whole(parts), base::rounding::nearest).rounded(8),
                                  books().currency};
@@ -259,13 +161,13 @@ private:
     pass(2s);
     const auto sent = std::make_shared<std::size_t>(0);
     const auto probe = [&] {
-      place("limited", lot / 10, price_ - 900, [sent](const auto& said) { *sent += said.is_done() ? 1U : 0U; });
+      place("limited", account_lot / 10, price_ - 900, [sent](const auto& said) { *sent += said.is_done() ? 1U : 0U; });
     };
     probe();
     pass(3s);
     found_.teeth[has_prices ? "loss_with_prices" : "loss_without_prices"] += std::exchange(*sent, 0);
     has_prices_ = has_prices;
-    move_price(opening_price - 3'000);
+    move_price(account_opening_price - 3'000);
     pass(has_prices ? limit_acts_within : limit_acts_unpriced_within);
     with_fault(probe);
     for (const auto end = world_.time().now() + 12s; world_.time().now() < end; pass(250ms))
@@ -290,14 +192,6 @@ private:
     sum.size += of_future.size;
     sum.net += of_future.net;
     return sum;
-  }
-
-  [[nodiscard]] violation broken(std::string rule, std::string why) const {
-    return {std::move(rule), {}, world_.age_us(), std::move(why), {}};
-  }
-
-  void blame(std::string rule, std::string why) {
-    found_.violations.push_back(broken(std::move(rule), std::move(why)));
   }
 
   [[nodiscard]] std::optional<violation> compare(computer& host, const exchange_desk::books_row& right) const {
@@ -347,33 +241,22 @@ private:
     found_.teeth["profit_compared"] += has_others_ ? 0 : 1;
   }
 
-  world& world_;
-  const run_plan& plan_;
-  const account_hooks& hooks_;
-  const simulated_market& market_;
-  base::rng chance_;
-  std::string future_;
-  venues::delivery delivery_{};
   bool has_others_;
-  bool has_prices_ = true;
-  std::int64_t price_ = opening_price;
-  std::size_t orders_ = 0;
   std::optional<numeric> net_at_midnight_;
-  strategy_findings found_;
 };
 
 } // namespace
 
 void open_account(world& where, const run_plan& plan, const account_hooks& hooks) {
   where.desk().stop_funding(std::string{market_of(plan.world).instrument});
-  offer_at(where, plan, opening_price);
+  offer_at(where, plan, account_opening_price);
   if (const auto future = dated_future(plan); !future.empty()) {
     if (has_event(plan, account_event::expiry))
       where.desk().set_expiry(future, expires_at - 1us * where.age_us());
-    offer_at(where, plan, opening_price, future);
+    offer_at(where, plan, account_opening_price, future);
   }
   if (plan.account->has_earlier_holding)
-    hooks.trade_by_hand(taking(plan.seed % 3 != 0, 2 * lot));
+    hooks.trade_by_hand(taking(plan.seed % 3 != 0, 2 * account_lot));
 }
 
 strategy_findings try_account(world& where, const run_plan& plan, const account_hooks& hooks) {

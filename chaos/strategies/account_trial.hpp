@@ -1,21 +1,10 @@
 #pragma once
 
-#include "chaos/plan/run_plan.hpp"
-#include "chaos/run/world.hpp"
-#include "chaos/strategies/strategy_checker.hpp"
+#include "chaos/strategies/account_driver.hpp"
 
 #include <array>
-#include <functional>
 
 namespace cafnode::chaos {
-
-/// What the run does for the trial.
-struct account_hooks {
-  std::function<void(const fault_order&)> strike;
-  std::function<void(const other_operation&)> trade_by_hand;
-  std::function<bool()> is_settled;
-  std::function<void(std::string)> note; // a line of the run's story
-};
 
 inline constexpr auto account_hazards =
     std::to_array<std::string_view>({"earlier_holding", "traded_by_hand", "account_liquidated", "midnight_crossed",

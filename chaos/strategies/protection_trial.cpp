@@ -1,0 +1,134 @@
+#include "chaos/strategies/protection_trial.hpp"
+
+#include "actors/pool/pool_board.hpp"
+#include "chaos/run/node_text.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace cafnode::chaos {
+
+namespace {
+
+using namespace std::chrono_literals;
+using base::numeric;
+
+constexpr const char* protected_key = "protected";
+constexpr std::int64_t trigger_price = 59'000;
+constexpr std::int64_t fallen_price = 58'000;
+constexpr auto outage = 70s; // longer than any patience of the nodes
+constexpr auto closed_within = 3s;
+
+class protection_trial : account_driver {
+public:
+  protection_trial(world& where, const run_plan& plan, const account_hooks& hooks)
+      : account_driver{where, plan, hooks} {}
+
+  strategy_findings run() {
+    const auto scene = plan_.seed % 4;
+    others_ = scene == 1 ? -5 * account_lot : 2 * account_lot;
+    for (const auto* key : {protected_key, "other"})
+      change(risk::command::create_key{{.name = key, .lease_ms = 0}});
+    trade(protected_key, 3 * account_lot);
+    if (scene != 3)
+      place_stop();
+    move_price(price_);
+    trade("other", others_);
+    if (account_size() != amount_of(3 * account_lot) + amount_of(others_))
+      blame("never_healthy", "the first orders have not traded");
+    else if (scene == 0)
+      fall_after_partial_exit();
+    else if (scene == 1)
+      fall("stop_against_other_key");
+    else
+      fall_in_outage(scene == 2);
+    if (found_.violations.empty())
+      check_closed();
+    return std::move(found_);
+  }
+
+private:
+  [[nodiscard]] numeric amount_of(std::int64_t planned) const {
+    const auto amount = market_.amount_of(numeric::whole(std::abs(planned)));
+    return planned < 0 ? -amount : amount;
+  }
+
+  [[nodiscard]] numeric account_size() {
+    return world_.desk().books(account_name(0), std::string{market_.instrument}).size;
+  }
+
+  void place_stop() {
+    auto stop = order_of(protected_key, -3 * account_lot, 0);
+    stop.reduce_only = stop.is_protective = true;
+    stop.trigger =
+        venues::trigger{numeric::whole(trigger_price), venues::stop_kind::stop_loss, venues::price_source::mark};
+    const auto is_placed = std::make_shared<bool>(false);
+    some_host().node()->orders().place(std::string{pool_name}, std::move(stop), 3s,
+                                       [is_placed](const auto& said) { *is_placed = said.is_done(); });
+    if (!pass_until(4s, [&is_placed] { return *is_placed; }))
+      blame("never_healthy", "the stop was not placed");
+  }
+
+  void fall(const char* hazard) {
+    ++found_.teeth[hazard];
+    with_fault([this] { move_price(fallen_price); });
+  }
+
+  /// The stop is larger than its position then. Some runs halt the key first, which must not keep the stop from
+  /// shrinking.
+  void fall_after_partial_exit() {
+    trade(protected_key, -2 * account_lot);
+    if (chance_.chance(1, 2))
+      change(risk::command::halt{risk::key_scope(protected_key)});
+    pass(closed_within);
+    fall("stop_beside_other_key");
+  }
+
+  /// Nobody bids as the stop fires or the limit is reached, and the exchange then refuses all orders.
+  void fall_in_outage(bool has_stop) {
+    if (!has_stop) {
+      const auto value = market_.value_of(amount_of(3 * account_lot), numeric::whole(price_));
+      const risk::loss_limit limit{quotient(value, numeric::whole(100), base::rounding::nearest).rounded(2),
+                                   market_.units_per_coin == 0 ? "USD" : "USDT", numeric::whole(1)};
+      change(risk::command::set_limits{.scope = risk::key_scope(protected_key), .loss = limit});
+      pass(2s);
+    }
+    ++found_.teeth[has_stop ? "stop_in_outage" : "flatten_in_outage"];
+    const auto end = world_.time().now() + outage;
+    hooks_.strike({"exchange_reject_next", {}, {}, outage});
+    with_fault([this] {
+      world_.desk().set_price(std::string{market_.instrument}, std::to_string(price_ = fallen_price), "0");
+    });
+    pass(end - world_.time().now() - tick);
+    move_price(fallen_price - 1'000);
+    pass(tick);
+  }
+
+  void check_closed() {
+    const auto runs = [this](const auto& host) {
+      return host->node() != nullptr && !host->is_frozen(world_.time().now());
+    };
+    const auto is_flat = [this] { return account_size() <= amount_of(others_); };
+    const auto is_back = [&] { return std::ranges::all_of(world_.computers(), runs) && hooks_.is_settled(); };
+    if (!pass_until(2min, [&] { return is_flat() || is_back(); }))
+      return blame("I3_no_rest", "connections are away, or orders in doubt");
+    if (!pass_until(closed_within, is_flat))
+      return blame("closed_late", fmt::format("the account holds {}, and the other key {}", account_size().to_string(),
+                                              amount_of(others_).to_string()));
+    pass(15s);
+    if (account_size() != amount_of(others_))
+      blame("closed_others", fmt::format("the account holds {}, and the other key has traded {}",
+                                         account_size().to_string(), amount_of(others_).to_string()));
+  }
+
+  std::int64_t others_ = 0; // the other key's position, as plans count
+};
+
+} // namespace
+
+strategy_findings try_protection(world& where, const run_plan& plan, const account_hooks& hooks) {
+  return protection_trial{where, plan, hooks}.run();
+}
+
+} // namespace cafnode::chaos
