@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include <map>
+#include <thread>
 
 namespace cafnode::bench {
 
@@ -77,22 +78,88 @@ void open_positions(pool_bed& bed, const simulators& markets, std::size_t round)
   bed.wait_for("ten positions are open", [&] { return positions_at(markets) == ten_positions.size(); });
 }
 
-} // namespace
-
-bench_case flatten_case(std::size_t rounds, const std::string& folder) {
-  constexpr std::chrono::seconds credits_refill{3};
+simulators start_markets() {
   simulators markets;
   for (const auto& each : ten_positions) // the nodes dial from one address here, which a cluster's never do
     markets.try_emplace(each.venue, false,
                         each.venue == conf::venue::okx ? std::vector<std::string>{"address_dials_max=0"}
                                                        : std::vector<std::string>{},
                         conf::word_of(each.venue));
-  pool_bed bed{near_nodes_at(conf::venue::deribit), folder,
-               [&markets](conf::node_config& config) { use_exchanges(config, markets); }};
+  return markets;
+}
+
+void await_pools(pool_bed& bed, const simulators& markets) {
   for (const auto& each : markets)
     bed.wait_for("all pools are healthy", [&] {
       return chaos::text_in(bed.ask("node-1", "GET", "/api/v1/pools/" + pool_at(each.first)), "state") == "healthy";
     });
+}
+
+int price_of(const opened_position& position, int percent) {
+  return (position.instrument.starts_with("BTC") ? 600 : 30) * percent;
+}
+
+/// `percent` is of the first price. The book has just the position's amount, or nothing.
+void set_prices(const simulators& markets, int percent, bool has_bids) {
+  for (const auto& each : ten_positions)
+    markets.at(each.venue)
+        .post("/market", fmt::format(R"({{"action":"price","instrument":"{}","price":"{}","liquidity":"{}"}})",
+                                     each.instrument, price_of(each, percent), has_bids ? each.amount : "0"));
+}
+
+std::size_t rate_refusals(const simulators& markets) {
+  std::size_t count = 0;
+  for (const auto& [venue, market] : markets) {
+    const auto audit = market.get("/audit?after=0");
+    for (auto at = audit.find(R"("kind":"too_many_requests")"); at != std::string::npos;
+         at = audit.find(R"("kind":"too_many_requests")", at + 1))
+      ++count;
+  }
+  return count;
+}
+
+constexpr std::chrono::seconds credits_refill{3};
+
+} // namespace
+
+bench_case bad_day_case(const std::string& folder) {
+  constexpr std::chrono::milliseconds outage{70'000};
+  const auto markets = start_markets();
+  pool_bed bed{near_nodes_at(conf::venue::deribit), folder,
+               [&markets](conf::node_config& config) { use_exchanges(config, markets); }};
+  await_pools(bed, markets);
+  set_prices(markets, 100, true);
+  bed.rest(credits_refill);
+  open_positions(bed, markets, 0);
+  bed.rest(credits_refill);
+  for (const auto& each : ten_positions)
+    bed.ask("node-1", "POST", "/api/v1/orders",
+            fmt::format(R"({{"connection":"{}","instrument":"{}","side":"sell","amount":"{}","protective":true,)"
+                        R"("trigger_price":"{}"}})",
+                        pool_at(each.venue), each.instrument, each.amount, price_of(each, 98)));
+  const auto refusals_before = rate_refusals(markets);
+  const auto ends_us = bed.stage().now_us() + std::chrono::microseconds{outage}.count();
+  for (const auto& [venue, market] : markets)
+    market.post("/faults", fmt::format(R"({{"type":"reject_next","count":1000000,"for_ms":{}}})", outage.count()));
+  set_prices(markets, 95, false);
+  std::this_thread::sleep_for(outage - credits_refill);
+  set_prices(markets, 94, true);
+  if (positions_at(markets) != ten_positions.size())
+    throw std::runtime_error{"a position was closed while the exchanges refused orders"};
+  bed.wait_for("all positions are closed", [&] { return positions_at(markets) == 0; });
+  return {"bad_day",
+          {{"flat_after_ms", static_cast<double>(bed.stage().now_us() - ends_us) / 1000},
+           {"rate_refusals", static_cast<double>(rate_refusals(markets) - refusals_before)}},
+          {},
+          {},
+          {{{}, "flat_after_ms", 3'000}, {{}, "rate_refusals", 0}}};
+}
+
+bench_case flatten_case(std::size_t rounds, const std::string& folder) {
+  const auto markets = start_markets();
+  pool_bed bed{near_nodes_at(conf::venue::deribit), folder,
+               [&markets](conf::node_config& config) { use_exchanges(config, markets); }};
+  await_pools(bed, markets);
   std::vector<double> times;
   for (std::size_t round = 0; round < rounds; ++round) {
     progress("rounds", round, rounds);

@@ -338,6 +338,8 @@ bench_case run_pools_case(const std::string& name, const pools_options& options)
     return cancel_alone_case(few_rounds, options.folder);
   if (name == "flatten")
     return flatten_case(options.rounds, options.folder);
+  if (name == "bad_day")
+    return bad_day_case(options.folder);
   return loss_case(name, options);
 }
 

@@ -27,6 +27,7 @@ struct pools_options {
                                  "halt_exclusive",
                                  "cancel_alone",
                                  "flatten",
+                                 "bad_day",
                                  "edits",
                                  "idle_node"};
   std::size_t rounds = 30;

@@ -12,7 +12,6 @@ constexpr const char* accounts_caller = "#accounts";
 
 void read_report(gateway_context& context, const std::string& account, const trading_pool& pool) {
   const auto report = std::make_shared<risk::account_report>();
-  report->asked_at = context.loop.now();
   const auto unanswered = std::make_shared<int>(2);
   for (const auto what : {exchange_read::kind::positions, exchange_read::kind::balances})
     context.market.read_private(
@@ -31,6 +30,14 @@ void read_report(gateway_context& context, const std::string& account, const tra
           if (--*unanswered == 0)
             board->accounts().set_report(account, *report);
         });
+}
+
+void read_positions(gateway_context& context, const std::string& account, const trading_pool& pool) {
+  context.market.read_private(pool, {.what = exchange_read::kind::positions, .is_urgent = true}, {{}, "#guard"},
+                              [board = context.risk, account, asked_at = context.loop.now()](const read_result& read) {
+                                if (read.reason == venues::refusal_reason::none) // else the guard asks again
+                                  board->accounts().set_positions(account, read.positions, asked_at);
+                              });
 }
 
 control::api_fault leverage_fault(const read_result& said) {
@@ -57,6 +64,8 @@ void read_accounts(gateway_context& context) {
     const auto pool = context.names.login_of(each.account);
     if (!pool)
       accounts.set_report(each.account, {.trouble = "this node's configuration has no login for it"});
+    else if (each.is_hurried)
+      read_positions(context, each.account, *pool);
     else if (!each.since_ms)
       read_report(context, each.account, *pool);
     else if (!each.delivered_in.empty())

@@ -285,7 +285,7 @@ private:
   }
 
   [[nodiscard]] flatten_report report_of(const std::string& scope, const risk::flatten_rule& rule) {
-    const auto held = targets_.read(now());
+    const auto held = targets_.read();
     const auto& runs = targets_.memory().runs;
     flatten_report made{!rule.is_over && !rule.is_overdue(), rule.left, risk::flatten_warnings(scope, held),
                         !rule.is_over};

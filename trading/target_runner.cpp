@@ -57,25 +57,17 @@ bool target_runner::is_mine(const risk::flatten_rule& rule) const {
   return !inputs_.is_clustered || rule.node == inputs_.node;
 }
 
-risk::holdings target_runner::read(base::moment now) const {
+risk::holdings target_runner::read() const {
   auto held = inputs_.accounts->read(risk::which_orders::all);
-  for (const auto& pool : held.pools) {
-    const auto report = inputs_.strategies->board()->accounts().latest_report(pool.account, now.steady);
-    if (report.at_ms == 0 || held.readings.contains(pool.account))
-      continue;
-    auto& reading = held.readings[pool.account] = {.asked_at = report.asked_at};
-    for (const auto& position : report.positions)
-      reading.sizes[position.instrument] += position.size;
-  }
+  for (const auto& pool : held.pools)
+    if (auto reading = inputs_.strategies->board()->accounts().latest_positions(pool.account))
+      held.readings.try_emplace(pool.account, std::move(*reading));
   return held;
 }
 
-void target_runner::ask_for(const std::set<std::string>& accounts, base::moment now) const {
-  auto& board = inputs_.strategies->board()->accounts();
-  for (const auto& account : accounts) {
-    static_cast<void>(board.report_of(account, now.steady));
-    board.hurry(account);
-  }
+void target_runner::ask_for(const std::set<std::string>& accounts) const {
+  for (const auto& account : accounts)
+    inputs_.strategies->board()->accounts().hurry(account);
 }
 
 void target_runner::expect(const risk::command::flatten& wanted, std::uint64_t after, base::moment now) {
@@ -93,7 +85,7 @@ void target_runner::advance(base::moment now) {
         return is_mine(*target.second) || target.second->closes_account;
       }))
     return;
-  const auto held = read(now);
+  const auto held = read();
   advance_unlogged(held, now);
   for (const auto& [scope, rule] : held.rules->standing_targets()) {
     if (is_mine(*rule)) {
@@ -146,7 +138,7 @@ void target_runner::advance(risk::account_close& closing, const risk::holdings& 
     process::tell_anonymous(
         gates.at(std::ranges::find(held.pools, order.place.first, &risk::pool_holdings::name)->account),
         session::close_unlogged{order.place.second, order.side, order.amount, order.price});
-  ask_for(step.readings, now);
+  ask_for(step.readings);
 }
 
 void target_runner::advance(target_memory::run& run, const risk::flatten_rule& rule, const risk::holdings& held,
@@ -162,7 +154,7 @@ void target_runner::advance(target_memory::run& run, const risk::flatten_rule& r
   for (const auto& order : step.orders)
     if (busy_.size() < closing_orders_max)
       send_order(order, rule.number, fmt::format("flatten-{}-{:x}-{}", rule.number, now_ms, ++orders_sent_));
-  ask_for(step.readings, now);
+  ask_for(step.readings);
   const bool has_news = step.is_over || (step.is_overdue && !rule.is_overdue());
   if (has_news && now.steady >= run.writes_from) {
     run.writes_from = now.steady + request_max / 4;
@@ -204,11 +196,11 @@ void target_runner::watch_exits(base::moment now) {
   for (const auto& rest : step.rests)
     if (is_here(rest.pool))
       write(risk::command::close_for_stop{rest, stop_slippage});
-  for (const auto& trim : step.trims)
-    if (is_here(trim.pool) && trim.amount)
-      inputs_.orders->edit(trim.pool, {trim.name, trim.amount, {}}, request_max, ignore_outcome);
-    else if (is_here(trim.pool))
-      inputs_.orders->cancel(trim.pool, {trim.name}, request_max, ignore_outcome);
+  for (const auto& resize : step.resizes)
+    if (is_here(resize.pool) && resize.amount)
+      inputs_.orders->edit(resize.pool, {resize.name, resize.amount, {}}, request_max, ignore_outcome);
+    else if (is_here(resize.pool))
+      inputs_.orders->cancel(resize.pool, {resize.name}, request_max, ignore_outcome);
   const auto tell = [&](std::string_view kind, const risk::exit_watch::alert& alert, const std::string& prefix) {
     if (inputs_.tell && is_here(alert.pool))
       inputs_.tell({0, now, std::string{kind}, alert.scope, prefix + alert.text, {}, {}});

@@ -59,12 +59,12 @@ public:
   }
 
   /// With the latest reading of each account.
-  [[nodiscard]] risk::holdings read(base::moment now) const;
+  [[nodiscard]] risk::holdings read() const;
 
 private:
   [[nodiscard]] bool is_mine(const risk::flatten_rule& rule) const;
   void write(risk::command::any what) const;
-  void ask_for(const std::set<std::string>& accounts, base::moment now) const;
+  void ask_for(const std::set<std::string>& accounts) const;
   void advance(target_memory::run& run, const risk::flatten_rule& rule, const risk::holdings& held, base::moment now);
   void advance(risk::account_close& closing, const risk::holdings& held, base::moment now) const;
   void advance_unlogged(const risk::holdings& held, base::moment now);

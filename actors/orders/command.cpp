@@ -156,6 +156,9 @@ std::optional<feature> missing_feature(const any& command, std::uint32_t level) 
     if (placed->terms.purpose == purpose::flatten || placed->origin.is_by_operator)
       return features::profits;
   }
+  if (const auto* placed = level < features::standing_targets.level ? std::get_if<place>(&command) : nullptr;
+      placed != nullptr && placed->terms.follows_position)
+    return features::standing_targets;
   return missing_feature_of(command, level, kinds);
 }
 

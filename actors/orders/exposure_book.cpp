@@ -6,6 +6,8 @@ exposure& exposure::operator+=(const exposure& other) noexcept {
   position += other.position;
   buying += other.buying;
   selling += other.selling;
+  stops_buying += other.stops_buying;
+  stops_selling += other.stops_selling;
   return *this;
 }
 
@@ -14,6 +16,9 @@ void exposure_book::count(const intent& one, bool adds) {
   const auto add_to = [&](exposures& rows) {
     const auto row = rows.try_emplace(one.asked.instrument).first;
     (one.asked.side == venues::side::buy ? row->second.buying : row->second.selling) += adds ? open : -open;
+    if (one.asked.is_protective)
+      (one.asked.side == venues::side::buy ? row->second.stops_buying : row->second.stops_selling) +=
+          adds ? open : -open;
     if (adds && row->second.is_empty()) // not before the change: the row would be made again at once
       rows.erase(row);
   };

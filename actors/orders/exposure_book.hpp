@@ -2,6 +2,7 @@
 
 #include "actors/orders/intent.hpp"
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <string_view>
@@ -13,12 +14,21 @@ struct exposure {
   numeric position{}; // short is negative
   numeric buying{};
   numeric selling{};
+  numeric stops_buying{}; // the protective stops among those
+  numeric stops_selling{};
 
   exposure& operator+=(const exposure& other) noexcept;
 
   /// The size of the position if every order on that side trades, counted in that side's direction.
   [[nodiscard]] numeric at_worst(venues::side side) const noexcept {
     return side == venues::side::buy ? position + buying : selling - position;
+  }
+
+  /// What of the protective stops on that side has no position to close, as the second one of a pair.
+  [[nodiscard]] numeric idle_exits(venues::side side) const noexcept {
+    const auto beyond = side == venues::side::buy ? stops_buying - std::max(numeric{}, -position)
+                                                  : stops_selling - std::max(numeric{}, position);
+    return std::max(numeric{}, beyond);
   }
 
   [[nodiscard]] bool is_empty() const noexcept { return position.is_zero() && buying.is_zero() && selling.is_zero(); }

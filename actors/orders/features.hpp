@@ -41,7 +41,8 @@ inline constexpr feature order_shares{8, "quotas of orders that follow the deman
 inline constexpr feature stops{8, "stops or pairs of exits"};
 inline constexpr feature profits{8, "profit and loss, loss limits or flatten"};
 inline constexpr feature market_values{9, "stored prices, contracts and rates, or fees of liquidations"};
-inline constexpr feature standing_targets{9, "flattens that go on, or closing orders for a stop"};
+inline constexpr feature standing_targets{9,
+                                          "flattens that go on, stops that follow a position, or bounds of leverage"};
 inline constexpr feature outside_positions{9, "positions outside the pools, or prices of positions that are set"};
 } // namespace features
 

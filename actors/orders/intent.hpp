@@ -44,9 +44,16 @@ struct order_terms {
   base::unknown_fields unknown{};
   std::optional<venues::trigger> trigger{}; // needs features::stops
   bool is_protective = false;               // a reduce-only stop that outlives its lease, its key and a halt
+  bool follows_position = false; // of a protective stop: the guard edits its amount. Needs features::standing_targets
 
   friend bool operator==(const order_terms&, const order_terms&) = default;
 };
+
+/// Whether a repeated request asks for the same. The position may have changed meanwhile.
+[[nodiscard]] inline bool is_same_request(const order_terms& known, order_terms repeated) {
+  repeated.amount = repeated.follows_position ? known.amount : repeated.amount;
+  return known == repeated;
+}
 
 /// How sure we are of one attempt.
 enum class standing : std::uint8_t {

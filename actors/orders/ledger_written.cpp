@@ -27,7 +27,9 @@ bool do_fills_add_up(const intent& order) {
 void compare_open_amounts(const exposure_book& book, const exposure_book& other, std::vector<std::string>& findings) {
   for (const auto& [key, rows] : book.by_key())
     for (const auto& [instrument, row] : rows)
-      if (const auto same = other.of(key, instrument); same.buying != row.buying || same.selling != row.selling)
+      if (const auto same = other.of(key, instrument); same.buying != row.buying || same.selling != row.selling ||
+                                                       same.stops_buying != row.stops_buying ||
+                                                       same.stops_selling != row.stops_selling)
         findings.push_back(
             fmt::format("the open amount of {} in {}", key.empty() ? "all orders" : "the key " + key, instrument));
 }

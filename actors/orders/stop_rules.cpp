@@ -88,7 +88,9 @@ std::string why_no_pair(const order_terms& terms, std::string_view key, const in
     return "the other exit is one of a pair already";
   if (other->asked.instrument != terms.instrument || other->asked.side != terms.side)
     return "the exits of a pair have one instrument and one side";
-  if (other->remainder() != terms.amount)
+  if (other->asked.follows_position != terms.follows_position)
+    return "both exits of a pair have the amount `position`, or neither";
+  if (other->remainder() != terms.amount && !terms.follows_position)
     return "the exits of a pair have one amount, since one ends all of the other: that has " +
            other->remainder().to_string() + " left";
   if (!other->asked.reduce_only || !terms.reduce_only)

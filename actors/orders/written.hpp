@@ -87,7 +87,7 @@ template<class... Kinds>
 template<class Archive>
 void fields(Archive& all, order_terms& of) {
   all(of.unknown, of.instrument, of.side, of.kind, of.tif, of.post_only, of.reduce_only, of.amount, of.price,
-      of.after_loss, of.purpose, of.trigger, of.is_protective);
+      of.after_loss, of.purpose, of.trigger, of.is_protective, of.follows_position);
 }
 
 template<class Archive>

@@ -74,10 +74,13 @@ std::vector<account_board::due_read> account_board::take_due(base::time_point no
   const std::lock_guard guard{mutex_};
   std::vector<due_read> due;
   for (auto& [account, known] : rows_) {
-    const auto every = known.is_hurried ? hurried_every : report_every;
-    if (now < known.wanted_until && (!known.report_asked || now - *known.report_asked >= every)) {
-      known.report_asked = now;
+    if (known.is_hurried && (!known.hurried_asked || now - *known.hurried_asked >= hurried_every)) {
+      known.hurried_asked = now;
       known.is_hurried = false;
+      due.push_back({.account = account, .is_hurried = true});
+    }
+    if (now < known.wanted_until && (!known.report_asked || now - *known.report_asked >= report_every)) {
+      known.report_asked = now;
       due.push_back({account});
     }
     if (known.funding_due_ms)
@@ -95,6 +98,22 @@ void account_board::set_report(const std::string& account, account_report report
     rows_[account].report = std::move(report);
   else
     rows_[account].report.trouble = std::move(report.trouble);
+}
+
+void account_board::set_positions(const std::string& account, const std::vector<venues::position_report>& positions,
+                                  base::time_point asked_at) {
+  account_reading reading{.asked_at = asked_at};
+  for (const auto& position : positions)
+    reading.sizes[position.instrument] += position.size;
+  std::erase_if(reading.sizes, [](const auto& each) { return each.second.is_zero(); });
+  const std::lock_guard guard{mutex_};
+  rows_[account].positions = std::move(reading);
+}
+
+std::optional<account_reading> account_board::latest_positions(const std::string& account) const {
+  const std::lock_guard guard{mutex_};
+  const auto* known = entry_of(rows_, account);
+  return known != nullptr ? known->positions : std::nullopt;
 }
 
 void account_board::add_funding(const std::string& account, const venues::funding_page& page) {

@@ -29,6 +29,7 @@ public:
     std::string account;
     std::optional<std::int64_t> since_ms{}; // of funding or deliveries; none: positions and balances
     std::string delivered_in{};             // the currency of the deliveries; empty: funding
+    bool is_hurried = false;                // only the positions are wanted, and soon
   };
 
   /// From memory. It reads all open orders, so call it a few times a second at most, and under no lock of a ledger or
@@ -40,7 +41,7 @@ public:
   [[nodiscard]] std::optional<account_report> report_of(const std::string& account, base::time_point now);
   /// Keeps nothing wanted. It is empty while nobody wants it.
   [[nodiscard]] account_report latest_report(const std::string& account, base::time_point now) const;
-  /// Something waits for the next report.
+  /// The guard waits for the positions.
   void hurry(const std::string& account);
   [[nodiscard]] bool is_watched(const std::string& account, base::time_point now) const;
   /// The payments since then are to be read, unless they were within `every`.
@@ -60,6 +61,10 @@ public:
   [[nodiscard]] std::vector<due_read> take_due(base::time_point now);
   /// A report with `trouble` leaves the figures of the report before.
   void set_report(const std::string& account, account_report report);
+  /// Of a hurried reading.
+  void set_positions(const std::string& account, const std::vector<venues::position_report>& positions,
+                     base::time_point asked_at);
+  [[nodiscard]] std::optional<account_reading> latest_positions(const std::string& account) const;
   void add_funding(const std::string& account, const venues::funding_page& page);
 
 private:
@@ -73,6 +78,8 @@ private:
     base::time_point wanted_from{};
     base::time_point wanted_until{};
     std::optional<base::time_point> report_asked{};
+    std::optional<account_reading> positions{};
+    std::optional<base::time_point> hurried_asked{};
     bool is_hurried = false;
     std::optional<base::time_point> funding_asked{};
     std::optional<std::int64_t> funding_due_ms{};

@@ -2,7 +2,9 @@
 
 #include "actors/risk/rule_command.hpp"
 #include "actors/venues/order.hpp"
+#include "runtime/base/time.hpp"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -63,6 +65,11 @@ struct account_report {
   std::optional<venues::balance_report> total{}; // see venues::balances_listed
   std::int64_t at_ms = 0;                        // 0: it was not read yet
   std::string trouble{};                         // why the latest reading has failed
+};
+
+/// What an exchange has said of an account's positions, for the guard.
+struct account_reading {
+  std::map<std::string, base::numeric, std::less<>> sizes{}; // by instrument; none is zero
   base::time_point asked_at{};
 };
 

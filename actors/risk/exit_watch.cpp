@@ -52,6 +52,11 @@ bool is_too_large(const holdings& held, const pool_holdings& pool, const held_or
          exit.amount > own_share(held, pool, exit).value_or(exit.amount);
 }
 
+bool has_other_size(const pool_holdings& pool, const held_order& exit) {
+  return exit.follows_position && exit.is_wanted && !exit.has_fired && !pool.is_retired &&
+         exit.amount != closable(pool.size_of(exit.instrument, exit.key), exit.side);
+}
+
 /// The key's own orders that trade before the market gets to this stop, as the entry for which it waits.
 numeric entries_before(const pool_holdings& pool, const held_order& stop) {
   numeric sum;
@@ -95,7 +100,9 @@ struct exit_watch::turn {
 
 bool exit_watch::needs_all_orders(const holdings& held) {
   return std::ranges::any_of(held.pools, [&held](const pool_holdings& pool) {
-    return std::ranges::any_of(pool.orders, [&](const held_order& exit) { return is_too_large(held, pool, exit); });
+    return std::ranges::any_of(pool.orders, [&](const held_order& exit) {
+      return is_too_large(held, pool, exit) || has_other_size(pool, exit);
+    });
   });
 }
 
@@ -197,18 +204,23 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
     now.raise(pool, exit,
               fmt::format("is not guarded: its stop {} {}", exit.name,
                           exit.has_fired ? "has fired, and rests at its limit" : "is not at the exchange"));
-  if (!is_too_large(now.held, pool, exit) || !now.held.stores_values || !pool.is_complete ||
-      !is_size_sure(now.held, pool, exit) || CAFNODE_MUTANT(exit_not_trimmed))
+  const bool is_large = is_too_large(now.held, pool, exit);
+  if (!(is_large || has_other_size(pool, exit)) || !now.held.stores_values || !pool.is_complete ||
+      CAFNODE_MUTANT(exit_not_trimmed))
     return;
-  auto allowed = own_share(now.held, pool, exit).value_or(exit.amount) + entries_before(pool, exit);
+  const auto entries = entries_before(pool, exit);
+  const auto own =
+      exit.follows_position ? std::max(numeric{}, size) : own_share(now.held, pool, exit).value_or(numeric{});
+  auto wanted = exit.follows_position && own > exit.amount ? own : std::min(exit.amount, own + entries);
   if (const auto* listed = pool.rules_of(exit.instrument)) {
-    allowed = allowed.rounded_to(listed->amount_step, base::rounding::toward_zero);
-    allowed = allowed < least_order(*listed) ? numeric{} : allowed;
+    wanted = wanted.rounded_to(listed->amount_step, base::rounding::toward_zero);
+    wanted = wanted < least_order(*listed) ? numeric{} : wanted;
   }
-  if (exit.amount > allowed && has_lasted(now, "large " + name, settles_in) && (allowed.is_zero() || exit.rests) &&
-      is_due(now, "trim " + name))
-    now.result.trims.push_back(
-        {pool.name, exit.name, allowed.is_zero() ? std::nullopt : std::optional{exit.filled + allowed}});
+  const bool may_shrink =
+      wanted < exit.amount && is_size_sure(now.held, pool, exit) && has_lasted(now, "large " + name, settles_in);
+  if ((wanted > exit.amount || may_shrink) && (wanted.is_zero() || exit.rests) && is_due(now, "resize " + name))
+    now.result.resizes.push_back(
+        {pool.name, exit.name, wanted.is_zero() ? std::nullopt : std::optional{exit.filled + wanted}});
 }
 
 /// A stop for a part of a position is no fault. A position that has grown beyond the stops for all of it is one.

@@ -12,8 +12,8 @@ public:
   static constexpr std::chrono::seconds missing_max{10};  // then a position without its stop raises the alert
   static constexpr std::chrono::hours failure_age_max{1}; // an older one is of a position that somebody has seen to
 
-  /// An exit that is to become smaller, or to go.
-  struct trim {
+  /// An exit that is to have another amount, or to go.
+  struct resize {
     std::string pool;
     std::string name;
     std::optional<base::numeric> amount; // in all, fills included; none: it is cancelled
@@ -28,7 +28,7 @@ public:
 
   struct step {
     std::vector<stop_rest> rests{}; // that are to become targets
-    std::vector<trim> trims{};
+    std::vector<resize> resizes{};
     std::vector<alert> raised{};
     std::vector<alert> cleared{};
   };

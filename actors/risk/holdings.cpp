@@ -33,7 +33,8 @@ held_order held_order_of(const orders::intent& order) {
           .is_stalled = is_protective && order.has_fired && !is_limit && is_open &&
                         latest.report.kind == venues::order_kind::limit &&
                         latest.report.state == venues::order_state::open,
-          .is_closing = order.asked.purpose == orders::purpose::flatten};
+          .is_closing = order.asked.purpose == orders::purpose::flatten,
+          .follows_position = order.asked.follows_position};
 }
 
 failed_stop failed_stop_of(const orders::intent& stop) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/risk/account_view.hpp"
 #include "actors/risk/profit_rules.hpp"
 #include "actors/risk/rule_book.hpp"
 #include "actors/venues/instrument.hpp"
@@ -36,6 +37,7 @@ struct held_order {
   bool rests = false;      // the exchange has it for sure, with no edit under way
   bool is_stalled = false; // a protective market stop, of which the exchange has made a limit order that rests
   bool is_closing = false; // the guard's
+  bool follows_position = false;
 };
 
 /// A protective stop that has ended unasked and unfilled.
@@ -44,12 +46,6 @@ struct failed_stop {
   std::int64_t ended_ms = 0;
   std::string reason{};
   bool is_by_person = false; // somebody has cancelled it at the exchange
-};
-
-/// What an exchange has said of an account's positions.
-struct account_reading {
-  rule_book::by_name<base::numeric> sizes{}; // none is zero
-  base::time_point asked_at{};
 };
 
 /// What one pool has at one moment. A single node's connection counts as a pool.

@@ -27,7 +27,7 @@ std::array<std::string, 2> scopes_of(std::string_view pool, const orders::order_
 }
 
 bool passes_all_rules(const checked_request& request) {
-  return is_exempt(request.terms, request.kind) || (request.frees_exits && request.only_shrinks);
+  return is_exempt(request.terms, request.kind) || (request.frees_exits && request.only_resizes);
 }
 
 bool is_free_stop(const checked_request& request) {
@@ -231,8 +231,8 @@ checked_request editing(std::string pool, const orders::intent& one, numeric amo
   request.terms.price = price;
   if (request.terms.trigger && trigger_price)
     request.terms.trigger->price = *trigger_price;
-  request.only_shrinks =
-      one.asked.reduce_only && amount < one.amount && price == one.price && request.terms.trigger == one.trigger();
+  request.only_resizes = one.asked.reduce_only && (amount < one.amount || one.asked.follows_position) &&
+                         price == one.price && request.terms.trigger == one.trigger();
   request.growth = std::max(numeric{}, amount - one.filled - orders::open_amount(one));
   return request;
 }
@@ -368,7 +368,8 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
         CAFNODE_MUTANT(position_set_unchecked)
             ? -rules.positions().correction(scope, request.pool, terms.instrument)
             : rules.positions().doubt_at_worst(scope, request.pool, terms.instrument, terms.side == venues::side::buy);
-    const auto worst = held.at_worst(terms.side) + request.growth;
+    const auto worst =
+        held.at_worst(terms.side) + request.growth - (request.frees_exits ? held.idle_exits(terms.side) : numeric{});
     const auto kept =
         reserved_of(request, scope, terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell);
     if (worst + kept <= *limit)

@@ -57,9 +57,11 @@ struct checked_request {
   /// How much of a limit is kept for homes, and is not this request's to use. Empty: nothing.
   std::function<base::numeric(const reserve& limit)> reserved{};
   std::shared_ptr<const resolved_limits> resolved{}; // if null or of other rules, each check looks its limits up
-  bool only_shrinks = false; // an edit that lowers the amount of a reduce-only order, and changes nothing else
-  /// All who judge it have features::standing_targets. Then no rule stops such an edit, and a protective stop has no
-  /// limit of its amount or its value.
+  /// An edit of nothing but the amount, which lowers that of a reduce-only order or is for a stop that follows its
+  /// position.
+  bool only_resizes = false;
+  /// All who judge it have features::standing_targets. Then no rule stops such an edit, a protective stop has no
+  /// limit of its amount or its value, and exits count only as far as they have a position to close.
   bool frees_exits = false;
 };
 

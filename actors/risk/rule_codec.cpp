@@ -131,8 +131,9 @@ bool needs_standing_targets(const command::any& what) {
   const auto* flatten = std::get_if<command::flatten>(&what);
   const auto* progress = std::get_if<command::flatten_progress>(&what);
   const auto* reached = std::get_if<command::loss_reached>(&what);
-  return (flatten != nullptr && flatten->closes_account) || (progress != nullptr && progress->is_overdue) ||
-         (reached != nullptr && reached->admits_exits);
+  const auto* created = std::get_if<command::create_key>(&what);
+  return (created != nullptr && created->key.leverage_max) || (flatten != nullptr && flatten->closes_account) ||
+         (progress != nullptr && progress->is_overdue) || (reached != nullptr && reached->admits_exits);
 }
 
 template<class Value>

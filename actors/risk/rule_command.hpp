@@ -97,6 +97,7 @@ struct strategy_key {
   // These need features::profits.
   bool may_set_leverage = false;
   std::optional<base::numeric> flatten_slippage{}; // percent; with it, the key is flattened when its last lease ends
+  std::optional<base::numeric> leverage_max{};     // that it may set; needs features::standing_targets
 };
 
 /// None: not set. An instrument's own limits override those for any instrument, field by field, and zero is no limit.

@@ -12,7 +12,7 @@ template<class Archive>
 void fields(Archive& all, strategy_key& of) {
   std::string secret{of.secret.reveal()};
   all(of.unknown, of.name, secret, of.pools, of.may_trade, of.lease_ms, of.restore_within_ms, of.label_is_id,
-      of.created_ms, of.is_revoked, of.may_set_leverage, of.flatten_slippage);
+      of.created_ms, of.is_revoked, of.may_set_leverage, of.flatten_slippage, of.leverage_max);
   if constexpr (Archive::is_reading)
     of.secret = base::secret{std::move(secret)};
 }

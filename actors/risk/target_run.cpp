@@ -120,7 +120,8 @@ void target_run::pace_readings(turn& now) {
 
 const account_reading* target_run::reading_of(const turn& now, const std::string& account) const {
   const auto* reading = entry_of(now.held.readings, account);
-  return reading != nullptr && reading->asked_at >= changed_ ? reading : nullptr;
+  const auto from = std::max<base::time_point>(changed_, now.at - 2 * reading_pause_max);
+  return reading != nullptr && reading->asked_at >= from ? reading : nullptr;
 }
 
 void target_run::look_at_pool(turn& now, const pool_holdings& pool) {

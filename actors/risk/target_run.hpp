@@ -71,7 +71,7 @@ private:
     return pool.is_complete && pool.entry_read >= halt_entry_;
   }
 
-  /// Null: there is none since a position has last changed.
+  /// Null: there is no recent one, or a position has changed since.
   [[nodiscard]] const account_reading* reading_of(const turn& now, const std::string& account) const;
   [[nodiscard]] base::numeric open_size(const turn& now, const pool_holdings& pool, const std::string& instrument);
 

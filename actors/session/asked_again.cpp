@@ -33,7 +33,8 @@ orders::order_terms terms_of(const place_order& wanted) {
           wanted.purpose,
           {},
           wanted.trigger,
-          wanted.is_protective};
+          wanted.is_protective,
+          wanted.follows_position};
 }
 
 void tell_whole_history(venues::order_report& order, const orders::intent& whole) {
@@ -58,7 +59,7 @@ void speak_of_whole(venues::order_report& order, const orders::intent& whole) {
 
 order_outcome answer_again(const orders::intent& known, const place_order& wanted) {
   order_outcome answer;
-  if (known.asked != terms_of(wanted)) {
+  if (!orders::is_same_request(known.asked, terms_of(wanted))) {
     answer.reason = refusal_reason::id_taken;
     answer.text = fmt::format("the id {} stands for another order, to {} {} {} at {}: nothing was sent; take a new "
                               "id for a new order",

@@ -85,7 +85,10 @@ caf::behavior order_gate::behave() {
       [admit](place_order& wanted) { return admit(std::move(wanted)); },
       [admit](const edit_order& wanted) { return admit(wanted); },
       [admit](const cancel_order& wanted) { return admit(wanted); },
-      [admit](const cancel_orders& wanted) { return admit(wanted); },
+      [this, admit](const cancel_orders& wanted) {
+        parts_->stops.note_cancel_all(wanted.filter);
+        return admit(wanted);
+      },
       [this](const order_news& news) { on_news(news); },
       [this](news_ended) {
         parts_->core.can_cancel = false;

@@ -61,8 +61,9 @@ struct place_order {
   session::id_use id_use = id_use::unknown;
   bool needs_label = false; // its client knows it by `origin.label`, so a new owner must find that with it
   std::optional<venues::trigger> trigger{};
-  bool is_protective = false; // see orders::order_terms; it needs `trigger` and `reduce_only`
-  std::string partner{};      // the `id` of an open order, with which this one forms a pair of exits
+  bool is_protective = false;    // see orders::order_terms; it needs `trigger` and `reduce_only`
+  std::string partner{};         // the `id` of an open order, with which this one forms a pair of exits
+  bool follows_position = false; // see orders::order_terms
 
   /// It needs features::stops, is never split, and never goes ahead of the log.
   [[nodiscard]] bool is_conditional() const noexcept { return trigger || !partner.empty(); }

@@ -87,6 +87,8 @@ object key_fields(const key_options& wanted) {
     body["lease_ms"] = lease->count();
   if (const auto within = parse_span_or_off(wanted.restore_within))
     body["restore_within_ms"] = within->count();
+  if (!wanted.max_leverage.empty())
+    body["max_leverage"] = without_sign(wanted.max_leverage, 'x');
   if (wanted.may_set_leverage)
     body["may_set_leverage"] = true;
   if (!wanted.flatten_on_lease_end.empty())

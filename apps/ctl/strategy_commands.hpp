@@ -37,6 +37,7 @@ struct key_options {
   std::string secret_file;
   limit_options limits;
   bool may_set_leverage = false;
+  std::string max_leverage;
   std::string flatten_on_lease_end{};
 };
 

@@ -93,6 +93,7 @@ void add_keys(CLI::App& app, line& said) {
                    "Write the secret to this new private file, and do not show it")
       ->check(check_text);
   create->add_flag("--may-set-leverage", wanted->may_set_leverage, "It may set the leverage of its pools' accounts");
+  create->add_option("--max-leverage", wanted->max_leverage, "It may set the leverage up to this")->check(check_text);
   create
       ->add_option("--flatten-on-lease-end", wanted->flatten_on_lease_end,
                    "When its last lease ends, flatten within so many percent of the mark price")

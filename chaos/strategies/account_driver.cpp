@@ -54,14 +54,11 @@ void account_driver::stand_in_for_gateway(computer& host) {
   for (const auto& read : accounts.take_due(now.steady))
     if (!read.delivered_in.empty() && !delivery_.instrument.empty()) {
       accounts.add_delivery(read.account, delivery_);
-    } else if (!read.since_ms && plan_.account->tries_protection) {
-      risk::account_report report{.at_ms = base::to_unix_ms(now.wall), .asked_at = now.steady};
-      const std::string instrument{market_.instrument};
-      if (const auto size = world_.desk().books(account_name(0), instrument).size; !size.is_zero()) {
-        report.positions.emplace_back().instrument = instrument;
-        report.positions.back().size = size;
-      }
-      accounts.set_report(read.account, std::move(report));
+    } else if (read.is_hurried) {
+      venues::position_report position;
+      position.instrument = market_.instrument;
+      position.size = world_.desk().books(account_name(0), position.instrument).size;
+      accounts.set_positions(read.account, {position}, now.steady);
     }
 }
 

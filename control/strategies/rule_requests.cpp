@@ -123,7 +123,9 @@ reading<risk::command::create_key> read_new_key(std::string_view body) {
     fields.lease_ms.forbid(fmt::format("is less than {}; 0 turns the lease off", lease_min_ms));
   key.restore_within_ms = static_cast<std::int64_t>(
       fields.restore_within_ms.count(static_cast<std::uint64_t>(key.restore_within_ms), lease_max_ms));
-  key.may_set_leverage = fields.may_set_leverage.flag();
+  if (fields.max_leverage.is_given())
+    key.leverage_max = fields.max_leverage.amount();
+  key.may_set_leverage = fields.may_set_leverage.flag() || key.leverage_max;
   if (key.may_set_leverage && !key.may_trade)
     fields.may_set_leverage.forbid("is not for a read-only key");
   key.flatten_slippage = read_slippage(fields.flatten_on_lease_end_percent);

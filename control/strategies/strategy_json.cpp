@@ -135,6 +135,7 @@ api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_b
           .restore_within_ms = key.restore_within_ms,
           .label_is_id = key.label_is_id,
           .may_set_leverage = key.may_set_leverage,
+          .max_leverage = key.leverage_max,
           .flatten_on_lease_end_percent = key.flatten_slippage,
           .created_ms = key.created_ms,
           .sessions = sessions,

@@ -74,8 +74,9 @@ void exchange_connection::subscribe(std::vector<std::string> channels) {
 
 bool exchange_connection::send_read(const exchange_read& wanted, on_read& done) {
   const auto now = loop_.clock->now();
-  if (!is_live() || !spending_.can_spare(query_credits_, now.steady) ||
-      (is_metered() && asked_.size() >= metered_reads_max))
+  const bool can_pay = wanted.is_urgent ? spending_.query_wait(query_credits_, now.steady) <= base::duration{}
+                                        : spending_.can_spare(query_credits_, now.steady);
+  if (!is_live() || !can_pay || (is_metered() && asked_.size() >= metered_reads_max))
     return false;
   const auto request = wanted.what == exchange_read::kind::positions  ? runner_.call(&venues::machine::list_positions)
                        : wanted.what == exchange_read::kind::balances ? runner_.call(&venues::machine::list_balances)

@@ -96,7 +96,8 @@ bool exchange_dialer::can_pay(const venues::credits& cost) const {
   const auto now = loop_.now();
   session::spender spending{spec_.budget};
   const bool is_enough =
-      (cost.other == 0 || spending.can_spare(cost.other, now)) &&
+      (cost.other == 0 ||
+       (is_urgent_ ? spending.query_wait(cost.other, now) <= base::duration{} : spending.can_spare(cost.other, now))) &&
       (cost.subscribe == 0 || spending.ask_turn(session::standing::fresh, {0, 0, cost.subscribe}, now).granted);
   spending.forget_ask(now);
   spending.ended(now);

@@ -18,6 +18,9 @@ public:
   /// The connection is live once it has `channels`. `way`, if not null, is the one to take.
   [[nodiscard]] dialed dial(std::vector<std::string> channels = {}, std::shared_ptr<egress::way> way = {});
 
+  /// See exchange_read::is_urgent.
+  void set_urgent(bool is_urgent) noexcept { is_urgent_ = is_urgent; }
+
   /// The configuration has these now; `entry` may be null. True: they lead elsewhere, or log in otherwise.
   [[nodiscard]] bool follow(const std::shared_ptr<const conf::exchange_config>& exchange,
                             const conf::connection_config* entry);
@@ -37,6 +40,7 @@ private:
   std::function<void()> on_input_;
   base::rng chance_;
   std::shared_ptr<net::tls_source> trust_;
+  bool is_urgent_ = false;
 };
 
 } // namespace cafnode::gateway

@@ -19,6 +19,7 @@ struct exchange_read {
   std::string method{};     // of `any`, in the exchange's own API; of `leverage`, the instrument
   std::string params{};     // a JSON object
   base::numeric leverage{}; // to be set
+  bool is_urgent = false;   // a flatten waits for it, so it takes the credits that other reads leave to orders
 };
 
 struct read_result {

@@ -112,6 +112,7 @@ void exchange_source::tick() {
 }
 
 void exchange_source::dial() {
+  dialer_.set_urgent(reads_.has_urgent());
   auto made = dialer_.dial();
   credit_trouble_.clear();
   if (!made)

@@ -229,8 +229,8 @@ void market_service::read_private(const trading_pool& pool, exchange_read wanted
   auto* session = session_of(pool);
   if (session == nullptr)
     return done({refusal_reason::not_live, "this node's pools do not run now"});
-  asked.name = fmt::format("{}/{} {} {} {}", pool.exchange->name, pool.entry->account, static_cast<int>(wanted.what),
-                           wanted.method, wanted.params);
+  asked.name = fmt::format("{}/{} {} {} {} {}", pool.exchange->name, pool.entry->account, static_cast<int>(wanted.what),
+                           wanted.method, wanted.params, wanted.is_urgent);
   if (reads_.ask(asked, std::move(done), loop_.now()))
     session->source.read(std::move(wanted),
                          [this, asked](const read_result& result) { reads_.answer(asked, result, loop_.now()); });

@@ -91,6 +91,9 @@ void set_account_leverage(native_call& call) {
   if (!call.key().may_set_leverage)
     return call.refuse(refusal_reason::not_permitted,
                        fmt::format("the key {} was made without --may-set-leverage", call.key().name));
+  if (const auto most = call.key().leverage_max; most && leverage > *most)
+    return call.refuse(refusal_reason::not_permitted,
+                       fmt::format("the key {} may set a leverage of {} at most", call.key().name, most->to_string()));
   if (const auto halted = risk::check_unhalted(*call.context().rules(), pool->name, call.key().name))
     return call.refuse(halted->reason, halted->text + ": only an operator can set the leverage now");
   if (call.socket->is_request_stale()) // its client may have set another leverage elsewhere by now

@@ -78,7 +78,9 @@ session::place_order read_order(params& in) {
   order.side = read_side(in).value_or(order.side);
   order.kind =
       in.word<order_kind>("type", {{"limit", order_kind::limit}, {"market", order_kind::market}}).value_or(order.kind);
-  order.amount = in.amount("amount").value_or(numeric{});
+  const auto* amount = in.take("amount");
+  order.follows_position = amount != nullptr && amount->text == "position";
+  order.amount = order.follows_position ? numeric{} : in.amount("amount").value_or(numeric{});
   order.tif = in.word<time_in_force>("tif", {{"good_til_cancelled", time_in_force::good_til_cancelled},
                                              {"good_til_day", time_in_force::good_til_day},
                                              {"fill_or_kill", time_in_force::fill_or_kill},
@@ -100,6 +102,8 @@ session::place_order read_order(params& in) {
   order.price = price.value_or(numeric{});
   if (in.may_have_unread())
     read_conditions(in, order);
+  if (order.follows_position && !order.is_protective)
+    in.fail("amount", "is position, which only a protective stop can have");
   if (price.has_value() != (order.kind == order_kind::limit))
     in.fail("price",
             price ? "is given, and a market order has none" : "is missing; a market order has the type market");
@@ -255,6 +259,20 @@ bool goes_without_lease(const native_call& call, bool is_protective) {
   return is_protective && call.context().inputs.strategies->is_current();
 }
 
+/// Gives a stop that follows its position the first amount. False: the call is answered.
+[[gnu::noinline]] bool size_to_position(native_call& call, const std::string& pool, session::place_order& order) {
+  const auto stream = call.context().stream();
+  const auto size = stream ? stream->position_of(call.key().name, pool, order.instrument) : numeric{};
+  order.amount = order.side == venues::side::sell ? size : -size;
+  if (const auto known = order.amount > numeric{} ? std::nullopt : order_in(call, pool, order.id)) // it is repeated
+    order.amount = known->terms.amount;
+  if (order.amount <= numeric{})
+    call.refuse(refusal_reason::not_reducing,
+                fmt::format("the key holds {} {} in {}, which this stop would not close: place it after the first fill",
+                            size.to_string(), order.instrument, pool));
+  return order.amount > numeric{};
+}
+
 void place(native_call& call) {
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
@@ -271,7 +289,7 @@ void place(native_call& call) {
     order.partner = orders::keyed_id(order.partner, call.key().name);
   const auto pool =
       may_repeat || is_paired ? pool_with(call, named, is_paired ? order.partner : order.id) : call.pool(named);
-  if (!pool)
+  if (!pool || (order.follows_position && !size_to_position(call, pool->name, order)))
     return;
   if (!renews_lease(call) && !goes_without_lease(call, order.is_protective))
     return refuse_without_lease(call, timeout);

@@ -8,4 +8,4 @@ cafnode_script_test(losses ${CAFNODE_CLIENT_PYTHON}
     a_loss_limit_outlives_its_prices_and_its_nodes)
 cafnode_script_test(protection ${CAFNODE_CLIENT_PYTHON}
   EXTENDED a_stop_shrinks_on_the_other_exchanges a_cluster_closes_an_earlier_holding
-    a_node_without_a_majority_closes_the_account)
+    a_node_without_a_majority_closes_the_account a_stop_follows_on_the_other_exchanges)

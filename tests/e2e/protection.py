@@ -5,9 +5,9 @@ from decimal import Decimal
 from pathlib import Path
 
 from conformance_outside import wait_for_rows, with_a_person
-from conformance_rig import Rig, trading
+from conformance_rig import Rig, prepared, trading
 from conformance_venues import VENUES
-from losses import BYBIT, buy_with_stop, holding, lots_held, move, refusal, stops_at, troubles
+from losses import BYBIT, buy_with_stop, expect_books_agree, holding, lots_held, move, refusal, stops_at, troubles
 from real_cluster import ALL
 from real_processes import check, expect, wait_for
 
@@ -43,6 +43,43 @@ def a_stop_shrinks_with_its_position_also_under_a_halt(binaries: Path, _: object
 def a_stop_shrinks_on_the_other_exchanges(binaries: Path, _: object) -> None:
     for row in ("deribit", "okx-swap", "binance"):
         shrink_stop(binaries, row, row == "binance")
+
+
+def follow_position(binaries: Path, row: str, is_cluster: bool) -> None:
+    async def trade() -> None:
+        socket = await rig.strategy("maker", f"--lease off --max-position {50 * lot}")
+        name = {"instrument": rig.venue.instrument}
+        stop = {**name, "id": "stop", "side": "sell", "amount": "position", "trigger_price": "50000", "protective": True}
+        await socket.refused("not_reducing", "order.place", **stop)
+        await socket.call("order.place", **name, side="buy", amount=str(lot), type="market")
+        wait_for("the key holds it", lambda: Decimal(holding(rig, "maker").get("size", 0)) == lot)
+        await socket.call("order.place", **stop)
+        await socket.call("order.place", **name, side="buy", amount=str(49 * lot), price="59000")
+        rig.ctl("halt --key maker --keep-orders")
+        market.fill(59_000, 49 * lot)
+        wait_for(f"{row}: the stop has grown under the halt", lambda: stop_amounts(rig) == [50])
+        rig.ctl("resume --key maker")
+        await socket.call("order.place", **stop)
+        await socket.call("order.place", **{**stop, "id": "profit", "trigger_price": "70000"}, trigger="take_profit",
+                          pair_with="stop")
+        await socket.call("order.place", **name, id="offer", side="sell", amount=str(50 * lot), price="61000")
+        await socket.refused("limit_position", "order.place", **name, side="sell", amount=str(lot), price="61000")
+        await socket.call("order.cancel", id="offer")
+        sell_for(rig, "maker", 50)
+        wait_for(f"{row}: the exits end with the position", lambda: not stop_amounts(rig))
+    with trading(binaries, VENUES[row], is_cluster=is_cluster) as (rig, market):
+        lot = rig.venue.lot
+        move(rig, 60_000)
+        asyncio.run(trade())
+
+
+def a_stop_follows_its_position(binaries: Path, _: object) -> None:
+    follow_position(binaries, "bybit-linear", False)
+
+
+def a_stop_follows_on_the_other_exchanges(binaries: Path, _: object) -> None:
+    for row in ("deribit", "okx-swap", "binance"):
+        follow_position(binaries, row, row != "binance")
 
 
 def a_stop_closes_its_key_against_an_opposite_one(binaries: Path, _: object) -> None:
@@ -98,7 +135,8 @@ def a_cluster_closes_an_earlier_holding(binaries: Path, _: object) -> None:
 
 
 def a_node_without_a_majority_closes_the_account(binaries: Path, _: object) -> None:
-    with trading(binaries, BYBIT, is_cluster=True) as (rig, _market):
+    with prepared(binaries, BYBIT, is_cluster=True) as (rig, _market):
+        rig.start_all()
         move(rig, 60_000)
         buy_with_stop(rig, "maker", 10)
         rig.by = rig.get("/pools/orders")["connections"][0]["node"]
@@ -111,17 +149,19 @@ def a_node_without_a_majority_closes_the_account(binaries: Path, _: object) -> N
             rig.start(name)
         wait_for("the log has it", lambda: rig.events("flatten_done", rig.by))
         expect(holding(rig, "maker", rig.by)["size"] == "0" and stops_at(rig) == 0, "the key still counts it")
+        expect_books_agree(rig, rig.by)  # the trade is no fill of an order, but its loss and its fee count
 
 
 def a_halted_key_takes_no_protection_away(binaries: Path, _: object) -> None:
     async def misbehave() -> None:
-        socket = await rig.strategy("bot", "--lease off --may-set-leverage")
+        socket = await rig.strategy("bot", "--lease off --max-leverage 10x")
         await socket.call("order.place", instrument="BTCUSDT", side="buy", amount="0.01", type="market")
         await socket.call("account.set_leverage", instrument="BTCUSDT", leverage=5)
+        await socket.refused("not_permitted", "account.set_leverage", instrument="BTCUSDT", leverage=11)
         wait_for("the key holds it", lambda: holding(rig, "bot").get("size") == "0.01")
         rig.ctl("order place orders sell 0.01 BTCUSDT --trigger-price 50000 --protective --key bot --id guard")
         rig.ctl("halt --key bot --reduce-only")
-        await socket.refused("halted", "account.set_leverage", instrument="BTCUSDT", leverage=100)
+        await socket.refused("halted", "account.set_leverage", instrument="BTCUSDT", leverage=10)
         await socket.refused("halted", "order.cancel", id="guard")
         await socket.refused("halted", "order.edit", id="guard", trigger_price="1000")
         await socket.refused("halted", "order.cancel_all", protective=True)
@@ -136,6 +176,7 @@ def a_halted_key_takes_no_protection_away(binaries: Path, _: object) -> None:
 
 if __name__ == "__main__":
     check("protection", [a_stop_shrinks_with_its_position_also_under_a_halt, a_stop_shrinks_on_the_other_exchanges,
+                         a_stop_follows_its_position, a_stop_follows_on_the_other_exchanges,
                          a_stop_closes_its_key_against_an_opposite_one, a_stop_that_a_person_cancels_is_an_alert,
                          an_earlier_holding_is_closed_only_when_asked, a_cluster_closes_an_earlier_holding,
                          a_node_without_a_majority_closes_the_account, a_halted_key_takes_no_protection_away], at_once=2)

@@ -25,9 +25,10 @@ std::optional<order_outcome> over_position(const pool_state& state, const berth&
       return held;
     // Its user may have been told of a cancel that the log will have before this order.
     const auto logged = state.ledger(connection)->book().exposure_of(key, instrument);
-    held += {-logged.position, -logged.buying, -logged.selling};
+    held += {-logged.position, -logged.buying, -logged.selling, -logged.stops_buying, -logged.stops_selling};
     return held += here.record->orders()->read([&](const auto& book) { return book.exposure_of(key, instrument); });
   };
+  request.frees_exits = tables.level() >= orders::features::standing_targets.level;
   request.reserved = [&](const risk::reserve& limit) {
     return tables.reserved(request.pool, limit, &tables.connections.at(connection));
   };

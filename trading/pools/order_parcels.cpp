@@ -11,7 +11,7 @@ template<class Archive>
 void fields(Archive& all, place_order& of) {
   all(of.id, of.instrument, of.side, of.kind, of.amount, of.price, of.tif, of.post_only, of.reduce_only, of.after_loss,
       of.waits_at_most, of.origin, of.purpose, of.is_early, of.id_use, of.needs_label, of.trigger, of.is_protective,
-      of.partner);
+      of.partner, of.follows_position);
 }
 
 template<class Archive>
@@ -100,6 +100,8 @@ std::optional<orders::feature> missing_feature(const order_wish& what, std::uint
   if (level < features::profits.level && order != nullptr &&
       (order->purpose == orders::purpose::flatten || order->origin.is_by_operator))
     return features::profits;
+  if (level < features::standing_targets.level && order != nullptr && order->follows_position)
+    return features::standing_targets;
   if (level >= features::wide_numbers.level)
     return std::nullopt;
   std::string bytes;

@@ -208,7 +208,7 @@ void order_router::place_known(job& one, const claim_row& claim, const session::
   if (!known)
     return refuse(claim.connection.empty() ? "was cancelled" : "stands for an order that was over long ago");
   one.why_there = claim.connection == one.connection ? one.why_there : "";
-  if (known->asked == session::terms_of(order) && !orders::is_settled(*known) &&
+  if (orders::is_same_request(known->asked, session::terms_of(order)) && !orders::is_settled(*known) &&
       at_.tables().connections.at(claim.connection).takes_orders())
     return send(one, claim.connection);
   auto answer = session::answer_again(*known, order);

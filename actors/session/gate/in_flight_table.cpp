@@ -81,7 +81,7 @@ permission_check permission_of(const gate_core& core, std::uint64_t intent, bool
   if (risk::is_exempt(one->asked, is_restore ? risk::request_kind::restore : risk::request_kind::place))
     return {};
   if (const auto& latest = one->latest(); is_edit && one->asked.reduce_only && latest.edit &&
-                                          latest.edit->amount < latest.report.amount &&
+                                          (latest.edit->amount < latest.report.amount || one->asked.follows_position) &&
                                           latest.edit->price == latest.report.price) // no halt stops it
     return {};
   // The client that calls this has the same context. Two words fit into a function without an allocation.

@@ -50,6 +50,13 @@ bool has_recent_absence(const gate_core& core) {
   return found;
 }
 
+/// Whether the exchange had taken this stop, and then knew nothing of it.
+bool is_denied_stop(const orders::intent& order) {
+  return order.asked.trigger && std::ranges::any_of(order.attempts, [](const orders::attempt& attempt) {
+           return attempt.ending == orders::ending::forgotten;
+         });
+}
+
 /// Whether a refused question is answered all the same: there is no such order, or the exchange has no such instrument.
 /// Any other refusal speaks of the question, and what was never looked for is not proven absent.
 bool tells_that_none_is_there(const orders::question& asked, const venues::request_failed& failed,
@@ -108,6 +115,12 @@ void reconciler::begin() {
       doubted_before_.push_back(number);
   if (may_prove_wrongly(core_) && has_recent_absence(core_))
     watches_until_ = core_.now().steady + absence_watched_for;
+  constexpr std::size_t ended_searched_max = 256;
+  core_.book().ended().for_latest([this, left = ended_searched_max](const orders::intent& order) mutable {
+    if (is_denied_stop(order))
+      denied_stops_.insert(order.asked.instrument);
+    return --left != 0;
+  });
   core_.care.begin(core_.book(), core_.now());
   rollback_.begin();
 }
@@ -147,6 +160,10 @@ bool reconciler::conclude_proven() {
   const auto conclusions = core_.care.take_conclusions();
   for (const auto& proven : conclusions) {
     writer_.conclude(proven);
+    if (const auto* forgotten = std::get_if<orders::command::forgotten>(&proven))
+      if (const auto order = core_.book().peek(core_.book().number_of(forgotten->label));
+          order && is_denied_stop(*order))
+        denied_stops_.insert(order->asked.instrument);
     if (may_prove_wrongly(core_))
       watches_until_ = core_.now().steady + absence_watched_for;
   }
@@ -195,7 +212,10 @@ void reconciler::ask_questions() {
         process::tell(core_.self, core_.context.client, reconcile_waits{});
       return;
     }
-    const auto token = core_.ask(task->what.ask);
+    auto question = task->what.ask;
+    if (question.kind == orders::question_kind::open_orders) // such a stop may be there all the same
+      question.stops_in.insert(question.stops_in.end(), denied_stops_.begin(), denied_stops_.end());
+    const auto token = core_.ask(std::move(question));
     asked_.emplace(token, std::move(*task));
   }
 }
@@ -368,7 +388,7 @@ bool reconciler::check_stream() {
     process::tell(core_.self, context.client, private_stream_muted{text, std::exchange(stream_doubted_, true)});
     return false;
   }
-  if ((core_.book().open_count() == 0 && at >= watches_until_) || trusts_stream())
+  if ((core_.book().open_count() == 0 && at >= watches_until_ && denied_stops_.empty()) || trusts_stream())
     return false;
   auto* poll = shared_poll();
   const auto* login = context.outside.logins.get();

@@ -5,6 +5,8 @@
 #include "actors/session/gate/order_restorer.hpp"
 #include "actors/session/stream_watch.hpp"
 
+#include <set>
+
 namespace cafnode::session::gate {
 
 /// Carries out what the caretaker decides: it asks the exchange about orders in doubt, cancels what has to go, has
@@ -64,6 +66,7 @@ private:
   std::size_t foreign_ = 0;                       // orders of others in the latest list
   std::int64_t listed_ms_ = 0;                    // of the latest list, by the exchange's clock
   base::time_point watches_until_{};
+  std::set<std::string> denied_stops_; // the instruments in which a stop was given up without a report of its end
   stream_watch stream_;
   bool stream_doubted_ = false; // found muted, and it has not spoken since
   process::timer timer_;

@@ -88,7 +88,7 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
   if (!outside.risk)
     return {.request = std::move(request)};
   auto rules = outside.risk->rules();
-  request.frees_exits = request.terms.reduce_only && core_.context.can_write(orders::features::standing_targets);
+  request.frees_exits = core_.context.can_write(orders::features::standing_targets);
   if (!rules->limits().empty())
     request.resolved = limits_.of(rules, request);
   if (auto refused = risk::check_rules(*rules, request)) {

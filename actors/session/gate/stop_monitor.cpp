@@ -6,7 +6,22 @@
 
 namespace cafnode::session::gate {
 
+void stop_monitor::note_cancel_all(const orders::order_filter& filter) {
+  if (!filter.with_protective)
+    return;
+  if (cancels_.size() == cancels_kept)
+    cancels_.pop_front();
+  cancels_.push_back({filter, core_.book().last_number()});
+}
+
 void stop_monitor::look() {
+  std::vector<std::uint64_t> revived;
+  for (const auto& cancel : cancels_)
+    for (const auto& [number, order] : core_.book().live())
+      if (number <= cancel.last_order && order.is_wanted && order.asked.trigger && cancel.filter.matches(order))
+        revived.push_back(number);
+  for (const auto number : revived)
+    core_.apply(orders::command::unwanted{number, {}});
   auto before = std::exchange(looks_, {});
   for (const auto& [number, one] : core_.book().live()) {
     const bool rests = one.has_fired && one.is_wanted && one.asked.is_protective && one.asked.trigger &&

@@ -1,12 +1,15 @@
 #pragma once
 
+#include "actors/orders/order_filter.hpp"
 #include "actors/session/gate/gate_core.hpp"
 
+#include <deque>
 #include <map>
 
 namespace cafnode::session::gate {
 
 /// Raises an alarm for a protective stop-loss that has fired and whose order rests: the market has passed its limit.
+/// It also cancels a stop that was taken for ended, and turns up after a cancel of all stops.
 class stop_monitor {
 public:
   explicit stop_monitor(const gate_core& core) : core_{core} {}
@@ -14,9 +17,19 @@ public:
   /// An order is told once, at the second look that finds it: at the first, its fills may be on their way.
   void look();
 
+  void note_cancel_all(const orders::order_filter& filter);
+
 private:
+  static constexpr std::size_t cancels_kept = 64;
+
+  struct past_cancel {
+    orders::order_filter filter;
+    std::uint64_t last_order = 0; // the ledger's, at that time
+  };
+
   const gate_core& core_;
   std::map<std::uint64_t, std::uint64_t> looks_; // by order, of those that rested at the last look
+  std::deque<past_cancel> cancels_;
 };
 
 } // namespace cafnode::session::gate

@@ -181,7 +181,8 @@ class Client:
         wait while a direct pool looks for the orders of a lost home.
 
         With `trigger_price` it is a stop, and without a price a market stop. A `protective` stop is reduce-only, and
-        outlives the lease, this client, a halt and cancel_all().
+        outlives the lease, this client, a halt and cancel_all(). With the amount "position", the nodes keep it as
+        large as the position, and cancel it when that is closed.
         """
         name = id or secrets.token_hex(8)
         first = False if name in self._new_ids else True if new or not id else None
@@ -190,7 +191,8 @@ class Client:
         if len(self._new_ids) > NEW_IDS_KEPT:
             self._new_ids.popitem(last=False)
         return await self._change("order.place", given(
-            id=name, first=first, instrument=instrument, side=side, amount=digits_of(amount),
+            id=name, first=first, instrument=instrument, side=side,
+            amount="position" if amount == "position" else digits_of(amount),
             price=digits_of(price), type=type, tif=tif, post_only=post_only, reduce_only=reduce_only or None,
             label=label, after_loss=after_loss, pool=pool, trigger_price=digits_of(trigger_price), trigger=trigger,
             trigger_by=trigger_by, protective=protective or None, pair_with=pair_with))

@@ -52,11 +52,12 @@ class Leg:
         return amount
 
     async def protect(self, distance: Decimal) -> None:
+        """The nodes keep the exits as large as the position."""
         side, old = self.closing_side, self.exits
-        if [(each.side, each.amount) for each in old] == [(side, abs(self.held))] * 2:
+        if [each.side for each in old] == [side] * 2:
             return
         away = (self.mark * distance).copy_sign(self.held)
-        await self.client.place_exits(self.rules.name, side, abs(self.held), pool=self.pool,
+        await self.client.place_exits(self.rules.name, side, "position", pool=self.pool,
                                       stop_loss=self.rules.round_price(self.mark - away, side),
                                       take_profit=self.rules.round_price(self.mark + away, side))
         await self.cancel(old)

@@ -43,20 +43,13 @@ async def quote(client: Client, instrument: Instrument, side: Side, mark: Decima
 
 
 async def protect(client: Client, instrument: Instrument, mark: Decimal) -> None:
-    """One stop of the position's size. It outlives this program, and the next run takes it over."""
+    """The nodes keep the stop as large as the position, and cancel it when that is closed. It outlives this program."""
     held = client.positions[NAME]
     side: Side = "sell" if held > 0 else "buy"
-    stops = [each for each in client.orders.values()
-             if each.instrument == NAME and each.label == STOP_LABEL and not each.cancelling]
-    kept = next((each for each in stops if held and each.side == side), None)
-    if held and not kept:
+    if held and not any((each.instrument, each.label, each.side, each.cancelling) == (NAME, STOP_LABEL, side, False)
+                        for each in client.orders.values()):
         trigger = instrument.round_price(mark * (1 - SIDES[side] * OPTIONS.stop / 100), side)
-        await client.place(NAME, side, abs(held), trigger_price=trigger, protective=True, label=STOP_LABEL)
-    elif kept and kept.amount != abs(held) and not kept.fired:
-        await client.edit(kept.id, amount=abs(held))
-    for each in stops:
-        if each is not kept:
-            await client.cancel(each.id)
+        await client.place(NAME, side, "position", trigger_price=trigger, protective=True, label=STOP_LABEL)
 
 
 async def main() -> None:

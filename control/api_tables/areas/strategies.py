@@ -97,6 +97,7 @@ STRATEGY_KEY = Object(
     Field("restore_within_ms", INTEGER, RESTORE_WITHIN),
     Field("label_is_id", BOOLEAN, LABEL_IS_ID),
     Field("may_set_leverage", BOOLEAN),
+    optional("max_leverage", DECIMAL, "the highest that it may set"),
     Field("flatten_on_lease_end_percent", OrNull(DECIMAL), f"{FLATTEN_ON_LEASE_END}; null if they stay"),
     Field("created_ms", INTEGER, "Unix time of its creation"),
     Field("sessions", ListOf(STRATEGY_SESSION)),
@@ -199,6 +200,7 @@ KEY_REQUEST = Object(
     optional("restore_within_ms", INTEGER, f"{RESTORE_WITHIN}: at most 86,400,000, by default 30,000"),
     optional("label_is_id", BOOLEAN, LABEL_IS_ID),
     optional("may_set_leverage", BOOLEAN, "the key may set the leverage of its pools' accounts"),
+    optional("max_leverage", DECIMAL, "it may set the leverage up to this"),
     optional("flatten_on_lease_end_percent", DECIMAL, FLATTEN_ON_LEASE_END),
     *NEW_LIMITS)
 

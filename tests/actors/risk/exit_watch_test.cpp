@@ -64,13 +64,24 @@ struct account_rig : holdings_rig {
 TEST_CASE_FIXTURE(exit_rig, "a stop shrinks with its position where it could take another key's") {
   trade("LINEAR", "-3", "100");
   step();
-  CHECK(step().trims.empty());
+  CHECK(step().resizes.empty());
   trade("LINEAR", "5", "100", "b");
-  CHECK(step().trims.empty()); // a fill may be on its way
-  CHECK(step().trims.at(0).amount == dec("2"));
-  CHECK(step().trims.empty());
+  CHECK(step().resizes.empty()); // a fill may be on its way
+  CHECK(step().resizes.at(0).amount == dec("2"));
+  CHECK(step().resizes.empty());
   trade("LINEAR", "-2", "100");
-  CHECK_FALSE(step().trims.at(0).amount);
+  CHECK_FALSE(step().resizes.at(0).amount);
+}
+
+TEST_CASE_FIXTURE(exit_rig, "a stop with the amount position follows it both ways, and ends with it") {
+  pool().orders.at(0).follows_position = true;
+  trade("LINEAR", "4", "100");
+  CHECK(step().resizes.at(0).amount == dec("9"));
+  trade("LINEAR", "-7", "100");
+  step(exit_watch::asked_again_after);
+  CHECK(step().resizes.at(0).amount == dec("2"));
+  trade("LINEAR", "-3", "100");
+  CHECK_FALSE(step(exit_watch::asked_again_after).resizes.at(0).amount);
 }
 
 TEST_CASE_FIXTURE(exit_rig, "a stop may wait for an entry that trades before it") {
@@ -78,10 +89,10 @@ TEST_CASE_FIXTURE(exit_rig, "a stop may wait for an entry that trades before it"
   trade("LINEAR", "5", "100", "b");
   pool().orders.push_back({.key = "a", .instrument = "LINEAR", .amount = dec("5"), .price = dec("95")});
   step();
-  CHECK(step().trims.empty());
+  CHECK(step().resizes.empty());
   pool().orders.back().price = dec("85");
   step();
-  CHECK(step().trims.size() == 1);
+  CHECK(step().resizes.size() == 1);
 }
 
 TEST_CASE_FIXTURE(exit_rig, "a stop that has failed is an alert, and a target once the market has passed it") {
