@@ -43,6 +43,8 @@ struct listing {
   numeric open_interest;       // in units of an order's amount
   numeric funding_rate = numeric::scaled(1, 4); // what a long position of a perpetual pays each time
   bool is_delivered = false;                    // it has expired, and is no longer listed
+  bool has_gap = false;                         // others bid and offer only beyond the price band
+  bool fails_stops = false;
   tape trades;
   std::deque<candle> candles; // of a minute each, oldest first
 

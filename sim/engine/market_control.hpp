@@ -59,6 +59,8 @@ struct price_move {
   numeric liquidity{};   // rests on each side of the mark until the next move
   bool releases = false; // mark and index follow the market again
   std::optional<std::int64_t> expires_in_ms{};
+  bool has_gap = false;     // until the next move, others bid and offer only beyond the price band
+  bool fails_stops = false; // until then, a stop that fires is refused without a reason
 };
 
 struct label_report {

@@ -62,14 +62,16 @@ void market_flow::move(listing& at, const price_move& asked, base::moment now) {
     mine.mark = asked.mark.value_or(at.mark);
     mine.index = asked.index.value_or(at.index);
   }
+  at.has_gap = asked.has_gap;
+  at.fails_stops = asked.fails_stops;
   at.funding_rate = asked.funding_rate.value_or(at.funding_rate);
   price(at);
   ++at.changes;
   if (options_.market_tick_ms > 0 && !at.what.is_spread())
     requote(at, now);
   const auto tick = at.what.tick_at(at.mark);
-  add_liquidity(at, side::buy, floor_to(at.mark, tick) - tick, asked.liquidity, now);
-  add_liquidity(at, side::sell, floor_to(at.mark, tick) + tick, asked.liquidity, now);
+  add_liquidity(at, side::buy, floor_to(at.mark, tick) - tick - gap_of(at), asked.liquidity, now);
+  add_liquidity(at, side::sell, floor_to(at.mark, tick) + tick + gap_of(at), asked.liquidity, now);
   if (asked.last)
     engine_.print_trade(at, *asked.last, now);
 }
@@ -130,10 +132,15 @@ void market_flow::price(listing& at) const {
     ++at.changes;
 }
 
+numeric market_flow::gap_of(const listing& at) const {
+  return at.has_gap ? ceil_to(scale(at.mark, 2 * options_.price_band_permille, 1'000), at.what.tick_at(at.mark))
+                    : numeric{};
+}
+
 void market_flow::requote(listing& at, base::moment now) {
   const auto tick = at.what.tick_at(at.mark);
-  const auto best_bid = floor_to(at.mark - tick, tick);
-  const auto best_ask = best_bid + tick + tick;
+  const auto best_bid = floor_to(at.mark - tick, tick) - gap_of(at);
+  const auto best_ask = best_bid + scale(tick + gap_of(at), 2, 1);
   const auto depth = scale(tick, options_.levels, 1);
   auto& mine = quotes_[at.number];
   drop_stale(mine.bids, std::max(tick, best_bid - depth), best_bid, now);

@@ -35,6 +35,8 @@ private:
   void tick(base::moment now);
   void walk();
   void price(listing& at) const;
+  /// How much further from the mark others quote.
+  [[nodiscard]] numeric gap_of(const listing& at) const;
   void requote(listing& at, base::moment now);
   void drop_stale(std::map<numeric, std::unique_ptr<order>>& mine, numeric low, numeric high, base::moment now);
   void quote(listing& at, side of, numeric price, base::moment now);

@@ -22,6 +22,11 @@ check_result order_entry::refuse(const order_request& asked, base::moment now) {
     return why;
   if (is_trigger(asked.type))
     return {};
+  if (asked.at->fails_stops && !asked.stop_id.empty())
+    return refusal{refusal_kind::unexplained};
+  if (asked.type == order_type::market && asked.at->has_gap && rules_.at_band == band_rule::refuses &&
+      asked.at->book.first_against(asked.direction, asked.price) == nullptr)
+    return refusal{refusal_kind::book_beyond_band};
   if (meets_own(asked))
     return refusal{refusal_kind::self_trade};
   return asked.reduce_only ? check_result{} : check_funds(asked, asked.price, {});
@@ -107,7 +112,14 @@ check_result order_entry::check_reduce_only(order_request& asked) {
   if (room.is_zero())
     return refusal{refusal_kind::nothing_to_reduce};
   asked.amount = std::min(asked.amount, room);
-  return {};
+  if (!rules_.counts_open_reducing)
+    return {};
+  auto claimed = asked.amount;
+  for (const order* other : orders_.live(asked.account))
+    if (other->reduce_only && other->state == order_state::open && other->on == asked.at->number &&
+        other->direction == asked.direction)
+      claimed += other->left();
+  return claimed > room ? check_result{refusal{refusal_kind::nothing_to_reduce}} : check_result{};
 }
 
 /// The band stops prices that would trade far from the mark; resting far away on the passive side is allowed.

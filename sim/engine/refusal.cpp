@@ -48,6 +48,10 @@ std::string_view name_of(refusal_kind kind) {
     return "not_enough_funds";
   case refusal_kind::self_trade:
     return "self_trade";
+  case refusal_kind::book_beyond_band:
+    return "book_beyond_band";
+  case refusal_kind::unexplained:
+    return "unexplained";
   case refusal_kind::post_only_would_trade:
     return "post_only_reject";
   case refusal_kind::order_closed:

@@ -33,6 +33,8 @@ enum class refusal_kind : std::uint8_t {
   nothing_to_reduce,
   not_enough_funds, // `currency`
   self_trade,
+  book_beyond_band,
+  unexplained,
   post_only_would_trade,
   order_closed,  // an edit of an order that has ended
   already_filled // an edit to no more than what is filled

@@ -24,6 +24,9 @@ enum class label_reuse : std::uint8_t {
   once_forgotten // closed for `order_retention`, or dropped by `order_store::forget_closed`
 };
 
+/// What becomes of a market order while the book lies beyond the price band.
+enum class band_rule : std::uint8_t { cancels, refuses, rests };
+
 /// What a dialect tells the engine about its exchange.
 struct venue_rules {
   /// Makes an id of a counter that starts at 1.
@@ -42,6 +45,8 @@ struct venue_rules {
   bool cuts_reducing_edits = false;        // an edit raises a reduce-only order to the position at most
   bool cancels_crossing_post_only = false; // takes such an order and cancels it; false: refuses it, or moves its price
   bool delivers = false;                   // its dialect shows that an instrument has expired
+  band_rule at_band = band_rule::cancels;
+  bool counts_open_reducing = false; // refuses a reduce-only order if open ones and it exceed the position
 };
 
 } // namespace cafnode::sim

@@ -362,6 +362,10 @@ control_answer control_api::move_price(const json::object& body, bool releases) 
   if (body.contains("expires_in_ms") &&
       (!expires_in || *expires_in < numeric{} || *expires_in > whole(1'000'000'000'000)))
     return wrong(400, "'expires_in_ms' must be a number from 0 to 1e12");
+  for (const std::string name : {"gap", "fails_stops"})
+    if (body.contains(name) && !body.at(name).is_bool())
+      return wrong(400, "'" + name + "' must be true or false");
+  const auto is_set = [&body](std::string_view name) { return body.contains(name) && body.at(name).get_bool(); };
   const auto price = [&body](std::string_view name) {
     return number_param(body, body.contains(name) ? name : "price");
   };
@@ -372,7 +376,9 @@ control_answer control_api::move_price(const json::object& body, bool releases) 
                         rate,
                         number_param(body, "liquidity").value_or(numeric{}),
                         releases,
-                        expires_in ? std::optional{expires_in->whole_part()} : std::nullopt};
+                        expires_in ? std::optional{expires_in->whole_part()} : std::nullopt,
+                        is_set("gap"),
+                        is_set("fails_stops")};
   if (!dialect_.market()->move_price(move, host_.now()))
     return wrong(404,
                  expires_in ? "no such 'instrument' is listed, or the venue is not Deribit" : "no such 'instrument'");

@@ -78,6 +78,8 @@ std::string write_place(const trade_request& head, const venues::order_request& 
   if (order.trigger) {
     add_trigger(frame, *order.trigger);
     frame.append(R"(,"triggerDirection":)") += order.trigger->fires_on_rise(order.side) ? '1' : '2';
+    if (order.reduce_only) // Bybit then cancels other orders if the stop lacks margin
+      frame += R"(,"closeOnTrigger":true)";
   }
   add_text(frame, "smpType", smp_type_of(head.self_trade));
   if (head.category != venues::bybit_category::spot)

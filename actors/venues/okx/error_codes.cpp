@@ -35,7 +35,7 @@ const venues::error_table& known_errors() {
       {{how::reject, why::unknown_instrument, true}, {51001, 51015}},
       {{how::pause, why::instrument_closed, true}, {51022, 51029}},
       {{how::reject, why::instrument_closed, true}, {51021, 51027, 51028, 51087, 54072}},
-      {{how::reject, why::not_permitted}, {50041, 50059, 50060, 50067, 50075, 51824, 51825, 54092, 64003}},
+      {{how::reject, why::not_permitted}, {50041, 50059, 50060, 50067, 50075, 51824, 51825, 54092, 54094, 64003}},
       // Other rules of the exchange. Most are of order types and settings that the node does not use.
       {{how::reject, why::exchange_refused}, {50009, 50010, 50028, 50032, 50033, 50038, 50039, 50044, 50045,
           {50047, 50050}, 50052, 50053, {50055, 50058}, 50062, 50063, 50069, 50072, 50076, 50077, 50108, 50109, 50116,

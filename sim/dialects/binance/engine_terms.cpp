@@ -64,6 +64,8 @@ venue_rules rules_for(const std::vector<symbol_row>& symbols, const settings& op
   };
   rules.labels = label_reuse::once_closed;
   rules.edits_lose_place = true;
+  rules.at_band = band_rule::refuses;
+  rules.counts_open_reducing = options.counts_open_reduce_only;
   return rules;
 }
 

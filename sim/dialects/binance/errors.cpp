@@ -54,6 +54,7 @@ api_status error_of(int code) {
       {-4108, "Symbol is on delivering or delivered or settling or closed or pre-trading."},
       {-4116, "ClientOrderId is duplicated."},
       {-4120, "Order type not supported for this endpoint. Please use the Algo Order API endpoints instead."},
+      {-4131, "The counterparty's best price does not meet the PERCENT_PRICE filter limit."},
       {-4400, "Futures Trading Quantitative Rules violated, only reduceOnly order is allowed, please try again later."},
       {-5000, "Path or method is invalid."},
       {-5021, "Due to the order could not be filled immediately, the FOK order has been rejected."},
@@ -74,7 +75,8 @@ api_status error_of(const refusal& why) {
       {price_not_positive, -4001}, {price_off_tick, -4014},        {too_many_orders, -2025},
       {nothing_to_reduce, -2022},  {not_enough_funds, -2019},      {post_only_would_trade, -5022},
       {order_closed, -2013},       {trigger_too_high, -2021},      {trigger_too_low, -2021},
-      {trigger_off_tick, -4014},   {invalid_trigger_price, -4006}, {too_many_stops, -4045}};
+      {trigger_off_tick, -4014},   {invalid_trigger_price, -4006}, {too_many_stops, -4045},
+      {book_beyond_band, -4131}};
   if (why.kind == price_too_high)
     return {-4016, fmt::format("Limit price can't be higher than {}.", why.limit.to_string())};
   if (why.kind == price_too_low)

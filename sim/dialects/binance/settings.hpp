@@ -48,6 +48,7 @@ struct settings final : host_settings {
   bool needs_events = false;
   bool lists_chinese_symbol = false;
   bool allows_self_trades = false;
+  bool counts_open_reduce_only = false;
   std::int64_t countdown_delay_ms = 0;
   std::int64_t countdown_cancel_every_ms = 0;
   bool countdown_takes_stops = false;

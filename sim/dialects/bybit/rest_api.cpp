@@ -15,7 +15,7 @@ struct rest_api::endpoint {
 
 namespace {
 
-constexpr std::array<rest_api::endpoint, 22> endpoints{{
+constexpr std::array<rest_api::endpoint, 23> endpoints{{
     {"GET", "/v5/market/time", server_time},
     {"GET", "/v5/market/instruments-info", list_instruments},
     {"GET", "/v5/market/tickers", list_tickers},
@@ -24,6 +24,7 @@ constexpr std::array<rest_api::endpoint, 22> endpoints{{
     {"POST", "/v5/order/create", nullptr, "order.create"},
     {"POST", "/v5/order/amend", nullptr, "order.amend"},
     {"POST", "/v5/order/cancel", nullptr, "order.cancel"},
+    {"POST", "/v5/order/cancel-batch", nullptr, "order.cancel-batch"},
     {"POST", "/v5/order/cancel-all", nullptr, "order.cancel-all"},
     {"GET", "/v5/order/realtime", list_realtime},
     {"GET", "/v5/order/history", list_history},

@@ -56,6 +56,9 @@ rpc_error error_of(const refusal& why) {
                        : fault(10009, "not_enough_funds");
   case refusal_kind::self_trade:
     return fault(10003, "order_overlap");
+  case refusal_kind::book_beyond_band:
+  case refusal_kind::unexplained:
+    return fault(11030, "other_reject");
   case refusal_kind::post_only_would_trade:
     return fault(11054, "post_only_reject");
   case refusal_kind::order_closed:

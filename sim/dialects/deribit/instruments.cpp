@@ -187,7 +187,8 @@ venue_rules deribit_rules(base::moment start, numeric btc_price) {
           .order_id = counted_from(1'000'000),
           .trade_id = counted_from(200'000),
           .trigger_id = trigger_id,
-          .delivers = true};
+          .delivers = true,
+          .at_band = band_rule::rests};
 }
 
 } // namespace cafnode::sim

@@ -31,6 +31,7 @@ TEST_CASE("bybit: a stop says which way the price has to move, and a market stop
   auto stop = sell_stop("BTCUSDT");
   one.answer_order(one.venue->place(stop, one.now, one), 110093);
   CHECK(has(one.sent[1].back(), R"("triggerPrice":"90","triggerBy":"MarkPrice","triggerDirection":2)"));
+  CHECK(has(one.sent[1].back(), R"("closeOnTrigger":true)"));
   CHECK(one.take<request_failed>().reason == refusal_reason::trigger_passed);
   stop.trigger = {number("110"), stop_kind::take_profit, price_source::last};
   one.venue->place(stop, one.now, one);
