@@ -21,7 +21,7 @@ cafnode_module(gateway PRECOMPILED node
     native/rpc_responder.hpp rpc/json_buffer.hpp rpc/plain_request.hpp
     account_reads.hpp account_views.hpp market/polled_topics.hpp
     gateway_service.hpp market/connection_registry.hpp market/connection_task.hpp market/supervised_relay.hpp
-    market/supervised_source.hpp native/api_version.hpp
+    market/supervised_source.hpp native/api_version.hpp method_access.hpp
   SOURCES
     client_socket.cpp directory.cpp gateway.cpp gateway_context.cpp market/exchange_market.cpp
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp

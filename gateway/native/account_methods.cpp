@@ -94,8 +94,6 @@ void set_account_leverage(native_call& call) {
   if (const auto most = call.key().leverage_max; most && leverage > *most)
     return call.refuse(refusal_reason::not_permitted,
                        fmt::format("the key {} may set a leverage of {} at most", call.key().name, most->to_string()));
-  if (const auto halted = risk::check_unhalted(*call.context().rules(), pool->name, call.key().name))
-    return call.refuse(halted->reason, halted->text + ": only an operator can set the leverage now");
   if (call.socket->is_request_stale()) // its client may have set another leverage elsewhere by now
     return call.refuse(refusal_reason::expired, stall_watch::refusal_text);
   const auto answer = [respond = call.respond, name = pool->name, instrument, leverage](const read_result& said) {
@@ -117,13 +115,13 @@ void set_account_leverage(native_call& call) {
 }
 
 constexpr std::array methods_of_accounts{
-    native_method{"account.positions", native_access::key,
+    native_method{"account.positions", method_access::key,
                   [](native_call& call) { read_account(call, exchange_read::kind::positions); }},
-    native_method{"account.balances", native_access::key,
+    native_method{"account.balances", method_access::key,
                   [](native_call& call) { read_account(call, exchange_read::kind::balances); }},
-    native_method{"account.summary", native_access::key, get_summary, 20},
-    native_method{"account.subscribe", native_access::key, subscribe_account, 20},
-    native_method{"account.set_leverage", native_access::trade, set_account_leverage, 20},
+    native_method{"account.summary", method_access::key, get_summary, 20},
+    native_method{"account.subscribe", method_access::key, subscribe_account, 20},
+    native_method{"account.set_leverage", method_access::account_change, set_account_leverage, 20},
 };
 
 } // namespace

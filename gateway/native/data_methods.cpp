@@ -285,16 +285,16 @@ void relay_read(native_call& call) {
 }
 
 constexpr std::array methods_of_data{
-    native_method{"market.subscribe", native_access::key, subscribe},
-    native_method{"market.unsubscribe", native_access::key, unsubscribe},
-    native_method{"instruments", native_access::key, list_instruments},
-    native_method{"market.stats", native_access::key, get_stats},
-    native_method{"market.candles", native_access::key, get_candles, 100},
-    native_method{"relay.login", native_access::anybody, relay_login, 100},
-    native_method{"relay.subscribe", native_access::node, relay_subscribe},
-    native_method{"relay.unsubscribe", native_access::node, relay_unsubscribe},
-    native_method{"relay.read", native_access::node, relay_read},
-    native_method{"relay.ping", native_access::node, relay_ping},
+    native_method{"market.subscribe", method_access::key, subscribe},
+    native_method{"market.unsubscribe", method_access::key, unsubscribe},
+    native_method{"instruments", method_access::key, list_instruments},
+    native_method{"market.stats", method_access::key, get_stats},
+    native_method{"market.candles", method_access::key, get_candles, 100},
+    native_method{"relay.login", method_access::anybody, relay_login, 100},
+    native_method{"relay.subscribe", method_access::node, relay_subscribe},
+    native_method{"relay.unsubscribe", method_access::node, relay_unsubscribe},
+    native_method{"relay.read", method_access::node, relay_read},
+    native_method{"relay.ping", method_access::node, relay_ping},
 };
 
 } // namespace

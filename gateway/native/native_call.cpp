@@ -2,6 +2,14 @@
 
 namespace cafnode::gateway {
 
+bool native_call::passes_halts() const {
+  const auto changed = pool(in.text("pool", text_kind::connection));
+  const auto halted = changed ? risk::check_unhalted(*context().rules(), changed->name, key().name) : std::nullopt;
+  if (halted)
+    refuse(halted->reason, halted->text + ": only an operator can change the account now");
+  return changed && !halted;
+}
+
 bool native_call::is_faulty() const {
   const auto fault = in.finish();
   if (fault)

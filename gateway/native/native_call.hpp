@@ -1,6 +1,7 @@
 #pragma once
 
 #include "gateway/client_socket.hpp"
+#include "gateway/method_access.hpp"
 #include "gateway/native/api_version.hpp"
 #include "gateway/native/native_json.hpp"
 #include "gateway/native/rpc_responder.hpp"
@@ -60,15 +61,16 @@ struct native_call {
     respond(base::failure{native_refusal(reason, std::move(text))});
   }
 
+  /// Of a method that changes the account. False: the call is answered.
+  [[nodiscard]] bool passes_halts() const;
+
   /// The pool that the parameter names, or the key's default; none: the call is answered.
   [[nodiscard]] std::optional<trading_pool> pool(const std::optional<std::string>& name) const;
 };
 
-enum class native_access : std::uint8_t { anybody, key, trade, node };
-
 struct native_method {
   std::string_view name;
-  native_access access;
+  method_access access;
   void (*run)(native_call&);
   std::int64_t cost = 1;  // of the socket's rate
   bool is_cancel = false; // never refused for load

@@ -79,11 +79,11 @@ private:
   }
 
   [[nodiscard]] std::optional<rpc_error> why_denied(const native_method& method) const {
-    if (method.access == native_access::anybody)
+    if (method.access == method_access::anybody)
       return std::nullopt;
-    if (method.access == native_access::node ? state_->relayed_exchange.empty() : !key())
+    if (method.access == method_access::node ? state_->relayed_exchange.empty() : !key())
       return native_error(native_code::not_logged_in, "not_logged_in", "call login first, and wait for its response");
-    if (method.access == native_access::trade && !key()->may_trade)
+    if (needs_right_to_trade(method.access) && !key()->may_trade)
       return native_refusal(refusal_reason::not_permitted, fmt::format("the key {} may only look", key()->name));
     return std::nullopt;
   }
@@ -117,7 +117,8 @@ private:
                          fmt::format("{} requests of this socket have no response yet", open_requests_max))});
     params in{request.params};
     native_call call{shared_from_this(), state_, in, std::move(respond)};
-    method->run(call);
+    if (method->access != method_access::account_change || call.passes_halts())
+      method->run(call);
   }
 
   std::shared_ptr<native_state> state_ = std::make_shared<native_state>();

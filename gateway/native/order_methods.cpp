@@ -562,14 +562,14 @@ void list_positions(native_call& call) {
 }
 
 constexpr std::array methods_of_orders{
-    native_method{"order.place", native_access::trade, place},
-    native_method{"order.edit", native_access::trade, edit},
-    native_method{"order.cancel", native_access::trade, cancel, 1, true},
-    native_method{"order.cancel_all", native_access::trade, cancel_all, 20, true},
-    native_method{"order.get", native_access::key, get_order},
-    native_method{"orders.subscribe", native_access::key, subscribe_orders, 200},
-    native_method{"fills", native_access::key, list_fills, 200},
-    native_method{"positions", native_access::key, list_positions, 20},
+    native_method{"order.place", method_access::order, place},
+    native_method{"order.edit", method_access::order, edit},
+    native_method{"order.cancel", method_access::cancel, cancel, 1, true},
+    native_method{"order.cancel_all", method_access::cancel, cancel_all, 20, true},
+    native_method{"order.get", method_access::key, get_order},
+    native_method{"orders.subscribe", method_access::key, subscribe_orders, 200},
+    native_method{"fills", method_access::key, list_fills, 200},
+    native_method{"positions", method_access::key, list_positions, 20},
 };
 
 } // namespace

@@ -181,11 +181,11 @@ void discover(native_call& call) {
 }
 
 constexpr std::array methods_of_sessions{
-    native_method{"login", native_access::anybody, login, 100},
-    native_method{"lease.renew", native_access::key, renew_lease, 1, true},
-    native_method{"logout", native_access::key, logout, 1, true},
-    native_method{"status.subscribe", native_access::key, subscribe_status, 20},
-    native_method{"rpc.discover", native_access::anybody, discover, 100},
+    native_method{"login", method_access::anybody, login, 100},
+    native_method{"lease.renew", method_access::key, renew_lease, 1, true},
+    native_method{"logout", method_access::key, logout, 1, true},
+    native_method{"status.subscribe", method_access::key, subscribe_status, 20},
+    native_method{"rpc.discover", method_access::anybody, discover, 100},
 };
 
 } // namespace

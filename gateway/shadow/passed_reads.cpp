@@ -83,9 +83,9 @@ void pass_read(shadow_call& call) {
 } // namespace
 
 const shadow_method* find_passed_read(std::string_view name) {
-  static constexpr shadow_method lasting{{}, shadow_access::anybody, pass_read, 50};
-  static constexpr shadow_method of_market{{}, shadow_access::anybody, pass_read};
-  static constexpr shadow_method of_account{{}, shadow_access::key, pass_read};
+  static constexpr shadow_method lasting{{}, method_access::anybody, pass_read, 50};
+  static constexpr shadow_method of_market{{}, method_access::anybody, pass_read};
+  static constexpr shadow_method of_account{{}, method_access::key, pass_read};
   if (is_lasting(name))
     return &lasting;
   return std::ranges::count(passed_reads, name) == 0 ? nullptr : name.starts_with("public/") ? &of_market : &of_account;

@@ -64,7 +64,7 @@ shadow_responder responder_for(const event_loop& loop, std::string id, std::func
 void dispatch(shadow_call call, const std::function<bool(const shadow_call&, std::int64_t)>& spend) {
   const auto* method = find_shadow_method(call.method);
   const auto* token = call.in.take("access_token");
-  const bool is_private = method != nullptr && method->access != shadow_access::anybody;
+  const bool is_private = method != nullptr && method->access != method_access::anybody;
   if (token != nullptr && is_private && call.key && key_of_token(token->text) != call.key->name)
     return call.fail(deribit_code::forbidden, "the access_token is not of the key that has logged in");
   if (token != nullptr && is_private && !call.key) {
@@ -80,9 +80,9 @@ void dispatch(shadow_call call, const std::function<bool(const shadow_call&, std
     return;
   if (method == nullptr)
     return call.respond(base::failure{why_not_served(call.method)});
-  if (method->access != shadow_access::anybody && !call.key)
+  if (method->access != method_access::anybody && !call.key)
     return call.fail(deribit_code::unauthorized, "log in first");
-  if (method->access == shadow_access::trade && !call.key->may_trade)
+  if (needs_right_to_trade(method->access) && !call.key->may_trade)
     return call.fail(deribit_code::forbidden, "this key may only look");
   if (method->needs_socket && !call.socket)
     return call.fail(deribit_code::must_be_websocket);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "gateway/client_socket.hpp"
+#include "gateway/method_access.hpp"
 #include "gateway/shadow/shadow_json.hpp"
 
 #include <functional>
@@ -53,11 +54,9 @@ struct shadow_call {
   [[nodiscard]] bool lacks_exchange() const;
 };
 
-enum class shadow_access : std::uint8_t { anybody, key, trade };
-
 struct shadow_method {
   std::string_view name;
-  shadow_access access;
+  method_access access;
   void (*run)(shadow_call&);
   std::int64_t cost = 1;
   bool needs_socket = false;

@@ -294,12 +294,12 @@ void unsubscribe_all(shadow_call& call) {
 }
 
 constexpr std::array shadow_channels{
-    shadow_method{"public/subscribe", shadow_access::anybody, change_channels, 1, true},
-    shadow_method{"public/unsubscribe", shadow_access::anybody, change_channels, 1, true},
-    shadow_method{"public/unsubscribe_all", shadow_access::anybody, unsubscribe_all, 1, true},
-    shadow_method{"private/subscribe", shadow_access::key, change_channels, 1, true},
-    shadow_method{"private/unsubscribe", shadow_access::key, change_channels, 1, true},
-    shadow_method{"private/unsubscribe_all", shadow_access::key, unsubscribe_all, 1, true},
+    shadow_method{"public/subscribe", method_access::anybody, change_channels, 1, true},
+    shadow_method{"public/unsubscribe", method_access::anybody, change_channels, 1, true},
+    shadow_method{"public/unsubscribe_all", method_access::anybody, unsubscribe_all, 1, true},
+    shadow_method{"private/subscribe", method_access::key, change_channels, 1, true},
+    shadow_method{"private/unsubscribe", method_access::key, change_channels, 1, true},
+    shadow_method{"private/unsubscribe_all", method_access::key, unsubscribe_all, 1, true},
 };
 
 } // namespace

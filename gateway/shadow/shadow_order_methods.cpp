@@ -276,18 +276,18 @@ void cancel_many(shadow_call& call) {
 }
 
 constexpr std::array shadow_orders{
-    shadow_method{"private/buy", shadow_access::trade, place_order},
-    shadow_method{"private/sell", shadow_access::trade, place_order},
-    shadow_method{"private/edit", shadow_access::trade, edit_order},
-    shadow_method{"private/edit_by_label", shadow_access::trade, edit_order, 10},
-    shadow_method{"private/cancel", shadow_access::trade, cancel_order},
-    shadow_method{"private/cancel_by_label", shadow_access::trade, cancel_many, 10},
-    shadow_method{"private/cancel_all", shadow_access::trade, cancel_many, 20},
-    shadow_method{"private/cancel_all_by_instrument", shadow_access::trade, cancel_many, 20},
-    shadow_method{"private/cancel_all_by_currency", shadow_access::trade, cancel_many, 20},
-    shadow_method{"private/cancel_all_by_currency_pair", shadow_access::trade, cancel_many, 20},
-    shadow_method{"private/cancel_all_by_kind_or_type", shadow_access::trade, cancel_many, 20},
-    shadow_method{"private/close_position", shadow_access::trade, close_position, 20},
+    shadow_method{"private/buy", method_access::order, place_order},
+    shadow_method{"private/sell", method_access::order, place_order},
+    shadow_method{"private/edit", method_access::order, edit_order},
+    shadow_method{"private/edit_by_label", method_access::order, edit_order, 10},
+    shadow_method{"private/cancel", method_access::cancel, cancel_order},
+    shadow_method{"private/cancel_by_label", method_access::cancel, cancel_many, 10},
+    shadow_method{"private/cancel_all", method_access::cancel, cancel_many, 20},
+    shadow_method{"private/cancel_all_by_instrument", method_access::cancel, cancel_many, 20},
+    shadow_method{"private/cancel_all_by_currency", method_access::cancel, cancel_many, 20},
+    shadow_method{"private/cancel_all_by_currency_pair", method_access::cancel, cancel_many, 20},
+    shadow_method{"private/cancel_all_by_kind_or_type", method_access::cancel, cancel_many, 20},
+    shadow_method{"private/close_position", method_access::order, close_position, 20},
 };
 
 } // namespace

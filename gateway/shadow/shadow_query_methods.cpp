@@ -157,19 +157,19 @@ void get_trades(shadow_call& call) {
 }
 
 constexpr std::array shadow_queries{
-    shadow_method{"private/get_order_state", shadow_access::key, get_order_state},
-    shadow_method{"private/get_open_orders", shadow_access::key, get_open_orders, 20},
-    shadow_method{"private/get_open_orders_by_currency", shadow_access::key, get_open_orders, 20},
-    shadow_method{"private/get_open_orders_by_instrument", shadow_access::key, get_open_orders, 20},
-    shadow_method{"private/get_open_orders_by_label", shadow_access::key, get_open_orders, 20},
-    shadow_method{"private/get_order_state_by_label", shadow_access::key, get_orders_by_label, 1'000},
-    shadow_method{"private/get_order_history_by_currency", shadow_access::key, get_order_history, 1'000},
-    shadow_method{"private/get_order_history_by_instrument", shadow_access::key, get_order_history, 1'000},
-    shadow_method{"private/get_user_trades_by_order", shadow_access::key, get_trades_of_order, 20},
-    shadow_method{"private/get_user_trades_by_currency", shadow_access::key, get_trades, 100},
-    shadow_method{"private/get_user_trades_by_currency_and_time", shadow_access::key, get_trades, 100},
-    shadow_method{"private/get_user_trades_by_instrument", shadow_access::key, get_trades, 100},
-    shadow_method{"private/get_user_trades_by_instrument_and_time", shadow_access::key, get_trades, 100},
+    shadow_method{"private/get_order_state", method_access::key, get_order_state},
+    shadow_method{"private/get_open_orders", method_access::key, get_open_orders, 20},
+    shadow_method{"private/get_open_orders_by_currency", method_access::key, get_open_orders, 20},
+    shadow_method{"private/get_open_orders_by_instrument", method_access::key, get_open_orders, 20},
+    shadow_method{"private/get_open_orders_by_label", method_access::key, get_open_orders, 20},
+    shadow_method{"private/get_order_state_by_label", method_access::key, get_orders_by_label, 1'000},
+    shadow_method{"private/get_order_history_by_currency", method_access::key, get_order_history, 1'000},
+    shadow_method{"private/get_order_history_by_instrument", method_access::key, get_order_history, 1'000},
+    shadow_method{"private/get_user_trades_by_order", method_access::key, get_trades_of_order, 20},
+    shadow_method{"private/get_user_trades_by_currency", method_access::key, get_trades, 100},
+    shadow_method{"private/get_user_trades_by_currency_and_time", method_access::key, get_trades, 100},
+    shadow_method{"private/get_user_trades_by_instrument", method_access::key, get_trades, 100},
+    shadow_method{"private/get_user_trades_by_instrument_and_time", method_access::key, get_trades, 100},
 };
 
 } // namespace

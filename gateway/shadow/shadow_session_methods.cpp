@@ -163,18 +163,18 @@ void log_out(shadow_call& call) {
 }
 
 constexpr std::array shadow_sessions{
-    shadow_method{"public/auth", shadow_access::anybody, authenticate, 10},
-    shadow_method{"public/test", shadow_access::anybody, tell_version},
-    shadow_method{"public/hello", shadow_access::anybody, tell_version, 1, true},
-    shadow_method{"public/get_time", shadow_access::anybody, tell_time},
-    shadow_method{"public/set_heartbeat", shadow_access::anybody, set_heartbeat, 1, true},
-    shadow_method{"public/disable_heartbeat", shadow_access::anybody, set_heartbeat, 1, true},
-    shadow_method{"private/enable_cancel_on_disconnect", shadow_access::trade, enable_cancel_on_disconnect, 1'000,
+    shadow_method{"public/auth", method_access::anybody, authenticate, 10},
+    shadow_method{"public/test", method_access::anybody, tell_version},
+    shadow_method{"public/hello", method_access::anybody, tell_version, 1, true},
+    shadow_method{"public/get_time", method_access::anybody, tell_time},
+    shadow_method{"public/set_heartbeat", method_access::anybody, set_heartbeat, 1, true},
+    shadow_method{"public/disable_heartbeat", method_access::anybody, set_heartbeat, 1, true},
+    shadow_method{"private/enable_cancel_on_disconnect", method_access::cancel, enable_cancel_on_disconnect, 1'000,
                   true},
-    shadow_method{"private/disable_cancel_on_disconnect", shadow_access::trade, disable_cancel_on_disconnect, 1'000,
+    shadow_method{"private/disable_cancel_on_disconnect", method_access::cancel, disable_cancel_on_disconnect, 1'000,
                   true},
-    shadow_method{"private/get_cancel_on_disconnect", shadow_access::key, get_cancel_on_disconnect},
-    shadow_method{"private/logout", shadow_access::key, log_out, 1, true},
+    shadow_method{"private/get_cancel_on_disconnect", method_access::key, get_cancel_on_disconnect},
+    shadow_method{"private/logout", method_access::key, log_out, 1, true},
 };
 
 } // namespace
