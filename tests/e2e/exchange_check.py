@@ -63,6 +63,7 @@ def expect_all_held(binaries, row):
     with Trial(binaries, row) as trial:
         found = trial.expect_failed(0, words=("--instrument", VENUES[row].instrument) if row == "okx-futures" else ())
         unchecked = UNCHECKED[VENUES[row].simulator] | (set() if VENUES[row].has_positions else OF_STOPS & set(found))
+        unchecked |= set() if VENUES[row].has_positions else {"reduce_only"}
         expect(with_result(found, "not_checked") == unchecked and "stop" in found, f"{row}: {found}")
         expect(len(trial.log("stop_cancelled")) == len(OF_STOPS & with_result(found, "held")), f"{row}: its stops")
         placed = trial.log("order_placed")

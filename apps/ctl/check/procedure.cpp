@@ -44,6 +44,7 @@ constexpr std::array assumptions{"login",
                                  "answer_time",
                                  "stream_lag",
                                  "expired_order",
+                                 "reduce_only",
                                  "rate_limit",
                                  "lost_connection",
                                  "dead_man_switch"};
@@ -204,8 +205,12 @@ private:
   bool read_account() {
     note("account", read_account_id(session_, venue_));
     note("balances", assess_list(session_.ask(&venues::machine::list_balances), &venues::balances_listed::balances));
-    note("positions",
-         assess_list(session_.ask(&venues::machine::list_positions), &venues::positions_listed::positions));
+    const auto positions = session_.ask(&venues::machine::list_positions);
+    note("positions", assess_list(positions, &venues::positions_listed::positions));
+    if (const auto* listed = positions.as<venues::positions_listed>())
+      may_be_short_ = std::ranges::any_of(listed->positions, [this](const venues::position_report& position) {
+        return position.instrument == instrument() && position.size < base::numeric{};
+      });
     clock_sample clock;
     const auto open = session_.read_clock(clock);
     note("clock", assess_clock(clock));
@@ -391,6 +396,9 @@ private:
   }
 
   bool try_stop() {
+    note("reduce_only", rules_.kind == "future" && !may_be_short_
+                            ? check_reduce_only(session_, order_, label_ + "9")
+                            : assessment{verdict::not_checked, "it takes a future in which the account is not short"});
     has_stops_ = note("stop", rules_.kind == "future"
                                   ? check_stop(session_, order_, label_ + "6")
                                   : assessment{verdict::not_checked, "stops are for futures and perpetuals"});
@@ -470,6 +478,7 @@ private:
   std::string label_; // what all labels begin with
   venues::instrument_rules rules_;
   far_order order_;
+  bool may_be_short_ = true;
   bool has_stops_ = false; // one was placed and cancelled
   std::vector<lag_sample> lags_;
   check_report report_;

@@ -57,4 +57,23 @@ assessment check_survival(check_session& session, const waiting_stop& stop, cons
   return {verdict::failed, "a stop did not outlive " + what + ", so it protects nothing while no node runs"};
 }
 
+assessment check_reduce_only(check_session& session, const far_order& order, const std::string& label) {
+  venues::order_request request;
+  request.instrument = session.settings().instrument;
+  request.amount = order.amount;
+  request.price = order.price;
+  request.label = label;
+  request.post_only = request.reduce_only = true;
+  if (const auto answer = session.send(std::move(request)); answer.failure)
+    return {answer.failure->reason == venues::refusal_reason::not_reducing ? verdict::held : verdict::not_checked,
+            "a reduce-only buy without a short position was refused: " + answer.failure->text};
+  const auto index = session.orders().size() - 1;
+  if (const auto why = session.await_end(index); !why.empty())
+    return {verdict::not_checked, why};
+  if (session.orders()[index].is_over)
+    return {verdict::held, "the exchange has ended a reduce-only buy without a short position"};
+  session.cancel(index);
+  return {verdict::failed, "a reduce-only buy rests without a short position, so a stop could open one"};
+}
+
 } // namespace cafnode::exchange_check

@@ -18,4 +18,7 @@ using waiting_stop = base::result<std::size_t, std::string>;
 /// Cancels the stop, which shows whether it has outlived `what`. A list could be behind.
 [[nodiscard]] assessment check_survival(check_session& session, const waiting_stop& stop, const std::string& what);
 
+/// Stops and flatten rely on it, and OKX does not document it for every mode of account. The account is not short.
+[[nodiscard]] assessment check_reduce_only(check_session& session, const far_order& order, const std::string& label);
+
 } // namespace cafnode::exchange_check
