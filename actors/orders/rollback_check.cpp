@@ -1,6 +1,7 @@
 #include "actors/orders/rollback_check.hpp"
 
 #include "actors/orders/rollback.hpp"
+#include "actors/orders/stop_rules.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -131,7 +132,7 @@ bool rollback_check::is_unknown(const ledger& book, std::string_view label, std:
     return false;
   if (const auto one = book.find(parts->intent)) {
     if (std::ranges::count(one->attempts, parts->attempt, &attempt::number) == 0)
-      return true;
+      return !follows_edit(*one, parts->attempt, at_ms, book.losses());
     // The ledger may have it from a fill, which proved nothing. The order's own date still does.
     return parts->epoch != 0 && parts->intent > highest_ && at_ms > facts_.ahead_until_ms && !is_rolled_back_ &&
            !was_planned(*one);

@@ -52,6 +52,12 @@ void outlive_refusal(intent& one, attempt& refused) {
   }
 }
 
+bool follows_edit(const intent& stop, std::uint32_t number, std::int64_t at_ms, const loss_windows& cancels) {
+  const auto before = std::ranges::find(stop.attempts, number - 1, &attempt::number);
+  return stop.asked.is_protective && before != stop.attempts.end() && before->is_known() && before->report.trigger &&
+         cancels.was_cancelling(before->report.label, at_ms);
+}
+
 std::size_t refusals_in_a_row(const intent& one) noexcept {
   const auto taken = std::find_if(one.attempts.rbegin(), one.attempts.rend(),
                                   [](const attempt& each) { return each.ending != ending::refused; });

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/intent.hpp"
+#include "actors/orders/loss_windows.hpp"
 
 #include <string>
 #include <string_view>
@@ -35,6 +36,11 @@ void follow_firing(intent& one, attempt& which, const std::string& order_id, std
 /// meanwhile, its order is placed at once. If it had new terms, it is placed with the old ones. A protective stop is
 /// tried again in any case, unless its position is gone.
 void outlive_refusal(intent& one, attempt& refused);
+
+/// Whether the attempt `number`, placed at `at_ms`, follows the cancel of an edit. For a protective stop it may leave
+/// ahead of its record, so that the loss of the log just then leaves no position unguarded.
+[[nodiscard]] bool follows_edit(const intent& stop, std::uint32_t number, std::int64_t at_ms,
+                                const loss_windows& cancels);
 
 /// How many of its latest attempts were refused.
 [[nodiscard]] std::size_t refusals_in_a_row(const intent& one) noexcept;

@@ -40,6 +40,8 @@ run_plan draw_account_plan(std::uint64_t seed, conf::venue venue) {
 run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue) {
   auto plan = draw_account_plan(seed, venue);
   plan.world.time_of_day = std::chrono::hours{12};
+  if (venue == conf::venue::binance)
+    plan.world.exchange_settings.insert(1, R"("counts_open_reduce_only":true,)");
   plan.account = account_plan{.tries_protection = true};
   return plan;
 }

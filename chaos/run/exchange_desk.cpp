@@ -88,10 +88,18 @@ bool exchange_desk::fill(const std::string& order_id, const std::string& amount)
              .status == done;
 }
 
-void exchange_desk::set_price(const std::string& instrument, const std::string& price, const std::string& liquidity) {
+void exchange_desk::set_price(const std::string& instrument, const std::string& price, const std::string& liquidity,
+                              std::string_view trouble) {
+  json::object move{{"action", "price"}, {"instrument", instrument}, {"price", price}, {"liquidity", liquidity}};
+  if (!trouble.empty())
+    move[trouble] = true;
+  call("POST", "/market", json::serialize(move));
+}
+
+void exchange_desk::set_balance(const std::string& account, const std::string& currency, const std::string& amount) {
   call("POST", "/market",
-       boost::json::serialize(boost::json::object{
-           {"action", "price"}, {"instrument", instrument}, {"price", price}, {"liquidity", liquidity}}));
+       json::serialize(
+           json::object{{"action", "balance"}, {"account", account}, {"currency", currency}, {"amount", amount}}));
 }
 
 void exchange_desk::stop_funding(const std::string& instrument) {

@@ -53,8 +53,11 @@ public:
   bool fill(const std::string& order_id, const std::string& amount);
   bool cancel(const std::string& order_id);
 
-  /// Moves the mark and the last price, and offers so much on each side of them.
-  void set_price(const std::string& instrument, const std::string& price, const std::string& liquidity);
+  /// Moves the mark and the last price, and offers so much on each side of them. `trouble` is a flag of the simulator's
+  /// action `price`, or empty.
+  void set_price(const std::string& instrument, const std::string& price, const std::string& liquidity,
+                 std::string_view trouble = {});
+  void set_balance(const std::string& account, const std::string& currency, const std::string& amount);
   void stop_funding(const std::string& instrument);
   /// At Deribit. Its list shows that time from now on.
   void set_expiry(const std::string& instrument, base::duration after);

@@ -13,7 +13,6 @@
 #include "chaos/run/push_load.hpp"
 #include "chaos/run/replay.hpp"
 #include "chaos/strategies/account_trial.hpp"
-#include "chaos/strategies/protection_trial.hpp"
 #include "chaos/strategies/stop_load.hpp"
 #include "chaos/strategies/strategy_load.hpp"
 #include "chaos/strategies/two_pool_trial.hpp"
@@ -182,7 +181,7 @@ void simulation_run::run() {
     open_account(*world_, plan_, hooks);
     warm_up();
     auto all = history();
-    const auto found = (plan_.account->tries_protection ? try_protection : try_account)(*world_, plan_, hooks);
+    const auto found = try_account(*world_, plan_, hooks);
     all.observed = overdue_;
     all.hits = faults_.hits();
     all.fingerprint = fingerprint_of(*world_);

@@ -55,6 +55,19 @@ void fail_replacement(run_plan& plan, std::vector<stop_step>& steps, base::rng& 
     steps.push_back({at + 500ms, stop_act::halt, chance.next()});
 }
 
+/// The log is lost between the cancel of an edit and its new stop, or the stop's node is.
+void interrupt_replacement(run_plan& plan, std::vector<stop_step>& steps, base::rng& chance) {
+  const auto at = 1ms * chance.between(0, plan.size.span / 1ms);
+  const auto spared = chance.next() % plan.world.nodes.size();
+  const auto lost_at = at + 1us * chance.between(0, std::int64_t{1'000} << chance.between(1, 10));
+  for (std::size_t node = 0; node < plan.world.nodes.size(); ++node)
+    if (node != spared)
+      plan.faults.push_back(
+          {lost_at, {"kill_node", plan.world.nodes[node].name, {}, 1ms * chance.between(500, 6'000)}});
+  for (int edits = 0; edits < 4; ++edits)
+    steps.push_back({at, stop_act::edit, chance.next()});
+}
+
 } // namespace
 
 run_plan draw_stop_plan(std::uint64_t seed, conf::venue venue) {
@@ -81,6 +94,8 @@ run_plan draw_stop_plan(std::uint64_t seed, conf::venue venue) {
   if (chance.chance(1, 2))
     steps.push_back({-stop_load::lead, stop_act::limit_loss, chance.next()});
   world.has_makers = chance.chance(2, 3);
+  if (venue == conf::venue::binance && chance.chance(1, 3))
+    interrupt_replacement(plan, steps, chance);
   plan.stops = std::move(steps);
   return plan;
 }

@@ -6,6 +6,7 @@
 #include "chaos/plan/chance.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run/node_text.hpp"
+#include "chaos/strategies/protection_trial.hpp"
 #include "sim/dialects/deribit/instruments.hpp"
 #include "trading/strategy_service.hpp"
 
@@ -260,7 +261,7 @@ void open_account(world& where, const run_plan& plan, const account_hooks& hooks
 }
 
 strategy_findings try_account(world& where, const run_plan& plan, const account_hooks& hooks) {
-  return account_trial{where, plan, hooks}.run();
+  return plan.account->tries_protection ? try_protection(where, plan, hooks) : account_trial{where, plan, hooks}.run();
 }
 
 } // namespace cafnode::chaos

@@ -26,7 +26,7 @@ public:
       : account_driver{where, plan, hooks} {}
 
   strategy_findings run() {
-    const auto scene = plan_.seed % 4;
+    const auto scene = plan_.seed % 7;
     others_ = scene == 1 ? -5 * account_lot : 2 * account_lot;
     for (const auto* key : {protected_key, "other"})
       change(risk::command::create_key{{.name = key, .lease_ms = 0}});
@@ -41,8 +41,14 @@ public:
       fall_after_partial_exit();
     else if (scene == 1)
       fall("stop_against_other_key");
-    else
+    else if (scene <= 3)
       fall_in_outage(scene == 2);
+    else if (scene == 4)
+      fall_through_gap();
+    else if (scene == 5)
+      fall("stop_refused", "fails_stops");
+    else
+      fall_among_own_orders();
     if (found_.violations.empty())
       check_closed();
     return std::move(found_);
@@ -70,9 +76,37 @@ private:
       blame("never_healthy", "the stop was not placed");
   }
 
-  void fall(const char* hazard) {
+  void fall(const char* hazard, std::string_view trouble = {}) {
     ++found_.teeth[hazard];
-    with_fault([this] { move_price(fallen_price); });
+    const std::string instrument{market_.instrument};
+    if (others_ > 0 && chance_.chance(1, 2)) { // closing against an opposite key needs margin
+      ++found_.teeth["no_free_margin"];
+      world_.desk().set_balance(account_name(0), world_.desk().books(account_name(0), instrument).currency, "0");
+    }
+    with_fault([&] {
+      hooks_.note(fmt::format("PRICE {} {}", price_ = fallen_price, trouble));
+      world_.desk().set_price(instrument, std::to_string(price_), amount_of(100'000).to_string(), trouble);
+    });
+  }
+
+  /// The book comes back far below, where an order that rests at the band does not trade.
+  void fall_through_gap() {
+    fall("stop_in_gap", "gap");
+    pass(1ms * chance_.between(100, 20'000));
+    move_price(fallen_price - 3'000);
+  }
+
+  /// The key's take-profit claims its position, and the other key's bid is the best one as the stop fires.
+  void fall_among_own_orders() {
+    auto exit = order_of(protected_key, -3 * account_lot, 65'000);
+    exit.reduce_only = true;
+    some_host().node()->orders().place(std::string{pool_name}, std::move(exit), 3s, [](const auto&) {});
+    const auto rule = plan_.world.self_trades;
+    if (plan_.world.venue == conf::venue::deribit ? rule != self_trade_rule::allow
+                                                  : rule == self_trade_rule::cancel_maker)
+      place("other", account_lot, fallen_price, [](const auto&) {});
+    pass(2s);
+    fall("stop_among_own_orders");
   }
 
   /// The stop is larger than its position then. Some runs halt the key first, which must not keep the stop from

@@ -7,7 +7,8 @@
 namespace cafnode::chaos {
 
 inline constexpr auto protection_hazards = std::to_array<std::string_view>(
-    {"stop_beside_other_key", "stop_against_other_key", "stop_in_outage", "flatten_in_outage", "all_nodes_down"});
+    {"stop_beside_other_key", "stop_against_other_key", "stop_in_outage", "flatten_in_outage", "all_nodes_down",
+     "stop_in_gap", "stop_refused", "stop_among_own_orders", "no_free_margin"});
 
 /// One of two keys has a protective stop or a loss limit, and the market falls on a bad day, with a node lost:
 ///

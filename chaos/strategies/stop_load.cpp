@@ -336,8 +336,10 @@ void stop_load::clear_up() {
   const auto held = first.node() != nullptr ? position_of(flattened_key, first) : base::numeric{};
   history_.is_beyond_loss = has_loss_limit_ && entry_price - price_ > allowed_fall &&
                             held == market_of(plan_.world).amount_of(base::numeric::whole(flattened_amount));
-  // The operator leaves such a position to the limit.
-  if (!held.is_zero() && (history_.was_loss_reached || !history_.is_beyond_loss))
+  // The operator leaves such a position to the limit, and never asks twice.
+  const bool was_asked = first.node() == nullptr || first.node()->member()->pools().tables().rules.flattens().contains(
+                                                        risk::key_scope(flattened_key));
+  if (!held.is_zero() && !was_asked && (history_.was_loss_reached || !history_.is_beyond_loss))
     change(0, flatten_command(world_));
 }
 

@@ -81,7 +81,7 @@ def expect_books_agree(rig: Rig, by: str = TOKYO) -> None:
         if not base_fees:  # which the simulator leaves in the position
             wanted |= {"realised": realised, "open": unrealised, "fees": fees}
         return (Decimal(ours["size"]) == size - base_fees and ours["currency"] == theirs["currency"]
-                and abs(Decimal(ours["entry_price"]) - Decimal(theirs["entry_price"])) < Decimal("0.01")
+                and abs(Decimal(ours["entry_price"] or 0) - Decimal(theirs["entry_price"])) < Decimal("0.01")
                 and all(abs(Decimal(ours["profit"][name]) - value) <= ROUNDING for name, value in wanted.items()))
     seen: list[Any] = []
     wait_for(("node and simulator agree", seen), agrees)
@@ -527,7 +527,8 @@ if __name__ == "__main__":
     check("losses", [profit_agrees_for_linear_inverse_and_spot, an_operator_has_stops_and_leverage,
                      a_loss_limit_restricts_or_flattens, profit_agrees_on_the_other_markets,
                      a_flatten_says_what_is_left, a_flatten_needs_market_data,
-                     a_restarted_node_flattens_a_key_that_had_a_lease, a_cluster_flattens_once_and_keeps_it_for_a_majority,
+                     a_restarted_node_flattens_a_key_that_had_a_lease,
+                     a_cluster_flattens_once_and_keeps_it_for_a_majority,
                      a_flatten_outlives_its_node, a_position_that_was_set_has_no_cost,
                      a_direct_pool_is_flattened_at_its_loss_limit, a_liquidation_counts_at_its_price,
                      a_liquidation_before_the_first_start_is_not_told, an_operator_closes_for_a_key,

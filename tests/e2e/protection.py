@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """Stops and flatten on a bad day, on real processes."""
 import asyncio
+from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
 from pathlib import Path
 
 from conformance_outside import wait_for_rows, with_a_person
-from conformance_rig import Rig, prepared, trading
+from conformance_rig import Rig, Simulator, trading
 from conformance_venues import VENUES
 from losses import BYBIT, buy_with_stop, expect_books_agree, holding, lots_held, move, refusal, stops_at, troubles
 from real_cluster import ALL
@@ -49,7 +50,8 @@ def follow_position(binaries: Path, row: str, is_cluster: bool) -> None:
     async def trade() -> None:
         socket = await rig.strategy("maker", f"--lease off --max-position {50 * lot}")
         name = {"instrument": rig.venue.instrument}
-        stop = {**name, "id": "stop", "side": "sell", "amount": "position", "trigger_price": "50000", "protective": True}
+        stop = {**name, "id": "stop", "side": "sell", "amount": "position", "trigger_price": "50000",
+                "protective": True}
         await socket.refused("not_reducing", "order.place", **stop)
         await socket.call("order.place", **name, side="buy", amount=str(lot), type="market")
         wait_for("the key holds it", lambda: Decimal(holding(rig, "maker").get("size", 0)) == lot)
@@ -135,7 +137,7 @@ def a_cluster_closes_an_earlier_holding(binaries: Path, _: object) -> None:
 
 
 def a_node_without_a_majority_closes_the_account(binaries: Path, _: object) -> None:
-    with prepared(binaries, BYBIT, is_cluster=True) as (rig, _market):
+    with Simulator(binaries, BYBIT, {}) as market, Rig(binaries, BYBIT, market, True) as rig:
         rig.start_all()
         move(rig, 60_000)
         buy_with_stop(rig, "maker", 10)
@@ -150,6 +152,28 @@ def a_node_without_a_majority_closes_the_account(binaries: Path, _: object) -> N
         wait_for("the log has it", lambda: rig.events("flatten_done", rig.by))
         expect(holding(rig, "maker", rig.by)["size"] == "0" and stops_at(rig) == 0, "the key still counts it")
         expect_books_agree(rig, rig.by)  # the trade is no fill of an order, but its loss and its fee count
+        fills = [each["label"].startswith("cafflat") for each in market.log("order_filled")]
+        expect(len(rig.get("/fills", rig.by)["fills"]) == fills.count(False) and any(fills), f"the fills are {fills}")
+
+
+def a_moved_stop_needs_no_majority_once_the_old_one_is_gone(binaries: Path, _: object) -> None:
+    with trading(binaries, VENUES["binance"], is_cluster=True) as (rig, market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10)
+        owner = rig.get("/orders/stop@maker")["node"]
+        market.fault("delay", params={"ms": 1000})
+        with ThreadPoolExecutor() as threads:
+            threads.submit(rig.ask, owner, "order", "edit", "stop@maker", "--trigger-price", "45000")
+            wait_for("the old stop is gone", lambda: market.log("stop_cancelled"))
+            for name in set(ALL) - {owner}:
+                rig.kill(name)
+            market.heal()
+            wait_for("the new stop rests", lambda: stops_at(rig) == 1)
+        rig.kill(owner)
+        for name in ALL:
+            rig.start(name)
+        wait_for("the log has it", lambda: "45000" in rig.ask(rig.by, "order", "ls")[1])
+        expect(len(market.log("stop_placed")) == 2 and stops_at(rig) == 1, "it was placed again")
 
 
 def a_halted_key_takes_no_protection_away(binaries: Path, _: object) -> None:
@@ -179,4 +203,5 @@ if __name__ == "__main__":
                          a_stop_follows_its_position, a_stop_follows_on_the_other_exchanges,
                          a_stop_closes_its_key_against_an_opposite_one, a_stop_that_a_person_cancels_is_an_alert,
                          an_earlier_holding_is_closed_only_when_asked, a_cluster_closes_an_earlier_holding,
-                         a_node_without_a_majority_closes_the_account, a_halted_key_takes_no_protection_away], at_once=2)
+                         a_node_without_a_majority_closes_the_account, a_halted_key_takes_no_protection_away,
+                         a_moved_stop_needs_no_majority_once_the_old_one_is_gone], at_once=2)

@@ -356,6 +356,8 @@ bool cancel_queue::replace(std::uint64_t intent, std::function<void()> answered)
     core_.apply(
         orders::command::label_cancelled{order.label, now_ms - label_cancel_early_ms, now_ms + label_cancel_late_ms});
   core_.being_replaced.insert(order.label);
+  std::erase_if(core_.replaced, [this](const auto& each) { return core_.book().find_attempt(each.first) == nullptr; });
+  core_.replaced.insert_or_assign(order.label, core_.context.orders->latest_record());
   const auto done = [this, intent, label = order.label, answered = std::move(answered)](const order_outcome& said) {
     core_.being_replaced.erase(label);
     finish_try(intent, said);

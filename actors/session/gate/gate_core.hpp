@@ -64,6 +64,7 @@ public:
   orders::caretaker care;
   std::optional<orders::rollback_check> rollback; // none: no check runs
   std::set<std::string> being_replaced;           // the labels whose cancels by `cancel_queue::replace` are under way
+  std::map<std::string, std::uint64_t> replaced;  // by label, the record of such a cancel; until it is placed again
   bool is_live = false;                           // the connection takes orders
   bool can_cancel = false;                        // it is logged in, reconciled or not
   bool awaits_positions = false;                  // new orders wait until it is known what the account held before them

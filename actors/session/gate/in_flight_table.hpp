@@ -21,7 +21,10 @@ public:
     std::uint64_t intent = 0; // 0: a relayed cancel, of which the ledger learns nothing
     bool waits_for_commit = true;
     std::function<void(order_outcome&&)> done; // called once
+    std::uint64_t announced_by = 0; // an earlier record that is enough for it if its own is late; 0: there is none
   };
+
+  static constexpr std::chrono::milliseconds commit_late_after{300};
 
   in_flight_table(gate_core& core, commit_barrier& barrier, ledger_writer& writer)
       : core_{core}, barrier_{barrier}, writer_{writer} {}
@@ -63,6 +66,7 @@ private:
     bool awaits_report = false;                      // it is answered, but not what became of the order
     std::optional<venues::request_failed> refusal{}; // of an edit that may have cancelled or changed the order
     process::timer report_timer{};
+    process::timer commit_timer{};
     std::uint64_t record = 0; // that plans it
     rate_slot slot{};
     base::numeric amount{}; // that an edit asks for

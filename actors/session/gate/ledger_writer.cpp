@@ -182,6 +182,11 @@ void warn_if_unprotected(const gate_core& core, std::uint64_t intent, const venu
                                                              report.cancel_reason + "): its position may be unguarded");
 }
 
+bool is_moved_stop(const gate_core& core, const orders::applied& taken, std::int64_t placed_ms) {
+  const auto stop = taken.alarm == orders::alarm_kind::stray ? core.book().peek(taken.intent) : nullptr;
+  return stop && orders::follows_edit(*stop, stop->latest().number, placed_ms, core.book().losses());
+}
+
 void raise_repriced(const gate_core& core, const venues::order_report& report) {
   core.raise_as_owner({report.label, report.order_id},
                       fmt::format("this order's price has changed to {} with no edit under way: the exchange has "
@@ -258,7 +263,7 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
     raise_repriced(core_, report);
   if (is_dropped)
     tell_unnamed_loss(core_, report);
-  raise_alarm(taken, report.order_id);
+  raise_alarm(taken, report.order_id, report.created_ms);
   warn_if_unprotected(core_, taken.intent, report);
   cancels_.tell(finding, report);
   if (!is_quiet)
@@ -299,7 +304,7 @@ void ledger_writer::learn(const venues::fill_report& fill) {
     give_up(one->number, taken.refusal + ": its order is cancelled; compare the position");
   if (!taken.fill)
     return;
-  raise_alarm(taken, fill.order_id);
+  raise_alarm(taken, fill.order_id, fill.at_ms);
   if (is_keyless_after_rollback(core_, taken.fill->intent, is_adopted))
     report_keyless_fill(core_.context, fill);
   auto seen = fact::seen(*taken.fill);
@@ -324,9 +329,11 @@ void ledger_writer::stop_double(const orders::told_fill& fill) {
                          why + ". Compare the position");
 }
 
-void ledger_writer::raise_alarm(const orders::applied& taken, const std::string& order_id) {
+void ledger_writer::raise_alarm(const orders::applied& taken, const std::string& order_id, std::int64_t at_ms) {
   if (taken.alarm == orders::alarm_kind::none)
     return;
+  if (is_moved_stop(core_, taken, at_ms)) // the look-up gives the order its new terms
+    return doubt(taken.label, "an earlier owner has placed this stop after an edit");
   if (const auto& tenure = core_.context.outside.tenure; tenure && taken.alarm == orders::alarm_kind::stray) {
     if (tenure->is_swept) // it may be a successor's
       tenure->stranger = core_.context.orders->latest_record();

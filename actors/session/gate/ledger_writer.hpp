@@ -41,7 +41,7 @@ public:
 
 private:
   bool take(venues::order_report report, std::string_view source, std::int64_t asked_ms, bool answers_edit);
-  void raise_alarm(const orders::applied& taken, const std::string& order_id);
+  void raise_alarm(const orders::applied& taken, const std::string& order_id, std::int64_t at_ms);
   void stop_double(const orders::told_fill& fill);
   [[nodiscard]] bool is_bygone(const std::string& label) const;
   /// Whether the ledger has to take in what the exchange says under this label, although it never gave it out.

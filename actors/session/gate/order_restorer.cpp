@@ -39,6 +39,16 @@ bool is_past_its_day(const gate_core& core, const orders::intent& one, const bas
                                   exchange_ms - base::to_unix_ms(at.wall), config.care.day_ends_at);
 }
 
+/// A protective stop that was cancelled for an edit is placed again within the node's lease, even if the log is lost
+/// just then. So whoever finds the record of that cancel must reckon with a next attempt that the log lacks.
+bool may_leave_unlogged(const gate_core& core, const orders::intent* stop) {
+  if (stop == nullptr || !core.context.outside.tenure || !core.context.can_write(orders::features::standing_targets))
+    return false;
+  const auto& cancelled = stop->latest();
+  return cancelled.ending == orders::ending::told &&
+         orders::follows_edit(*stop, cancelled.number + 1, cancelled.report.updated_ms, core.book().losses());
+}
+
 /// The first two refusals may be an edit's terms and a passed trigger, which the next try leaves behind.
 void warn_if_refused_again(const gate_core& core, const orders::intent* one) {
   constexpr std::size_t refusals_told = 3;
@@ -109,6 +119,10 @@ void order_restorer::place_lost() {
     }
     if (!core_.may_decide())
       return core_.care.put_back(*task, at.steady + std::chrono::milliseconds{100});
+    if (may_leave_unlogged(core_, lost) && !core_.replaced.contains(lost->latest().report.label)) {
+      doubt_next_attempt(*task, at);
+      continue;
+    }
     const auto* edit = edits_.find(task->intent);
     auto request = lost != nullptr ? std::optional{risk_.restoring(*lost)} : std::nullopt;
     if (request && edit != nullptr)
@@ -131,6 +145,17 @@ void order_restorer::place_lost() {
       return core_.care.put_back(*task, at.steady + core_.policy.order_wait(at.steady));
     place_again(std::move(*task), at);
   }
+}
+
+void order_restorer::doubt_next_attempt(const orders::errand& task, const base::moment& at) {
+  const auto valid_until_ms = core_.context.exchange.ms(at + core_.context.config.gate.valid_for);
+  const auto planned =
+      core_.apply(orders::command::place_again{task.intent, base::to_unix_ms(at.wall), valid_until_ms});
+  if (planned.changed)
+    writer_.doubt(planned.label, "an earlier owner may have placed this stop after an edit");
+  else if (!planned.refusal.empty())
+    writer_.give_up(task.intent, planned.refusal);
+  core_.care.answered(task, {}, core_.book(), at);
 }
 
 /// Gives a lost order the terms of the edit that waits for it, so that the old ones are never placed. None: no edit
@@ -167,6 +192,8 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
                       : lost != nullptr && orders::needs_more_liquidity(*lost)
                           ? "the book could not fill this stop"
                           : "a loss had taken it from the exchange";
+  const auto replaced = core_.replaced.extract(task.what.label);
+  const auto announced_by = replaced && may_leave_unlogged(core_, lost) ? replaced.mapped() : 0;
   const auto overdue_ms = core_.overdue_ms(lost != nullptr && lost->trigger());
   const auto taken =
       core_.apply(orders::command::place_again{intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at) + overdue_ms,
@@ -186,7 +213,8 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
   };
   auto request = orders::request_of(*one, which);
   request.valid_until_ms -= overdue_ms;
-  in_flight_.send({in_flight_table::kind::place, taken.label, intent, true, std::move(done)}, {0, std::move(request)});
+  in_flight_.send({in_flight_table::kind::place, taken.label, intent, true, std::move(done), announced_by},
+                  {0, std::move(request)});
 }
 
 void order_restorer::on_placed_again(const orders::errand& task, const std::string& label, order_outcome answer,
