@@ -43,6 +43,8 @@ def read_arguments() -> argparse.Namespace:
     mode.add_argument("--nodes", type=node_count, metavar="N", help="1 to 15, over three regions; by default 3")
     mode.add_argument("--smoke", action="store_true",
                       help="Unattended: break things on purpose, and end with 0 if they all heal")
+    mode.add_argument("--bad-day", action="store_true",
+                      help="Unattended: stops fail during an outage; end with 0 if all positions are closed in time")
     for name, what in TIMED_SCRIPTS.items():
         mode.add_argument(f"--{name}", dest=name, type=minutes, metavar="MINUTES", help=f"Unattended: {what}")
     arguments = parser.parse_args()

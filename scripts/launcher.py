@@ -15,6 +15,7 @@ import time
 import urllib.error
 import urllib.request
 
+import demo_bad_day
 import demo_cluster
 import demo_config
 import demo_options
@@ -278,6 +279,11 @@ class launch:
         self.start_nodes(exchange_ports)
         if self.cluster.has_pool:  # before anybody is invited to push
             self.publish_config(exchange_ports)
+        if self.arguments.bad_day:
+            self.wait_for_connections()
+            control_ports = {exchange: ports[1] for exchange, ports in self.simulators.items()}
+            drill = demo_bad_day.BadDay(self.sockets, control_ports, self.next_signal)
+            return drill.run(self.parts[self.helpers].process.kill)
         self.make_link()
         self.announce()
         self.wait_for_connections()
