@@ -174,6 +174,7 @@ private:
       inputs_.accounts->keep_books();
       check_limits();
       targets_.watch_exits(now());
+      targets_.memory().alerts.look(inputs_, now());
       audit_state();
     }
     targets_.advance(now());

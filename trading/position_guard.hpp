@@ -10,6 +10,11 @@
 #include <memory>
 #include <mutex>
 
+namespace cafnode::cluster {
+class cluster_board;
+class master_board;
+} // namespace cafnode::cluster
+
 namespace cafnode::session {
 class board;
 } // namespace cafnode::session
@@ -42,6 +47,8 @@ struct guard_inputs {
   std::function<void(observe::event)> tell{}; // may be empty
   std::shared_ptr<const session::board> board{};
   const base::clock_source* clock = nullptr;
+  std::shared_ptr<const cluster::cluster_board> nodes{}; // both are null without a cluster
+  std::shared_ptr<const cluster::master_board> master{};
 };
 
 /// Watches the loss limits and the exits, and works on the targets that the rules give to this node. It also books

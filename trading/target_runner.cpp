@@ -212,7 +212,7 @@ void target_runner::watch_exits(base::moment now) {
   std::vector<std::string> sentences;
   for (const auto& [position, alert] : memory_.exits.alerts())
     sentences.push_back(alert.text);
-  inputs_.strategies->board()->publish_missing_protection(std::move(sentences));
+  inputs_.strategies->board()->publish_alerts(risk::happened::protection_missing, std::move(sentences));
 }
 
 } // namespace cafnode::trading

@@ -3,6 +3,7 @@
 #include "actors/risk/account_close.hpp"
 #include "actors/risk/exit_watch.hpp"
 #include "actors/risk/target_run.hpp"
+#include "trading/alert_monitor.hpp"
 #include "trading/position_guard.hpp"
 
 namespace cafnode::trading {
@@ -28,6 +29,7 @@ struct target_memory {
   std::map<std::uint64_t, risk::account_close> accounts{}; // likewise
   std::map<std::string, unlogged_flatten> unlogged{};      // by scope
   risk::exit_watch exits{};
+  alert_monitor alerts{};
 };
 
 /// Carries out what the guard's rules decide: it sends the orders, the cancels and the edits that the targets and the

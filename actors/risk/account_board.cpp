@@ -23,6 +23,7 @@ std::optional<account_report> account_board::report_of(const std::string& accoun
   if (std::exchange(known.wanted_until, now + wanted_for) <= now) {
     known.wanted_from = now;
     known.report = {};
+    known.report_asked.reset();
     known.funding_asked = now - wanted_for;
   }
   if (known.report.at_ms == 0 && known.report.trouble.empty() && now - known.wanted_from < first_within)
@@ -34,6 +35,17 @@ account_report account_board::latest_report(const std::string& account, base::ti
   const std::lock_guard guard{mutex_};
   const auto* known = entry_of(rows_, account);
   return known != nullptr && now < known->wanted_until ? known->report : account_report{};
+}
+
+account_report account_board::margin_report(const std::string& account, base::time_point now) {
+  const std::lock_guard guard{mutex_};
+  auto& known = rows_[account];
+  if (std::exchange(known.margin_until, now + report_every) <= now) {
+    known.margin_from = now + report_every; // not each short position costs a reading
+    if (now >= known.wanted_until)
+      known.report = {};
+  }
+  return known.report;
 }
 
 void account_board::hurry(const std::string& account) {
@@ -79,7 +91,9 @@ std::vector<account_board::due_read> account_board::take_due(base::time_point no
       known.is_hurried = false;
       due.push_back({.account = account, .is_hurried = true});
     }
-    if (now < known.wanted_until && (!known.report_asked || now - *known.report_asked >= report_every)) {
+    const bool is_wanted = now < known.wanted_until;
+    if ((is_wanted || (known.margin_from <= now && now < known.margin_until)) &&
+        (!known.report_asked || now - *known.report_asked >= (is_wanted ? report_every : margin_every))) {
       known.report_asked = now;
       due.push_back({account});
     }

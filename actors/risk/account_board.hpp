@@ -15,6 +15,7 @@ namespace cafnode::risk {
 class account_board {
 public:
   static constexpr std::chrono::seconds report_every{5};
+  static constexpr std::chrono::seconds margin_every{10};
   static constexpr std::chrono::milliseconds hurried_every{100};
   static constexpr std::chrono::seconds wanted_for{90};
   static constexpr std::chrono::seconds first_within{3};
@@ -41,6 +42,8 @@ public:
   [[nodiscard]] std::optional<account_report> report_of(const std::string& account, base::time_point now);
   /// Keeps nothing wanted. It is empty while nobody wants it.
   [[nodiscard]] account_report latest_report(const std::string& account, base::time_point now) const;
+  /// The latest, which is read every `margin_every` for as long as this is called.
+  [[nodiscard]] account_report margin_report(const std::string& account, base::time_point now);
   /// The guard waits for the positions.
   void hurry(const std::string& account);
   [[nodiscard]] bool is_watched(const std::string& account, base::time_point now) const;
@@ -78,6 +81,8 @@ private:
     base::time_point wanted_from{};
     base::time_point wanted_until{};
     std::optional<base::time_point> report_asked{};
+    base::time_point margin_from{};
+    base::time_point margin_until{};
     std::optional<account_reading> positions{};
     std::optional<base::time_point> hurried_asked{};
     bool is_hurried = false;

@@ -110,14 +110,17 @@ std::shared_ptr<const loss_gaps> risk_board::gaps() const {
   return gaps_;
 }
 
-std::vector<std::string> risk_board::missing_protection() const {
+std::vector<std::string> risk_board::alerts() const {
   const std::lock_guard guard{mutex_};
-  return missing_protection_;
+  std::vector<std::string> all;
+  for (const auto& [kind, sentences] : alerts_)
+    all.insert(all.end(), sentences.begin(), sentences.end());
+  return all;
 }
 
-void risk_board::publish_missing_protection(std::vector<std::string> sentences) {
+void risk_board::publish_alerts(std::string_view kind, std::vector<std::string> sentences) {
   const std::lock_guard guard{mutex_};
-  missing_protection_ = std::move(sentences);
+  alerts_[kind] = std::move(sentences);
 }
 
 void risk_board::publish_gaps(loss_gaps gaps) {

@@ -73,9 +73,9 @@ public:
   [[nodiscard]] std::shared_ptr<const loss_gaps> gaps() const;
   void publish_gaps(loss_gaps gaps);
 
-  /// Sentences on positions that lack a stop which was asked for. Any thread, for both.
-  [[nodiscard]] std::vector<std::string> missing_protection() const;
-  void publish_missing_protection(std::vector<std::string> sentences);
+  /// Sentences on the alerts that make the node degraded. Any thread, for both.
+  [[nodiscard]] std::vector<std::string> alerts() const;
+  void publish_alerts(std::string_view kind, std::vector<std::string> sentences);
 
   /// `wake` is called after each change, and must return at once. An empty one ends that. Any thread.
   void on_change(const std::string& listener, std::function<void()> wake);
@@ -101,7 +101,7 @@ private:
   std::shared_ptr<orders::early_stream> early_;
   std::shared_ptr<account_board> accounts_;
 
-  mutable std::mutex mutex_; // of `rules_`, `stream_`, `gaps_` and `missing_protection_`, which other threads read
+  mutable std::mutex mutex_; // of `rules_`, `stream_`, `gaps_` and `alerts_`, which other threads read
   std::shared_ptr<const rule_book> published_ = std::make_shared<const rule_book>();
   rule_book::by_name<halt_rule> local_halts_;
   std::shared_ptr<const rule_book> rules_ = published_; // the two together
@@ -111,7 +111,7 @@ private:
   base::time_point outside_due_{};
   std::atomic<bool> is_clustered_{false};
   std::shared_ptr<const loss_gaps> gaps_;
-  std::vector<std::string> missing_protection_;
+  std::map<std::string_view, std::vector<std::string>> alerts_; // by the kind of their events
   std::map<std::string, std::function<void()>> listeners_;
 };
 

@@ -38,21 +38,27 @@ inline constexpr std::string_view protection_missing = "protection_missing";
 inline constexpr std::string_view protection_restored = "protection_restored";
 inline constexpr std::string_view leverage_set = "leverage_set";
 inline constexpr std::string_view state_inconsistent = "state_inconsistent";
+inline constexpr std::string_view margin_low = "margin_low";
+inline constexpr std::string_view exchange_lost = "exchange_lost";
+inline constexpr std::string_view node_lost = "node_lost";
+inline constexpr std::string_view alert_cleared = "alert_cleared";
 inline constexpr std::array kinds{
     key_created,         key_revoked,        limits_changed,     halted,         resumed,         lease_ended,
     position_uncertain,  position_set,       loss_limit_reached, loss_unknown,   flatten_started, flatten_done,
     flatten_failed,      state_inconsistent, positions_moved,    stop_continued, stop_completed,  protection_missing,
-    protection_restored, leverage_set};
+    protection_restored, leverage_set,       margin_low,         exchange_lost,  node_lost,       alert_cleared};
 
 /// Whether money is at risk until a person acts.
 [[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {
   return kind == position_uncertain || kind == loss_limit_reached || kind == loss_unknown || kind == flatten_failed ||
-         kind == state_inconsistent || kind == protection_missing;
+         kind == state_inconsistent || kind == protection_missing || kind == margin_low || kind == exchange_lost ||
+         kind == node_lost;
 }
 
 /// Whether the alert hooks hear of it, on a single node as in a cluster.
 [[nodiscard]] constexpr bool is_alert(std::string_view kind) noexcept {
-  return needs_person(kind) || kind == halted || kind == protection_restored;
+  return needs_person(kind) || kind == halted || kind == resumed || kind == protection_restored ||
+         kind == alert_cleared;
 }
 } // namespace happened
 

@@ -153,7 +153,7 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
       name, depot_.clock, depot_.risk, depot_.board, sessions_, strategies_, boards_.pools, depot_.records});
   guard_ = std::make_shared<trading::position_guard>(
       system, trading::guard_inputs{name, boards_.pools != nullptr, accounts, orders_, strategies_,
-                                    std::move(parts.tell), depot_.board, depot_.clock});
+                                    std::move(parts.tell), depot_.board, depot_.clock, boards_.nodes, boards_.master});
   depot_.risk->accounts().show([known = std::weak_ptr{accounts}](const risk::account_query& query) {
     const auto service = known.lock();
     return service ? service->view(query) : risk::account_view{};

@@ -127,9 +127,9 @@ STRATEGIES = (
                                  "`subject` is `key:NAME` or `pool:NAME`.",
            "flatten_started": "A [flatten](../guides/losses.md#flatten) has begun. `subject` is its scope.",
            "flatten_done": "A flatten has closed all positions of its `subject`.",
-           "flatten_failed": "A flatten is overdue or cannot close all, and `cause` says what is left of its `subject`.",
-           "stop_continued": "A protective stop has [left a part of its position](../guides/stops.md#a-stop-that-fails), "
-                             "and the nodes close that. `subject` is `key:NAME` or `pool:NAME`.",
+           "flatten_failed": "A flatten is overdue or cannot close all. `cause` says what is left of its `subject`.",
+           "stop_continued": "The nodes close what a [protective stop has left](../guides/stops.md#a-stop-that-fails). "
+                             "`subject` is `key:NAME` or `pool:NAME`.",
            "stop_completed": "The nodes have closed what a protective stop had left.",
            "position_set": "A person has set a position. `subject` is `key:NAME` or `pool:NAME`, and `cause` has the "
                            "old and the new size.",
@@ -142,6 +142,12 @@ STRATEGIES = (
                                  "of a stop is overdue. `cause` names both.",
            "protection_restored": "What `protection_missing` or `flatten_failed` has told is over."},
           optional("orders_cancelled", INTEGER, "always 0"), REPLAYED),
+    Event({"margin_low": "An account's maintenance margin is over half of its equity, or a mark price is within 5 % of "
+                         "liquidation. `subject` is the account.",
+           "exchange_lost": "A trading connection outside the pools has not been live for 30 s. `subject` is its name.",
+           "node_lost": "The node `subject` has been down for a minute. The master tells of it."}),
+    Event({"alert_cleared": "One of those three alerts is over. `subject` is the same as the alert's."},
+          Field("alert", Words("margin_low", "exchange_lost", "node_lost"))),
     Event({"leverage_set": "The exchange has taken a new leverage. `subject` is `key:NAME`, or `pool:NAME` if an "
                            "operator has asked. `cause` has the instrument and the leverage."}),
     Event({"state_inconsistent": "The node's [own check](../concepts/guarantees.md#the-state-checks-itself) "

@@ -198,7 +198,7 @@ std::vector<std::string> risk_troubles(const node_views& views) {
     if (!target.is_over)
       all.push_back(fmt::format("the stop {} has not closed its position, and the nodes try until a resume{}", name,
                                 target.left.empty() ? "" : ": " + risk::left_text(target.left)));
-  std::ranges::move(views.risk->missing_protection(), std::back_inserter(all));
+  std::ranges::move(views.risk->alerts(), std::back_inserter(all));
   if (const auto gaps = views.risk->gaps())
     for (const auto& [scope, gap] : *gaps)
       all.push_back(fmt::format("the loss limit of {} lacks {}: only reduce-only orders pass{}", in_words(scope),

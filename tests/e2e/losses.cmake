@@ -8,4 +8,8 @@ cafnode_script_test(losses ${CAFNODE_CLIENT_PYTHON}
     a_loss_limit_outlives_its_prices_and_its_nodes)
 cafnode_script_test(protection ${CAFNODE_CLIENT_PYTHON}
   EXTENDED a_stop_shrinks_on_the_other_exchanges a_cluster_closes_an_earlier_holding
-    a_node_without_a_majority_closes_the_account a_stop_follows_on_the_other_exchanges)
+    a_node_without_a_majority_closes_the_account a_stop_follows_on_the_other_exchanges
+    a_moved_stop_needs_no_majority_once_the_old_one_is_gone)
+add_test(NAME bad_day COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/bad_day.py"
+                              --bin $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(bad_day PROPERTIES LABELS "e2e;full" TIMEOUT 400 RUN_SERIAL TRUE) # the demo takes its usual ports

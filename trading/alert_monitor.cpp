@@ -1,0 +1,81 @@
+#include "trading/alert_monitor.hpp"
+
+#include "actors/session/board.hpp"
+#include "runtime/cluster/cluster_board.hpp"
+#include "runtime/cluster/master/master_board.hpp"
+#include "trading/account_service.hpp"
+#include "trading/strategy_service.hpp"
+
+#include <fmt/format.h>
+
+namespace cafnode::trading {
+
+namespace {
+
+/// A pool has `pool_degraded` for this.
+void add_lost_connections(std::vector<risk::alert_condition>& to, const session::board& board) {
+  for (const auto& connection : board.all())
+    if (const auto shown = connection->is_live() ? session::connection_view{} : connection->view();
+        shown.has_own_orders)
+      to.push_back({risk::happened::exchange_lost, shown.name,
+                    fmt::format("the connection {} cannot trade at {}{}{}", shown.name, shown.exchange,
+                                shown.closed.text.empty() ? "" : ": ", shown.closed.text),
+                    alert_monitor::exchange_lost_after});
+}
+
+void add_lost_nodes(std::vector<risk::alert_condition>& to, const guard_inputs& inputs) {
+  const auto view = inputs.nodes->latest();
+  for (const auto& row : view->rows)
+    if (row.state == cluster::member_state::down)
+      to.push_back({risk::happened::node_lost, row.about.node, fmt::format("the node {} is down", row.about.node),
+                    alert_monitor::node_lost_after, inputs.master->lease.left().epoch != 0});
+}
+
+} // namespace
+
+void alert_monitor::look_at_margins(const guard_inputs& inputs, base::time_point now) {
+  const auto held = inputs.accounts->read(risk::which_orders::none);
+  if (!held.is_current)
+    return;
+  margins_.clear();
+  std::set<std::string> seen;
+  for (const auto& pool : held.pools) {
+    const auto has_size = [](const auto& each) { return !each.second.is_zero(); };
+    if (pool.is_retired || !std::ranges::any_of(pool.sizes, has_size) || !seen.insert(pool.account).second)
+      continue;
+    const auto report = inputs.strategies->board()->accounts().margin_report(pool.account, now);
+    if (const auto why = risk::why_margin_is_low(report); !why.empty())
+      margins_.push_back({risk::happened::margin_low,
+                          pool.account,
+                          fmt::format("the account {} has little margin: {}", pool.account, why),
+                          {},
+                          pool.is_here});
+  }
+}
+
+void alert_monitor::look(const guard_inputs& inputs, base::moment now) {
+  if (now.steady < due_ || !inputs.tell)
+    return;
+  due_ = now.steady + look_every;
+  look_at_margins(inputs, now.steady);
+  auto conditions = margins_;
+  add_lost_connections(conditions, *inputs.board);
+  if (inputs.nodes && inputs.master)
+    add_lost_nodes(conditions, inputs);
+  const auto step = states_.next(std::move(conditions), now.steady);
+  for (const auto& alert : step.raised)
+    if (alert.is_told_here)
+      inputs.tell({0, now, std::string{alert.kind}, alert.subject, alert.text, {}, {}});
+  for (const auto& alert : step.cleared)
+    if (alert.is_told_here)
+      inputs.tell({0,
+                   now,
+                   std::string{risk::happened::alert_cleared},
+                   alert.subject,
+                   "this is over: " + alert.text,
+                   {},
+                   {observe::kv("alert", alert.kind)}});
+  inputs.strategies->board()->publish_alerts(risk::happened::margin_low, states_.texts_of(risk::happened::margin_low));
+}
+
+} // namespace cafnode::trading

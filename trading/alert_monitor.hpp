@@ -1,0 +1,27 @@
+#pragma once
+
+#include "actors/risk/alert_states.hpp"
+#include "actors/risk/holdings.hpp"
+#include "trading/position_guard.hpp"
+
+namespace cafnode::trading {
+
+/// Tells of little margin, a lost exchange and a node that stays down. Of the guard's thread.
+class alert_monitor {
+public:
+  static constexpr std::chrono::seconds look_every{1};
+  static constexpr std::chrono::seconds exchange_lost_after{30};
+  static constexpr std::chrono::seconds node_lost_after{60};
+
+  void look(const guard_inputs& inputs, base::moment now);
+
+private:
+  /// Without a majority the holdings are not known, and what was found stands.
+  void look_at_margins(const guard_inputs& inputs, base::time_point now);
+
+  risk::alert_states states_;
+  std::vector<risk::alert_condition> margins_;
+  base::time_point due_{};
+};
+
+} // namespace cafnode::trading
