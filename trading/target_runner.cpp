@@ -34,13 +34,24 @@ session::place_order request_for(const risk::closing_order& wanted, const std::s
   return order;
 }
 
+bool lacks_market_data(const risk::position_left& position) {
+  return position.why == risk::no_mark_text || position.why == risk::no_instrument_text;
+}
+
+bool lacks_price(const risk::flatten_rule& rule) {
+  return std::ranges::any_of(rule.left, lacks_market_data);
+}
+
+std::string_view pool_name_of(const guard_inputs& inputs, const session::connection_record& connection) {
+  const std::string_view name = connection.name();
+  return inputs.is_clustered ? orders::pool_of_connection(name) : name;
+}
+
 /// By account, a gate of this node whose connection is live.
 std::map<std::string, caf::actor> live_gates(const guard_inputs& inputs, const risk::holdings& held) {
   std::map<std::string, caf::actor> gates;
   for (const auto& connection : inputs.board->all()) {
-    const std::string_view name = connection->name();
-    const auto pool = std::ranges::find(held.pools, inputs.is_clustered ? orders::pool_of_connection(name) : name,
-                                        &risk::pool_holdings::name);
+    const auto pool = std::ranges::find(held.pools, pool_name_of(inputs, *connection), &risk::pool_holdings::name);
     if (auto gate = pool != held.pools.end() && connection->is_live() ? connection->gate() : caf::actor{})
       gates.try_emplace(pool->account, std::move(gate));
   }
@@ -82,7 +93,7 @@ void target_runner::advance(base::moment now) {
   is_hurried_ = false;
   if (const auto rules = inputs_.strategies->board()->rules();
       memory_.unlogged.empty() && std::ranges::none_of(rules->standing_targets(), [this](const auto& target) {
-        return is_mine(*target.second) || target.second->closes_account;
+        return is_mine(*target.second) || target.second->closes_account || lacks_price(*target.second);
       }))
     return;
   const auto held = read();
@@ -94,6 +105,8 @@ void target_runner::advance(base::moment now) {
       auto& run = memory_.runs.try_emplace(rule->number, target_memory::run{{scope, now.steady}}).first->second;
       advance(run, *rule, held, now);
     }
+    if (!is_mine(*rule) && lacks_price(*rule))
+      take_over(*rule, held, now);
     if (rule->closes_account) {
       memory_.accounts.insert(accounts.extract(rule->number));
       auto& closing = memory_.accounts.try_emplace(rule->number, scope, rule->slippage, true, now.steady).first->second;
@@ -101,6 +114,21 @@ void target_runner::advance(base::moment now) {
         advance(closing, held, now);
     }
   }
+}
+
+/// A node that trades in the pool and has the price goes on where another has none.
+void target_runner::take_over(const risk::flatten_rule& rule, const risk::holdings& held, base::moment now) const {
+  const auto marks = inputs_.accounts->marks();
+  auto left = rule.left;
+  bool can_close = false;
+  for (auto& position : left)
+    if (lacks_market_data(position)) {
+      const auto pool = std::ranges::find(held.pools, position.pool, &risk::pool_holdings::name);
+      can_close |= pool != held.pools.end() && pool->is_here && marks.fresh(pool->exchange, position.instrument);
+      position.why = fmt::format("{} had no market data, and {} goes on", rule.node, inputs_.node);
+    }
+  if (can_close && held.is_current)
+    write(risk::command::flatten_progress{rule.number, base::to_unix_ms(now.wall), false, std::move(left), true});
 }
 
 void target_runner::advance_unlogged(const risk::holdings& held, base::moment now) {
@@ -155,6 +183,12 @@ void target_runner::advance(target_memory::run& run, const risk::flatten_rule& r
     if (busy_.size() < closing_orders_max)
       send_order(order, rule.number, fmt::format("flatten-{}-{:x}-{}", rule.number, now_ms, ++orders_sent_));
   ask_for(step.readings);
+  if (step.kept && !step.is_over && now.steady >= run.kept_from) {
+    run.kept_from = now.steady + request_max / 4;
+    auto rest = *rule.stop;
+    rest.kept = *step.kept;
+    write(risk::command::close_for_stop{std::move(rest), rule.slippage});
+  }
   const bool has_news = step.is_over || (step.is_overdue && !rule.is_overdue());
   if (has_news && now.steady >= run.writes_from) {
     run.writes_from = now.steady + request_max / 4;
@@ -183,7 +217,7 @@ void target_runner::send_order(const risk::closing_order& wanted, std::uint64_t 
 
 void target_runner::watch_exits(base::moment now) {
   auto held = inputs_.accounts->read(risk::which_orders::stops);
-  if (risk::exit_watch::needs_all_orders(held))
+  if (memory_.exits.needs_all_orders(held))
     held = inputs_.accounts->read(risk::which_orders::all);
   if (!held.is_current) // what was found stands
     return;
@@ -196,22 +230,26 @@ void target_runner::watch_exits(base::moment now) {
   for (const auto& rest : step.rests)
     if (is_here(rest.pool))
       write(risk::command::close_for_stop{rest, stop_slippage});
+  for (const auto& [pool, name] : step.silent)
+    for (const auto& connection : inputs_.board->all())
+      if (pool_name_of(inputs_, *connection) == pool && connection->is_live())
+        process::tell_anonymous(connection->gate(), session::look_up_stop{name});
   for (const auto& resize : step.resizes)
     if (is_here(resize.pool) && resize.amount)
       inputs_.orders->edit(resize.pool, {resize.name, resize.amount, {}}, request_max, ignore_outcome);
     else if (is_here(resize.pool))
       inputs_.orders->cancel(resize.pool, {resize.name}, request_max, ignore_outcome);
-  const auto tell = [&](std::string_view kind, const risk::exit_watch::alert& alert, const std::string& prefix) {
+  const auto tell = [&](std::string_view kind, const risk::exit_watch::alert& alert, std::string text) {
     if (inputs_.tell && is_here(alert.pool))
-      inputs_.tell({0, now, std::string{kind}, alert.scope, prefix + alert.text, {}, {}});
+      inputs_.tell({0, now, std::string{kind}, alert.scope, std::move(text), {}, {}});
   };
   for (const auto& alert : step.raised)
-    tell(risk::happened::protection_missing, alert, "");
+    tell(risk::happened::protection_missing, alert, alert.text + alert.remedy);
   for (const auto& alert : step.cleared)
-    tell(risk::happened::protection_restored, alert, "this is over: ");
+    tell(risk::happened::protection_restored, alert, "this is over: " + alert.text);
   std::vector<std::string> sentences;
   for (const auto& [position, alert] : memory_.exits.alerts())
-    sentences.push_back(alert.text);
+    sentences.push_back(alert.text + alert.remedy);
   inputs_.strategies->board()->publish_alerts(risk::happened::protection_missing, std::move(sentences));
 }
 

@@ -15,6 +15,7 @@ struct target_memory {
     std::vector<risk::position_left> left{};
     bool is_announced = false;
     base::time_point writes_from{}; // its progress is on the way to the rules
+    base::time_point kept_from{};   // likewise, what a stop's holder keeps
   };
 
   /// A person's flatten that the log does not have yet.
@@ -69,6 +70,7 @@ private:
   void ask_for(const std::set<std::string>& accounts) const;
   void advance(target_memory::run& run, const risk::flatten_rule& rule, const risk::holdings& held, base::moment now);
   void advance(risk::account_close& closing, const risk::holdings& held, base::moment now) const;
+  void take_over(const risk::flatten_rule& rule, const risk::holdings& held, base::moment now) const;
   void advance_unlogged(const risk::holdings& held, base::moment now);
   void send_order(const risk::closing_order& wanted, std::uint64_t number, const std::string& id);
 

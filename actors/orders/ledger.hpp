@@ -161,7 +161,8 @@ public:
 
   [[nodiscard]] const leg_book& legs() const noexcept { return legs_; }
 
-  /// The numbers of the latest protective stops that have ended unasked and unfilled. No snapshot has them.
+  /// The numbers of the latest protective stops that have ended unasked, and may have left something. No snapshot has
+  /// them.
   [[nodiscard]] const std::vector<std::uint64_t>& failed_stops() const noexcept { return failed_stops_; }
 
   [[nodiscard]] const loss_windows& losses() const noexcept { return losses_; }

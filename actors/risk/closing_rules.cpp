@@ -17,13 +17,14 @@ numeric held_on(numeric size, venues::side side) {
   return std::max(numeric{}, closable(size, side));
 }
 
-/// What is left to close if the holder's orders on that side still trade: all of them, or only the guard's.
+/// What is left to close if the holder's orders on that side still trade: all of them, or only the guard's. With a
+/// mark price, all include the protective stops that may have fired.
 numeric room_of(const pool_holdings& pool, const std::string& instrument, std::string_view key, venues::side side,
-                bool counts_all) {
+                bool counts_all, std::optional<numeric> mark = {}) {
   auto room = closable(pool.size_of(instrument, key), side);
   for (const auto& order : pool.orders)
-    if (order.instrument == instrument && (key.empty() || order.key == key) && order.side == side && !order.is_stop &&
-        (counts_all || order.is_closing))
+    if (order.instrument == instrument && (key.empty() || order.key == key) && order.side == side &&
+        (!order.is_stop || (mark && may_have_fired(order, *mark))) && (counts_all || order.is_closing))
       room = room - order.amount;
   return room;
 }
@@ -83,13 +84,19 @@ closing_limit limit_plain(const closing_order& order, const holdings& held, cons
   for (const auto& [holder, size] : pool.sizes)
     without_key += holder.first == instrument && !holder.second.empty() ? -size : numeric{};
   if (!key_in(context.scope).empty() && closable(without_key, order.side) < numeric{})
-    return {"an order without a key may have closed it: use `cafctl position set`, or flatten the pool"};
+    return {"an order without a key may have closed it: correct it with `cafctl position set`"};
   if (context.stated_size != account_size(held, pool.account, instrument))
     return {"others on its account hold the opposite, and the exchange has not confirmed that", true, true};
   return {};
 }
 
 } // namespace
+
+bool may_have_fired(const held_order& stop, numeric mark) {
+  if (stop.has_fired || !stop.trigger || mark.is_zero())
+    return stop.has_fired;
+  return stop.trigger->fires_on_rise(stop.side) ? mark >= stop.trigger->price : mark <= stop.trigger->price;
+}
 
 closing_limit limit_closing(closing_order& order, const holdings& held, const pool_holdings& pool,
                             const closing_context& context) {
@@ -106,14 +113,15 @@ closing_limit limit_closing(closing_order& order, const holdings& held, const po
     return plain;
   // Alone on its side, the scope needs to wait for nothing: the exchange holds the order to what is left of it.
   const bool is_alone = order.is_reduce_only && others.of_traders.is_zero() && others.outside.is_zero();
+  const auto mark = is_alone ? std::nullopt : std::optional{context.mark};
   const auto room = [&](bool counts_all) {
-    return std::min(room_of(pool, instrument, order.key, order.side, counts_all),
-                    room_of(pool, instrument, key_in(context.scope), order.side, counts_all));
+    return std::min(room_of(pool, instrument, order.key, order.side, counts_all, mark),
+                    room_of(pool, instrument, key_in(context.scope), order.side, counts_all, mark));
   };
   const bool is_crowded = room(true) < std::min(order.amount, room(false));
   order.amount = std::min(order.amount, room(!is_alone));
   if (order.amount < least || !(is_alone || context.knows_all_orders))
-    return {"an order that could close it may still be open", true, false, is_crowded};
+    return {"an order that could close it may still be open", true, false, is_crowded, !is_alone};
   if (!is_alone) {
     const auto own = closable(pool.size_of(instrument, key_in(context.scope)), order.side);
     order.amount = std::min(order.amount, own - std::max(others.lacking, doubt_of(held, order, context.scope)));
@@ -125,7 +133,7 @@ closing_limit limit_closing(closing_order& order, const holdings& held, const po
   for (const auto most : {order.is_reduce_only ? of_account : numeric{}, listed.amount_max})
     order.amount = most >= least ? std::min(order.amount, most) : order.amount;
   order.amount = order.amount.rounded_to(listed.amount_step, base::rounding::toward_zero);
-  return {.is_crowded = is_crowded};
+  return {.is_crowded = is_crowded, .counts_stops = !is_alone};
 }
 
 /// The account may hold less than the keys count, so those come first that surely hold theirs.
@@ -184,7 +192,7 @@ std::vector<std::string> flatten_warnings(const std::string& scope, const holdin
       const auto name = position_name(holder.first, pool.name);
       const auto* listed = pool.rules_of(holder.first);
       if (key.empty() && size_to_close(held, scope, pool, holder.first).is_zero())
-        all.insert(fmt::format("{} still counts {} of {}, which others {} offset",
+        all.insert(fmt::format("{} still counts {} of {}, which others {} offset: `cafctl position set` moves that",
                                holder.second.empty() ? "the pool" : "the key " + holder.second, size.to_string(), name,
                                pool.size_of(holder.first).is_zero() ? "in that pool" : "on that account"));
       else if (listed != nullptr && listed->kind == "spot" && holder.second == key)

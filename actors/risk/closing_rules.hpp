@@ -24,14 +24,19 @@ struct closing_context {
   std::string_view scope;
   bool knows_all_orders = true;               // of the pool: no home may have sent one that the log lacks
   std::optional<base::numeric> stated_size{}; // of the account, by a reading since the position last changed
+  base::numeric mark{};                       // zero: there is none
 };
 
 struct closing_limit {
   std::string why_not{};   // empty: the order can be sent
   bool is_passing = false; // the obstacle is an order of ours, or a reading that is on its way
   bool needs_reading = false;
-  bool is_crowded = false; // the holder's own orders take a part of what is to be closed
+  bool is_crowded = false;   // the holder's own orders take a part of what is to be closed
+  bool counts_stops = false; // among those orders, the protective stops that may have fired
 };
+
+/// Whether it has fired, or the news of that may be on its way. `mark` is zero if there is none.
+[[nodiscard]] bool may_have_fired(const held_order& stop, base::numeric mark);
 
 /// Lowers the order's amount to what may be closed now, and says whether it is reduce-only.
 [[nodiscard]] closing_limit limit_closing(closing_order& order, const holdings& held, const pool_holdings& pool,

@@ -26,30 +26,29 @@ bool is_stop_loss(const held_order& order) {
   return order.trigger && order.trigger->kind == venues::stop_kind::stop_loss;
 }
 
-bool is_beyond_trigger(const held_order& stop, numeric price) {
-  const bool fires_below = is_stop_loss(stop) == (stop.side == venues::side::sell);
-  return stop.trigger && (fires_below ? price <= stop.trigger->price : price >= stop.trigger->price);
-}
-
-/// What an exit could close of its own key's position on the account; none: no other key holds that side, so the
-/// exchange cuts it in time.
-std::optional<numeric> own_share(const holdings& held, const pool_holdings& pool, const held_order& exit) {
+/// What an exit may close of the account's position; none: nobody else holds that side, so the exchange cuts it in
+/// time. Its `surplus` may take what belongs to no key.
+std::optional<numeric> own_share(const holdings& held, const pool_holdings& pool, const held_order& exit,
+                                 numeric surplus) {
   numeric own;
-  bool do_others_hold = false;
+  auto without_key = closable(account_size(held, pool.account, exit.instrument), exit.side);
+  bool do_other_keys_hold = false;
   for (const auto& other : held.pools)
-    for (auto row = other.sizes.lower_bound({exit.instrument, {}});
+    for (auto row = other.sizes.upper_bound({exit.instrument, {}});
          other.account == pool.account && row != other.sizes.end() && row->first.first == exit.instrument; ++row) {
       const auto size = closable(row->second, exit.side);
       own += row->first.second == exit.key ? size : numeric{};
-      do_others_hold =
-          do_others_hold || (!row->first.second.empty() && row->first.second != exit.key && size > numeric{});
+      without_key += -size;
+      do_other_keys_hold = do_other_keys_hold || (row->first.second != exit.key && size > numeric{});
     }
-  return do_others_hold ? std::optional{std::max(numeric{}, own)} : std::nullopt;
+  if (!do_other_keys_hold && without_key + closable(pool.outside_size(exit.instrument), exit.side) <= numeric{})
+    return std::nullopt;
+  return std::max(numeric{}, own) + (do_other_keys_hold ? numeric{} : surplus);
 }
 
-bool is_too_large(const holdings& held, const pool_holdings& pool, const held_order& exit) {
+bool is_too_large(const holdings& held, const pool_holdings& pool, const held_order& exit, numeric surplus) {
   return exit.is_exit && exit.is_wanted && !exit.key.empty() && !pool.is_retired &&
-         exit.amount > own_share(held, pool, exit).value_or(exit.amount);
+         exit.amount > own_share(held, pool, exit, surplus).value_or(exit.amount);
 }
 
 bool has_other_size(const pool_holdings& pool, const held_order& exit) {
@@ -88,20 +87,30 @@ struct exit_watch::turn {
   step result{};
   std::map<std::string, base::time_point> since{};
   std::map<std::string, base::time_point> asked{};
-  std::map<std::string, bool> failures{};
+  std::map<std::string, failure_state> failures{};
+  std::map<std::string, exit_size> sizes{};
   std::map<std::string, numeric> coverages{};
   std::map<std::string, alert> alerts{};
 
-  void raise(const pool_holdings& pool, const held_order& order, const std::string& text) {
+  void raise(const pool_holdings& pool, const held_order& order, const std::string& text, std::string remedy = {}) {
     const auto holder = holder_text(pool, order);
-    alerts.try_emplace(holder, alert{scope_of_holder(pool, order.key), pool.name, holder + " " + text});
+    alerts.try_emplace(holder,
+                       alert{scope_of_holder(pool, order.key), pool.name, holder + " " + text, std::move(remedy)});
   }
 };
 
-bool exit_watch::needs_all_orders(const holdings& held) {
-  return std::ranges::any_of(held.pools, [&held](const pool_holdings& pool) {
+exit_watch::exit_size exit_watch::size_of(const pool_holdings& pool, const held_order& exit) const {
+  const auto own = std::max(numeric{}, closable(pool.size_of(exit.instrument, exit.key), exit.side));
+  const auto* before = entry_of(sizes_, stop_rest{exit.name, pool.name}.name());
+  const auto most =
+      before != nullptr ? before->surplus + std::max(numeric{}, exit.amount - before->amount) : exit.amount;
+  return {exit.amount, std::clamp(exit.amount - own, numeric{}, most)};
+}
+
+bool exit_watch::needs_all_orders(const holdings& held) const {
+  return std::ranges::any_of(held.pools, [&](const pool_holdings& pool) {
     return std::ranges::any_of(pool.orders, [&](const held_order& exit) {
-      return is_too_large(held, pool, exit) || has_other_size(pool, exit);
+      return is_too_large(held, pool, exit, size_of(pool, exit).surplus) || has_other_size(pool, exit);
     });
   });
 }
@@ -140,6 +149,7 @@ exit_watch::step exit_watch::next(const holdings& held, const mark_source& marks
   since_ = std::move(made.since);
   asked_ = std::move(made.asked);
   failures_ = std::move(made.failures);
+  sizes_ = std::move(made.sizes);
   coverages_ = std::move(made.coverages);
   alerts_ = std::move(made.alerts);
   return std::move(made.result);
@@ -147,7 +157,9 @@ exit_watch::step exit_watch::next(const holdings& held, const mark_source& marks
 
 void exit_watch::continue_stop(turn& now, const pool_holdings& pool, const held_order& stop) {
   const auto size = closable(pool.size_of(stop.instrument, stop.key), stop.side);
-  stop_rest rest{stop.name, pool.name, stop.key, stop.instrument, stop.side, std::min(stop.amount, size)};
+  stop_rest rest{stop.name,       pool.name, stop.key,
+                 stop.instrument, stop.side, stop.follows_position ? size : std::min(stop.amount, size)};
+  rest.opened_ms = opening_ms(now.held, pool, {stop.instrument, stop.key});
   // Other stops of this position may have failed too, and their rests are not closed yet.
   auto unclaimed = size;
   const auto claim = [&](const stop_rest& other) {
@@ -174,29 +186,43 @@ void exit_watch::look_at_failure(turn& now, const pool_holdings& pool, const fai
     return other.is_stop && other.key == order.key && other.instrument == order.instrument &&
            other.side == order.side && is_stop_loss(other) == is_stop_loss(order) && other.placed_ms > stop.ended_ms;
   });
-  const bool matters = (known != nullptr ? *known : age < failure_age_max) && !is_replaced &&
-                       closable(pool.size_of(order.instrument, order.key), order.side) > numeric{} &&
-                       (row == nullptr || row->since_ms <= stop.ended_ms) &&
-                       !now.held.rules->stop_targets().contains(name);
-  now.failures[name] = matters;
-  if (!matters)
+  const auto before = known != nullptr ? *known : failure_state::waiting;
+  // The fill of an entry can be known later than the end of its stop, or come a moment after it.
+  const std::chrono::milliseconds opened_after{row != nullptr ? row->since_ms - stop.ended_ms : 0};
+  const bool is_open = closable(pool.size_of(order.instrument, order.key), order.side) > numeric{};
+  const auto of_account = account_size(now.held, pool.account, order.instrument) + pool.outside_size(order.instrument);
+  const bool is_settled = before == failure_state::unguarded
+                              ? !is_open
+                              : opened_after > missing_max ||
+                                    (stop.is_filled && (!is_open || closable(of_account, order.side) > numeric{}));
+  const bool is_dismissed =
+      before == failure_state::dismissed || is_replaced || is_settled || now.held.rules->stop_targets().contains(name);
+  now.failures[name] = is_dismissed ? failure_state::dismissed : is_open ? failure_state::unguarded : before;
+  if (is_dismissed || !is_open)
     return;
   has_work_ = true;
-  const auto mark = now.marks(pool.exchange, order.instrument);
-  const bool is_passed = order.has_fired || (mark && is_beyond_trigger(order, *mark));
-  // A stop with a limit keeps its limit, and nobody fights a person's cancel.
-  if (is_passed && !order.price && !stop.is_by_person && now.held.stores_values && !CAFNODE_MUTANT(stop_rest_left))
+  const bool is_passed = may_have_fired(order, now.marks(pool.exchange, order.instrument).value_or(numeric{}));
+  // A stop with a limit keeps its limit, nobody fights a person's cancel, and a later position may be meant to stay.
+  if (is_passed && !order.price && !stop.is_by_person && opened_after.count() <= 0 && age < failure_age_max &&
+      now.held.stores_values && !CAFNODE_MUTANT(stop_rest_left))
     continue_stop(now, pool, order);
   else if (is_stop_loss(order) && has_lasted(now, "failed " + name, settles_in))
     now.raise(pool, order,
-              fmt::format("has lost its stop {}, which {}: place a new one, or close the position", order.name,
-                          stop.is_by_person ? "was cancelled at the exchange" : "has ended (" + stop.reason + ")"));
+              fmt::format("has lost its stop {}, which {}", order.name,
+                          stop.is_by_person ? "was cancelled at the exchange" : "has ended (" + stop.reason + ")"),
+              ": place a new one, or close the position");
 }
 
 void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_order& exit) {
   has_work_ = true;
   const auto name = stop_rest{exit.name, pool.name}.name();
   const auto size = closable(pool.size_of(exit.instrument, exit.key), exit.side);
+  // Not every exchange pushes the failure of a stop. One that goes by the last price may rightly wait.
+  if (exit.stops_loss && size > numeric{} &&
+      may_have_fired(exit, now.marks(pool.exchange, exit.instrument).value_or(numeric{})) &&
+      has_lasted(now, "passed " + name, settles_in) && !has_lasted(now, "passed " + name, missing_max) &&
+      is_due(now, "look up " + name))
+    now.result.silent.emplace_back(pool.name, exit.name);
   if (exit.is_stalled && now.held.stores_values && has_lasted(now, "stalled " + name, settles_in))
     continue_stop(now, pool, exit);
   else if (exit.is_stop && is_stop_loss(exit) && size > numeric{} && (exit.has_fired || !exit.stops_loss) &&
@@ -204,13 +230,14 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
     now.raise(pool, exit,
               fmt::format("is not guarded: its stop {} {}", exit.name,
                           exit.has_fired ? "has fired, and rests at its limit" : "is not at the exchange"));
-  const bool is_large = is_too_large(now.held, pool, exit);
+  const auto surplus = (now.sizes[name] = size_of(pool, exit)).surplus;
+  const bool is_large = is_too_large(now.held, pool, exit, surplus);
   if (!(is_large || has_other_size(pool, exit)) || !now.held.stores_values || !pool.is_complete ||
       CAFNODE_MUTANT(exit_not_trimmed))
     return;
   const auto entries = entries_before(pool, exit);
   const auto own =
-      exit.follows_position ? std::max(numeric{}, size) : own_share(now.held, pool, exit).value_or(numeric{});
+      exit.follows_position ? std::max(numeric{}, size) : own_share(now.held, pool, exit, surplus).value_or(numeric{});
   auto wanted = exit.follows_position && own > exit.amount ? own : std::min(exit.amount, own + entries);
   if (const auto* listed = pool.rules_of(exit.instrument)) {
     wanted = wanted.rounded_to(listed->amount_step, base::rounding::toward_zero);

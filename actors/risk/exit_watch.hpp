@@ -10,7 +10,7 @@ public:
   static constexpr std::chrono::milliseconds settles_in{500}; // a fill can be known a moment after the next order
   static constexpr std::chrono::seconds asked_again_after{2};
   static constexpr std::chrono::seconds missing_max{10};  // then a position without its stop raises the alert
-  static constexpr std::chrono::hours failure_age_max{1}; // an older one is of a position that somebody has seen to
+  static constexpr std::chrono::hours failure_age_max{1}; // an older one is only an alert
 
   /// An exit that is to have another amount, or to go.
   struct resize {
@@ -24,17 +24,19 @@ public:
     std::string scope;
     std::string pool;
     std::string text;
+    std::string remedy{};
   };
 
   struct step {
     std::vector<stop_rest> rests{}; // that are to become targets
     std::vector<resize> resizes{};
+    std::vector<std::pair<std::string, std::string>> silent{}; // pools, and stops there that should have fired
     std::vector<alert> raised{};
     std::vector<alert> cleared{};
   };
 
   /// Whether `next` needs all open orders, and not only the exits.
-  [[nodiscard]] static bool needs_all_orders(const holdings& held);
+  [[nodiscard]] bool needs_all_orders(const holdings& held) const;
 
   [[nodiscard]] step next(const holdings& held, const mark_source& marks, base::moment now);
 
@@ -47,6 +49,17 @@ public:
 private:
   struct turn;
 
+  /// `unguarded`: its position was seen open. `dismissed` is for good.
+  enum class failure_state : std::uint8_t { waiting, unguarded, dismissed };
+
+  /// An exit that was always larger than its key's position guards an earlier holding with the rest.
+  struct exit_size {
+    base::numeric amount{};
+    base::numeric surplus{};
+  };
+
+  [[nodiscard]] exit_size size_of(const pool_holdings& pool, const held_order& exit) const;
+
   /// Whether a condition of that name has held for so long, without a step between in which it did not.
   bool has_lasted(turn& now, const std::string& name, base::duration span);
   /// Whether it may be asked for now, for the first time or again.
@@ -58,7 +71,8 @@ private:
 
   std::map<std::string, base::time_point> since_; // of the conditions of the last step
   std::map<std::string, base::time_point> asked_;
-  std::map<std::string, bool> failures_;           // by stop: whether it still matters
+  std::map<std::string, failure_state> failures_;  // by stop
+  std::map<std::string, exit_size> sizes_;         // by exit
   std::map<std::string, base::numeric> coverages_; // by position: the amount of stops that once covered all of it
   std::map<std::string, alert> alerts_;
   bool has_work_ = false;

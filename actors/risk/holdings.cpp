@@ -43,7 +43,8 @@ failed_stop failed_stop_of(const orders::intent& stop) {
                      latest.refusal.empty() ? latest.report.cancel_reason : latest.refusal,
                      latest.report.state == venues::order_state::cancelled &&
                          latest.report.cause() == venues::cancel_cause::user};
-  failed.order.amount = stop.remainder();
+  failed.is_filled = stop.remainder() <= base::numeric{};
+  failed.order.amount = failed.is_filled ? stop.asked.amount - stop.filled : stop.remainder();
   return failed;
 }
 
@@ -99,6 +100,16 @@ void add_outside(holdings& held, const std::map<account_instrument, base::numeri
       for (auto& pool : held.pools)
         if (pool.account == place.first && !pool.ended.contains(place.second))
           pool.outside[place.second] = size;
+}
+
+std::int64_t opening_ms(const holdings& held, const pool_holdings& pool, const holder_name& holder) {
+  const auto& [instrument, key] = holder;
+  const auto* row = entry_of(pool.profits.rows, holder);
+  const auto* entry =
+      held.rules->positions().find(key.empty() ? pool_scope(pool.name) : key_scope(key), pool.name, instrument);
+  const bool is_set =
+      entry != nullptr && entry->cause == position_cause::set && row != nullptr && entry->at_ms >= row->since_ms;
+  return row == nullptr || is_set ? 0 : row->since_ms;
 }
 
 bool is_certain(const holdings& held, const pool_holdings& pool, const holder_name& holder) {

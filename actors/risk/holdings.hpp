@@ -40,12 +40,13 @@ struct held_order {
   bool follows_position = false;
 };
 
-/// A protective stop that has ended unasked and unfilled.
+/// A protective stop that has ended unasked, and may have left something.
 struct failed_stop {
   held_order order; // `amount` is what it has left
   std::int64_t ended_ms = 0;
   std::string reason{};
   bool is_by_person = false; // somebody has cancelled it at the exchange
+  bool is_filled = false;    // for less than it was placed with: the exchange may have cut it to the account's position
 };
 
 /// What one pool has at one moment. A single node's connection counts as a pool.
@@ -107,6 +108,8 @@ void add_orders(pool_holdings& to, const orders::ledger& book, which_orders whic
 /// Gives each pool the `outside` of its account. `compared` is what accounts hold beside our fills by this node's own
 /// comparisons, which count only while the rules cannot have that.
 void add_outside(holdings& held, const std::map<account_instrument, base::numeric>& compared);
+/// When a trade opened that position; 0: that is not known, or an operator has set it.
+[[nodiscard]] std::int64_t opening_ms(const holdings& held, const pool_holdings& pool, const holder_name& holder);
 /// See position_entry.
 [[nodiscard]] bool is_certain(const holdings& held, const pool_holdings& pool, const holder_name& holder);
 

@@ -496,6 +496,8 @@ rule_result rule_book::editor::start_flatten(const command::flatten& what, halt_
                                                : rule_result{};
   if (!result.refusal.empty())
     return result;
+  if (book_.flattens_[what.scope].is_overdue())
+    result.news.push_back({happened::protection_restored, what.scope, "a new flatten replaces the overdue one"});
   book_.flattens_[what.scope] = {++book_.last_flatten_, what.slippage, sender_, true};
   book_.flattens_[what.scope].closes_account = what.closes_account;
   result.news.push_back({happened::flatten_started, what.scope,
@@ -507,8 +509,12 @@ rule_result rule_book::editor::start_flatten(const command::flatten& what, halt_
 rule_result rule_book::editor::take(const command::close_for_stop& what) {
   auto& targets = book_.stop_targets_;
   const auto& rest = what.rest;
-  if (targets.contains(rest.name()))
-    return {"that stop is known"};
+  if (const auto known = targets.find(rest.name()); known != targets.end()) {
+    if (known->second.is_over || known->second.node != sender_)
+      return {"that stop is known"};
+    known->second.stop->kept = rest.kept;
+    return {};
+  }
   if (targets.size() >= stop_targets_max) {
     const auto oldest = std::ranges::min_element(targets, {}, [](const auto& each) {
       return std::pair{!each.second.is_over, each.second.number};

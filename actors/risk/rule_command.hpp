@@ -134,7 +134,8 @@ struct stop_rest {
   std::string instrument{};
   venues::side side = venues::side::sell;
   base::numeric amount{};
-  base::numeric kept{}; // of the position: the stop was not for that
+  base::numeric kept{};       // of the position: the stop was not for that. It grows with what its holder opens
+  std::int64_t opened_ms = 0; // when the position was: a later one is not this stop's
   base::unknown_fields unknown{};
 
   [[nodiscard]] std::string scope() const { return key.empty() ? pool_scope(pool) : key_scope(key); }

@@ -91,7 +91,7 @@ void fields(Archive& all, position_left& of) {
 
 template<class Archive>
 void fields(Archive& all, stop_rest& of) {
-  all(of.unknown, of.stop, of.pool, of.key, of.instrument, of.side, of.amount, of.kept);
+  all(of.unknown, of.stop, of.pool, of.key, of.instrument, of.side, of.amount, of.kept, of.opened_ms);
 }
 
 template<class Archive>

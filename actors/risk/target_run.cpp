@@ -33,6 +33,21 @@ bool has_positions(const holdings& held, const pool_holdings& pool) {
   return table == nullptr || std::ranges::any_of((*table)->all(), &venues::instrument_rules::enforces_reduce_only);
 }
 
+/// What a stop has left, together with the earlier stops of its position that are still being closed.
+numeric claimed_with(const flatten_rule& rule, const rule_book& rules) {
+  auto sum = rule.stop->amount;
+  for (const auto& [name, other] : rules.stop_targets())
+    if (!other.is_over && other.number < rule.number && other.stop->pool == rule.stop->pool &&
+        other.stop->key == rule.stop->key && other.stop->instrument == rule.stop->instrument)
+      sum += other.stop->amount;
+  return sum;
+}
+
+bool has_closing_order(const pool_holdings& pool, const std::string& instrument, std::string_view key) {
+  return std::ranges::any_of(
+      pool.orders, [&](const held_order& order) { return order.is_closing && is_of_holder(order, instrument, key); });
+}
+
 } // namespace
 
 /// A position that is still open, and the order for it.
@@ -45,6 +60,7 @@ struct target_run::leg {
   obstacle why = obstacle::none;
   std::string text{};
   bool is_crowded = false;
+  std::optional<numeric> stops_passed_at{}; // the mark price, if stops that may have fired are among what crowds it
 
   void block(obstacle kind, std::string reason) {
     why = kind;
@@ -144,21 +160,37 @@ void target_run::look_at_pool(turn& now, const pool_holdings& pool) {
     compare_with_exchange(now, pool);
 }
 
+/// `before` and `size` are the position at the last step and now.
+numeric target_run::rest_of_stop(turn& now, const pool_holdings& pool, numeric before, numeric size) {
+  const auto& stop = *now.rule.stop;
+  const auto held = std::max(numeric{}, closable(size, stop.side));
+  const auto change = held - std::max(numeric{}, closable(before, stop.side));
+  numeric guarded;
+  for (const auto& order : pool.orders)
+    if (order.is_exit && order.name != stop.stop && order.key == stop.key && order.instrument == stop.instrument &&
+        order.side == stop.side)
+      guarded += order.amount;
+  // What another exit has closed was never this stop's.
+  const auto by_other_exits = std::max(numeric{}, std::min(std::exchange(guarded_, guarded) - guarded, -change));
+  kept_ = kept_ ? std::clamp(*kept_ + std::max(numeric{}, change) - by_other_exits, numeric{}, held)
+                : std::max(stop.kept, held - claimed_with(now.rule, *now.held.rules));
+  const auto opened_ms = opening_ms(now.held, pool, {stop.instrument, stop.key});
+  if (opened_ms > stop.opened_ms && stop.opened_ms != 0)
+    return {};
+  now.step.kept = *kept_ != stop.kept ? kept_ : std::nullopt;
+  return closable(std::clamp(held - *kept_, numeric{}, stop.amount), stop.side);
+}
+
 /// Short is negative. What is too small for any order of a spot pair counts as closed: a fee in the coin leaves such.
-numeric target_run::open_size(const turn& now, const pool_holdings& pool, const std::string& instrument) {
+numeric target_run::open_size(turn& now, const pool_holdings& pool, const std::string& instrument) {
   auto& known = positions_[{pool.name, instrument}];
-  auto size = size_to_close(now.held, scope_, pool, instrument);
-  if (const auto& stop = now.rule.stop) {
-    const auto closed = std::max(numeric{}, closable(known.size - size, stop->side));
-    stop_left_ = std::min(stop_left_ ? *stop_left_ - closed : stop->amount, closable(size, stop->side) - stop->kept);
-  }
-  if (known.size != size) {
-    known = {size, known.mark, known.narrowed};
+  const auto whole = size_to_close(now.held, scope_, pool, instrument);
+  const auto size = now.rule.stop ? rest_of_stop(now, pool, known.size, whole) : whole;
+  if (known.size != whole) {
+    known = {whole, known.mark, known.narrowed};
     note_progress(changed_ = readings_due_ = now.at);
     reading_pause_ = pause_min;
   }
-  if (now.rule.stop)
-    size = closable(std::max(numeric{}, *stop_left_), now.rule.stop->side);
   const auto* listed = pool.rules_of(instrument);
   if (size.is_zero() || listed == nullptr || listed->kind != "spot")
     return size;
@@ -183,8 +215,7 @@ void target_run::plan_order(turn& now, leg& planned) const {
   auto& order = planned.order;
   const auto* listed = pool.rules_of(order.place.second);
   if (listed == nullptr)
-    return planned.block(obstacle::market,
-                         "the node has not read it in the exchange's instrument list, so nothing was sent");
+    return planned.block(obstacle::market, std::string{no_instrument_text});
   if (listed->is_spread || (!listed->enforces_reduce_only() && listed->kind != "spot"))
     return planned.block(obstacle::lasting,
                          "combinations have no reduce-only orders: resume, and close it with an order");
@@ -194,8 +225,7 @@ void target_run::plan_order(turn& now, leg& planned) const {
   if (fresh > numeric{} && !known.mark)
     known.mark = anchor{fresh, fresh, now.at};
   if (!known.mark)
-    return planned.block(obstacle::market,
-                         "there is no fresh mark price to measure the slippage from, so nothing was sent");
+    return planned.block(obstacle::market, std::string{no_mark_text});
   if (fresh > numeric{} && now.rule.is_automatic)
     known.mark->follow(fresh, order.side, now.at);
   planned.mark = known.mark->price;
@@ -208,10 +238,12 @@ void target_run::plan_order(turn& now, leg& planned) const {
   if (order.key.empty() && !now.rule.stop)
     give_to_key(order, now.held, pool, least_order(*listed, listed->kind == "spot" ? order.price : numeric{}));
   const auto* reading = reading_of(now, pool.account);
-  auto limit = limit_closing(
-      order, now.held, pool,
-      {scope_, knows_all_of(pool), reading != nullptr ? std::optional{size_in(*reading, listed->name)} : std::nullopt});
+  auto limit =
+      limit_closing(order, now.held, pool,
+                    {scope_, knows_all_of(pool),
+                     reading != nullptr ? std::optional{size_in(*reading, listed->name)} : std::nullopt, fresh});
   planned.is_crowded = limit.is_crowded;
+  planned.stops_passed_at = limit.counts_stops ? std::optional{fresh} : std::nullopt;
   if (limit.needs_reading)
     now.step.readings.insert(pool.account);
   if (!limit.why_not.empty())
@@ -219,6 +251,8 @@ void target_run::plan_order(turn& now, leg& planned) const {
                   : limit.needs_reading ? obstacle::market
                                         : obstacle::own_orders,
                   std::move(limit.why_not));
+  else if (now.rule.stop && has_closing_order(pool, listed->name, order.key)) // a second one would close what is kept
+    planned.block(obstacle::own_orders, "an order that could close it may still be open");
 }
 
 void target_run::send_orders(turn& now) {
@@ -233,9 +267,7 @@ void target_run::send_orders(turn& now) {
     return planned.pool->rules_of(planned.order.place.second)->base_currency;
   };
   const auto is_under_way = [&now](const leg& planned) {
-    return now.busy.contains(planned.order.place) || std::ranges::any_of(planned.pool->orders, [&](const auto& order) {
-             return order.is_closing && order.instrument == planned.order.place.second;
-           });
+    return now.busy.contains(planned.order.place) || has_closing_order(*planned.pool, planned.order.place.second, {});
   };
   balance_.clear();
   for (const auto& planned : now.legs)
@@ -254,7 +286,7 @@ void target_run::send_orders(turn& now) {
                                              .rounded_to(listed.amount_step, base::rounding::toward_zero));
       order.amount = order.amount - slice < least ? order.amount : slice;
       if (room->is_zero())
-        planned.block(obstacle::lasting,
+        planned.block(std::ranges::any_of(now.legs, is_under_way) ? obstacle::own_orders : obstacle::lasting,
                       "it offsets another position in " + listed.base_currency + ", which is not closed");
     }
     cancel_obstacles(now, planned);
@@ -289,8 +321,11 @@ void target_run::cancel_obstacles(turn& now, const leg& planned) const {
     return;
   for (const auto& pool : now.held.pools)
     for (const auto& other : pool.orders) {
+      const bool waits = other.is_stop ? other.side != order.side || !planned.stops_passed_at ||
+                                             !may_have_fired(other, *planned.stops_passed_at)
+                                       : other.trigger && !other.has_fired;
       if (pool.account != planned.pool->account || other.instrument != order.place.second || !other.is_wanted ||
-          other.is_closing || (other.trigger && !other.has_fired) || other.is_stop)
+          other.is_closing || waits)
         continue;
       const bool is_own = &pool == planned.pool && is_of_holder(other, other.instrument, key_in(scope_));
       const bool would_trade = other.price && closable(*other.price - order.price, order.side) >= numeric{};

@@ -10,9 +10,16 @@ struct target_step {
   std::vector<closing_order> orders{};
   std::set<std::string> readings{}; // the accounts whose positions the exchange is to be asked for now
   std::vector<position_left> left{};
-  bool is_over = false;    // no order of the guard could change anything any more
-  bool is_overdue = false; // a person should know
+  bool is_over = false;                // no order of the guard could change anything any more
+  bool is_overdue = false;             // a person should know
+  std::optional<base::numeric> kept{}; // of a stop's position, if the rules have another amount
 };
+
+/// What the target's node lacks, and another may have.
+inline constexpr std::string_view no_instrument_text =
+    "the node has not read it in the exchange's instrument list, so nothing was sent";
+inline constexpr std::string_view no_mark_text =
+    "there is no fresh mark price to measure the slippage from, so nothing was sent";
 
 /// Compares one target with the positions and orders as they are, and gives the requests that are missing. It keeps
 /// only pauses and the prices that slippage is measured from, so any node can go on where another has died. Pure.
@@ -73,7 +80,9 @@ private:
 
   /// Null: there is no recent one, or a position has changed since.
   [[nodiscard]] const account_reading* reading_of(const turn& now, const std::string& account) const;
-  [[nodiscard]] base::numeric open_size(const turn& now, const pool_holdings& pool, const std::string& instrument);
+  [[nodiscard]] base::numeric rest_of_stop(turn& now, const pool_holdings& pool, base::numeric before,
+                                           base::numeric size);
+  [[nodiscard]] base::numeric open_size(turn& now, const pool_holdings& pool, const std::string& instrument);
 
   void note_progress(base::time_point now);
   void look_at_pool(turn& now, const pool_holdings& pool);
@@ -94,7 +103,8 @@ private:
   std::uint64_t halt_entry_ = UINT64_MAX; // the log had the target by this entry
   std::map<position_place, position> positions_;
   leg_balance balance_;
-  std::optional<base::numeric> stop_left_; // it never grows, since the holder may open another position meanwhile
+  std::optional<base::numeric> kept_; // see stop_rest
+  base::numeric guarded_{};           // by the holder's other exits
   base::time_point readings_due_{};
   base::duration reading_pause_ = pause_min;
 };

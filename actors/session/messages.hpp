@@ -152,6 +152,11 @@ struct close_unlogged {
   base::numeric price;
 };
 
+/// The market has passed this stop's trigger, and nothing was heard of it. Position guard to gate.
+struct look_up_stop {
+  std::string name; // its ID, or its label
+};
+
 /// Cancels were written into the ledger by kept_ledger::cancel_later. To the gate, which sends them.
 struct cancels_written {};
 
@@ -199,4 +204,5 @@ CAFNODE_LOCAL_MESSAGE(cafnode::session::news_ended)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::close_connection)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::look_now)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::close_unlogged)
+CAFNODE_LOCAL_MESSAGE(cafnode::session::look_up_stop)
 CAFNODE_LOCAL_MESSAGE(cafnode::session::cancels_written)

@@ -52,7 +52,7 @@ struct order_gate::parts {
   gate::edit_table edits{core};
   gate::cancel_queue cancels{core, barrier, in_flight};
   gate::position_monitor positions{core, writer};
-  gate::stop_monitor stops{core};
+  gate::stop_monitor stops{core, writer};
   gate::reconciler reconciler{core, writer, in_flight, edits, cancels};
   gate::block_sweeper sweeper{core, writer, reconciler.markers()};
   gate::admission_queue admission{core, barrier, in_flight, edits, cancels, sweeper};
@@ -99,6 +99,7 @@ caf::behavior order_gate::behave() {
       [this](orders_held asked) { on_held(asked); },
       [this](look_now) { on_look_now(); },
       [this](const close_unlogged& wanted) { parts_->reconciler.unlogged().close(wanted); },
+      [this](const look_up_stop& wanted) { parts_->stops.look_up(wanted.name); },
       [this](cancels_written) { attend(); },
       [this](const cancels_committed& cancels) {
         parts_->cancels.note_committed(cancels.intents);

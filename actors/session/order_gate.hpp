@@ -16,7 +16,7 @@ namespace cafnode::session {
 /// Accepts: place_order, edit_order, cancel_order, cancel_orders (requests, from anybody); begin_reconcile,
 ///          orders_allowed, order_news, news_ended, limits_changed (from the client); orders_kept (from the journal);
 ///          orders_held, look_now, cancels_written, cancels_committed, relay_cancel (from operators and pools),
-///          close_unlogged (from the position guard).
+///          close_unlogged, look_up_stop (from the position guard).
 /// Sends:   gate_up, order_command, reconcile_waits, reconciled, private_stream_muted, orders_drained (to the client);
 ///          order_outcome, orders_marked (answers).
 /// Stops:   when asked, after the answers that are still awaited; safe to kill: the next one finds everything out anew.

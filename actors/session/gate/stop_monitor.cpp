@@ -14,6 +14,14 @@ void stop_monitor::note_cancel_all(const orders::order_filter& filter) {
   cancels_.push_back({filter, core_.book().last_number()});
 }
 
+void stop_monitor::look_up(const std::string& name) {
+  const auto* stop = core_.find_live(core_.book().number_of(name));
+  if (stop == nullptr || stop->has_fired || stop->latest().standing != orders::standing::open || stop->latest().edit)
+    return;
+  writer_.doubt(std::string{stop->latest().report.label}, "the market has passed its trigger, and no news has come");
+  core_.attend();
+}
+
 void stop_monitor::look() {
   std::vector<std::uint64_t> revived;
   for (const auto& cancel : cancels_)

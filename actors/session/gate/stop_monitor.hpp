@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/orders/order_filter.hpp"
-#include "actors/session/gate/gate_core.hpp"
+#include "actors/session/gate/ledger_writer.hpp"
 
 #include <deque>
 #include <map>
@@ -12,10 +12,13 @@ namespace cafnode::session::gate {
 /// It also cancels a stop that was taken for ended, and turns up after a cancel of all stops.
 class stop_monitor {
 public:
-  explicit stop_monitor(const gate_core& core) : core_{core} {}
+  stop_monitor(const gate_core& core, ledger_writer& writer) : core_{core}, writer_{writer} {}
 
   /// An order is told once, at the second look that finds it: at the first, its fills may be on their way.
   void look();
+
+  /// Asks the exchange what has become of that stop, if it is this connection's and seems to wait.
+  void look_up(const std::string& name);
 
   void note_cancel_all(const orders::order_filter& filter);
 
@@ -28,6 +31,7 @@ private:
   };
 
   const gate_core& core_;
+  ledger_writer& writer_;
   std::map<std::uint64_t, std::uint64_t> looks_; // by order, of those that rested at the last look
   std::deque<past_cancel> cancels_;
 };

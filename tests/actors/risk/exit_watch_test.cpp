@@ -61,6 +61,54 @@ struct account_rig : holdings_rig {
 
 } // namespace
 
+TEST_CASE_FIXTURE(exit_rig, "a stop takes an earlier holding only with what it always had beyond its position") {
+  pool().outside["LINEAR"] = dec("50");
+  pool().orders.at(0).amount = dec("7");
+  step();
+  CHECK(step().resizes.empty());
+  trade("LINEAR", "-5", "100");
+  step();
+  CHECK(step().resizes.at(0).amount == dec("2"));
+}
+
+TEST_CASE_FIXTURE(exit_rig, "a stop that is silent beyond its trigger is looked up a few times") {
+  CHECK(step().silent.empty());
+  prices["LINEAR"] = "90";
+  CHECK(step().silent.empty());
+  std::size_t asked = 0;
+  for (int second = 0; second < 60; ++second)
+    asked += step().silent.size();
+  CHECK(asked == 5);
+}
+
+TEST_CASE_FIXTURE(exit_rig, "a filled stop has left something only if the exchange has cut it") {
+  auto& stop = fail_stop();
+  stop.is_filled = stop.order.has_fired = true;
+  SUBCASE("the account holds nothing more") {
+    trade("LINEAR", "-5", "100", "b");
+    CHECK(step().rests.size() == 1);
+  }
+  SUBCASE("it was edited") {
+    CHECK(step().rests.empty());
+    CHECK(step().raised.empty());
+  }
+}
+
+TEST_CASE_FIXTURE(exit_rig, "a failed stop still counts if the fill of its entry is known later") {
+  trade("LINEAR", "-5", "100");
+  fail_stop().order.has_fired = true;
+  CHECK(step().rests.empty());
+  trade("LINEAR", "5", "100");
+  SUBCASE("an earlier fill is closed") {
+    CHECK(step().rests.at(0).amount == dec("5"));
+  }
+  SUBCASE("a later one is an alert") {
+    pool().failed_stops.at(0).ended_ms -= 1'000;
+    CHECK(step().rests.empty());
+    CHECK(step().raised.size() == 1);
+  }
+}
+
 TEST_CASE_FIXTURE(exit_rig, "a stop shrinks with its position where it could take another key's") {
   trade("LINEAR", "-3", "100");
   step();

@@ -420,6 +420,53 @@ TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop closes its amount, and no lat
   CHECK(step().is_over);
 }
 
+TEST_CASE_FIXTURE(flatten_rig, "two failed stops of one position each close their own part") {
+  pool().orders.clear();
+  change_rules(
+      command::close_for_stop{{"first@a", "p", "a", "LINEAR", venues::side::sell, dec("3"), dec("2")}, dec("1")});
+  change_rules(command::close_for_stop{{"second@a", "p", "a", "LINEAR", venues::side::sell, dec("2")}, dec("1")});
+  rule = held.rules->stop_targets().at("second@a in p");
+  CHECK(step().orders.at(0).amount == dec("2"));
+  trade("LINEAR", "-3", "129"); // by the first one's order
+  CHECK(step().orders.at(0).amount == dec("2"));
+  trade("LINEAR", "-2", "129");
+  CHECK(step().is_over);
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop is not closed by another stop's fill, and ends with its position") {
+  rule.stop = stop_rest{"first@a", "p", "a", "LINEAR", venues::side::sell, dec("2"), dec("3"), now_ms};
+  pool().orders.at(0).amount = dec("3");
+  pool().orders.at(0).is_exit = true;
+  CHECK(step().orders.at(0).amount == dec("2"));
+  pool().orders.clear();
+  trade("LINEAR", "-3", "129");
+  const auto after_fill = step();
+  CHECK((after_fill.orders.at(0).amount == dec("2") && after_fill.kept == dec("0")));
+  trade("LINEAR", "-2", "129");
+  now_ms += 1;
+  trade("LINEAR", "2", "129");
+  CHECK(step().is_over);
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop waits for its order in doubt") {
+  rule.stop = stop_rest{"stop@a", "p", "a", "LINEAR", venues::side::sell, dec("2"), dec("3")};
+  pool().orders = {
+      {.key = "a", .instrument = "LINEAR", .side = venues::side::sell, .amount = dec("2"), .is_closing = true}};
+  CHECK((step().orders.empty() && !step().is_over));
+  pool().orders.clear();
+  CHECK(step().orders.at(0).amount == dec("2"));
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "beside another key, a flatten first ends a stop that may have fired") {
+  pool().orders.at(0).trigger = venues::trigger{dec("140")};
+  CHECK(step().orders.at(0).amount == dec("5"));
+  trade("LINEAR", "5", "100", "b");
+  const auto crowded = step();
+  CHECK((crowded.orders.empty() && crowded.cancels.at(0).second == "stop@a"));
+  pool().orders.clear();
+  CHECK(step().orders.at(0).amount == dec("5"));
+}
+
 TEST_CASE("an overdue flatten raises its alert once, and stands until a resume") {
   auto rules = book_with_flattening_key();
   accept(rules, command::flatten{"key:maker", dec("1")});

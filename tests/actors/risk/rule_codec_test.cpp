@@ -25,7 +25,8 @@ std::vector<command::any> every_command() {
           "r", {{{"BTC", {"future", dec("1")}}}, {{"BTC", {dec("2"), 3, true}}}, {{{"BTC", "USD"}, {dec("4"), 5}}}}},
       command::outside_changed{
           "a", {"r"}, true, {{"BTC", "t", dec("1"), dec("2"), 3}}, {{"BTC", dec("4"), 5, 6, true, true}}},
-      command::pool_replaced{"a", "p", "r", 7}};
+      command::pool_replaced{"a", "p", "r", 7},
+      command::close_for_stop{{"s@maker", "q", "maker", "BTC", venues::side::buy, dec("3"), dec("2"), 4}, dec("1")}};
 }
 
 template<class Read>
