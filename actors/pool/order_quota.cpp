@@ -8,7 +8,7 @@ namespace cafnode::pool {
 namespace {
 
 bool counts_orders(const venues::rate_rule& rule) {
-  return (rule.endpoints & ~(venues::endpoint_cancel | venues::endpoint_cancel_batch)) != 0;
+  return (rule.endpoints & ~(venues::endpoint_cancel | venues::endpoint_cancel_batch | venues::stop_endpoints)) != 0;
 }
 
 /// What stays of the account's limit if all nodes round their parts up.

@@ -101,7 +101,8 @@ bool endpoint_budget::waits_for_instrument(const charge& what, base::time_point 
   bool common_is_full = false;
   for_each(what, [&](const rule_state& rule, window& held) {
     if (wait_for(rule, held, what.room, now) > base::duration{})
-      (rule.rule.per_instrument ? own_is_full : common_is_full) = true;
+      (rule.rule.per_instrument || (rule.rule.endpoints & venues::stop_endpoints) != 0 ? own_is_full : common_is_full) =
+          true;
   });
   return own_is_full && !common_is_full;
 }

@@ -15,7 +15,7 @@ namespace cafnode::session {
 
 /// What a request is counted as. A view.
 struct charge {
-  std::uint8_t endpoint = 0; // a venues::endpoint; 0: no rule counts it
+  std::uint8_t endpoint = 0; // bits of venues::endpoint; 0: no rule counts it
   std::string_view instrument{};
   std::int64_t room = 1; // it takes one slot, but only while so many are free
 };
@@ -40,7 +40,7 @@ public:
   /// The shortest time after which there is a slot; zero: now.
   [[nodiscard]] base::duration wait_for(const charge& what, base::time_point now);
 
-  /// Whether only a rule of its own instrument has no slot for it.
+  /// Whether only a rule of its own instrument, or of stops, has no slot for it.
   [[nodiscard]] bool waits_for_instrument(const charge& what, base::time_point now);
 
   /// Of the fullest window that counts this endpoint, whatever its instrument. The largest number if none does.

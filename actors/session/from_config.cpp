@@ -14,7 +14,8 @@ namespace {
 base::token_bucket_config bucket_above(const std::vector<venues::rate_rule>& rules) {
   base::token_bucket_config bucket{0, 0};
   for (const auto& rule : rules) {
-    if (rule.endpoints == venues::endpoint_cancel_batch) // such cancels never wait for the bucket
+    // Such cancels never wait for the bucket, and other rules count stops too.
+    if (rule.endpoints == venues::endpoint_cancel_batch || (rule.endpoints & venues::stop_endpoints) != 0)
       continue;
     bucket.pool += 2 * rule.limit;
     bucket.per_second += std::max(rule.limit, (rule.limit * 1000 + rule.window.count() - 1) / rule.window.count());

@@ -78,7 +78,9 @@ bool gate_policy::has_cancel_slot(const charge& what, std::int64_t batch_room, b
   base::time_point batch_at;
   if (batch_room == 0)
     return false;
-  if (has_slot({venues::endpoint_cancel_batch, what.instrument, batch_room}, now, batch_at))
+  const auto in_batch =
+      static_cast<std::uint8_t>(venues::endpoint_cancel_batch | (what.endpoint & venues::stop_endpoints));
+  if (has_slot({in_batch, what.instrument, batch_room}, now, batch_at))
     return slot_.is_of_batch(); // not if no rule counts batches
   cancel_slot_at_ = std::min(cancel_slot_at_, batch_at);
   return false;

@@ -18,7 +18,8 @@ constexpr std::chrono::milliseconds poll_max{1000};
 constexpr std::int64_t credits_never_held = 1; // so that cancels go on one at a time
 
 bool is_cancel(std::uint8_t endpoints) {
-  return endpoints != 0 && (endpoints & ~(venues::endpoint_cancel | venues::endpoint_cancel_batch)) == 0;
+  return endpoints != 0 &&
+         (endpoints & ~(venues::endpoint_cancel | venues::endpoint_cancel_batch | venues::endpoint_cancel_stop)) == 0;
 }
 
 void divide_rules(const std::vector<venues::rate_rule>& rules, endpoint_budget& cancels, endpoint_budget& others) {

@@ -42,7 +42,9 @@ public:
   /// The exchange refuses the request after that time. Cancels set none: a lost one must not hold back the next.
   void set_deadline(base::time_point at) noexcept { deadline_ = at; }
 
-  [[nodiscard]] bool is_of_batch() const noexcept { return budget_ && endpoint_ == venues::endpoint_cancel_batch; }
+  [[nodiscard]] bool is_of_batch() const noexcept {
+    return budget_ && (endpoint_ & venues::endpoint_cancel_batch) != 0;
+  }
 
   /// The exchange has counted the request, or never will.
   void answered(base::time_point now) {

@@ -14,7 +14,17 @@ enum endpoint : std::uint8_t {
   endpoint_cancel = 4,
   endpoint_cancel_all = 8,
   endpoint_cancel_batch = 16, // counted by orders
+  endpoint_place_stop = 32,   // a request for a stop has one of these three, and the bit of its kind of request
+  endpoint_edit_stop = 64,
+  endpoint_cancel_stop = 128,
 };
+
+inline constexpr std::uint8_t stop_endpoints = endpoint_place_stop | endpoint_edit_stop | endpoint_cancel_stop;
+
+/// The bits of a placement, an edit or a cancel.
+[[nodiscard]] constexpr std::uint8_t endpoints_of(endpoint kind, bool is_stop) noexcept {
+  return static_cast<std::uint8_t>(is_stop ? kind | (kind * endpoint_place_stop) : kind);
+}
 
 /// A limit of an account beside its credit pools: so many requests within any window of that length.
 struct rate_rule {

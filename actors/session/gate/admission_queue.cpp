@@ -297,8 +297,10 @@ gate_verdict admission_queue::admit(const turn& next, base::time_point at) {
   const bool must_yield = reduces ? cancels_.has_mass_cancel() : !cancels_.empty() || (lost && *lost <= at);
   if (core_.is_live && !is_closed_ && must_yield)
     return gate_verdict::over_rate;
-  const auto counted = order != nullptr ? charge{venues::endpoint_place, order->wanted.instrument}
-                                        : core_.charge_of(venues::endpoint_edit, std::get<std::uint64_t>(next));
+  const auto counted = order != nullptr
+                           ? charge{venues::endpoints_of(venues::endpoint_place, order->wanted.trigger.has_value()),
+                                    order->wanted.instrument}
+                           : core_.charge_of(venues::endpoint_edit, std::get<std::uint64_t>(next));
   const auto verdict = core_.policy.admit_order(core_.is_live && !is_closed_, at, counted, reduces);
   // Cancels and lost orders have taken the room that it had when it came.
   return verdict == gate_verdict::too_many_asked ? gate_verdict::over_rate : verdict;

@@ -1,5 +1,6 @@
 #include "actors/session/gate/cancel_queue.hpp"
 
+#include "actors/orders/stop_rules.hpp"
 #include "actors/session/account_stops.hpp"
 #include "actors/session/cancel_while_down.hpp"
 #include "actors/session/gate/early_news.hpp"
@@ -40,10 +41,16 @@ bool meets_stops(const gate_core& core, const std::string& instrument) {
   return instrument.empty() ? !with_stops.empty() : with_stops.contains(instrument);
 }
 
-/// Its user has asked for its cancel in advance.
-bool ends_with_loss(const gate_core& core, std::uint64_t intent) {
+/// Names the cancels that wait together for a limit. Stops may have one of their own, which holds up no other order.
+std::string_view limit_of(std::string_view instrument, bool is_stop) {
+  return is_stop ? std::string_view{} : instrument;
+}
+
+/// Its user has asked for its cancel after a loss, or after the fill of its partner. So no later owner can want it.
+bool was_asked_in_advance(const gate_core& core, std::uint64_t intent) {
   const auto* one = core.find_live(intent);
-  return one != nullptr && one->asked.after_loss == orders::after_loss::cancel;
+  return one != nullptr &&
+         (one->asked.after_loss == orders::after_loss::cancel || one->note == orders::partner_filled_note);
 }
 
 cancel_result result_of(const order_outcome& said) {
@@ -177,13 +184,14 @@ bool cancel_queue::has_due_behind(std::size_t place, std::string_view instrument
 }
 
 /// An exchange may count a batch of one order as a single cancel, so no batch is begun that would stay so small.
-bool cancel_queue::admit(std::string_view instrument, bool has_next) {
+bool cancel_queue::admit(std::string_view instrument, bool is_stop, bool has_next) {
   const auto& config = core_.context.config;
   const std::int64_t batch_min = config.traits.cancel_batch_min;
   const bool can_fill = has_next && in_flight_.cancel_count() + 1 < cancels_max(config);
   const auto batch_room = has_batch_ ? 1 : batch_min == 1 || can_fill ? batch_min : 0;
   const auto at = core_.now().steady;
-  if (core_.policy.admit_cancel(true, at, {venues::endpoint_cancel, instrument}, batch_room) != gate_verdict::pass) {
+  if (core_.policy.admit_cancel(true, at, {venues::endpoints_of(venues::endpoint_cancel, is_stop), instrument},
+                                batch_room) != gate_verdict::pass) {
     timer_ = core_.self.after(core_.policy.cancel_wait(at), core_.attend);
     return false;
   }
@@ -207,13 +215,15 @@ void cancel_queue::serve() {
       return;
     if (is_due && !has_room())
       return; // an answer makes room
-    if (is_due && !full.contains(one->asked.instrument) &&
-        !admit(one->asked.instrument, has_due_behind(place, one->asked.instrument))) {
+    const bool is_stop = is_due && one->trigger();
+    const auto limit = is_due ? limit_of(one->asked.instrument, is_stop) : std::string_view{};
+    if (is_due && !full.contains(limit) &&
+        !admit(one->asked.instrument, is_stop, has_due_behind(place, one->asked.instrument))) {
       if (!core_.policy.take_instrument_full())
         return;
-      full.insert(one->asked.instrument);
+      full.emplace(limit);
     }
-    if (is_due && full.contains(one->asked.instrument)) {
+    if (is_due && full.contains(limit)) {
       ++place;
       continue;
     }
@@ -254,7 +264,7 @@ void cancel_queue::repeat_unconfirmed() {
   const bool is_logged = !core_.context.outside.tenure || ledger.records().is_synced(ledger.latest_record());
   for (const auto& [intent, retry] : unconfirmed_)
     if (retry.is_due(core_.now().steady) &&
-        (is_logged || committed_.contains(intent) || ends_with_loss(core_, intent)) &&
+        (is_logged || committed_.contains(intent) || was_asked_in_advance(core_, intent)) &&
         !in_flight_.has(in_flight_table::kind::cancel, intent) && queued_.insert(intent).second)
       queue_.push_back(intent);
   if (std::ranges::all_of(unconfirmed_, [](const auto& each) { return each.second.is_final; }))
@@ -289,8 +299,9 @@ void cancel_queue::serve_relayed() {
       if (!has_room())
         return; // an answer makes room
       const auto next = place + 1 < relayed_.size() ? relayed_[place + 1].lock() : nullptr;
-      if (full.contains(one->instrument) || !admit(one->instrument, next && next->instrument == one->instrument)) {
-        if (full.insert(one->instrument).second && !core_.policy.take_instrument_full())
+      const auto limit = limit_of(one->instrument, one->is_stop);
+      if (full.contains(limit) || !admit(one->instrument, one->is_stop, next && next->instrument == one->instrument)) {
+        if (full.emplace(limit).second && !core_.policy.take_instrument_full())
           return;
         ++place;
         continue;
@@ -327,7 +338,7 @@ void cancel_queue::send(orders::errand task, bool by_user) {
   const bool is_stop = which != nullptr && which->report.trigger;
   order_command command{0, cancel_by_id{task.what.order_id, instrument, task.what.label, false, is_stop}};
   // In a pool this gate may have a successor already, whose orders are not this one's to cancel unless a user says so.
-  const bool is_asked_for = by_user || committed_.contains(task.intent) || ends_with_loss(core_, task.intent);
+  const bool is_asked_for = by_user || committed_.contains(task.intent) || was_asked_in_advance(core_, task.intent);
   const bool waits = by_label || (core_.context.outside.tenure && !is_asked_for);
   in_flight_table::request request{in_flight_table::kind::cancel, task.what.label, task.intent, waits, {}};
   request.done = [this, by_label, task = std::move(task)](const order_outcome& said) {

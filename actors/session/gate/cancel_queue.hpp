@@ -80,7 +80,7 @@ private:
   [[nodiscard]] bool waits_for_mass_cancel(base::time_point at);
   /// Asks the policy for the cancel of an order of this instrument, and sets the timer if it has to wait. `has_next`:
   /// another cancel of that instrument can follow at once.
-  [[nodiscard]] bool admit(std::string_view instrument, bool has_next);
+  [[nodiscard]] bool admit(std::string_view instrument, bool is_stop, bool has_next);
   /// Whether an order of that instrument behind this place of the queue needs a cancel.
   [[nodiscard]] bool has_due_behind(std::size_t place, std::string_view instrument) const;
   /// False: no cancel can be sent for it now.

@@ -36,7 +36,8 @@ orders::applied gate_core::apply(const orders::command::any& what) const {
 
 charge gate_core::charge_of(venues::endpoint what, std::uint64_t intent) const {
   const auto* one = find_live(intent);
-  return {what, one != nullptr ? std::string_view{one->asked.instrument} : std::string_view{}};
+  return {venues::endpoints_of(what, one != nullptr && one->trigger()),
+          one != nullptr ? std::string_view{one->asked.instrument} : std::string_view{}};
 }
 
 void gate_core::send(order_command&& command) const {

@@ -171,15 +171,13 @@ std::string key_of_stray(const gate_core& core, const std::string& label, bool f
   return std::ranges::count_if(keys, has_marked) == 1 ? std::ranges::find_if(keys, has_marked)->first : std::string{};
 }
 
-void warn_if_unprotected(const gate_core& core, std::uint64_t intent, const venues::order_report& report) {
+bool has_left_position(const gate_core& core, std::uint64_t intent, const venues::order_report& report) {
   const bool has_failed =
       report.state == venues::order_state::cancelled || report.state == venues::order_state::rejected;
   const auto one = has_failed && report.reduce_only ? core.book().peek(intent) : nullptr;
-  if (one && one->asked.is_protective && one->is_wanted && !orders::may_live(*one) &&
-      !orders::needs_more_liquidity(*one) && report.cause() != venues::cancel_cause::connection_lost &&
-      report.cause() != venues::cancel_cause::reduce_only)
-    core.raise_as_owner({report.label, report.order_id}, "a protective stop has ended unasked (" +
-                                                             report.cancel_reason + "): its position may be unguarded");
+  return one && one->asked.is_protective && one->is_wanted && !orders::may_live(*one) &&
+         !orders::needs_more_liquidity(*one) && report.cause() != venues::cancel_cause::connection_lost &&
+         report.cause() != venues::cancel_cause::reduce_only;
 }
 
 bool is_moved_stop(const gate_core& core, const orders::applied& taken, std::int64_t placed_ms) {
@@ -264,7 +262,7 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   if (is_dropped)
     tell_unnamed_loss(core_, report);
   raise_alarm(taken, report.order_id, report.created_ms);
-  warn_if_unprotected(core_, taken.intent, report);
+  warn_if_unprotected(taken.intent, report);
   cancels_.tell(finding, report);
   if (!is_quiet)
     tell_change(core_, taken.label, report, source);
@@ -327,6 +325,23 @@ void ledger_writer::stop_double(const orders::told_fill& fill) {
   else
     core_.context.notify(fact::order_alarm{fill.label, fill.what.order_id}, core_.now(),
                          why + ". Compare the position");
+}
+
+/// In a pool, a cancel through another connection can reach the exchange before the log tells the owner of it.
+void ledger_writer::warn_if_unprotected(std::uint64_t intent, const venues::order_report& report) {
+  constexpr std::chrono::seconds cancel_logged_within{1};
+  if (!has_left_position(core_, intent, report))
+    return;
+  const auto warn = [this, intent, report] {
+    if (has_left_position(core_, intent, report))
+      core_.raise_as_owner({report.label, report.order_id}, "a protective stop has ended unasked (" +
+                                                                report.cancel_reason +
+                                                                "): its position may be unguarded");
+  };
+  if (!core_.context.outside.tenure || report.cause() != venues::cancel_cause::user)
+    return warn();
+  std::erase_if(warnings_, [](const process::timer& timer) { return !timer.armed(); });
+  warnings_.push_back(core_.self.after(cancel_logged_within, warn));
 }
 
 void ledger_writer::raise_alarm(const orders::applied& taken, const std::string& order_id, std::int64_t at_ms) {

@@ -116,9 +116,7 @@ std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& 
   if (sent_at_.size() >= markers_per_minute || !core_.may_decide() || CAFNODE_MUTANT(marker_unsent))
     return orders::marking::withheld;
   const auto& proof = core_.context.config.care.proof;
-  auto marker = reducing_marker(task, *rules);
-  if (!marker)
-    marker = orders::marker_for(*rules, proof, fresh_price(instrument));
+  auto marker = orders::marker_for(*rules, proof, fresh_price(instrument));
   if (!marker && orders::marker_needs_ticker(*rules, proof) && awaits_ticker(instrument)) {
     if (auto& last = tickers_.at(instrument); last.token == 0 && ticker_goes_first(core_, task))
       ask_ticker(core_, instrument, last);
@@ -134,15 +132,23 @@ std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& 
   return orders::marking::sent;
 }
 
-/// An account without free margin can reduce, but not open. An exit in doubt says on which side.
-std::optional<venues::order_request> marker_sender::reducing_marker(const orders::errand& task,
-                                                                    const venues::instrument_rules& rules) const {
+/// An account without free margin can reduce, but not open. It tries both sides, since its position may be in doubt.
+bool marker_sender::send_reducing(const venues::order_request& refused, venues::refusal_reason why) {
   const auto& context = core_.context;
-  const auto* order = core_.find_live(task.intent);
-  if (!refused_.contains(rules.name) || order == nullptr || !order->asked.reduce_only || !context.outside.risk)
-    return std::nullopt;
-  const auto mark = context.outside.risk->marks().ask({context.config.exchange, rules.name}, core_.now().steady).mark;
-  return mark ? orders::reducing_marker_for(rules, order->asked.side, *mark) : std::nullopt;
+  const bool has_next = refused.reduce_only
+                            ? refused.side == venues::side::sell && why == refusal_reason::not_reducing
+                            : why == refusal_reason::no_funds || why == refusal_reason::price_out_of_range;
+  const auto table = has_next && context.outside.instruments ? context.outside.instruments->table() : nullptr;
+  const auto* rules = table ? table->find(refused.instrument) : nullptr;
+  if (rules == nullptr || !context.outside.risk)
+    return false;
+  const auto mark = context.outside.risk->marks().ask({context.config.exchange, rules->name}, core_.now().steady).mark;
+  const auto side = refused.reduce_only ? venues::side::buy : venues::side::sell;
+  auto marker = mark ? orders::reducing_marker_for(*rules, side, *mark) : std::nullopt;
+  if (!marker || !core_.may_decide() || !sender_.admit(rules->name))
+    return false;
+  send(std::move(*marker), {});
+  return true;
 }
 
 venues::market_price marker_sender::fresh_price(const std::string& instrument) const {
@@ -198,12 +204,8 @@ void marker_sender::answered(const unlogged_orders::answer& answer) {
   const bool is_refused = failed != nullptr && failed->code != 0 &&
                           failed->disposition != venues::disposition::back_off &&
                           (failed->is_unlisted || failed->disposition != venues::disposition::unknown);
-  if (is_refused)
+  if (is_refused && !send_reducing(answer.order, failed->reason))
     warn(instrument, failed->text);
-  if (is_refused && !answer.order.reduce_only) // so the two kinds take turns while both are refused
-    refused_.insert(instrument);
-  else
-    refused_.erase(instrument);
 }
 
 /// On a busy account another order serves before anybody has to know.

@@ -36,16 +36,14 @@ private:
 
   [[nodiscard]] venues::market_price fresh_price(const std::string& instrument) const;
   [[nodiscard]] bool awaits_ticker(const std::string& instrument);
-  /// None: the marker that opens serves.
-  [[nodiscard]] std::optional<venues::order_request> reducing_marker(const orders::errand& task,
-                                                                     const venues::instrument_rules& rules) const;
+  /// In place of a marker that was refused. False: none was sent.
+  [[nodiscard]] bool send_reducing(const venues::order_request& refused, venues::refusal_reason why);
   void send(venues::order_request marker, permission_check stopped);
   void warn(const std::string& instrument, std::string_view why);
   void warn_if_lasting(const orders::errand& task, std::string_view why);
 
   gate_core& core_;
   unlogged_orders& sender_;
-  std::set<std::string> refused_;                          // the instruments whose latest marker that opens was refused
   std::map<std::string, ticker_reading> tickers_;          // by instrument, until a marker is sent
   std::deque<base::time_point> sent_at_;                   // of those of the last minute
   std::map<std::string, base::time_point> withheld_since_; // by instrument, until one is sent or none is due

@@ -163,7 +163,10 @@ public:
   }
 
   [[nodiscard]] venues::traffic traffic() const noexcept override {
-    return queries_.traffic_with(orders_.calls().traffic());
+    auto sum = queries_.traffic_with(orders_.calls().traffic());
+    sum.sent.other += rest_.extra_queries() * query_credits;
+    sum.answered.other += rest_.extra_queries() * query_credits;
+    return sum;
   }
 
   [[nodiscard]] std::size_t pending() const noexcept override { return orders_.calls().pending() + queries_.pending(); }

@@ -26,6 +26,7 @@ void rest_client::slow_down(std::string_view path, std::chrono::milliseconds ret
 }
 
 venues::http_request rest_client::sign(const venues::rest::call& what) {
+  extra_queries_ += what.only_reads() && what.path.find("-algo") != std::string::npos ? 2 : 0;
   return write_http(what, link_.config(), link_.exchange_ms());
 }
 

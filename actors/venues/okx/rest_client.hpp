@@ -23,6 +23,9 @@ public:
   /// OKX has said "too many" of this endpoint.
   void slow_down(std::string_view path, std::chrono::milliseconds retry_after = {});
 
+  /// OKX takes a third as many queries of stops as of orders, so each counts as two more.
+  [[nodiscard]] std::int64_t extra_queries() const noexcept { return extra_queries_; }
+
 private:
   [[nodiscard]] venues::http_request sign(const venues::rest::call& what) override;
   [[nodiscard]] rest_outcome outcome_of(const entry& request, const venues::http_answer& answer) override;
@@ -30,6 +33,7 @@ private:
   [[nodiscard]] venues::request_failed status_failure(const std::string& path, const venues::http_answer& answer) const;
 
   connection& link_;
+  std::int64_t extra_queries_ = 0;
 };
 
 } // namespace cafnode::okx

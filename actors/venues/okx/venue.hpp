@@ -28,13 +28,19 @@ inline constexpr std::int64_t query_credits = 500;
 
 inline constexpr std::chrono::seconds rate_window{2};
 
-inline constexpr std::array<venues::rate_rule, 6> rate_rules{
+/// OKX takes 20 of each kind from an account. The rest is room for the nodes of a pool, which round their parts up.
+inline constexpr std::int64_t stop_requests_max = 17;
+
+inline constexpr std::array<venues::rate_rule, 9> rate_rules{
     {{venues::endpoint_place, true, 0, rate_window},
      {venues::endpoint_edit, true, 0, rate_window},
      {venues::endpoint_cancel, true, 0, rate_window},
      {venues::endpoint_place | venues::endpoint_edit, false, 1000, rate_window},
      {venues::endpoint_cancel_all, false, 0, rate_window},
-     {venues::endpoint_cancel_batch, true, 0, rate_window, 5}}};
+     {venues::endpoint_cancel_batch, true, 0, rate_window, 5},
+     {venues::endpoint_place_stop, false, stop_requests_max, rate_window},
+     {venues::endpoint_edit_stop, false, stop_requests_max, rate_window},
+     {venues::endpoint_cancel_stop, false, stop_requests_max, rate_window}}};
 
 /// OKX's row in the registry.
 inline constexpr venues::venue registry_row{
