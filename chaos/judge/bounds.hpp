@@ -19,6 +19,7 @@ struct bounds {
   std::int64_t order_us = 250'000;            // one order: 5 come back each second, of which a node leaves some
 
   // From the venue's row.
+  std::int64_t stop_overdue_us = 0;  // a request for a stop takes no deadline, and may arrive so much later
   bool ends_with_connection = true;  // cancel-on-disconnect takes the orders of one connection
   bool only_acknowledges = false;    // what a request did is told later, by the stream
   bool remembers_labels = false;     // so an order that was proven absent is sent again under its label

@@ -109,8 +109,9 @@ bool is_covered(const case_file& all, const logged_request& request) {
   });
 }
 
+/// A stop is meant to outlive its node, so it needs no timer.
 bool has_rested(const logged_order* order) {
-  return order != nullptr && order->lived_at(order->placed_us);
+  return order != nullptr && !order->is_stop && order->lived_at(order->placed_us);
 }
 
 void find_missing_timers(const case_file& all, findings& out) {

@@ -94,7 +94,7 @@ std::int64_t unix_ms_of(const json::object& line) {
 // -- orders -----------------------------------------------------------------------------------------------------------
 
 logged_order& order_of(exchange_story& story, const json::object& line) {
-  const auto id = text_of(line, "order_id");
+  const auto id = text_of(line, line.contains("stop_id") ? "stop_id" : "order_id");
   const auto instrument = text_of(line, "instrument");
   const auto first = story.orders.find(id);
   const auto key = first == story.orders.end() || first->second.instrument == instrument ? id : instrument + "/" + id;
@@ -103,6 +103,7 @@ logged_order& order_of(exchange_story& story, const json::object& line) {
   if (!is_new)
     return order;
   order.order_id = id;
+  order.is_stop = line.contains("waiting");
   order.account = text_of(line, "account");
   order.label = text_of(line, "label");
   order.instrument = instrument;
@@ -118,6 +119,10 @@ void take_order(exchange_story& story, const json::object& line, order_step what
   auto& order = order_of(story, line);
   const auto at = time_of(line);
   order.changed_us = at;
+  if (line.contains("stop_id") && what == order_step::placed) {
+    order.order_id = text_of(line, "order_id");
+    what = order_step::triggered;
+  }
   order.amount = amount_of(line, "amount");
   order.filled = amount_of(line, "filled");
   order.price = amount_of(line, "price");
@@ -263,6 +268,8 @@ void take_line(exchange_story& story, const json::object& line, std::string_view
   if (is_marker_label(text_of(line, "label")))
     return take_marker(story, line, kind);
   ++story.counts[kind];
+  if (kind.starts_with("stop_")) // each has a line for its order too
+    return;
   if (const auto order = std::ranges::find(order_kinds, kind, &order_kind_of_line::kind); order != order_kinds.end())
     return take_order(story, line, order->step);
   if (take_session(story, line, kind) || take_fault(story, line, kind, open))

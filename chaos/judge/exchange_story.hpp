@@ -46,6 +46,7 @@ struct logged_order {
   base::numeric price;
   base::numeric filled;
   std::vector<logged_step> steps; // by time
+  bool is_stop = false;           // it began as one, and goes on as the order that it has made
 
   [[nodiscard]] bool lives() const noexcept { return over_us < 0; }
 

@@ -158,8 +158,9 @@ void find_called_live(const case_file& all, findings& out) {
 }
 
 void find_lasting_doubt(const case_file& all, findings& out) {
-  const auto bound = all.limits().doubt_us(all.doubts_most());
   for (const auto& [label, file] : all.orders()) {
+    const bool may_be_stop = file.logged.empty() || file.logged.front()->is_stop;
+    const auto bound = all.limits().doubt_us(all.doubts_most()) + (may_be_stop ? all.limits().stop_overdue_us : 0);
     std::int64_t since = -1; // in doubt in each look from then on
     for (const auto& [at, how, look] : file.seen) {
       if (!how->in_doubt) {

@@ -42,6 +42,15 @@ public:
     return order_ != nullptr && order_->end == "cancelled" && (!order_->steps.back().by || follows_rollback());
   }
 
+  [[nodiscard]] bool has_lost_stop() const { return was_cancelled_by_others() && order_->steps.front().reduce_only; }
+
+  [[nodiscard]] bool rests_after_firing() const {
+    return order_ != nullptr && std::ranges::any_of(order_->steps, [this](const logged_step& step) {
+             return (step.what == order_step::triggered || !order_->is_stop) && step.at_us < at_us_ &&
+                    order_->lived_at(step.at_us);
+           });
+  }
+
   /// An edit has reached the order that the engine had held, or that the state does not know of.
   [[nodiscard]] bool was_edited_late() const {
     const auto holds_order = [this](const logged_lag& each) { return each.is_of_order && each.at_us <= at_us_; };
@@ -107,6 +116,9 @@ constexpr std::array alarm_claims{
     alarm_claim{"refused a second one", &raised_alarm::was_kept_hidden},
     alarm_claim{"by more than orders.query_lag", &raised_alarm::was_kept_hidden},
     alarm_claim{"cancelled unasked", &raised_alarm::was_cancelled_by_others},
+    alarm_claim{"stop has ended unasked", &raised_alarm::has_lost_stop},
+    alarm_claim{"stop has fired, and", &raised_alarm::rests_after_firing},
+    alarm_claim{"refuses to take a protective stop again", &raised_alarm::follows_exchange_fault},
     alarm_claim{"with no edit under way", &raised_alarm::was_edited_late},
     alarm_claim{"does not take it again", &raised_alarm::stays_lost},
     alarm_claim{"rejected its replacement", &raised_alarm::stays_lost},

@@ -147,6 +147,12 @@ void cancel_clock::record(run_history& into) const {
     std::int64_t ran_us = 0;
     for (const auto& [from_us, to_us] : runs)
       ran_us += std::max<std::int64_t>(0, std::min(to_us, over_us) - std::max(from_us, logged.placed_us));
+    // OKX takes requests for stops only by HTTP.
+    for (const auto& fault : into.written.exchange.troubles)
+      if (logged.is_stop && into.written.limits.stop_overdue_us != 0 && fault.type == "exchange_http_error")
+        for (const auto& [from_us, to_us] : runs)
+          ran_us -= std::max<std::int64_t>(0, std::min({to_us, over_us, fault.to_us < 0 ? never_us : fault.to_us}) -
+                                                  std::max({from_us, logged.placed_us, fault.from_us}));
     into.hazards["cancel_held_to_bound"] += ran_us > 0 ? 1 : 0;
     into.hazards["cancel_took_a_second"] += ran_us > log_second ? 1 : 0;
     if (ran_us > bound_us)

@@ -101,7 +101,7 @@ void check_pool(const run_history& history, verdict& out) {
         bounds.of_others.push_back(order);
     of_strategies = check_strategies(exchange, history.strategies->told, bounds);
   }
-  told.of_strategies = of_strategies.labels;
+  told.of_strategies.insert(of_strategies.labels.begin(), of_strategies.labels.end());
   add(out, judge_pool(exchange, told));
   add(out, pool_subjects(exchange, told));
   add(out, of_strategies.violations);

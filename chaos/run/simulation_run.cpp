@@ -140,6 +140,14 @@ void count_sanctions(const run_plan& plan, run_history& history) {
   history.hazards["region_refused"] = refuses_region ? exchange.knocks.size() : 0;
 }
 
+/// Of a run whose orders all come from keys and from the guard. Its own checker knows what they have asked for.
+run_history without_users(run_history history) {
+  for (const auto& [label, ids] : history.written.exchange.ids_by_label)
+    history.pool->of_strategies.insert(label);
+  history.written.told.pool->has_only_users = false;
+  return history;
+}
+
 void note_users(strategy_load& strategies, const workload& users) {
   for (const auto& each : users.pool_orders()) {
     strategies.note_user(each.price, each.amount);
@@ -174,18 +182,16 @@ simulation_run::~simulation_run() = default;
 void simulation_run::run() {
   const base::point_scope asked{points_};
   look_each_second();
-  if (plan_.account) { // as with stops, the other rules' history ends before the first order
+  if (plan_.account) {
     const account_hooks hooks{[this](const fault_order& fault) { strike(fault); },
                               [this](const other_operation& wanted) { workload_.ask(wanted); },
                               [this] { return is_settled(); }, [this](std::string line) { note(std::move(line)); }};
     open_account(*world_, plan_, hooks);
     warm_up();
-    auto all = history();
     const auto found = try_account(*world_, plan_, hooks);
-    all.observed = overdue_;
-    all.hits = faults_.hits();
-    all.fingerprint = fingerprint_of(*world_);
-    return close_history(std::move(all), found);
+    pass_until(recovery_max, [this] { return is_settled(); });
+    observer_.look();
+    return close_history(without_users(history()), found);
   }
   warm_up();
   if (plan_.stops)
@@ -201,29 +207,29 @@ void simulation_run::trade_in_both_pools() {
   close_history(std::move(all), try_two_pools(*world_, plan_));
 }
 
-/// The other rules know an order by its price, which a stop need not have. So their history ends before the first stop.
 void simulation_run::run_stops() {
-  auto all = history();
   stops_ = std::make_unique<stop_load>(*world_, plan_, [this](std::string line) { note(std::move(line)); });
   if (!stops_->begin())
-    add_first(all.observed, {"never_healthy", {}, world_->age_us(), "the positions cannot be opened", {}});
+    add_first(overdue_, {"never_healthy", {}, world_->age_us(), "the positions cannot be opened", {}});
   pass(stop_load::lead);
   pass(schedule());
   heal();
   stops_->note_healed();
   const auto end = world_->time().now() + recovery_max;
   const auto is_at_rest = [this] { return stops_->is_idle() && is_settled(); };
+  const auto breaks_no_rule = [this] {
+    return stops_->check().violations.empty() && check_run(without_users(history())).violations.empty();
+  };
   for (auto pause = 1s; world_->time().now() < end; pause = std::min(2 * pause, 20s)) {
     stops_->clear_up();
     pass(pause);
-    if (is_at_rest() && (stops_->check().violations.empty() || (pause > 8s && !plan_.mutant.empty())))
+    if (is_at_rest() && (breaks_no_rule() || (pause > 8s && !plan_.mutant.empty())))
       break;
   }
   if (!is_at_rest())
-    add_first(all.observed, {"I3_no_rest", {}, world_->age_us(), "connections are away, or orders in doubt", {}});
-  all.hits = faults_.hits();
-  all.fingerprint = fingerprint_of(*world_);
-  close_history(std::move(all), stops_->check());
+    add_first(overdue_, {"I3_no_rest", {}, world_->age_us(), "connections are away, or orders in doubt", {}});
+  observer_.look();
+  close_history(without_users(history()), stops_->check());
 }
 
 void simulation_run::close_history(run_history all, const strategy_findings& found) {
@@ -537,6 +543,8 @@ run_history simulation_run::history() {
     for (const auto& [name, count] : pushes_->teeth())
       all.hazards.emplace(name, count);
   }
+  if (stops_)
+    all.written.limits.stop_overdue_us = stops_->overdue_us();
   if (!pool_)
     return all;
   all.pool = observer_.told_of_pool(workload_.pool_orders());

@@ -1,5 +1,6 @@
 #include "chaos/strategies/protection_trial.hpp"
 
+#include "actors/orders/position_table.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "chaos/run/node_text.hpp"
 
@@ -64,6 +65,17 @@ private:
     return world_.desk().books(account_name(0), std::string{market_.instrument}).size;
   }
 
+  /// Its bid may trade. The rules of pools hold the nodes' fills to the exchange's.
+  [[nodiscard]] numeric others_size() {
+    for (const auto& host : world_.computers())
+      if (has_bid_ && host->node() != nullptr && !host->is_frozen(world_.time().now())) {
+        const auto& positions = host->node()->member()->pools().state.records()->positions();
+        return std::max(amount_of(others_),
+                        positions.find(std::string{pool_name}, "other", std::string{market_.instrument}).size());
+      }
+    return amount_of(others_);
+  }
+
   void place_stop() {
     auto stop = order_of(protected_key, -3 * account_lot, 0);
     stop.reduce_only = stop.is_protective = true;
@@ -102,8 +114,9 @@ private:
     exit.reduce_only = true;
     some_host().node()->orders().place(std::string{pool_name}, std::move(exit), 3s, [](const auto&) {});
     const auto rule = plan_.world.self_trades;
-    if (plan_.world.venue == conf::venue::deribit ? rule != self_trade_rule::allow
-                                                  : rule == self_trade_rule::cancel_maker)
+    has_bid_ = plan_.world.venue == conf::venue::deribit ? rule != self_trade_rule::allow
+                                                         : rule == self_trade_rule::cancel_maker;
+    if (has_bid_)
       place("other", account_lot, fallen_price, [](const auto&) {});
     pass(2s);
     fall("stop_among_own_orders");
@@ -143,20 +156,21 @@ private:
     const auto runs = [this](const auto& host) {
       return host->node() != nullptr && !host->is_frozen(world_.time().now());
     };
-    const auto is_flat = [this] { return account_size() <= amount_of(others_); };
+    const auto is_flat = [this] { return account_size() <= others_size(); };
     const auto is_back = [&] { return std::ranges::all_of(world_.computers(), runs) && hooks_.is_settled(); };
     if (!pass_until(2min, [&] { return is_flat() || is_back(); }))
       return blame("I3_no_rest", "connections are away, or orders in doubt");
     if (!pass_until(closed_within, is_flat))
       return blame("closed_late", fmt::format("the account holds {}, and the other key {}", account_size().to_string(),
-                                              amount_of(others_).to_string()));
+                                              others_size().to_string()));
     pass(15s);
-    if (account_size() != amount_of(others_))
+    if (account_size() != others_size())
       blame("closed_others", fmt::format("the account holds {}, and the other key has traded {}",
-                                         account_size().to_string(), amount_of(others_).to_string()));
+                                         account_size().to_string(), others_size().to_string()));
   }
 
   std::int64_t others_ = 0; // the other key's position, as plans count
+  bool has_bid_ = false;
 };
 
 } // namespace

@@ -79,8 +79,8 @@ bool has_no_effect(const call_outcome& said) {
 stop_load::stop_load(world& where, const run_plan& plan, std::function<void(std::string)> note)
     : world_{where}, plan_{plan}, note_{std::move(note)}, instrument_{market_of(plan.world).instrument} {
   const auto& venue = *venues::find_venue(conf::word_of(plan.world.venue));
-  history_.proof_us =
-      where.limits().absence_margin_us + (venue.orders.fences_stops ? 0 : venue.proof.unfenced_ms * 1000);
+  overdue_us_ = venue.orders.fences_stops ? 0 : venue.proof.unfenced_ms * 1000;
+  history_.proof_us = where.limits().absence_margin_us + overdue_us_;
   history_.outlives_disconnect = plan.world.venue == conf::venue::deribit || plan.world.venue == conf::venue::okx;
 }
 

@@ -27,6 +27,9 @@ public:
   [[nodiscard]] bool is_idle() const;
   [[nodiscard]] strategy_findings check();
 
+  /// See bounds::stop_overdue_us.
+  [[nodiscard]] std::int64_t overdue_us() const noexcept { return overdue_us_; }
+
 private:
   void on_event(std::size_t node, const boost::json::object& params) override;
 
@@ -51,6 +54,7 @@ private:
   std::string instrument_;
   std::optional<gateway_client> client_;
   stop_history history_;
+  std::int64_t overdue_us_ = 0;
   std::int64_t price_ = 0;
   bool has_loss_limit_ = false;
   std::size_t logins_ = 0;

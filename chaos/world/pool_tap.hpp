@@ -15,6 +15,15 @@ namespace cafnode::chaos {
   return {};
 }
 
+/// Whether this is the attempt of a protective stop that follows a cancel which the log has. Binance's requests are
+/// dated.
+[[nodiscard]] inline bool follows_logged_cancel(std::string_view frame, const orders::ledger& book,
+                                                const orders::intent& stop, std::uint32_t attempt) {
+  const auto digits = frame.find_first_of("0123456789", frame.find("timestamp"));
+  return stop.asked.is_protective && attempt == stop.latest().number + 1 && digits != std::string_view::npos &&
+         book.losses().was_cancelling(stop.latest().report.label, std::stoll(std::string{frame.substr(digits, 13)}));
+}
+
 /// The rule that a node breaks by writing this order or edit to its socket now, by what its log says; none: it may.
 [[nodiscard]] inline std::optional<std::string> breach_by(std::string_view frame, const pool::pool_picture& picture,
                                                           const std::string& node, base::time_point now) {
@@ -30,7 +39,8 @@ namespace cafnode::chaos {
       return "I5_sent_by_old_owner";
     const auto known = book.find(parts->intent);
     const bool is_covered = (parts->epoch != 0 && !row.said.block.instruments.empty()) ||
-                            (known && known->latest().number >= parts->attempt);
+                            (known && (known->latest().number >= parts->attempt ||
+                                       follows_logged_cancel(frame, book, *known, parts->attempt)));
     return is_covered ? std::nullopt : std::optional<std::string>{"I7_never_committed"};
   }
   return label.empty() ? std::nullopt : std::optional<std::string>{"I7_never_committed"};

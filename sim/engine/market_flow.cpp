@@ -101,7 +101,7 @@ void market_flow::tick(base::moment now) {
     if (each->what.is_spread())
       continue; // without makers: what rests there is the accounts'
     requote(*each, now);
-    if (chance_of(*each).chance(options_.taker_percent, 100))
+    if (chance_of(*each).chance(options_.taker_percent, 100) && !each->has_gap)
       send_taker(*each, now);
   }
 }

@@ -99,6 +99,10 @@ void order_entry::work(order& placed, base::moment now) {
     engine_.announce(order_event::placed, placed);
     return;
   }
+  if (placed.type == order_type::market && at.has_gap && rules_.at_band == band_rule::rests) {
+    placed.original_type = "market";
+    placed.type = order_type::limit;
+  }
   if (!placed.reduce_only)
     engine_.hold_margin(placed, accounts_.margin_for(*accounts_.of(placed.account), placed.on, placed.direction,
                                                      placed.left(), placed.price));
@@ -114,10 +118,6 @@ void order_entry::work(order& placed, base::moment now) {
   engine_.take(placed, placed.price, now);
   if (placed.state != order_state::open)
     return;
-  if (placed.type == order_type::market && at.has_gap && rules_.at_band == band_rule::rests) {
-    placed.original_type = "market";
-    placed.type = order_type::limit;
-  }
   const bool market = placed.type == order_type::market;
   if (placed.type == order_type::market_limit && !placed.filled.is_zero()) {
     placed.original_type = "market_limit";
