@@ -110,6 +110,8 @@ def metric_page(_: pathlib.Path) -> Iterator[str]:
 def type_of(schema: dict[str, Any], schemas: dict[str, Any]) -> str:
     if "$ref" in schema:
         return type_of(schemas[schema["$ref"].rpartition("/")[2]], schemas)
+    if "anyOf" in schema:
+        return " or ".join(type_of(each, schemas) for each in schema["anyOf"])
     if "enum" in schema:
         return code(schema["enum"])
     return schema["type"] if isinstance(schema["type"], str) else " or ".join(schema["type"])

@@ -160,7 +160,8 @@ def a_moved_stop_needs_no_majority_once_the_old_one_is_gone(binaries: Path, _: o
     with trading(binaries, VENUES["binance"], is_cluster=True) as (rig, market):
         move(rig, 60_000)
         buy_with_stop(rig, "maker", 10)
-        owner = rig.get("/orders/stop@maker")["node"]
+        connection = rig.get("/orders/stop@maker")["connection"]
+        owner = next(each["node"] for each in rig.get("/pools/orders")["connections"] if each["name"] == connection)
         market.fault("delay", params={"ms": 1000})
         with ThreadPoolExecutor() as threads:
             threads.submit(rig.ask, owner, "order", "edit", "stop@maker", "--trigger-price", "45000")

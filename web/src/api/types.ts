@@ -692,6 +692,7 @@ export interface FlattenResult {
   slippage_percent: string;
   left: PositionLeft[];
   warnings: string[];
+  standing?: boolean;
 }
 
 export interface Forecast {
@@ -1713,6 +1714,7 @@ export interface StrategyKey extends Limited {
   restore_within_ms: number;
   label_is_id: boolean;
   may_set_leverage: boolean;
+  max_leverage?: string;
   flatten_on_lease_end_percent: string | null;
   created_ms: number;
   sessions: StrategySession[];
