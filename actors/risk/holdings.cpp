@@ -1,6 +1,7 @@
 #include "actors/risk/holdings.hpp"
 
 #include "actors/orders/ledger.hpp"
+#include "actors/orders/stop_rules.hpp"
 
 namespace cafnode::risk {
 
@@ -48,6 +49,11 @@ failed_stop failed_stop_of(const orders::intent& stop) {
   return failed;
 }
 
+bool has_ended_with_partner(const orders::ledger& book, const orders::intent& stop) {
+  const auto partner = stop.partner.empty() ? nullptr : book.peek(book.number_of_id(stop.partner));
+  return partner && orders::ends_partner(*partner, stop);
+}
+
 } // namespace
 
 base::numeric pool_holdings::size_of(const std::string& instrument, std::string_view key) const {
@@ -72,7 +78,8 @@ void add_orders(pool_holdings& to, const orders::ledger& book, which_orders whic
     if (which == which_orders::all || order.asked.is_protective || !order.partner.empty())
       to.orders.push_back(held_order_of(order));
   for (const auto number : book.failed_stops())
-    if (const auto stop = book.live().contains(number) ? nullptr : book.peek(number); stop && stop->is_wanted)
+    if (const auto stop = book.live().contains(number) ? nullptr : book.peek(number);
+        stop && stop->is_wanted && !has_ended_with_partner(book, *stop))
       to.failed_stops.push_back(failed_stop_of(*stop));
 }
 

@@ -1,5 +1,7 @@
 #include "gateway/native/native_call.hpp"
 
+#include "actors/risk/order_check.hpp"
+
 namespace cafnode::gateway {
 
 bool native_call::passes_halts() const {

@@ -175,6 +175,11 @@ bool has_left_position(const gate_core& core, std::uint64_t intent, const venues
   const bool has_failed =
       report.state == venues::order_state::cancelled || report.state == venues::order_state::rejected;
   const auto one = has_failed && report.reduce_only ? core.book().peek(intent) : nullptr;
+  // An earlier owner may have cancelled it for its partner's fill.
+  if (const auto partner =
+          one && !one->partner.empty() ? core.book().peek(core.book().number_of_id(one->partner)) : nullptr;
+      partner && orders::ends_partner(*partner, *one))
+    return false;
   return one && one->asked.is_protective && one->is_wanted && !orders::may_live(*one) &&
          !orders::needs_more_liquidity(*one) && report.cause() != venues::cancel_cause::connection_lost &&
          report.cause() != venues::cancel_cause::reduce_only;

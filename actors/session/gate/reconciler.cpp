@@ -26,6 +26,8 @@ bool trusts_stream() noexcept {
   return CAFNODE_MUTANT(stream_trusted);
 }
 
+constexpr std::size_t ended_searched_max = 256;
+
 bool may_prove_wrongly(const gate_core& core) {
   const auto& proof = core.context.config.care.proof;
   return proof.remembers_labels || proof.cancels_absent;
@@ -33,7 +35,6 @@ bool may_prove_wrongly(const gate_core& core) {
 
 /// Whether a recent order was taken for one that never arrived, by this gate or an earlier one on any node.
 bool has_recent_absence(const gate_core& core) {
-  constexpr std::size_t ended_searched_max = 256;
   const auto since_ms = base::to_unix_ms(core.now().wall - absence_watched_for);
   const auto was_absent = [since_ms](const orders::intent& one) {
     return std::ranges::any_of(one.attempts, [since_ms](const orders::attempt& each) {
@@ -115,7 +116,6 @@ void reconciler::begin() {
       doubted_before_.push_back(number);
   if (may_prove_wrongly(core_) && has_recent_absence(core_))
     watches_until_ = core_.now().steady + absence_watched_for;
-  constexpr std::size_t ended_searched_max = 256;
   core_.book().ended().for_latest([this, left = ended_searched_max](const orders::intent& order) mutable {
     if (is_denied_stop(order))
       denied_stops_.insert(order.asked.instrument);
