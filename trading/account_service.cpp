@@ -279,8 +279,10 @@ void account_service::add_contracts(risk::holdings& to) {
     const auto* table = pool::row_of(to.tables, pool.exchange);
     for (const auto& [holder, size] : pool.sizes) {
       const auto* listed = table != nullptr ? (*table)->find(holder.first) : nullptr;
-      if (listed != nullptr ? listed->state == venues::instrument_state::over
-                            : table != nullptr && (*table)->complete())
+      const auto* price = risk::entry_of(pool.profits.values.prices, holder.first);
+      const bool is_delivered = price != nullptr && price->is_final; // this node's list can be an hour old
+      if (is_delivered || (listed != nullptr ? listed->state == venues::instrument_state::over
+                                             : table != nullptr && (*table)->complete()))
         pool.ended.insert(holder.first);
       listed = listed != nullptr ? listed : pool::row_of(before[pool.name], holder.first);
       if (listed != nullptr && listed->unusable.empty())

@@ -1,7 +1,6 @@
 #include "actors/risk/holdings.hpp"
 
-#include "actors/orders/ledger.hpp"
-#include "actors/orders/stop_rules.hpp"
+#include "actors/orders/ended_stops.hpp"
 
 namespace cafnode::risk {
 
@@ -49,11 +48,6 @@ failed_stop failed_stop_of(const orders::intent& stop) {
   return failed;
 }
 
-bool has_ended_with_partner(const orders::ledger& book, const orders::intent& stop) {
-  const auto partner = stop.partner.empty() ? nullptr : book.peek(book.number_of_id(stop.partner));
-  return partner && orders::ends_partner(*partner, stop);
-}
-
 } // namespace
 
 base::numeric pool_holdings::size_of(const std::string& instrument, std::string_view key) const {
@@ -79,7 +73,7 @@ void add_orders(pool_holdings& to, const orders::ledger& book, which_orders whic
       to.orders.push_back(held_order_of(order));
   for (const auto number : book.failed_stops())
     if (const auto stop = book.live().contains(number) ? nullptr : book.peek(number);
-        stop && stop->is_wanted && !has_ended_with_partner(book, *stop))
+        stop && orders::has_ended_unasked(book, *stop))
       to.failed_stops.push_back(failed_stop_of(*stop));
 }
 

@@ -198,15 +198,20 @@ private:
   [[nodiscard]] std::optional<violation> compare(computer& host, const exchange_desk::books_row& right) const {
     const auto view = host.node()->strategies().board()->accounts().view({.currency = right.currency});
     numeric size;
+    std::string rows;
+    const auto add = [&](std::string_view holder, const std::string& instrument, numeric row) {
+      size += row;
+      rows += fmt::format("; {} {} {}", holder, row.to_string(), instrument);
+    };
     for (const auto& pool : view.pools)
       for (const auto& position : pool.positions)
-        size += position.size;
+        add(position.pool, position.instrument, position.size);
     for (const auto& account : view.accounts)
       for (const auto& [instrument, outside] : account.outside)
-        size += outside;
+        add("outside", instrument, outside);
     if (size != right.size)
-      return broken("rows_wrong", fmt::format("the account holds {}, and the rows of {} add up to {}",
-                                              right.size.to_string(), host.name(), size.to_string()));
+      return broken("rows_wrong", fmt::format("the account holds {}, and the rows of {} add up to {}{}",
+                                              right.size.to_string(), host.name(), size.to_string(), rows));
     if (has_others_)
       return std::nullopt;
     numeric of_keys;

@@ -60,7 +60,8 @@ bool has_ended_for_good(const gate_core& core, const orders::intent& one) {
 void tell_early(const gate_core& core, const orders::command::any& what, const orders::applied& done) {
   const auto& outside = core.context.outside;
   const auto* traded = done.fill ? std::get_if<orders::command::traded>(&what) : nullptr;
-  if (!done.changed || !outside.tenure || !outside.risk)
+  // Once it has a successor, the log may have told of the fill already.
+  if (!done.changed || !outside.tenure || !outside.risk || outside.tenure->leaves_orders)
     return;
   const bool has_readers = outside.risk->early()->has_readers();
   const bool is_state =

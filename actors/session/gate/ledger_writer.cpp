@@ -1,5 +1,6 @@
 #include "actors/session/gate/ledger_writer.hpp"
 
+#include "actors/orders/ended_stops.hpp"
 #include "actors/orders/ledger_change.hpp"
 #include "actors/orders/legs.hpp"
 #include "actors/orders/rollback.hpp"
@@ -140,6 +141,17 @@ venues::refusal_reason reason_of_rejection(const venues::order_report& report) {
                                                            : venues::refusal_reason::exchange_refused;
 }
 
+/// An order that an edit has made cross, or a stop that has failed, was not rejected on arrival.
+void restate_rejection(const orders::attempt* known, venues::order_report& report) {
+  if (known == nullptr || report.state != venues::order_state::rejected)
+    return;
+  const bool has_crossed = known->report.state == venues::order_state::open && known->edit;
+  if (has_crossed)
+    report.cancel_reason = venues::to_string(venues::cancel_cause::edit);
+  if (has_crossed || known->report.state == venues::order_state::untriggered)
+    report.state = venues::order_state::cancelled;
+}
+
 /// A change that is dated before the order's creation came after the exchange's clock was set back. It is newer than
 /// the terms with which the order was placed.
 void redate_change(const orders::attempt* known, venues::order_report& report) {
@@ -175,12 +187,7 @@ bool has_left_position(const gate_core& core, std::uint64_t intent, const venues
   const bool has_failed =
       report.state == venues::order_state::cancelled || report.state == venues::order_state::rejected;
   const auto one = has_failed && report.reduce_only ? core.book().peek(intent) : nullptr;
-  // An earlier owner may have cancelled it for its partner's fill.
-  if (const auto partner =
-          one && !one->partner.empty() ? core.book().peek(core.book().number_of_id(one->partner)) : nullptr;
-      partner && orders::ends_partner(*partner, *one))
-    return false;
-  return one && one->asked.is_protective && one->is_wanted && !orders::may_live(*one) &&
+  return one && orders::has_ended_unasked(core.book(), *one) && !orders::may_live(*one) &&
          !orders::needs_more_liquidity(*one) && report.cause() != venues::cancel_cause::connection_lost &&
          report.cause() != venues::cancel_cause::reduce_only;
 }
@@ -235,10 +242,7 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
     doubt(report.label, "the stream rejects an order that rested: that may mean a request for it");
     return false;
   }
-  if (had_rested && before->edit) {
-    report.state = venues::order_state::cancelled;
-    report.cancel_reason = venues::to_string(venues::cancel_cause::edit);
-  }
+  restate_rejection(before, report);
   if (rejects_restore(core_, before, report))
     tell_refused_restore({report.label, report.order_id}, reason_of_rejection(report),
                          "a loss took this order, and the exchange has rejected its replacement");

@@ -42,11 +42,15 @@ bool has_vanished(const orders::position_row& row, const orders::position_row* e
 }
 
 /// An instrument that the table lacks may have been listed since it was read: it has ended only if the table would also
-/// refuse an order for it.
-std::function<bool(std::string_view)> ended(const session_outside& outside, std::int64_t at_ms, base::moment now) {
-  return [table = outside.instruments ? outside.instruments->table() : nullptr, at_ms, now](std::string_view name) {
+/// refuse an order for it, or was read while we held it.
+std::function<bool(std::string_view)> ended(const session_outside& outside, std::int64_t at_ms, base::moment now,
+                                            position_monitor::held_since held) {
+  return [table = outside.instruments ? outside.instruments->table() : nullptr, at_ms, now,
+          held = std::move(held)](std::string_view name) {
+    const auto since = held.find(name);
     return table && orders::has_ended(*table, name, at_ms) &&
-           (table->find(name) != nullptr || table->why_not({name, base::numeric::whole(1), std::nullopt}, now));
+           (table->find(name) != nullptr || (since != held.end() && since->second < table->read_at()) ||
+            table->why_not({name, base::numeric::whole(1), std::nullopt}, now));
   };
 }
 
@@ -139,7 +143,7 @@ bool position_monitor::take(const order_news& news) {
     }
     all.at_ms = sizes->exchange_ms != 0 ? sizes->exchange_ms : core_.context.exchange.ms(core_.now());
     all.has_positions = holdable(core_.context.outside, all.sizes, all.at_ms);
-    all.has_ended = ended(core_.context.outside, all.at_ms, core_.now());
+    all.has_ended = ended(core_.context.outside, all.at_ms, core_.now(), held_since_);
     take_listing(all);
   } else if (trades != nullptr) {
     for (const auto& each : trades->fills)
@@ -161,12 +165,17 @@ void position_monitor::take_listing(const orders::listed_positions& all) {
   auto& shared = *core_.context.positions;
   const auto before = shared.rows();
   shared.listed(key_of(core_), all, core_.now().steady);
+  const auto& instruments = core_.context.outside.instruments;
+  const auto table = instruments ? instruments->table() : nullptr;
+  auto held_before = std::exchange(held_since_, {});
   for (const auto& row : shared.rows()) {
+    held_since_.insert(held_before.extract(row.instrument));
+    const bool is_new = !row.ours.is_zero() && held_since_.try_emplace(row.instrument, core_.now().steady).second;
     const auto earlier = std::ranges::find(before, row.instrument, &orders::position_row::instrument);
     if (row.compared_ms != 0 && !row.beside.is_zero() && earlier != before.end() && earlier->compared_ms == 0)
       add_search(row.instrument, unwatched_since_ms(core_.context, row.instrument, all.at_ms));
-    if (const auto& instruments = core_.context.outside.instruments;
-        instruments && has_vanished(row, earlier == before.end() ? nullptr : &*earlier))
+    const bool is_unlisted = is_new && table && table->complete() && table->find(row.instrument) == nullptr;
+    if (instruments && (is_unlisted || has_vanished(row, earlier == before.end() ? nullptr : &*earlier)))
       instruments->doubt();
   }
   report_readings(core_.context, &all, {});

@@ -12,6 +12,8 @@ namespace cafnode::session::gate {
 /// Compares the positions of the account with the exchange's. One gate of the account does it at a time.
 class position_monitor {
 public:
+  using held_since = std::map<std::string, base::time_point, std::less<>>; // by instrument, at the latest
+
   position_monitor(gate_core& core, ledger_writer& writer);
 
   /// Reads the positions before the account's first order, and lets orders go once that is done.
@@ -56,6 +58,7 @@ private:
   void take_search(const venues::fills_listed* page);
 
   gate_core& core_;
+  held_since held_since_;
   ledger_writer& writer_;
   std::uint64_t token_ = 0; // of the question under way; 0: none
   orders::question asked_;
