@@ -99,12 +99,12 @@ int price_of(const opened_position& position, int percent) {
   return (position.instrument.starts_with("BTC") ? 600 : 30) * percent;
 }
 
-/// `percent` is of the first price. The book has just the position's amount, or nothing.
+/// `percent` is of the first price. Without bids, the book lies beyond the price band.
 void set_prices(const simulators& markets, int percent, bool has_bids) {
   for (const auto& each : ten_positions)
     markets.at(each.venue)
-        .post("/market", fmt::format(R"({{"action":"price","instrument":"{}","price":"{}","liquidity":"{}"}})",
-                                     each.instrument, price_of(each, percent), has_bids ? each.amount : "0"));
+        .post("/market", fmt::format(R"({{"action":"price","instrument":"{}","price":"{}","liquidity":"{}","gap":{}}})",
+                                     each.instrument, price_of(each, percent), each.amount, !has_bids));
 }
 
 std::size_t rate_refusals(const simulators& markets) {
@@ -143,7 +143,7 @@ bench_case bad_day_case(const std::string& folder) {
     market.post("/faults", fmt::format(R"({{"type":"reject_next","count":1000000,"for_ms":{}}})", outage.count()));
   set_prices(markets, 95, false);
   std::this_thread::sleep_for(outage - credits_refill);
-  set_prices(markets, 94, true);
+  set_prices(markets, 92, true); // below the band, at which Deribit rests the stops' orders
   if (positions_at(markets) != ten_positions.size())
     throw std::runtime_error{"a position was closed while the exchanges refused orders"};
   bed.wait_for("all positions are closed", [&] { return positions_at(markets) == 0; });
