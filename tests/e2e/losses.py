@@ -281,6 +281,7 @@ def a_restarted_node_flattens_a_key_that_had_a_lease(binaries: Path, _: object) 
 
 def a_cluster_flattens_once_and_keeps_it_for_a_majority(binaries: Path, _: object) -> None:
     with trading(binaries, BYBIT, is_cluster=True) as (rig, market):
+        rig.closes_unlogged = True
         move(rig, 60_000)
         buy_with_stop(rig, "maker", 10)
         buy_with_stop(rig, "other", 50)
