@@ -7,6 +7,7 @@
 #include "actors/session/from_config.hpp"
 #include "actors/session/machine_maker.hpp"
 #include "actors/session/messages.hpp"
+#include "actors/session/recording/recorder.hpp"
 #include "actors/session/restart_scope.hpp"
 #include "actors/session/tenure.hpp"
 #include "actors/venues/listing_state.hpp"
@@ -86,13 +87,16 @@ void add_sockets(session_outside& outside, const std::shared_ptr<wanted_cell>& c
   outside.make_link = std::bind_front(&connection_sockets::link, outside.sockets, socket_path{});
   outside.make_reader_link = std::bind_front(&connection_sockets::reader_link, outside.sockets, socket_path{});
   outside.make_call = std::bind_front(&connection_sockets::call, outside.sockets, socket_path{});
-  outside.make_reader_machine = [cell] {
+  outside.recorders = std::make_shared<recording::recorder_source>();
+  outside.make_reader_machine = [cell, recorders = outside.recorders] {
+    const auto now = cell->get();
     venues::machine_config config;
     config.auth = venues::auth_method::none;
     config.heartbeat_interval = 2 * orders::instrument_book::reading_max;
     config.query_deadline = orders::instrument_book::reading_max;
-    config.own = venue_settings_of(*cell->get()->exchange);
-    return venue_of(*cell->get()->exchange).make(std::move(config));
+    config.own = venue_settings_of(*now->exchange);
+    recorders->prepare(now->entry->record, venue_of(*now->exchange).name, now->name + " (instruments)", config);
+    return venue_of(*now->exchange).make(std::move(config));
   };
 }
 

@@ -47,9 +47,10 @@ void exchange_client::read_instruments() {
   auto left_out = outside.instruments->too_large_for(reader_limit_);
   if (std::ranges::count(left_out, std::string{}) != 0) // the first part names the others
     return end_reading({"its first part is larger than limits.instruments_max"});
-  reader_.emplace(*this, outside.make_reader_machine(), path_.reader_links(),
+  auto machine = outside.make_reader_machine(); // it prepares the recorder
+  reader_.emplace(*this, std::move(machine), path_.reader_links(),
                   calls_from(*this, [this] { return path_.reader_calls(); }),
-                  orders::instrument_reading{std::move(left_out)});
+                  orders::instrument_reading{std::move(left_out)}, take_recorder());
   instruments_timer_ =
       after(orders::instrument_book::reading_max, [this] { end_reading({"it did not come in time"}); });
 }

@@ -16,10 +16,11 @@ constexpr std::uint64_t part_progress_min = 1024; // more than heartbeats bring
 } // namespace
 
 instrument_reader::instrument_reader(process::process_base& owner, std::unique_ptr<venues::machine> machine,
-                                     link_maker make_link, call_maker make_call, orders::instrument_reading reading)
+                                     link_maker make_link, call_maker make_call, orders::instrument_reading reading,
+                                     std::unique_ptr<recording::recorder> recorder)
     : owner_{&owner},
       reading_{std::move(reading)},
-      runner_{std::move(machine), tools(std::move(make_link), std::move(make_call)), *this} {
+      runner_{std::move(machine), tools(std::move(make_link), std::move(make_call)), *this, std::move(recorder)} {
   runner_.start();
 }
 

@@ -27,7 +27,8 @@ public:
 
   /// Dials. `machine` has no login. `owner` outlives the reader.
   instrument_reader(process::process_base& owner, std::unique_ptr<venues::machine> machine, link_maker make_link,
-                    call_maker make_call, orders::instrument_reading reading);
+                    call_maker make_call, orders::instrument_reading reading,
+                    std::unique_ptr<recording::recorder> recorder);
 
   /// Handles what the socket has reported. Gives the outcome once the reading is over and the socket is closed.
   [[nodiscard]] std::optional<outcome> step();

@@ -23,7 +23,6 @@ std::optional<std::string> pool_id_of(const wanted_connection& wanted) {
 } // namespace
 
 void add_machine_maker(session_outside& outside, const wanted_connection& wanted, const machine_maker_inputs& inputs) {
-  outside.recorders = std::make_shared<recording::recorder_source>();
   outside.make_machine = [cell = inputs.cell, recorders = outside.recorders, nonces = base::rng{inputs.seed},
                           record = outside.record, clock = inputs.clock, pool_id = pool_id_of(wanted),
                           listing = inputs.listing,

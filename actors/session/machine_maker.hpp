@@ -14,8 +14,8 @@ struct machine_maker_inputs {
   std::uint64_t seed = 0;
 };
 
-/// Sets `make_machine` and `recorders`. Each dial reads the login anew, and is refused if the orders belong to another
-/// key. `outside.record` has to be set.
+/// Sets `make_machine`, which uses `recorders`. Each dial reads the login anew, and is refused if the orders belong to
+/// another key. `outside.record` has to be set.
 void add_machine_maker(session_outside& outside, const wanted_connection& wanted, const machine_maker_inputs& inputs);
 
 } // namespace cafnode::session

@@ -14,7 +14,8 @@ constexpr std::chrono::seconds metered_probe_after_min{2}; // each probe is char
 
 exchange_connection::exchange_connection(const event_loop& loop, const source_spec& spec,
                                          std::unique_ptr<venues::machine> machine, exchange_route route,
-                                         std::function<void()> on_input)
+                                         std::function<void()> on_input,
+                                         std::unique_ptr<session::recording::recorder> recorder)
     : loop_{loop},
       route_{std::move(route)},
       has_login_{spec.has_login()},
@@ -23,7 +24,7 @@ exchange_connection::exchange_connection(const event_loop& loop, const source_sp
       spending_{spec.budget},
       silence_{is_metered() ? std::max<base::duration>(spec.probe_after, metered_probe_after_min) : spec.probe_after,
                2 * spec.probe_after},
-      runner_{std::move(machine), tools(), *this} {
+      runner_{std::move(machine), tools(), *this, std::move(recorder)} {
   runner_.start();
 }
 

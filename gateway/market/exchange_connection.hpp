@@ -38,7 +38,8 @@ public:
   /// Dials the machine's lanes. `on_input` is called after each frame or HTTP answer and at the link's end, and
   /// must not destroy the connection.
   exchange_connection(const event_loop& loop, const source_spec& spec, std::unique_ptr<venues::machine> machine,
-                      exchange_route route, std::function<void()> on_input);
+                      exchange_route route, std::function<void()> on_input,
+                      std::unique_ptr<session::recording::recorder> recorder = {});
   exchange_connection(const exchange_connection&) = delete;
   exchange_connection& operator=(const exchange_connection&) = delete;
   ~exchange_connection() override;

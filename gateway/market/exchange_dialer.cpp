@@ -30,6 +30,7 @@ exchange_dialer::dialed exchange_dialer::dial(std::vector<std::string> channels,
   if (!config)
     return base::failure{connection_failure{config.fault(), refused_pause}};
   auto login = spec_.has_login() ? config.value().client_id : std::string{};
+  recorders_.prepare(spec_.record, session::venue_of(exchange).name, spec_.name, config.value());
   auto machine = session::venue_of(exchange).make(std::move(config).value());
   if (!can_pay(machine->setup_cost()))
     return base::failure{connection_failure{"its login waits for the account's credits", {}, kind::no_credits}};
@@ -44,7 +45,8 @@ exchange_dialer::dialed exchange_dialer::dial(std::vector<std::string> channels,
   exchange_route route{loop_, spec_, std::move(way), trust_};
   if (const auto hindered = route.hindrance())
     return base::failure{connection_failure{hindered->why, hindered->retry_in, kind::no_proxy}};
-  return std::make_unique<exchange_connection>(loop_, spec_, std::move(machine), std::move(route), on_input_);
+  return std::make_unique<exchange_connection>(loop_, spec_, std::move(machine), std::move(route), on_input_,
+                                               recorders_.take());
 }
 
 bool exchange_dialer::follow(const std::shared_ptr<const conf::exchange_config>& exchange,
@@ -57,8 +59,10 @@ bool exchange_dialer::follow(const std::shared_ptr<const conf::exchange_config>&
       address(exchange->url) == address(spec_.exchange->url) && exchange->venue == spec_.exchange->venue &&
       conf::market_of(*exchange) == conf::market_of(*spec_.exchange) && (!borrows_key || entry->auth == spec_.auth);
   spec_.exchange = exchange;
-  if (borrows_key)
+  if (borrows_key) {
     spec_.entry_egress = entry->egress;
+    spec_.record = spec_.is_raw ? std::string{} : entry->record; // market data would fill it
+  }
   if (is_same)
     return false;
   if (borrows_key)

@@ -40,6 +40,7 @@ private:
   std::function<void()> on_input_;
   base::rng chance_;
   std::shared_ptr<net::tls_source> trust_;
+  session::recording::recorder_source recorders_; // the entry's own connection tells of a fault
   bool is_urgent_ = false;
 };
 

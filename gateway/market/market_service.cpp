@@ -125,7 +125,7 @@ market_service::account_session* market_service::session_of(const trading_pool& 
         loop_, pool.entry->account,
         source_spec{pool.exchange, pool.entry->auth, std::move(budget), false, account_probe_after, proxies_,
                     fmt::format("gateway/{}/account/{}", pool.exchange->name, pool.entry->account), pool.entry->egress,
-                    false},
+                    false, pool.entry->record},
         [this](const topic* changed) { take_news(changed); });
   return session.get();
 }

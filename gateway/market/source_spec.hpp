@@ -26,6 +26,7 @@ struct source_spec {
   std::string name{};                                   // among the proxies' connections
   std::string entry_egress{};                           // the `egress` key of the entry whose key it borrows
   bool rotates = true;                                  // false: it stays while its proxy is well
+  std::string record{};                                 // the path of its recording; empty: none
 
   [[nodiscard]] bool has_login() const noexcept { return auth.method != conf::auth_method::none; }
 };
