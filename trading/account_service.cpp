@@ -495,6 +495,18 @@ void account_service::book_funding(const risk::holdings& held, base::moment now)
   }
 }
 
+base::numeric account_service::traded_after(const std::string& pool, const risk::holder_name& holder,
+                                            std::int64_t after_ms) const {
+  constexpr std::size_t fills_searched_max = 10'000;
+  const auto& [instrument, key] = holder;
+  base::numeric sum;
+  for (const auto& [of_pool, fill] : latest_fills(fills_searched_max))
+    if (of_pool == pool && fill.instrument == instrument && fill.what.at_ms > after_ms &&
+        (key.empty() || orders::key_of_id(fill.id) == key))
+      sum += fill.side == venues::side::buy ? fill.what.amount : -fill.what.amount;
+  return sum;
+}
+
 std::vector<risk::pool_fill> account_service::latest_fills(std::size_t count) const {
   std::vector<risk::pool_fill> fills;
   for (auto& each : records()->latest_fills(count)) {

@@ -47,6 +47,10 @@ public:
   /// In a cluster: what this node's own connections hold of the scope. The log knows nothing of it.
   [[nodiscard]] std::vector<risk::position_left> outside_pools(const std::string& scope) const;
 
+  /// A risk::fill_source.
+  [[nodiscard]] base::numeric traded_after(const std::string& pool, const risk::holder_name& holder,
+                                           std::int64_t after_ms) const;
+
   /// Books the contracts, prices, rates and funding that the pools lack, once a second at most.
   void keep_books();
 

@@ -12,6 +12,7 @@ public:
   static constexpr std::chrono::seconds look_every{1};
   static constexpr std::chrono::seconds exchange_lost_after{30};
   static constexpr std::chrono::seconds node_lost_after{60};
+  static constexpr std::chrono::seconds cleared_after{3};
 
   void look(const guard_inputs& inputs, base::moment now);
 
@@ -19,7 +20,7 @@ private:
   /// Without a majority the holdings are not known, and what was found stands.
   void look_at_margins(const guard_inputs& inputs, base::time_point now);
 
-  risk::alert_states states_;
+  risk::alert_states states_{cleared_after};
   std::vector<risk::alert_condition> margins_;
   base::time_point due_{};
 };

@@ -221,7 +221,8 @@ void target_runner::watch_exits(base::moment now) {
     held = inputs_.accounts->read(risk::which_orders::all);
   if (!held.is_current) // what was found stands
     return;
-  const auto step = memory_.exits.next(held, inputs_.accounts->marks().fresh, now);
+  const auto step = memory_.exits.next(held, inputs_.accounts->marks().fresh,
+                                       std::bind_front(&account_service::traded_after, inputs_.accounts.get()), now);
   // Every node knows the state, and the one with the pool's first connection acts on it.
   const auto is_here = [&held](const std::string& name) {
     const auto pool = std::ranges::find(held.pools, name, &risk::pool_holdings::name);
@@ -239,18 +240,16 @@ void target_runner::watch_exits(base::moment now) {
       inputs_.orders->edit(resize.pool, {resize.name, resize.amount, {}}, request_max, ignore_outcome);
     else if (is_here(resize.pool))
       inputs_.orders->cancel(resize.pool, {resize.name}, request_max, ignore_outcome);
-  const auto tell = [&](std::string_view kind, const risk::exit_watch::alert& alert, std::string text) {
-    if (inputs_.tell && is_here(alert.pool))
-      inputs_.tell({0, now, std::string{kind}, alert.scope, std::move(text), {}, {}});
+  const auto tell = [&](std::string_view kind, const risk::alert_condition& alert, std::string text) {
+    if (inputs_.tell && alert.is_told_here)
+      inputs_.tell({0, now, std::string{kind}, alert.subject, std::move(text), {}, {}});
   };
-  for (const auto& alert : step.raised)
-    tell(risk::happened::protection_missing, alert, alert.text + alert.remedy);
-  for (const auto& alert : step.cleared)
+  for (const auto& alert : step.alerts.raised)
+    tell(alert.kind, alert, alert.text + alert.remedy);
+  for (const auto& alert : step.alerts.cleared)
     tell(risk::happened::protection_restored, alert, "this is over: " + alert.text);
-  std::vector<std::string> sentences;
-  for (const auto& [position, alert] : memory_.exits.alerts())
-    sentences.push_back(alert.text + alert.remedy);
-  inputs_.strategies->board()->publish_alerts(risk::happened::protection_missing, std::move(sentences));
+  inputs_.strategies->board()->publish_alerts(risk::happened::protection_missing,
+                                              memory_.exits.alerts().texts_of(risk::happened::protection_missing));
 }
 
 } // namespace cafnode::trading

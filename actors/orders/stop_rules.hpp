@@ -3,6 +3,7 @@
 #include "actors/orders/intent.hpp"
 #include "actors/orders/loss_windows.hpp"
 
+#include <chrono>
 #include <string>
 #include <string_view>
 
@@ -19,6 +20,10 @@ inline constexpr std::string_view partner_filled_note = "partner_filled: the oth
 /// A protective stop that had rested is given up after so many refusals in a row, or so many market orders that the
 /// book could not fill: about a minute of tries.
 inline constexpr std::size_t stop_refusals_max = 20;
+
+/// A cancel through another connection of a pool can reach the exchange before the log. It is there within this time of
+/// the order's end, unless its node is cut off.
+inline constexpr std::chrono::seconds cancel_logged_within{2};
 
 /// Edits by cancel and place leave so many of a stop's attempts for its restores.
 inline constexpr std::size_t stop_attempts_reserved = 100;

@@ -9,14 +9,15 @@ namespace cafnode::risk {
 alert_states::step alert_states::next(std::vector<alert_condition> conditions, base::time_point now) {
   step made;
   for (auto& condition : conditions) {
-    auto& known = states_.try_emplace({condition.kind, condition.subject}, state{condition, now}).first->second;
+    auto& known =
+        states_.try_emplace({condition.kind, condition.subject, condition.part}, state{condition, now}).first->second;
     known.condition = std::move(condition);
     known.seen = now;
     if (now - known.since >= known.condition.raised_after && !std::exchange(known.is_raised, true))
       made.raised.push_back(known.condition);
   }
   std::erase_if(states_, [&](const auto& each) {
-    const bool has_ended = now - each.second.seen >= cleared_after;
+    const bool has_ended = now != each.second.seen && now - each.second.seen >= cleared_after_;
     if (has_ended && each.second.is_raised)
       made.cleared.push_back(each.second.condition);
     return has_ended;
@@ -27,8 +28,8 @@ alert_states::step alert_states::next(std::vector<alert_condition> conditions, b
 std::vector<std::string> alert_states::texts_of(std::string_view kind) const {
   std::vector<std::string> texts;
   for (const auto& [name, known] : states_)
-    if (known.is_raised && name.first == kind)
-      texts.push_back(known.condition.text);
+    if (known.is_raised && known.condition.kind == kind)
+      texts.push_back(known.condition.text + known.condition.remedy);
   return texts;
 }
 

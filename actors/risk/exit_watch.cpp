@@ -1,5 +1,6 @@
 #include "actors/risk/exit_watch.hpp"
 
+#include "actors/orders/stop_rules.hpp"
 #include "actors/risk/closing_rules.hpp"
 #include "runtime/base/points.hpp"
 
@@ -78,24 +79,46 @@ bool is_size_sure(const holdings& held, const pool_holdings& pool, const held_or
   return closable(without_key, exit.side) <= numeric{};
 }
 
+/// Newer stops close as much as the lost one, or all stops together close the position.
+bool is_replaced(const pool_holdings& pool, const failed_stop& lost) {
+  const auto& order = lost.order;
+  numeric newer;
+  numeric all;
+  for (const auto& other : pool.orders)
+    if (other.is_stop && other.key == order.key && other.instrument == order.instrument && other.side == order.side &&
+        is_stop_loss(other) == is_stop_loss(order)) {
+      all += other.amount;
+      newer += other.placed_ms > lost.ended_ms ? other.amount : numeric{};
+    }
+  return !order.has_fired && newer > numeric{} &&
+         (newer >= order.amount || all >= closable(pool.size_of(order.instrument, order.key), order.side));
+}
+
 } // namespace
 
 struct exit_watch::turn {
   const holdings& held;
   const mark_source& marks;
+  const fill_source& fills;
   base::moment at;
   step result{};
   std::map<std::string, base::time_point> since{};
   std::map<std::string, base::time_point> asked{};
   std::map<std::string, failure_state> failures{};
   std::map<std::string, exit_size> sizes{};
-  std::map<std::string, numeric> coverages{};
-  std::map<std::string, alert> alerts{};
+  std::map<std::string, std::optional<numeric>> coverages{};
+  std::vector<alert_condition> alerts{};
 
   void raise(const pool_holdings& pool, const held_order& order, const std::string& text, std::string remedy = {}) {
     const auto holder = holder_text(pool, order);
-    alerts.try_emplace(holder,
-                       alert{scope_of_holder(pool, order.key), pool.name, holder + " " + text, std::move(remedy)});
+    if (std::ranges::count(alerts, holder, &alert_condition::part) == 0)
+      alerts.push_back({happened::protection_missing,
+                        scope_of_holder(pool, order.key),
+                        holder + " " + text,
+                        {},
+                        pool.is_here,
+                        holder,
+                        std::move(remedy)});
   }
 };
 
@@ -127,8 +150,9 @@ bool exit_watch::is_due(turn& now, const std::string& name) {
   return is_due;
 }
 
-exit_watch::step exit_watch::next(const holdings& held, const mark_source& marks, base::moment now) {
-  turn made{held, marks, now};
+exit_watch::step exit_watch::next(const holdings& held, const mark_source& marks, const fill_source& fills,
+                                  base::moment now) {
+  turn made{held, marks, fills, now};
   has_work_ = false;
   for (const auto& pool : held.pools) {
     if (pool.is_retired)
@@ -140,18 +164,12 @@ exit_watch::step exit_watch::next(const holdings& held, const mark_source& marks
         look_at_exit(made, pool, order);
     look_at_coverage(made, pool);
   }
-  for (const auto& [name, standing] : made.alerts)
-    if (!alerts_.contains(name))
-      made.result.raised.push_back(standing);
-  for (const auto& [name, earlier] : alerts_)
-    if (!made.alerts.contains(name))
-      made.result.cleared.push_back(earlier);
+  made.result.alerts = alerts_.next(std::move(made.alerts), now.steady);
   since_ = std::move(made.since);
   asked_ = std::move(made.asked);
   failures_ = std::move(made.failures);
   sizes_ = std::move(made.sizes);
   coverages_ = std::move(made.coverages);
-  alerts_ = std::move(made.alerts);
   return std::move(made.result);
 }
 
@@ -182,10 +200,6 @@ void exit_watch::look_at_failure(turn& now, const pool_holdings& pool, const fai
   const auto* known = entry_of(failures_, name);
   const auto* row = entry_of(pool.profits.rows, holder_name{order.instrument, order.key});
   const auto age = std::chrono::milliseconds{base::to_unix_ms(now.at.wall) - stop.ended_ms};
-  const bool is_replaced = !order.has_fired && std::ranges::any_of(pool.orders, [&](const held_order& other) {
-    return other.is_stop && other.key == order.key && other.instrument == order.instrument &&
-           other.side == order.side && is_stop_loss(other) == is_stop_loss(order) && other.placed_ms > stop.ended_ms;
-  });
   const auto before = known != nullptr ? *known : failure_state::waiting;
   // The fill of an entry can be known later than the end of its stop, or come a moment after it.
   const std::chrono::milliseconds opened_after{row != nullptr ? row->since_ms - stop.ended_ms : 0};
@@ -195,8 +209,8 @@ void exit_watch::look_at_failure(turn& now, const pool_holdings& pool, const fai
                               ? !is_open
                               : opened_after > missing_max ||
                                     (stop.is_filled && (!is_open || closable(of_account, order.side) > numeric{}));
-  const bool is_dismissed =
-      before == failure_state::dismissed || is_replaced || is_settled || now.held.rules->stop_targets().contains(name);
+  const bool is_dismissed = before == failure_state::dismissed || is_replaced(pool, stop) || is_settled ||
+                            now.held.rules->stop_targets().contains(name);
   now.failures[name] = is_dismissed ? failure_state::dismissed : is_open ? failure_state::unguarded : before;
   if (is_dismissed || !is_open)
     return;
@@ -206,11 +220,13 @@ void exit_watch::look_at_failure(turn& now, const pool_holdings& pool, const fai
   if (is_passed && !order.price && !stop.is_by_person && opened_after.count() <= 0 && age < failure_age_max &&
       now.held.stores_values && !CAFNODE_MUTANT(stop_rest_left))
     continue_stop(now, pool, order);
-  else if (is_stop_loss(order) && has_lasted(now, "failed " + name, settles_in))
+  else if (is_stop_loss(order) &&
+           has_lasted(now, "failed " + name,
+                      stop.is_by_person ? base::duration{orders::cancel_logged_within} : settles_in))
     now.raise(pool, order,
               fmt::format("has lost its stop {}, which {}", order.name,
                           stop.is_by_person ? "was cancelled at the exchange" : "has ended (" + stop.reason + ")"),
-              ": place a new one, or close the position");
+              ": place a new one, close the position, or cancel that stop to do without it");
 }
 
 void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_order& exit) {
@@ -252,23 +268,29 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
 
 /// A stop for a part of a position is no fault. A position that has grown beyond the stops for all of it is one.
 void exit_watch::look_at_coverage(turn& now, const pool_holdings& pool) {
-  std::map<std::pair<std::string, venues::side>, std::pair<const held_order*, numeric>> sums;
+  std::map<std::pair<std::string, venues::side>, std::pair<const held_order*, numeric>> sums; // with the newest stop
   for (const auto& order : pool.orders)
-    if (order.is_stop && is_stop_loss(order))
-      sums.try_emplace({holder_text(pool, order), order.side}, &order, numeric{}).first->second.second += order.amount;
+    if (order.is_stop && is_stop_loss(order)) {
+      auto& [newest, amount] = sums[{holder_text(pool, order), order.side}];
+      newest = newest == nullptr || order.placed_ms > newest->placed_ms ? &order : newest;
+      amount += order.amount;
+    }
   for (const auto& [position, sum] : sums) {
     const auto& [stop, amount] = sum;
     const auto name = position.first + (position.second == venues::side::sell ? " long" : " short");
     const auto size = closable(pool.size_of(stop->instrument, stop->key), stop->side);
     const auto* before = entry_of(coverages_, name);
-    if (size <= amount) {
-      now.coverages[name] = amount;
-    } else if (before != nullptr && amount >= *before) { // else its holder has asked for a smaller stop
-      now.coverages[name] = amount;
-      if (has_lasted(now, "outgrown " + name, missing_max))
-        now.raise(pool, *stop,
-                  fmt::format("has grown to {}, and its stops close {}", size.to_string(), amount.to_string()));
-    }
+    // Stops that have shrunk are what their holder has asked for. After a restart, only the fills tell of the past.
+    const bool has_covered =
+        size <= amount ||
+        (before != nullptr
+             ? *before && amount >= **before
+             : size - closable(now.fills(pool.name, {stop->instrument, stop->key}, stop->placed_ms), stop->side) <=
+                   amount);
+    now.coverages[name] = has_covered ? std::optional{amount} : std::nullopt;
+    if (has_covered && size > amount && has_lasted(now, "outgrown " + name, missing_max))
+      now.raise(pool, *stop,
+                fmt::format("has grown to {}, and its stops close {}", size.to_string(), amount.to_string()));
   }
 }
 

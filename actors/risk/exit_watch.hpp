@@ -1,8 +1,12 @@
 #pragma once
 
+#include "actors/risk/alert_states.hpp"
 #include "actors/risk/holdings.hpp"
 
 namespace cafnode::risk {
+
+/// What the fills after that time have added to a holder's position in a pool, as far as they are remembered.
+using fill_source = std::function<base::numeric(const std::string& pool, const holder_name&, std::int64_t after_ms)>;
 
 /// Compares the protective stops and the pairs of exits with their holders' positions. Pure.
 class exit_watch {
@@ -19,29 +23,19 @@ public:
     std::optional<base::numeric> amount; // in all, fills included; none: it is cancelled
   };
 
-  /// A position that lacks a stop which was asked for.
-  struct alert {
-    std::string scope;
-    std::string pool;
-    std::string text;
-    std::string remedy{};
-  };
-
   struct step {
     std::vector<stop_rest> rests{}; // that are to become targets
     std::vector<resize> resizes{};
     std::vector<std::pair<std::string, std::string>> silent{}; // pools, and stops there that should have fired
-    std::vector<alert> raised{};
-    std::vector<alert> cleared{};
+    alert_states::step alerts{};                               // of positions that lack a stop which was asked for
   };
 
   /// Whether `next` needs all open orders, and not only the exits.
   [[nodiscard]] bool needs_all_orders(const holdings& held) const;
 
-  [[nodiscard]] step next(const holdings& held, const mark_source& marks, base::moment now);
+  [[nodiscard]] step next(const holdings& held, const mark_source& marks, const fill_source& fills, base::moment now);
 
-  /// Those that stand, by position.
-  [[nodiscard]] const std::map<std::string, alert>& alerts() const noexcept { return alerts_; }
+  [[nodiscard]] const alert_states& alerts() const noexcept { return alerts_; }
 
   /// False: there was no exit at the last step.
   [[nodiscard]] bool has_work() const noexcept { return has_work_; }
@@ -71,10 +65,11 @@ private:
 
   std::map<std::string, base::time_point> since_; // of the conditions of the last step
   std::map<std::string, base::time_point> asked_;
-  std::map<std::string, failure_state> failures_;  // by stop
-  std::map<std::string, exit_size> sizes_;         // by exit
-  std::map<std::string, base::numeric> coverages_; // by position: the amount of stops that once covered all of it
-  std::map<std::string, alert> alerts_;
+  std::map<std::string, failure_state> failures_; // by stop
+  std::map<std::string, exit_size> sizes_;        // by exit
+  /// By position: the amount of its stops, if they have once covered all of it.
+  std::map<std::string, std::optional<base::numeric>> coverages_;
+  alert_states alerts_{{}};
   bool has_work_ = false;
 };
 

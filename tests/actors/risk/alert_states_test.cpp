@@ -8,7 +8,7 @@ namespace {
 using namespace std::chrono_literals;
 
 TEST_CASE("an alert is raised once its condition has lasted, and cleared once it has stayed away") {
-  alert_states alerts;
+  alert_states alerts{3s};
   const std::vector<alert_condition> down{{"node_lost", "tokyo-1", "it is down", 60s}};
   const base::time_point start{};
   for (auto passed = 0s; passed < 60s; ++passed)

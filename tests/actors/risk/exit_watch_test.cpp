@@ -26,7 +26,8 @@ struct exit_rig : holdings_rig {
 
   exit_watch::step step(base::duration later = 1s) {
     now.steady += later;
-    return watch.next(held, marks(), now);
+    return watch.next(
+        held, marks(), [this](const auto&...) { return traded_since_stop; }, now);
   }
 
   failed_stop& fail_stop() {
@@ -36,6 +37,7 @@ struct exit_rig : holdings_rig {
   }
 
   base::moment now{};
+  base::numeric traded_since_stop{};
   exit_watch watch;
 };
 
@@ -90,7 +92,7 @@ TEST_CASE_FIXTURE(exit_rig, "a filled stop has left something only if the exchan
   }
   SUBCASE("it was edited") {
     CHECK(step().rests.empty());
-    CHECK(step().raised.empty());
+    CHECK(step().alerts.raised.empty());
   }
 }
 
@@ -105,7 +107,7 @@ TEST_CASE_FIXTURE(exit_rig, "a failed stop still counts if the fill of its entry
   SUBCASE("a later one is an alert") {
     pool().failed_stops.at(0).ended_ms -= 1'000;
     CHECK(step().rests.empty());
-    CHECK(step().raised.size() == 1);
+    CHECK(step().alerts.raised.size() == 1);
   }
 }
 
@@ -146,11 +148,12 @@ TEST_CASE_FIXTURE(exit_rig, "a stop may wait for an entry that trades before it"
 TEST_CASE_FIXTURE(exit_rig, "a stop that has failed is an alert, and a target once the market has passed it") {
   fail_stop();
   step();
-  CHECK(step().raised.at(0).text.find("stop@a") != std::string::npos);
-  CHECK(step().raised.empty());
+  CHECK(step().alerts.raised.at(0).text.find("stop@a") != std::string::npos);
+  CHECK(step().alerts.raised.empty());
   prices["LINEAR"] = "89";
   const auto passed = step();
-  CHECK((passed.rests.at(0).amount == dec("5") && passed.rests.at(0).kept.is_zero() && passed.cleared.size() == 1));
+  CHECK((passed.rests.at(0).amount == dec("5") && passed.rests.at(0).kept.is_zero() &&
+         passed.alerts.cleared.size() == 1));
 }
 
 TEST_CASE_FIXTURE(exit_rig, "the guard does not fight a person's cancel, and keeps a stop's limit") {
@@ -163,12 +166,12 @@ TEST_CASE_FIXTURE(exit_rig, "the guard does not fight a person's cancel, and kee
   }
   prices["LINEAR"] = "80";
   CHECK(step().rests.empty());
-  CHECK(step().raised.size() == 1);
+  CHECK(step(2s).alerts.raised.size() == 1);
   trade("LINEAR", "-5", "80");
-  CHECK(step().cleared.size() == 1);
+  CHECK(step().alerts.cleared.size() == 1);
   trade("LINEAR", "5", "80");
   step();
-  CHECK(step().raised.empty());
+  CHECK(step().alerts.raised.empty());
 }
 
 TEST_CASE_FIXTURE(exit_rig, "two stops that fail together close both their amounts") {
@@ -184,17 +187,37 @@ TEST_CASE_FIXTURE(exit_rig, "two stops that fail together close both their amoun
 TEST_CASE_FIXTURE(exit_rig, "a position that outgrows its stop is an alert, and a cancel that was asked for is none") {
   step();
   trade("LINEAR", "3", "100");
-  CHECK(step().raised.empty());
-  CHECK(step(exit_watch::missing_max).raised.size() == 1);
+  CHECK(step().alerts.raised.empty());
+  CHECK(step(exit_watch::missing_max).alerts.raised.size() == 1);
   pool().orders.clear();
-  CHECK(step().cleared.size() == 1);
-  CHECK(step(exit_watch::missing_max).raised.empty());
+  CHECK(step().alerts.cleared.size() == 1);
+  CHECK(step(exit_watch::missing_max).alerts.raised.empty());
+}
+
+TEST_CASE_FIXTURE(exit_rig, "after a restart the fills tell that a position has outgrown its stop") {
+  trade("LINEAR", "3", "100");
+  traded_since_stop = dec("3");
+  step();
+  CHECK(step(exit_watch::missing_max).alerts.raised.size() == 1);
+}
+
+TEST_CASE_FIXTURE(exit_rig, "a smaller new stop does not clear the alert for a lost one") {
+  auto newer = fail_stop().order;
+  step();
+  REQUIRE(step().alerts.raised.size() == 1);
+  newer.name = "newer@a";
+  newer.placed_ms = now_ms + 1;
+  newer.amount = dec("1");
+  pool().orders = {newer};
+  CHECK(step().alerts.cleared.empty());
+  pool().orders.at(0).amount = dec("5");
+  CHECK(step().alerts.cleared.size() == 1);
 }
 
 TEST_CASE_FIXTURE(exit_rig, "a stop for a part of a position is no alert") {
   trade("LINEAR", "3", "100");
   step();
-  CHECK(step(exit_watch::missing_max).raised.empty());
+  CHECK(step(exit_watch::missing_max).alerts.raised.empty());
 }
 
 TEST_CASE_FIXTURE(account_rig, "without a log an account is closed by the exchange's word, once") {
