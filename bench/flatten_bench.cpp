@@ -179,7 +179,7 @@ bench_case flatten_case(std::size_t rounds, const std::string& folder) {
           {{"flat_p50_ms", times[times.size() / 2]}, {"flat_p99_ms", times[times.size() * 99 / 100]}},
           {},
           {},
-          {{{}, "flat_p99_ms", 1'000}}};
+          {{{}, "flat_p99_ms", 200}}};
 }
 
 } // namespace cafnode::bench

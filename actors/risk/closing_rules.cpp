@@ -37,11 +37,20 @@ struct others_positions {
   numeric lacking{};
 };
 
+/// A wrong `outside` is corrected only after some comparisons. A reading that confirms the pools' count shows it
+/// sooner.
+numeric outside_of(const holdings& held, const pool_holdings& pool, const std::string& instrument,
+                   const closing_context& context) {
+  return context.stated_size == account_size(held, pool.account, instrument) ? numeric{}
+                                                                             : pool.outside_size(instrument);
+}
+
 others_positions others_of(const closing_order& order, const holdings& held, const pool_holdings& pool,
-                           std::string_view scope) {
+                           const closing_context& context) {
   const auto& instrument = order.place.second;
+  const auto scope = context.scope;
   const auto key = key_in(scope);
-  others_positions others{.outside = held_on(pool.outside_size(instrument), order.side)};
+  others_positions others{.outside = held_on(outside_of(held, pool, instrument, context), order.side)};
   for (const auto& other : held.pools)
     if (other.account == pool.account && other.name != pool.name && (!key.empty() || !reaches(scope, other.name)))
       others.of_traders += held_on(other.size_of(instrument), order.side);
@@ -78,7 +87,7 @@ closing_limit limit_plain(const closing_order& order, const holdings& held, cons
     return {"no reduce-only order can close it, and a node of the cluster runs an older version"};
   if (!has_positions)
     return {};
-  if (!pool.outside_size(instrument).is_zero())
+  if (!outside_of(held, pool, instrument, context).is_zero())
     return {"the account does not hold it, and an order would trade against what others hold there", false, true};
   auto without_key = pool.size_of(instrument);
   for (const auto& [holder, size] : pool.sizes)
@@ -103,8 +112,9 @@ closing_limit limit_closing(closing_order& order, const holdings& held, const po
   const auto& instrument = order.place.second;
   const auto& listed = *pool.rules_of(instrument);
   const auto least = least_order(listed);
-  const auto others = others_of(order, held, pool, context.scope);
-  auto of_account = closable(account_size(held, pool.account, instrument) + pool.outside_size(instrument), order.side);
+  const auto others = others_of(order, held, pool, context);
+  auto of_account =
+      closable(account_size(held, pool.account, instrument) + outside_of(held, pool, instrument, context), order.side);
   if (of_account < least && context.stated_size)
     of_account = closable(*context.stated_size, order.side);
   order.is_reduce_only = listed.enforces_reduce_only() && of_account >= least;

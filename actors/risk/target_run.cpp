@@ -244,7 +244,7 @@ void target_run::plan_order(turn& now, leg& planned) const {
                      reading != nullptr ? std::optional{size_in(*reading, listed->name)} : std::nullopt, fresh});
   planned.is_crowded = limit.is_crowded;
   planned.stops_passed_at = limit.counts_stops ? std::optional{fresh} : std::nullopt;
-  if (limit.needs_reading)
+  if (limit.needs_reading || (known.has_failed && !pool.outside_size(listed->name).is_zero()))
     now.step.readings.insert(pool.account);
   if (!limit.why_not.empty())
     planned.block(!limit.is_passing     ? obstacle::lasting
@@ -379,7 +379,7 @@ void target_run::end_orders(turn& now, const pool_holdings& pool, const std::str
                   now.rule.closes_account || rest != pool.outside_size(instrument) ? obstacle::market : obstacle::none);
   }
   if (knows_all_of(pool) && now.at >= known.cancels_due) {
-    known.cancels_due = now.at + pause_max;
+    known.cancels_due = now.at + 2 * pause_max;
     for (const auto* order : orders)
       if (other == orders.end() || (!order->is_stop && order->is_wanted && !order->is_closing))
         now.step.cancels.emplace_back(pool.name, order->name);

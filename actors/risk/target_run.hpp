@@ -31,7 +31,7 @@ public:
   static constexpr std::chrono::seconds patience{60};
   static constexpr std::chrono::seconds stop_patience{10};
   static constexpr std::chrono::milliseconds pause_min{100}; // after a try that has closed nothing; it doubles
-  static constexpr std::chrono::milliseconds pause_max{2'000};
+  static constexpr std::chrono::milliseconds pause_max{1'000};
   static constexpr std::chrono::seconds reading_pause_max{5};
   static constexpr std::chrono::seconds follow_every{1}; // an automatic target takes a new mark price at most so often
   static constexpr std::size_t left_max = 100;           // that are named
