@@ -135,6 +135,10 @@ constexpr std::array excuse_rows{
                "They can also lag by more than `orders.query_lag` while no marker can be sent. If the order has ended "
                "without a fill, nothing tells of its end, and its ID is free.",
                "https://docs.deribit.com/articles/accessing-historical-trades-orders"},
+    excuse_row{
+        excuse::stop_cancel_lost, "stop_cancel_lost", excuse_kind::lost_state, "alarm_unfounded",
+        "A cancel needs no majority, so that of a protective stop leaves without its record while the log is "
+        "away. If a node then ends, the request can be lost with it. No exchange says who has cancelled an order."},
 };
 
 constexpr bool is_in_order_of_enum() {

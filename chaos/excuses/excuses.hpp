@@ -42,6 +42,7 @@ enum class excuse : std::uint8_t {
   // Pools, under the rules that they share with other connections.
   order_lost_before_record,
   unlogged_order_unlisted,
+  stop_cancel_lost,
 };
 
 enum class excuse_kind : std::uint8_t {

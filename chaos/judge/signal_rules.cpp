@@ -44,6 +44,19 @@ public:
 
   [[nodiscard]] bool has_lost_stop() const { return was_cancelled_by_others() && order_->steps.front().reduce_only; }
 
+  /// A node has ended around the cancel of this stop, while a fault kept the log away.
+  [[nodiscard]] bool may_have_lost_cancel() const {
+    if (order_ == nullptr || order_->end != "cancelled" || !order_->steps.front().reduce_only)
+      return false;
+    constexpr auto under_way_us = 5 * log_second; // a cancel's deadline
+    const auto during = [this](const auto& is_kind, std::int64_t until_us) {
+      return std::ranges::any_of(all_.told().troubles, [&](const trouble& each) {
+        return is_kind(each) && lasts_between(each, order_->over_us - under_way_us, until_us);
+      });
+    };
+    return during(may_hinder_log, order_->over_us) && during(ends_process, at_us_);
+  }
+
   [[nodiscard]] bool rests_after_firing() const {
     return order_ != nullptr && std::ranges::any_of(order_->steps, [this](const logged_step& step) {
              return (step.what == order_step::triggered || !order_->is_stop) && step.at_us < at_us_ &&
@@ -145,10 +158,14 @@ void find_unfounded_alarms(const case_file& all, findings& out) {
     const auto* claim = std::ranges::find_if(
         alarm_claims, [&cause](const alarm_claim& each) { return cause.find(each.says) != std::string::npos; });
     const bool is_known = claim != alarm_claims.end();
-    if (!is_known || !(raised_alarm{all, event}.*claim->is_borne_out)())
-      out.push_back({std::string{field_of(event.what, "label")}, event.at_us,
-                     fmt::format("{} raised an alarm {}: {}", event.node,
-                                 is_known ? "that nothing bears out" : "for an everyday event", cause)});
+    const raised_alarm alarm{all, event};
+    if (!is_known || !(alarm.*claim->is_borne_out)())
+      out.push_back(
+          {std::string{field_of(event.what, "label")}, event.at_us,
+           fmt::format("{} raised an alarm {}: {}", event.node,
+                       is_known ? "that nothing bears out" : "for an everyday event", cause),
+           excuse_if(is_known && claim->is_borne_out == &raised_alarm::has_lost_stop && alarm.may_have_lost_cancel(),
+                     excuse::stop_cancel_lost)});
   }
 }
 

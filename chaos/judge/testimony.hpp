@@ -114,6 +114,20 @@ struct trouble {
   std::string target;
 };
 
+[[nodiscard]] inline bool lasts_between(const trouble& fault, std::int64_t from_us, std::int64_t to_us) {
+  return fault.from_us <= to_us && (fault.to_us < 0 || fault.to_us >= from_us);
+}
+
+[[nodiscard]] inline bool ends_process(const trouble& fault) {
+  return fault.type == "kill_node" || fault.type == "stop_node" || fault.type == "put_back_state";
+}
+
+/// Whether it may keep what fault node knows from another.
+[[nodiscard]] inline bool may_hinder_log(const trouble& fault) {
+  return fault.type.starts_with("net_") || fault.type.starts_with("disk_") || fault.type.starts_with("etcd_") ||
+         fault.type.ends_with("_node") || fault.type == "kill_agent" || fault.type == "not_master";
+}
+
 /// What the rules have to know of a pool beside that.
 struct pool_facts {
   bool has_only_users = true; // no strategy trades and the pool places no hedge orders, so each order has a request

@@ -88,20 +88,6 @@ bool has_wrong_proof(const case_file& all, const rule_finding& found) {
          all.exchange().refused("duplicate_label") == 0;
 }
 
-bool lasts_between(const trouble& one, std::int64_t from_us, std::int64_t to_us) {
-  return one.from_us <= to_us && (one.to_us < 0 || one.to_us >= from_us);
-}
-
-bool ends_process(const trouble& one) {
-  return one.type == "kill_node" || one.type == "stop_node" || one.type == "put_back_state";
-}
-
-/// Whether it may keep what one node knows from another.
-bool may_hinder_log(const trouble& one) {
-  return one.type.starts_with("net_") || one.type.starts_with("disk_") || one.type.starts_with("etcd_") ||
-         one.type.ends_with("_node") || one.type == "kill_agent" || one.type == "not_master";
-}
-
 /// Gives each refusal for the rate the first excuse that has room left for it.
 class overrun_excuses {
 public:
@@ -178,8 +164,8 @@ private:
     if (!is_set_up_path(method) || method != limits_.timer_path || limits_.cancel_after_us == 0)
       return false;
     return std::ranges::any_of(troubles_, [&](const trouble& stall) {
-      return stall.type == "hold_link" && stall.to_us >= 0 && stall.to_us <= at_us &&
-             at_us <= stall.to_us + log_second &&
+      return (stall.type == "hold_link" || stall.type == "exchange_freeze") && stall.to_us >= 0 &&
+             stall.to_us <= at_us && at_us <= stall.to_us + log_second &&
              stalled_renewals_[&stall]++ < (stall.to_us - stall.from_us) / (limits_.cancel_after_us / 3);
     });
   }

@@ -140,10 +140,15 @@ void count_sanctions(const run_plan& plan, run_history& history) {
   history.hazards["region_refused"] = refuses_region ? exchange.knocks.size() : 0;
 }
 
-/// Of a run whose orders all come from keys and from the guard. Its own checker knows what they have asked for.
-run_history without_users(run_history history) {
-  for (const auto& [label, ids] : history.written.exchange.ids_by_label)
-    history.pool->of_strategies.insert(label);
+/// Of a run with orders of keys and of the guard. Its own checker knows what they have asked for.
+run_history with_keys(run_history history) {
+  std::set<base::numeric> users_prices;
+  for (const auto& order : history.pool->orders)
+    users_prices.insert({order.price, order.edited_price});
+  for (const auto& [id, order] : history.written.exchange.orders)
+    if (const auto& placed = order.steps.front();
+        placed.reduce_only || placed.price.is_zero() || !users_prices.contains(placed.price))
+      history.pool->of_strategies.insert(order.label);
   history.written.told.pool->has_only_users = false;
   return history;
 }
@@ -191,7 +196,7 @@ void simulation_run::run() {
     const auto found = try_account(*world_, plan_, hooks);
     pass_until(recovery_max, [this] { return is_settled(); });
     observer_.look();
-    return close_history(without_users(history()), found);
+    return close_history(with_keys(history()), found);
   }
   warm_up();
   if (plan_.stops)
@@ -218,7 +223,7 @@ void simulation_run::run_stops() {
   const auto end = world_->time().now() + recovery_max;
   const auto is_at_rest = [this] { return stops_->is_idle() && is_settled(); };
   const auto breaks_no_rule = [this] {
-    return stops_->check().violations.empty() && check_run(without_users(history())).violations.empty();
+    return stops_->check().violations.empty() && check_run(with_keys(history())).violations.empty();
   };
   for (auto pause = 1s; world_->time().now() < end; pause = std::min(2 * pause, 20s)) {
     stops_->clear_up();
@@ -229,7 +234,7 @@ void simulation_run::run_stops() {
   if (!is_at_rest())
     add_first(overdue_, {"I3_no_rest", {}, world_->age_us(), "connections are away, or orders in doubt", {}});
   observer_.look();
-  close_history(without_users(history()), stops_->check());
+  close_history(with_keys(history()), stops_->check());
 }
 
 void simulation_run::close_history(run_history all, const strategy_findings& found) {

@@ -78,10 +78,13 @@ run_plan draw_stop_plan(std::uint64_t seed, conf::venue venue) {
   world.pool->rules.cover = conf::pool_cover::none;
   world.pool->rules.cover_instrument.clear();
   plan.takes_rare_branches = false; // they include nodes of an older version, which take no stops
-  plan.operations.clear();
+  // A flatten takes a sale without a key for a close by hand, and asks a person. The accounts' runs have those.
+  for (auto& operation : plan.operations)
+    operation.buys = true;
   plan.others.clear();
   plan.pushes.clear();
   plan.trading = {};
+  plan.trading.restricts_users = true; // by halts
   // These end a stop, or take its position, without any fault of a node.
   std::erase_if(plan.faults, [](const planned_fault& each) {
     return each.what.type == "others_cancel" || each.what.type == "exchange_liquidate";

@@ -297,7 +297,7 @@ void stop_load::take(const stop_step& step) {
                          {"instrument", instrument_},
                          {"side", "buy"},
                          {"amount", amount.to_string()},
-                         {"price", "59000"}});
+                         {"price", "57000"}});
   } else if (step.act == cancel_all) {
     call("order.cancel_all", {});
   } else if (which < history_.stops.size() && step.act == cancel) {

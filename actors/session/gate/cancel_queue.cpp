@@ -340,7 +340,13 @@ void cancel_queue::send(orders::errand task, bool by_user) {
   // In a pool this gate may have a successor already, whose orders are not this one's to cancel unless a user says so.
   const bool is_asked_for = by_user || committed_.contains(task.intent) || was_asked_in_advance(core_, task.intent);
   const bool waits = by_label || (core_.context.outside.tenure && !is_asked_for);
-  in_flight_table::request request{in_flight_table::kind::cancel, task.what.label, task.intent, waits, {}};
+  // A successor that lacks the record of this cancel would take the stop for lost, and raise an alarm.
+  const auto* order = core_.find_live(task.intent);
+  const bool removes_protection = core_.context.outside.tenure && order != nullptr && order->asked.is_protective &&
+                                  order->note != orders::partner_filled_note;
+  in_flight_table::request request{
+      in_flight_table::kind::cancel, task.what.label, task.intent, waits || removes_protection, {},
+      removes_protection && !waits};
   request.done = [this, by_label, task = std::move(task)](const order_outcome& said) {
     const bool is_gone = said.outcome == outcome::refused && said.reason == refusal_reason::order_in_doubt;
     if (by_label && (said.sent == was_sent::no || said.reason == refusal_reason::over_budget))

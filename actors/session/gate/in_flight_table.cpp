@@ -151,7 +151,7 @@ void in_flight_table::send(request what, order_command command) {
     return leave(std::move(command), nullptr);
   const auto token = command.token;
   added.held = std::move(command);
-  if (added.what.announced_by != 0 && barrier_.is_durable(added.what.announced_by))
+  if (added.what.leaves_if_late)
     added.commit_timer = core_.self.after(commit_late_after, [this, token] {
       release(token, nullptr);
       core_.attend();

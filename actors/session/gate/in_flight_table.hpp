@@ -21,7 +21,7 @@ public:
     std::uint64_t intent = 0; // 0: a relayed cancel, of which the ledger learns nothing
     bool waits_for_commit = true;
     std::function<void(order_outcome&&)> done; // called once
-    std::uint64_t announced_by = 0; // an earlier record that is enough for it if its own is late; 0: there is none
+    bool leaves_if_late = false;               // it waits for its record for `commit_late_after` at most
   };
 
   static constexpr std::chrono::milliseconds commit_late_after{300};

@@ -194,7 +194,8 @@ bool has_left_position(const gate_core& core, std::uint64_t intent, const venues
 
 bool is_moved_stop(const gate_core& core, const orders::applied& taken, std::int64_t placed_ms) {
   const auto stop = taken.alarm == orders::alarm_kind::stray ? core.book().peek(taken.intent) : nullptr;
-  return stop && orders::follows_edit(*stop, stop->latest().number, placed_ms, core.book().losses());
+  return stop && orders::follows_edit(*stop, stop->latest().number, placed_ms, core.book().losses()) &&
+         !CAFNODE_MUTANT(moved_stop_is_stray);
 }
 
 void raise_repriced(const gate_core& core, const venues::order_report& report) {
@@ -336,21 +337,21 @@ void ledger_writer::stop_double(const orders::told_fill& fill) {
                          why + ". Compare the position");
 }
 
-/// In a pool, a cancel through another connection can reach the exchange before the log tells the owner of it.
-void ledger_writer::warn_if_unprotected(std::uint64_t intent, const venues::order_report& report) {
-  constexpr std::chrono::seconds cancel_logged_within{1};
+void ledger_writer::warn_if_unprotected(std::uint64_t intent, const venues::order_report& report, bool has_waited) {
   if (!has_left_position(core_, intent, report))
     return;
-  const auto warn = [this, intent, report] {
-    if (has_left_position(core_, intent, report))
-      core_.raise_as_owner({report.label, report.order_id}, "a protective stop has ended unasked (" +
-                                                                report.cancel_reason +
-                                                                "): its position may be unguarded");
-  };
-  if (!core_.context.outside.tenure || report.cause() != venues::cancel_cause::user)
-    return warn();
-  std::erase_if(warnings_, [](const process::timer& timer) { return !timer.armed(); });
-  warnings_.push_back(core_.self.after(cancel_logged_within, warn));
+  if (has_waited || !core_.context.outside.tenure || report.cause() != venues::cancel_cause::user)
+    return core_.raise_as_owner({report.label, report.order_id}, "a protective stop has ended unasked (" +
+                                                                     report.cancel_reason +
+                                                                     "): its position may be unguarded");
+  // While the log is away, it cannot tell of a cancel at another node.
+  barrier_.after(core_.context.orders->latest_record(), [this, intent, report](const char* failure) {
+    std::erase_if(warnings_, [](const process::timer& timer) { return !timer.armed(); });
+    warnings_.push_back(
+        core_.self.after(orders::cancel_logged_within, [this, intent, report, is_logged = failure == nullptr] {
+          warn_if_unprotected(intent, report, is_logged);
+        }));
+  });
 }
 
 void ledger_writer::raise_alarm(const orders::applied& taken, const std::string& order_id, std::int64_t at_ms) {

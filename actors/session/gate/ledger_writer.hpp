@@ -42,7 +42,7 @@ public:
 private:
   bool take(venues::order_report report, std::string_view source, std::int64_t asked_ms, bool answers_edit);
   void raise_alarm(const orders::applied& taken, const std::string& order_id, std::int64_t at_ms);
-  void warn_if_unprotected(std::uint64_t intent, const venues::order_report& report);
+  void warn_if_unprotected(std::uint64_t intent, const venues::order_report& report, bool has_waited = false);
   void stop_double(const orders::told_fill& fill);
   [[nodiscard]] bool is_bygone(const std::string& label) const;
   /// Whether the ledger has to take in what the exchange says under this label, although it never gave it out.

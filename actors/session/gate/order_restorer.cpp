@@ -193,7 +193,8 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
                           ? "the book could not fill this stop"
                           : "a loss had taken it from the exchange";
   const auto replaced = core_.replaced.extract(task.what.label);
-  const auto announced_by = replaced && may_leave_unlogged(core_, lost) ? replaced.mapped() : 0;
+  const bool is_announced =
+      replaced && may_leave_unlogged(core_, lost) && core_.context.orders->records().is_synced(replaced.mapped());
   const auto overdue_ms = core_.overdue_ms(lost != nullptr && lost->trigger());
   const auto taken =
       core_.apply(orders::command::place_again{intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at) + overdue_ms,
@@ -213,7 +214,7 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
   };
   auto request = orders::request_of(*one, which);
   request.valid_until_ms -= overdue_ms;
-  in_flight_.send({in_flight_table::kind::place, taken.label, intent, true, std::move(done), announced_by},
+  in_flight_.send({in_flight_table::kind::place, taken.label, intent, true, std::move(done), is_announced},
                   {0, std::move(request)});
 }
 
