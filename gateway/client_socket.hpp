@@ -76,12 +76,20 @@ public:
 
   [[nodiscard]] bool is_anonymous() const noexcept { return !key_ && !is_trusted_; }
 
+  /// A strategy's second login, until its lease is held here. It gives up its place if the node runs out of sockets.
+  void set_standby(bool is_standby) noexcept { is_standby_ = is_standby; }
+
+  [[nodiscard]] bool is_standby() const noexcept { return is_standby_; }
+
   [[nodiscard]] gateway_context& context() const noexcept { return *context_; }
 
   /// Whether the request that was just read may have waited through a stall of this node.
   [[nodiscard]] bool is_request_stale() const {
     return context_->stalls.may_have_waited(opened_, context_->loop.now());
   }
+
+  /// Likewise through a pause that is long enough for a client with a second login to leave.
+  [[nodiscard]] bool may_be_left() const { return context_->stalls.may_be_left(opened_, context_->loop.now()); }
 
   [[nodiscard]] base::duration age() const { return context_->loop.now() - opened_; }
 
@@ -114,6 +122,7 @@ private:
   base::token_bucket faults_;
   std::optional<risk::strategy_key> key_;
   bool is_trusted_ = false;
+  bool is_standby_ = false;
   bool was_sent_away_ = false;
   std::shared_ptr<void> open_requests_ = std::make_shared<int>(); // one more owner for each
   std::set<std::string> subscriptions_;

@@ -147,7 +147,7 @@ void gateway::upgrade(const net::http_request& request, net::http_reply& reply, 
   reply.upgrade(std::move(how));
 }
 
-/// Sockets without a login never take the last places.
+/// Sockets without a login, and second logins, never take the last places.
 void gateway::make_room() {
   constexpr std::size_t spare = 4;
   const auto& sockets = context_->sockets;
@@ -155,7 +155,7 @@ void gateway::make_room() {
     return;
   for (const auto& each : sockets)
     if (const auto socket = each.lock();
-        socket && socket->is_anonymous() && socket->is_open() && socket->age() > busy_tick)
+        socket && (socket->is_anonymous() || socket->is_standby()) && socket->is_open() && socket->age() > busy_tick)
       return socket->drop();
 }
 

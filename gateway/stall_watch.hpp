@@ -10,8 +10,9 @@ namespace cafnode::gateway {
 /// elsewhere, so what it had written to its socket here may be long overtaken. Pure.
 class stall_watch {
 public:
-  /// No client leaves a node that is silent for less.
+  /// No client leaves a node that is silent for less: without a second login, and with one.
   static constexpr std::chrono::milliseconds stall_min{1000};
+  static constexpr std::chrono::milliseconds pause_min{200};
   /// For reading what has waited in the sockets.
   static constexpr std::chrono::milliseconds backlog_max{250};
   static constexpr const char* refusal_text =
@@ -19,8 +20,9 @@ public:
 
   /// The thread runs. Called often while there are sockets.
   void note(base::time_point now) noexcept {
-    if (now - std::exchange(ran_at_, now) >= stall_min)
-      resumed_at_ = now;
+    const auto gap = now - std::exchange(ran_at_, now);
+    resumed_at_ = gap >= stall_min ? now : resumed_at_;
+    paused_until_ = gap >= pause_min ? now : paused_until_;
   }
 
   /// Whether a request that is read now may have waited through a stall, on a socket that was opened then.
@@ -29,7 +31,14 @@ public:
     return now < resumed_at_ + backlog_max && opened + stall_min / 2 < resumed_at_;
   }
 
+  /// Likewise through a pause.
+  [[nodiscard]] bool may_be_left(base::time_point opened, base::time_point now) noexcept {
+    note(now);
+    return now < paused_until_ + backlog_max && opened + pause_min / 2 < paused_until_;
+  }
+
 private:
+  base::time_point paused_until_{};
   base::time_point ran_at_{};
   base::time_point resumed_at_{};
 };

@@ -215,6 +215,7 @@ void account_service::read_pools(risk::holdings& to, risk::which_orders which) c
       made.is_here = first != nullptr && first->node == inputs_.node;
       made.is_retired = row.spec.count == 0;
       made.is_read = made.is_retired;
+      made.is_witnessed = true;
       for (const auto& [connection, each] : tables.connections_like(name))
         if (each.pool == name) {
           const auto ledger = picture.state.ledger(connection);
@@ -225,6 +226,7 @@ void account_service::read_pools(risk::holdings& to, risk::which_orders which) c
               owner != nullptr && !each.said.block.instruments.empty())
             made.entry_read = std::min(made.entry_read, owner->seen);
           made.is_complete = made.is_complete && (each.unswept.instruments.empty() || row.spec.count == 0);
+          made.is_witnessed = made.is_witnessed && (each.unswept.instruments.empty() || each.said.is_witnessed);
         }
       to.pools.push_back(std::move(made));
     }

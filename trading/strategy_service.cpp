@@ -55,7 +55,7 @@ void strategy_service::end_own_leases() {
 
 void strategy_service::hold(const std::string& key, const std::string& session, milliseconds timeout,
                             milliseconds deadline, on_lease finish) {
-  risk_->leases().start(key, session, timeout, clock_.now().steady);
+  risk_->leases().start_ahead(key, session, timeout, clock_.now().steady);
   const bool has_lease = risk_->rules()->find_lease(key, session) != nullptr;
   const auto on_held = [risk = risk_, clock = &clock_, key, session, timeout, has_lease,
                         finish = std::move(finish)](const session::order_outcome& held) {
@@ -67,7 +67,7 @@ void strategy_service::hold(const std::string& key, const std::string& session, 
       return finish(base::failure{session::failure_of(
           session::request_end::unavailable, session::refusal_reason::lease_ended, "the lease has ended already")});
     // If it has run out here during the wait, its release may already follow in the log.
-    if (has_lease && !risk->leases().renew(key, session, clock->now().steady))
+    if (has_lease && !risk->leases().is_running(key, session, clock->now().steady))
       return finish(
           base::failure{session::failure_of(session::request_end::unavailable, session::refusal_reason::not_master,
                                             "the log took longer than the lease lasts: ask again")});
@@ -81,6 +81,14 @@ std::uint64_t strategy_service::renew(const std::string& key, const std::string&
   const auto rules = risk_->rules();
   const auto* lease = rules->find_lease(key, session);
   return lease != nullptr && risk_->leases().renew(key, session, clock_.now().steady) ? lease->number : 0;
+}
+
+std::uint64_t strategy_service::join(const std::string& key, const std::string& session, milliseconds timeout) {
+  const auto rules = risk_->rules();
+  const auto* lease = is_current() ? rules->find_lease(key, session) : nullptr;
+  if (lease != nullptr && !risk_->leases().renew(key, session, clock_.now().steady))
+    risk_->leases().start_ahead(key, session, timeout, clock_.now().steady);
+  return lease != nullptr ? lease->number : 0;
 }
 
 void strategy_service::release(const std::string& key, const std::string& session) {

@@ -37,6 +37,9 @@ public:
             on_lease finish);
   /// Starts the countdown again, and gives the lease's number; 0: it has ended, or is not held here.
   [[nodiscard]] std::uint64_t renew(const std::string& key, const std::string& session);
+  /// Starts the countdown of a lease that the log has, without waiting for the log to know of that. Gives its number;
+  /// 0: there is none.
+  [[nodiscard]] std::uint64_t join(const std::string& key, const std::string& session, milliseconds timeout);
   /// This node lets go of the lease at once.
   void release(const std::string& key, const std::string& session);
 

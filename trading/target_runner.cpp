@@ -178,7 +178,9 @@ void target_runner::advance(target_memory::run& run, const risk::flatten_rule& r
   auto step = run.decisions.next(rule, held, inputs_.accounts->marks().fresh, busy_, now.steady);
   run.left = std::move(step.left);
   for (const auto& [pool, name] : step.cancels)
-    inputs_.orders->cancel(pool, {name}, request_max, ignore_outcome);
+    inputs_.orders->cancel(
+        pool, {.name = name, .note = std::string{step.in_the_way.contains(name) ? risk::in_the_way_note : ""}},
+        request_max, ignore_outcome);
   for (const auto& order : step.orders)
     if (busy_.size() < closing_orders_max)
       send_order(order, rule.number, fmt::format("flatten-{}-{:x}-{}", rule.number, now_ms, ++orders_sent_));

@@ -289,6 +289,8 @@ public:
 
   void acquit() override { link_->acquit(); }
 
+  void discard_unsent() override { link_->discard_unsent(); }
+
   void read_next() override {
     if (is_open_ && !is_over_)
       link_->read_next();

@@ -29,6 +29,7 @@ constexpr std::int64_t urgent_percent = 97; // of the exchange's limit, by its c
 constexpr std::int64_t lent_permille =
     500; // of an address that nodes divide: what one node's urgent requests may reach
 constexpr std::int64_t lent_to_queries_permille = 400; // less, so that urgent requests keep room
+constexpr std::int64_t renewals_per_window = 6;        // of a countdown, at the default `cancel_after`
 constexpr std::int64_t light_query_weight = 5;         // look-ups, and the lists of one symbol
 
 struct window_rule {
@@ -157,6 +158,11 @@ void address_table::note_first_request(const outgoing_address& from, address_use
     first.awaited_until = now + start_wait_max;
 }
 
+std::int64_t address_table::urgent_weight(const outgoing_address& from, base::time_point now) const {
+  const auto found = urgent_windows_.find(from.requests);
+  return found != urgent_windows_.end() ? found->second.end() - std::ranges::upper_bound(found->second, now) : 0;
+}
+
 std::optional<hold_up> address_table::near_limit(const outgoing_address& from, address_use use,
                                                  base::time_point now) const {
   const auto found = counts_.find(from.requests);
@@ -165,7 +171,11 @@ std::optional<hold_up> address_table::near_limit(const outgoing_address& from, a
   const auto percent = use.is_urgent                    ? urgent_percent
                        : use.purpose == purpose::orders ? counted_percent_orders
                                                         : counted_percent_others;
-  if (found->second.used + use.weight <= from.rules.http_requests * percent / 100)
+  const auto kept = use.is_urgent ? 0
+                                  : urgent_weight(from, now) * ((found->second.until - now) / look_again) /
+                                        (from.rules.http_window / look_again);
+  if (found->second.used + use.weight <=
+      std::min(from.rules.http_requests * percent / 100, from.rules.http_requests * urgent_percent / 100 - kept))
     return std::nullopt;
   return hold_up{fmt::format("{} has counted {} of the {} that {} may use in {} s, perhaps of other programs too",
                              from.exchange, found->second.used, from.rules.http_requests, address_text(from),
@@ -206,7 +216,11 @@ std::optional<hold_up> address_table::over_budget(const outgoing_address& from, 
       (count->second.until <= now || count->second.used + use.weight <= rule.limit * percent * lent / 100'000);
   const auto permille = std::max<std::int64_t>(use.permille, may_borrow ? lent : 0);
   const auto all = std::max<std::int64_t>(1, rule.limit * percent * permille / 100'000);
-  const auto allowed = static_cast<std::size_t>(use.purpose == purpose::orders ? all : all - all / 4);
+  // Behind a proxy, urgent requests have no room beyond the share.
+  const auto kept = use.is_urgent || use.is_dial || from.proxy.empty() || may_borrow
+                        ? 0
+                        : std::min(all / 4, urgent_weight(from, now) / renewals_per_window);
+  const auto allowed = static_cast<std::size_t>(use.purpose == purpose::orders ? all - kept : all - all / 4);
   const auto& ends = found->second;
   // What is heavier than the whole budget leaves when the window is empty.
   const auto beside = allowed - std::min(allowed, static_cast<std::size_t>(use.weight));
@@ -252,6 +266,7 @@ bool address_table::take(const outgoing_address& from, address_use use, base::ti
   if (now >= sweeps_at_) {
     sweeps_at_ = now + std::chrono::minutes{1};
     std::erase_if(windows_, [now](const auto& each) { return each.second.back() <= now; });
+    std::erase_if(urgent_windows_, [now](const auto& each) { return each.second.back() <= now; });
     std::erase_if(failing_until_, [now](const auto& each) { return each.second <= now; });
     std::erase_if(counts_, [now](const auto& each) { return each.second.until <= now; });
     std::erase_if(first_requests_, [now](const auto& each) {
@@ -263,6 +278,11 @@ bool address_table::take(const outgoing_address& from, address_use use, base::ti
     ends.erase(ends.begin(), std::ranges::upper_bound(ends, now));
     const auto end = first_end_of_use(from, use, now);
     ends.insert(std::ranges::upper_bound(ends, end), static_cast<std::size_t>(use.weight), end);
+    if (use.is_urgent && !use.is_dial && !from.rules.used_header.empty()) {
+      auto& urgent = urgent_windows_[from.requests];
+      urgent.erase(urgent.begin(), std::ranges::upper_bound(urgent, now));
+      urgent.insert(urgent.end(), static_cast<std::size_t>(use.weight), end);
+    }
   }
   note_first_request(from, use, now);
   if (const auto found = counts_.find(from.requests); !use.is_dial && found != counts_.end())

@@ -101,6 +101,9 @@ private:
 
   void note_first_request(const outgoing_address& from, address_use use, base::time_point now);
 
+  /// The weight of the urgent requests of the last window. Most renew a cancel timer, so as much will follow.
+  [[nodiscard]] std::int64_t urgent_weight(const outgoing_address& from, base::time_point now) const;
+
   [[nodiscard]] bool is_starting(base::duration window, base::time_point now) const;
 
   [[nodiscard]] std::optional<hold_up> after_start(const outgoing_address& from, address_use use,
@@ -117,7 +120,8 @@ private:
 
   ban_table& bans_;
   event_queue& events_;
-  std::map<window_key, std::deque<base::time_point>> windows_; // when each use stops counting; at most its limit
+  std::map<window_key, std::deque<base::time_point>> windows_;       // when each use stops counting; at most its limit
+  std::map<budget_id, std::deque<base::time_point>> urgent_windows_; // likewise, of its urgent requests
   std::map<budget_id, exchange_count> counts_;
   std::map<budget_id, base::time_point> failing_until_; // by the budget of dials
   std::optional<base::time_point> started_;

@@ -44,6 +44,7 @@ inline constexpr feature market_values{9, "stored prices, contracts and rates, o
 inline constexpr feature standing_targets{9,
                                           "flattens that go on, stops that follow a position, or bounds of leverage"};
 inline constexpr feature outside_positions{9, "positions outside the pools, or prices of positions that are set"};
+inline constexpr feature kept_credits{9, "saved credits that stay with a node beside a direct pool's home"};
 } // namespace features
 
 } // namespace cafnode::orders

@@ -22,6 +22,14 @@ std::string note_of_rule(const orders::intent& one) {
   return is_cause(halted) || is_cause(lease_ended) || is_cause(not_permitted) ? one.note : std::string{};
 }
 
+/// The margin is for the stream to tell of the last order, and for the log to take that.
+bool is_block_witnessed(const session::tenure& tenure, std::int64_t stamp_ms) {
+  constexpr std::int64_t margin_ms = 500;
+  const auto& block = tenure.unswept;
+  return !block.keys.empty() && stamp_ms + tenure.exchange_lead_ms > block.until_ms + margin_ms &&
+         tenure.witness->has_heard_all_since(block.from_ms);
+}
+
 } // namespace
 
 berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
@@ -44,6 +52,8 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   tenure_->client_id = offer.client_id;
   tenure_->positions = at_.picture.state.positions(pool_.account);
   tenure_->budget = std::move(budget);
+  auto& witness = at_.witnesses[pool_.name];
+  tenure_->witness = witness = witness ? witness : std::make_shared<session::witness_book>();
   tenure_->master = {lease_, at_.inputs.depot.master.way};
   tenure_->forward_fill = at_.forward_fill;
   tenure_->unswept = row.unswept;
@@ -214,16 +224,32 @@ void berth::measure() {
   said_.p99_us = static_cast<std::uint32_t>(std::min(trips.quantile_us(990), trips.max_us()));
 }
 
+void berth::watch_answers() {
+  const auto& counters = record->counters;
+  const auto since = tenure_->unanswered_since.load();
+  if (!said_.is_live)
+    answers_ = {};
+  else if (answers_.look({since != base::time_point{} ? std::optional{since} : std::nullopt,
+                          counters.order_socket_pongs + counters.order_round_trip.count(),
+                          std::chrono::microseconds{said_.mean_us}},
+                         at_.now()))
+    process::tell(at_.self, record->client(), session::send_probe{true});
+  said_.is_silent = answers_.is_silent() && !CAFNODE_MUTANT(silence_unnoticed);
+}
+
 void berth::report(bool is_due) {
   repeat_cancels_to_new_gate();
   const auto gist = [this] {
-    return std::tuple{said_.is_live, said_.is_swept, said_.is_proven, said_.latency_us, said_.mean_us, said_.trouble};
+    return std::tuple{said_.is_live, said_.is_swept, said_.is_proven, said_.latency_us,
+                      said_.mean_us, said_.trouble,  said_.is_silent, said_.is_witnessed};
   };
   const auto before = gist();
   const auto view = record->view();
   if (std::exchange(said_.is_live, view.phase == session::phase::live))
     said_.trouble.clear(); // an obstacle is no reason for not being live
+  watch_answers();
   said_.is_swept = tenure_->is_swept;
+  said_.is_witnessed = !said_.is_swept && said_.is_live && is_block_witnessed(*tenure_, at_.stamp_ms());
   said_.is_proven = said_.is_live && said_.is_swept && record->counters.orders_in_doubt == 0;
   if (said_.is_live)
     said_.trouble = view.obstacle.substr(0, 200);
@@ -236,7 +262,7 @@ void berth::report(bool is_due) {
     measure();
   if (is_stopping)
     return;
-  const auto& block = block_.next(is_due, said_.is_swept && (said_.is_live || !is_home()));
+  const auto& block = block_.next(is_due, said_.is_swept && ((said_.is_live && !said_.is_silent) || !is_home()));
   const auto& told = said_.block;
   if (gist() == before &&
       std::tie(block.from_ms, block.instruments, block.keys) == std::tie(told.from_ms, told.instruments, told.keys))

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/pool/answer_watch.hpp"
 #include "actors/pool/block_holder.hpp"
 #include "actors/pool/plan/peak_ewma.hpp"
 #include "actors/pool/tenure_journal.hpp"
@@ -85,6 +86,7 @@ public:
 
 private:
   void measure();
+  void watch_answers();
   void repeat_cancels_to_new_gate();
   [[nodiscard]] std::uint64_t witnessed() const;
 
@@ -102,6 +104,7 @@ private:
   peak_ewma latency_;
   base::duration queued_{};
   trip_meter trips_;
+  answer_watch answers_;
   std::vector<std::shared_ptr<session::relayed_cancel>> last_cancels_; // the gate drops what nobody holds
   std::set<std::uint64_t> cancelled_here_;                             // by users; twice the live orders at most
   caf::actor_id informed_gate_ = 0;                                    // it knows which orders the log has cancelled

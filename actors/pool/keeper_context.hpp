@@ -5,6 +5,7 @@
 #include "actors/pool/state/outbox.hpp"
 #include "actors/pool/state/queue_copies.hpp"
 #include "actors/pool/state/queue_gauge.hpp"
+#include "actors/session/witness_book.hpp"
 #include "runtime/process/process_base.hpp"
 
 #include <set>
@@ -35,6 +36,13 @@ struct keeper_context {
   base::time_point acts_older_until = draw_older_version(now());
   /// Sends an early fill to the other nodes of its key. A copy can be called from any thread.
   std::function<void(const orders::order_event&)> forward_fill{};
+  by_name<std::shared_ptr<session::witness_book>> witnesses{}; // by pool
+
+  /// Null: this node has had no connection of the pool.
+  [[nodiscard]] const session::witness_book* witness_of(std::string_view pool) const {
+    const auto* found = row_of(witnesses, pool);
+    return found != nullptr ? found->get() : nullptr;
+  }
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return picture.tables(); }
 

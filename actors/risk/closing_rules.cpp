@@ -130,7 +130,8 @@ closing_limit limit_closing(closing_order& order, const holdings& held, const po
   };
   const bool is_crowded = room(true) < std::min(order.amount, room(false));
   order.amount = std::min(order.amount, room(!is_alone));
-  if (order.amount < least || !(is_alone || context.knows_all_orders))
+  const bool is_witnessed = context.is_witnessed && order.is_reduce_only;
+  if (order.amount < least || !(is_alone || context.knows_all_orders || is_witnessed))
     return {"an order that could close it may still be open", true, false, is_crowded, !is_alone};
   if (!is_alone) {
     const auto own = closable(pool.size_of(instrument, key_in(context.scope)), order.side);
@@ -221,6 +222,12 @@ std::vector<std::string> flatten_warnings(const std::string& scope, const holdin
 bool is_being_flattened(const rule_book& rules, std::string_view scope) {
   const auto found = rules.flattens().find(scope);
   return found != rules.flattens().end() && !found->second.is_over;
+}
+
+bool bars_markers(const rule_book& rules, const std::string& pool) {
+  const auto scope = pool_scope(pool);
+  return (rules.halts().contains(std::string{all_scope}) || rules.halts().contains(scope)) &&
+         !is_being_flattened(rules, all_scope) && !is_being_flattened(rules, scope);
 }
 
 std::string why_not_closing(const rule_book& rules, const std::string& pool, const std::string& key,

@@ -25,6 +25,7 @@ struct closing_context {
   bool knows_all_orders = true;               // of the pool: no home may have sent one that the log lacks
   std::optional<base::numeric> stated_size{}; // of the account, by a reading since the position last changed
   base::numeric mark{};                       // zero: there is none
+  bool is_witnessed = false;                  // see pool_holdings; that is enough for a reduce-only order
 };
 
 struct closing_limit {
@@ -63,6 +64,9 @@ void give_to_key(closing_order& order, const holdings& held, const pool_holdings
 [[nodiscard]] std::vector<std::string> flatten_warnings(const std::string& scope, const holdings& held);
 
 [[nodiscard]] bool is_being_flattened(const rule_book& rules, std::string_view scope);
+
+/// Whether a halt keeps the pool from sending markers for its lists. A flatten trades anyway.
+[[nodiscard]] bool bars_markers(const rule_book& rules, const std::string& pool);
 
 /// Why the log refuses this closing order; empty: it fits. A late or second order could otherwise close what another
 /// key or pool holds, or open the opposite position.

@@ -67,6 +67,8 @@ struct pool_holdings {
   bool is_read = true;     // false: the exchange has not listed the positions of its account yet
   bool is_retired = false; // it has left the configuration
   std::vector<failed_stop> failed_stops{};
+  /// It is complete by the account's stream, although no list has proven that yet.
+  bool is_witnessed = false;
 
   [[nodiscard]] base::numeric size_of(const std::string& instrument, std::string_view key = {}) const;
   [[nodiscard]] base::numeric outside_size(std::string_view instrument) const;

@@ -20,17 +20,39 @@ void lease_timers::start(const std::string& key, const std::string& session, std
   countdowns_[{key, session}] = {timeout, now + timeout};
 }
 
+void lease_timers::start_ahead(const std::string& key, const std::string& session, std::chrono::milliseconds timeout,
+                               base::time_point now) {
+  orders::expect_trading_thread();
+  countdowns_[{key, session}] = {.timeout = timeout, .until = now + timeout, .is_ahead = true};
+}
+
+bool lease_timers::is_running(const std::string& key, const std::string& session, base::time_point now) const {
+  const auto found = countdowns_.find(by_names::names{key, session});
+  return found != countdowns_.end() && found->second.until > now && !found->second.is_inherited;
+}
+
 bool lease_timers::renew(const std::string& key, const std::string& session, base::time_point now) {
   const auto found = countdowns_.find(by_names::names{key, session});
-  if (found == countdowns_.end() || found->second.until <= now || found->second.is_inherited)
+  if (found == countdowns_.end() || found->second.until <= now || found->second.is_inherited || found->second.is_ahead)
     return false;
   found->second.until = now + found->second.timeout;
+  found->second.has_moved = false;
   return true;
 }
 
 void lease_timers::stop(const std::string& key, const std::string& session) {
   if (const auto found = countdowns_.find(by_names::names{key, session}); found != countdowns_.end())
     found->second.until = {};
+}
+
+void lease_timers::note_moved(const std::string& key, const std::string& session) {
+  if (const auto found = countdowns_.find(by_names::names{key, session}); found != countdowns_.end())
+    found->second.has_moved = true;
+}
+
+bool lease_timers::has_moved(const std::string& key, const std::string& session) const {
+  const auto found = countdowns_.find(by_names::names{key, session});
+  return found != countdowns_.end() && found->second.has_moved;
 }
 
 std::vector<command::any> lease_timers::due(const rule_book& rules, const std::string& node, base::time_point now) {

@@ -44,6 +44,11 @@ reserves needs_of(const rule_book& rules, const checked_request& request, reserv
   std::erase_if(draws, [&](const reserve& each) {
     return !limit_of(rules, each) || (is_reducing && each.kind == reserve_kind::requests);
   });
+  for (auto& each : draws) // the reserve may be from before the doubt, which has taken that much of the room
+    if (each.kind != reserve_kind::requests && !request.terms.reduce_only)
+      each.amount += rules.positions()
+                         .doubt_at_worst(each.scope, request.pool, each.instrument, each.kind == reserve_kind::buy)
+                         .magnitude();
   return draws;
 }
 

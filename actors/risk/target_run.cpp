@@ -238,10 +238,10 @@ void target_run::plan_order(turn& now, leg& planned) const {
   if (order.key.empty() && !now.rule.stop)
     give_to_key(order, now.held, pool, least_order(*listed, listed->kind == "spot" ? order.price : numeric{}));
   const auto* reading = reading_of(now, pool.account);
-  auto limit =
-      limit_closing(order, now.held, pool,
-                    {scope_, knows_all_of(pool),
-                     reading != nullptr ? std::optional{size_in(*reading, listed->name)} : std::nullopt, fresh});
+  auto limit = limit_closing(
+      order, now.held, pool,
+      {scope_, knows_all_of(pool), reading != nullptr ? std::optional{size_in(*reading, listed->name)} : std::nullopt,
+       fresh, pool.is_witnessed && pool.entry_read >= halt_entry_ && !CAFNODE_MUTANT(guard_waits_for_sweep)});
   planned.is_crowded = limit.is_crowded;
   planned.stops_passed_at = limit.counts_stops ? std::optional{fresh} : std::nullopt;
   if (limit.needs_reading || (known.has_failed && !pool.outside_size(listed->name).is_zero()))
@@ -331,6 +331,8 @@ void target_run::cancel_obstacles(turn& now, const leg& planned) const {
       const bool would_trade = other.price && closable(*other.price - order.price, order.side) >= numeric{};
       if (other.side == order.side ? is_own && planned.is_crowded : is_retried && would_trade) {
         now.step.cancels.emplace_back(pool.name, other.name);
+        if (!is_own)
+          now.step.in_the_way.insert(other.name);
         known.cancels_due = now.at + known.pause;
       }
     }

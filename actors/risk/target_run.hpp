@@ -7,6 +7,7 @@ namespace cafnode::risk {
 
 struct target_step {
   std::vector<std::pair<std::string, std::string>> cancels{}; // pools, and the names of orders there; these go first
+  std::set<std::string> in_the_way{};                         // those of the names that are other traders'
   std::vector<closing_order> orders{};
   std::set<std::string> readings{}; // the accounts whose positions the exchange is to be asked for now
   std::vector<position_left> left{};
@@ -14,6 +15,10 @@ struct target_step {
   bool is_overdue = false;             // a person should know
   std::optional<base::numeric> kept{}; // of a stop's position, if the rules have another amount
 };
+
+/// The `note` of another trader's order that the guard has cancelled.
+inline constexpr std::string_view in_the_way_note =
+    "in_the_way: it would have traded with an order that closes a position of this account";
 
 /// What the target's node lacks, and another may have.
 inline constexpr std::string_view no_instrument_text =

@@ -26,8 +26,9 @@ cafnode_module(session
     kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp
     gate/unlogged_orders.hpp gate/stop_monitor.hpp
     ahead_permit.hpp demand_meter.hpp gate/early_news.hpp machine_maker.hpp restart_scope.hpp
+    sibling_messages.hpp witness_book.hpp
   SOURCES
-    gate/stop_monitor.cpp gate/unlogged_orders.cpp
+    gate/stop_monitor.cpp gate/unlogged_orders.cpp witness_book.cpp
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp
     instrument_check.cpp io_seats.cpp link_pulse.cpp notice.cpp order_owner.cpp

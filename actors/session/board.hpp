@@ -73,10 +73,11 @@ struct connection_counters {
   std::atomic<std::uint32_t> restore_ms{0};   // after a loss all its orders are there again by then: rate_budget
   std::atomic<std::int64_t> matching_left{0}; // requests, of this connection's share
   std::atomic<std::int64_t> credits_left{0};
-  std::atomic<std::int64_t> last_frame_ns{0}; // base::clock, since its epoch; 0: none yet
-  duration_histogram answer_time;             // test_request in to public/test out
-  duration_histogram round_trip;              // public/test out to its reply in
-  duration_histogram order_round_trip;        // an order, edit or cancel out to the exchange's answer in
+  std::atomic<std::int64_t> last_frame_ns{0};       // base::clock, since its epoch; 0: none yet
+  duration_histogram answer_time;                   // test_request in to public/test out
+  duration_histogram round_trip;                    // public/test out to its reply in
+  std::atomic<std::uint64_t> order_socket_pongs{0}; // those of them on the socket of the orders
+  duration_histogram order_round_trip;              // an order, edit or cancel out to the exchange's answer in
 };
 
 /// The latest close of a connection, for the operator.

@@ -17,12 +17,12 @@ order_outcome cancel_taken(const orders::intent& one, const std::string& why) {
 }
 
 order_outcome cancel_while_down(const connection_record& connection, const std::string& name,
-                                std::function<void()> durable) {
+                                std::function<void()> durable, const std::string& note) {
   const auto ledger = connection.orders();
   const auto known = ledger ? ledger->find(name) : std::nullopt;
   auto answer = known ? cancel_taken(*known, connection.name() + " is down")
                       : refusal_of(refusal_reason::not_found, "no order has the id or label " + name);
-  if (answer.outcome == outcome::refused || !ledger->cancel_later(name, durable))
+  if (answer.outcome == outcome::refused || !ledger->cancel_later(name, durable, note))
     durable();
   else if (const auto gate = connection.gate()) // it has come up meanwhile
     process::tell_anonymous(gate, cancels_written{});

@@ -17,6 +17,6 @@ inline constexpr std::string_view mass_cancel_name = "the exchange's mass cancel
 /// sends it before anything else. Gives the answer, and calls `durable`, from any thread and perhaps at once, when the
 /// answer may be passed on. Any thread.
 order_outcome cancel_while_down(const connection_record& connection, const std::string& name,
-                                std::function<void()> durable);
+                                std::function<void()> durable, const std::string& note = {});
 
 } // namespace cafnode::session

@@ -51,12 +51,14 @@ caf::behavior exchange_client::behave() {
       [this](instrument_link_ready) { on_instrument_link(); },
       [this](const manager_up& up) { on_manager_up(up.manager); },
       [this](const gate_up& up) { on_gate_up(up.gate); },
-      [this](send_probe) {
+      [this](send_probe wanted) {
         if (!resumed_)
           return;
+        if (wanted.is_for_request)
+          context_->pulse.doubted(now().steady);
         if (context_->answers.waits()) // it is the same frame, and a venue may hold back a second one
           return answer_now(false);
-        runner_->call(&venues::machine::answer_heartbeat);
+        runner_->call(wanted.is_for_request ? &venues::machine::probe_orders : &venues::machine::answer_heartbeat);
         settle_spending();
       },
       [this](const connection_silent& silent) { on_silent(silent.quiet); },
@@ -219,6 +221,7 @@ void exchange_client::count_unanswered(bool for_it) {
 
 void exchange_client::handle(const venues::heartbeat_acknowledged& acknowledged) {
   counters_.round_trip.record(acknowledged.round_trip);
+  counters_.order_socket_pongs += acknowledged.is_beside_orders ? 0 : 1;
   role_ = frame_role::answer;
   if (auto* way = path_.way())
     way->measured(acknowledged.round_trip);
@@ -311,6 +314,8 @@ void exchange_client::on_silent(base::duration quiet) {
   const auto text = at_peer(fmt::format("nothing came for {} ms", to_ms(quiet)));
   if (auto* way = path_.way())
     way->fell_silent(text);
+  if (has_links())
+    runner_->lanes().discard_unsent();
   give_up(process::reason_code::peer_unavailable, "silent", 0, text);
 }
 

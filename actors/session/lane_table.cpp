@@ -57,6 +57,10 @@ void lane_table::acquit() const {
   each(&net::ws_link::acquit);
 }
 
+void lane_table::discard_unsent() const {
+  each(&net::ws_link::discard_unsent);
+}
+
 std::uint64_t lane_table::bytes_received() const {
   std::uint64_t bytes = 0;
   each([&bytes](net::ws_link& one) { bytes += one.bytes_received(); });

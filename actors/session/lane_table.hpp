@@ -46,6 +46,7 @@ public:
   // As those of net::ws_link, for all of them.
   void proven() const;
   void acquit() const;
+  void discard_unsent() const;
   [[nodiscard]] std::uint64_t bytes_received() const;
   [[nodiscard]] std::string peer() const;
 

@@ -126,6 +126,12 @@ void link_pulse::probed(time_point now) {
   ++in_vain_;
 }
 
+void link_pulse::doubted(time_point now) {
+  attend(now);
+  if (ready_ && !probed_at_)
+    probed_at_ = now;
+}
+
 void link_pulse::cannot_afford(time_point now) {
   early_from_ = now + look_every;
 }

@@ -79,6 +79,9 @@ public:
   /// The question went out.
   void probed(base::time_point now);
 
+  /// A question goes out for a reason that this does not know.
+  void doubted(base::time_point now);
+
   /// An early question cannot be afforded now.
   void cannot_afford(base::time_point now);
 

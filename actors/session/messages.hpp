@@ -39,10 +39,12 @@ struct test_request_seen {};
 /// Answer it. Manager to client.
 struct answer_heartbeat {};
 
-/// Nothing came for an unusual while: ask for a sign of life. Manager to client.
-struct send_probe {};
+/// Nothing came for an unusual while: ask for a sign of life. Manager or pool to client.
+struct send_probe {
+  bool is_for_request = false; // one has no answer, so the connection ends if the probe gets none either
+};
 
-/// The probe was not answered: the connection is dead. Manager to client.
+/// The probe was not answered: the connection is dead. Manager or pool to client.
 struct connection_silent {
   base::duration quiet{};
 };

@@ -6,6 +6,8 @@
 #include "actors/session/gate/position_monitor.hpp"
 #include "actors/session/gate/reconciler.hpp"
 #include "actors/session/gate/stop_monitor.hpp"
+#include "actors/session/sibling_messages.hpp"
+#include "actors/session/witness_book.hpp"
 #include "runtime/base/deferred_work.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
@@ -32,6 +34,11 @@ base::time_point asked_list_turn(const session_context& context, base::time_poin
 /// A gate that was given up may run on for a while beside its successor, on the same ledger.
 bool is_replaced(const session_context& context, const caf::abstract_actor& gate) {
   return context.gate && context.gate->id() != gate.id() && !CAFNODE_MUTANT(replaced_gate_attends);
+}
+
+void set_listening(const gate::gate_core& core, bool is_listening) {
+  if (const auto& tenure = core.context.outside.tenure; tenure && tenure->witness)
+    tenure->witness->set_listening(tenure->ledger, is_listening, core.context.exchange.ms(core.now()));
 }
 
 } // namespace
@@ -93,6 +100,7 @@ caf::behavior order_gate::behave() {
       [this](news_ended) {
         parts_->core.can_cancel = false;
         drains_ = false;
+        set_listening(parts_->core, false);
         parts_->in_flight.on_news_ended();
         parts_->core.attend();
       },
@@ -100,6 +108,8 @@ caf::behavior order_gate::behave() {
       [this](look_now) { on_look_now(); },
       [this](const close_unlogged& wanted) { parts_->reconciler.unlogged().close(wanted); },
       [this](const look_up_stop& wanted) { parts_->stops.look_up(wanted.name); },
+      [this](const witnessed& heard) { on_witnessed(heard); },
+      [this](const repeat_exit& wanted) { parts_->reconciler.unlogged().repeat(wanted); },
       [this](cancels_written) { attend(); },
       [this](const cancels_committed& cancels) {
         parts_->cancels.note_committed(cancels.intents);
@@ -143,6 +153,15 @@ void order_gate::on_news(const order_news& news) {
   is.core.attend();
 }
 
+void order_gate::on_witnessed(const witnessed& heard) {
+  for (const auto& report : heard.reports)
+    parts_->writer.learn(report, "stream");
+  for (const auto& fill : heard.fills)
+    parts_->writer.learn(fill);
+  parts_->in_flight.settle_reported();
+  parts_->core.attend();
+}
+
 void order_gate::on_begin_reconcile() {
   parts_->core.can_cancel = false;
   allow(false);
@@ -172,6 +191,7 @@ void order_gate::on_held(orders_held asked) {
 
 void order_gate::allow(bool allowed) {
   parts_->core.is_live = allowed;
+  set_listening(parts_->core, allowed);
   if (allowed)
     parts_->positions.hurry();
   parts_->sweeper.sweep();

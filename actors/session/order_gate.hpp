@@ -10,6 +10,8 @@
 
 namespace cafnode::session {
 
+struct witnessed;
+
 /// The one way in for orders of a connection: nothing reaches the exchange past it. It hands each message to the part
 /// that owns the state for it; the parts are in actors/session/gate.
 ///
@@ -34,6 +36,7 @@ private:
   struct parts;
 
   void on_news(const order_news& news);
+  void on_witnessed(const witnessed& heard);
   void on_begin_reconcile();
   void on_look_now();
   void on_held(orders_held asked);

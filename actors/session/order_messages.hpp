@@ -93,6 +93,7 @@ struct cancel_order {
   std::string name; // the user's id, a label, or the exchange's id
   std::chrono::milliseconds waits_at_most = budget_wait_max;
   bool is_early = false; // as of place_order
+  std::string note{};    // why the node itself cancels it: see orders::intent
 };
 
 /// Cancels all matching orders of the connection, as cancel_order does. Answered with orders_marked.

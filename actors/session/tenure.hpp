@@ -22,6 +22,7 @@ struct order_event;
 namespace cafnode::session {
 
 class rate_budget;
+class witness_book;
 
 /// An edit that the log took while the connection had no working owner.
 struct inherited_edit {
@@ -38,7 +39,8 @@ struct tenure {
   std::string pool;
   std::uint64_t epoch = 0;
   std::shared_ptr<orders::account_positions> positions;
-  std::shared_ptr<rate_budget> budget; // this node's share
+  std::shared_ptr<rate_budget> budget;   // this node's share
+  std::shared_ptr<witness_book> witness; // of the pool on this node; may be null
   mastery master;
   std::function<void(const orders::order_event&)> forward_fill; // takes an early fill to other nodes; may be empty
   label_block unswept;                                          // of those who had it before
@@ -46,6 +48,9 @@ struct tenure {
   std::vector<inherited_edit> edits; // set before the session starts; from then on only its gate touches them
 
   ahead_permit permit;
+  bool awaits_marker = false; // a halt has left the sweep without its proof, so it is made again after the halt
+  /// The labels of exits that another connection may send too. No refusal here says what has become of those.
+  std::set<std::string> repeated_exits;
   std::atomic<bool> is_swept{false};             // all orders of that block are found
   std::atomic<bool> is_state_checked{false};     // an earlier owner was live in this node's time: no rollback since
   std::atomic<std::uint64_t> given_up{0};        // orders up to this number are from before a rollback of the log

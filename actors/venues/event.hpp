@@ -42,6 +42,7 @@ struct heartbeat_seen {};
 /// The exchange acknowledged the heartbeat answer that was sent `round_trip` ago.
 struct heartbeat_acknowledged {
   base::duration round_trip{};
+  bool is_beside_orders = false; // it has come on another socket than theirs, and says nothing of that one
 };
 
 /// Channels that were asked for and are not in the exchange's answer, or that were given up.

@@ -173,6 +173,9 @@ public:
   /// `heartbeat_acknowledged`, in either direction of `keep_alive`.
   virtual void answer_heartbeat(base::moment now, outbox& out) = 0;
 
+  /// Asks the socket of the orders for a sign of life. Once a second at most.
+  virtual void probe_orders(base::moment now, outbox& out) { answer_heartbeat(now, out); }
+
   // Orders and queries: each is sent at once and answered by exactly one of order_accepted, order_acknowledged,
   // cancel_counted, all_cancelled, a *_listed or request_failed, with the id given back here. 0: not sent, because
   // `pending_max` requests wait or the session is not resumed.

@@ -17,7 +17,7 @@ constexpr std::array excuse_rows{
                "A state that was put back lacks what users asked and were told about an earlier order since the copy. "
                "It cannot restore an order that was first sent after the copy."},
     excuse_row{
-        excuse::rollback_hidden, "rollback_hidden", excuse_kind::lost_state, "rollback_unnoticed position_alarm",
+        excuse::rollback_hidden, "rollback_hidden", excuse_kind::known_fault, "rollback_unnoticed position_alarm",
         "What has traded since a copy is only in the exchange's lists. A connection goes live before it has found "
         "a fill if those lists lag by more than `orders.query_lag` and no marker can prove them: under a halt, "
         "with markers off, with no known instrument, or after two minutes. It warns, and finds the fill later."},
@@ -31,15 +31,15 @@ constexpr std::array excuse_rows{
                "OKX can accept a request and then discard the order as late. It shows the order as cancelled, so the "
                "node does not place it again.",
                "https://www.okx.com/docs-v5/en/#overview-transaction-timeouts"},
-    excuse_row{excuse::edit_ends_order, "edit_ends_order", excuse_kind::exchange_limit, "I3_lost refused_but_done",
+    excuse_row{excuse::edit_ends_order, "edit_ends_order", excuse_kind::known_fault, "I3_lost refused_but_done",
                "An edit to no more than has filled meanwhile ends the order. Its user is told that the edit failed.",
                "https://www.okx.com/docs-v5/en/#order-book-trading-trade-ws-amend-order"},
     excuse_row{excuse::remainder_refused, "remainder_refused", excuse_kind::exchange_limit, "I3_lost not_restored",
                "The exchange does not take what a loss left of an order: it is below the minimum size, or is rejected. "
-               "The node says so in an event.",
+               "The exchange's log must show the fill or the new request. The node says so in an event.",
                "https://www.okx.com/docs-v5/en/#public-data-rest-api-get-instruments"},
     excuse_row{
-        excuse::countdown_looks_like_person, "countdown_looks_like_person", excuse_kind::exchange_limit,
+        excuse::countdown_looks_like_person, "countdown_looks_like_person", excuse_kind::known_fault,
         "cancel_overruled not_restored",
         "Binance has no expiry reason for its countdown. A person's cancel within 2 s of a deadline may be placed "
         "again. A countdown that fires at no known deadline leaves its orders cancelled, with an alarm. During a "
@@ -97,10 +97,10 @@ constexpr std::array excuse_rows{
         "One refusal is excused for each renewal that timed out, and a few of the others in the 2 s after the "
         "stall.",
         "https://www.okx.com/docs-v5/en/#overview-rate-limits"},
-    excuse_row{excuse::first_request_of_connection, "first_request_of_connection", excuse_kind::exchange_limit,
+    excuse_row{excuse::first_request_of_connection, "first_request_of_connection", excuse_kind::known_fault,
                "too_many_requests I11_account_overdrawn",
                "OKX takes one request a second for a cancel timer, and five in 2 s for the account's settings. A new "
-               "connection cannot know the last ones, so one refusal on each path is excused.",
+               "connection does not know the last ones, and does not wait. One refusal on each path is excused.",
                "https://www.okx.com/docs-v5/en/#order-book-trading-trade-post-cancel-all-after"},
     excuse_row{excuse::warning_not_heard, "warning_not_heard", excuse_kind::exchange_limit,
                "too_many_requests I11_account_overdrawn",
@@ -109,7 +109,7 @@ constexpr std::array excuse_rows{
                "has not reached meets the warning again: once after a crash, and a few times otherwise.",
                "https://developers.binance.com/docs/derivatives/usds-margined-futures/general-info#ip-limits"},
     excuse_row{
-        excuse::address_weight_spent, "address_weight_spent", excuse_kind::exchange_limit,
+        excuse::address_weight_spent, "address_weight_spent", excuse_kind::known_fault,
         "connection_away in_doubt_too_long",
         "Binance counts the weight of an address by the minute, and only cancels and countdowns may pass a node's "
         "share of that. Several connections that start behind one proxy spend the share on their first lists and their "
@@ -119,15 +119,16 @@ constexpr std::array excuse_rows{
                "A node cannot know of a refused login that was lost in a crash before it reached the disk, or with a "
                "state that was put back. Nor can it if the log did not carry it, because one of the two nodes was lost "
                "or cut off. The key is then tried at once."},
-    excuse_row{excuse::order_lost_before_record, "order_lost_before_record", excuse_kind::lost_state,
+    excuse_row{excuse::order_lost_before_record, "order_lost_before_record", excuse_kind::known_fault,
                "end_untold not_restored",
                "With `durability: local`, a request can be lost with its node before the log has it, and its user gets "
                "no answer. Unless the user repeats it, nothing has its `after_loss`. If the exchange does not list the "
                "order either, nothing tells of its end."},
-    excuse_row{excuse::unlogged_order_unlisted, "unlogged_order_unlisted", excuse_kind::exchange_limit,
+    excuse_row{excuse::unlogged_order_unlisted, "unlogged_order_unlisted", excuse_kind::known_fault,
                "stream_wrong early_unconfirmed I1_one_id_two_orders end_untold",
-               "With `durability: direct`, a home can be lost before the log has an order. Only the exchange's lists "
-               "can then tell of it. They lack an order that was rejected on arrival. They drop an unfilled one after "
+               "With `durability: direct`, a home can be lost before the log has an order. If no witness has heard it, "
+               "only the exchange's lists can tell of it. They lack an order that was rejected on arrival. They drop "
+               "an unfilled one after "
                "30 minutes on Deribit, 2 hours on [OKX]"
                "(https://www.okx.com/docs-v5/en/#order-book-trading-trade-get-order-history-last-7-days), a day on "
                "[Bybit](https://bybit-exchange.github.io/docs/v5/order/order-list) and 3 days on [Binance]"
@@ -139,6 +140,9 @@ constexpr std::array excuse_rows{
         excuse::stop_cancel_lost, "stop_cancel_lost", excuse_kind::lost_state, "alarm_unfounded",
         "A cancel needs no majority, so that of a protective stop leaves without its record while the log is "
         "away. If a node then ends, the request can be lost with it. No exchange says who has cancelled an order."},
+    excuse_row{excuse::lease_ends_early, "lease_ends_early", excuse_kind::known_fault, "lease_early",
+               "The log does not know the last renewals of a node that is lost or cut off. It ends their lease by the "
+               "last time for which it can vouch, unless the strategy has moved to another node by then."},
 };
 
 constexpr bool is_in_order_of_enum() {
@@ -191,7 +195,9 @@ std::string excuses_table() {
   std::string text = "| excuse | rules | reason |\n|---|---|---|\n";
   for (const auto& row : excuse_rows)
     text += fmt::format("| `{}` | `{}` | {}. {} |\n", row.name, fmt::join(row.rule_names(), "`, `"),
-                        row.kind == excuse_kind::known_fault  ? std::string{"Known fault"}
+                        row.kind == excuse_kind::known_fault
+                            ? std::string{"Known fault"} +
+                                  (row.source.empty() ? "" : fmt::format(", with [a limit]({})", row.source))
                         : row.kind == excuse_kind::lost_state ? std::string{"Lost with the state"}
                                                               : fmt::format("[Limit of the exchange]({})", row.source),
                         row.reason);

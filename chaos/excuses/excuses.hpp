@@ -43,6 +43,7 @@ enum class excuse : std::uint8_t {
   order_lost_before_record,
   unlogged_order_unlisted,
   stop_cancel_lost,
+  lease_ends_early,
 };
 
 enum class excuse_kind : std::uint8_t {
@@ -57,7 +58,7 @@ struct excuse_row {
   excuse_kind kind = excuse_kind::known_fault;
   std::string_view rules;    // all that it may excuse, with blanks between them
   std::string_view reason;   // whole sentences
-  std::string_view source{}; // of a limit: the address of the exchange's page
+  std::string_view source{}; // the address of the exchange's page
 
   [[nodiscard]] std::vector<std::string_view> rule_names() const;
   [[nodiscard]] bool covers(std::string_view rule) const;

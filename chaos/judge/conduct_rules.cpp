@@ -35,10 +35,19 @@ bool labels_are_freed(const case_file& all) {
   return all.limits().frees_labels();
 }
 
+/// Another node repeats the exit of a silent connection. `placed_twice` still allows one order for both.
+bool is_repeated_exit(const case_file& all, const logged_request& second) {
+  const auto* order = all.exchange().find(second.label);
+  return order != nullptr && order->steps.front().reduce_only &&
+         std::ranges::count_if(all.exchange().requests, [&second](const logged_request& each) {
+           return is_new_order(each) && each.label == second.label && each.connection == second.connection;
+         }) == 1;
+}
+
 void find_repeated_labels(const case_file& all, findings& out) {
   std::set<std::string_view> sent;
   for (const auto& each : all.exchange().requests)
-    if (labels_are_freed(all) && is_new_order(each) && !sent.insert(each.label).second)
+    if (labels_are_freed(all) && is_new_order(each) && !sent.insert(each.label).second && !is_repeated_exit(all, each))
       out.push_back({each.label, each.at_us, "the exchange got a second request for an order with this label"});
 }
 
@@ -204,7 +213,7 @@ bool plant_deleted_key(written_life& life) {
 
 constexpr std::array rules_of_conduct{
     rule{"label_sent_twice",
-         "a label was sent twice to an exchange that frees labels",
+         "a label was sent twice to an exchange that frees labels, unless a second connection repeats an exit",
          find_repeated_labels,
          plant_repeated_label,
          new_orders,

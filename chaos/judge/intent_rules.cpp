@@ -125,7 +125,7 @@ std::optional<excuse> excuse_of_loss(const case_file& all, std::string_view inte
       }))
     return excuse_if(!was_due(all, last), excuse::countdown_looks_like_person);
   if (has_alarm(all, intent, is_refused_remainder))
-    return excuse::remainder_refused;
+    return excuse_if(may_be_refused_again(all.exchange(), last), excuse::remainder_refused);
   const auto misses_it = [](std::string_view cause) {
     return cause.find("no longer knows it") != std::string_view::npos;
   };

@@ -278,6 +278,13 @@ findings overruns_in(const exchange_story& exchange, const bounds& limits, const
   return all;
 }
 
+bool may_be_refused_again(const exchange_story& exchange, const logged_order& lost) {
+  return !lost.filled.is_zero() || std::ranges::any_of(exchange.requests, [&lost](const logged_request& each) {
+    return !each.is_edit && each.at_us >= lost.placed_us && each.label != lost.label &&
+           intent_of_label(each.label) == intent_of_label(lost.label);
+  });
+}
+
 bool is_refused_remainder(std::string_view cause) {
   constexpr std::array<std::string_view, 4> texts{"less than the exchange takes", "took the request; the order is over",
                                                   "rejected its replacement", "does not take it again"};

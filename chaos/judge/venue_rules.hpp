@@ -20,6 +20,9 @@ void find_knocks(const case_file& all, findings& out);
 /// Whether an alarm says that what a loss left of an order is too small, or was taken and then rejected.
 [[nodiscard]] bool is_refused_remainder(std::string_view cause);
 
+/// Whether the exchange's log bears that out: this order had traded in part, or its replacement has arrived.
+[[nodiscard]] bool may_be_refused_again(const exchange_story& exchange, const logged_order& lost);
+
 /// A marker ends as it arrives, and unfilled.
 void find_risky_markers(const case_file& all, findings& out);
 

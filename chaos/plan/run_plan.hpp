@@ -102,6 +102,7 @@ struct account_plan {
   bool has_earlier_holding = false;
   std::vector<account_event> events{};
   bool tries_protection = false; // instead of those events
+  bool tries_takeover = false;   // likewise
 };
 
 struct run_plan {

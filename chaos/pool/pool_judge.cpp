@@ -153,7 +153,8 @@ private:
     if (was_cut_to_its_fills(wish))
       return excuse::edit_ends_order;
     const auto is_given_up = [this](const logged_order* each) {
-      return was_lost(*each) && told_.given_up.contains(intent_in(each->label));
+      return was_lost(*each) && told_.given_up.contains(intent_in(each->label)) &&
+             may_be_refused_again(exchange_, *each);
     };
     return excuse_if(std::ranges::any_of(logged_[&wish], is_given_up), excuse::remainder_refused);
   }

@@ -1,6 +1,7 @@
 #include "chaos/run/account_plan.hpp"
 
 #include "chaos/plan/chance.hpp"
+#include "chaos/run/direct_plan.hpp"
 #include "chaos/run/pool_plan.hpp"
 
 namespace cafnode::chaos {
@@ -43,6 +44,26 @@ run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue) {
   if (venue == conf::venue::binance)
     plan.world.exchange_settings.insert(1, R"("counts_open_reduce_only":true,)");
   plan.account = account_plan{.tries_protection = true};
+  return plan;
+}
+
+run_plan draw_takeover_plan(std::uint64_t seed, conf::venue venue) {
+  auto plan = draw_account_plan(seed, venue);
+  auto& world = plan.world;
+  const auto apart = world.cluster->apart;
+  make_quiet(plan);
+  plan.operations.clear();
+  world.time_of_day = std::chrono::hours{12};
+  world.socket_age = {};
+  world.nodes.resize(3);
+  for (std::size_t place = 0; place < world.nodes.size(); ++place)
+    world.nodes[place].region = place;
+  world.cluster->apart = apart;
+  world.cluster->is_punctual = true;
+  world.pool = {.count = 3, .log_scale = 5};
+  world.pool->rules.durability = conf::pool_durability::direct;
+  use_default_rate(world);
+  plan.account = account_plan{.tries_takeover = true};
   return plan;
 }
 

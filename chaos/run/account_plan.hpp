@@ -10,4 +10,7 @@ namespace cafnode::chaos {
 /// The same world, for `caf-chaos protection`.
 [[nodiscard]] run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue);
 
+/// Three nodes with the default settings and rate limits, for `caf-chaos takeover`.
+[[nodiscard]] run_plan draw_takeover_plan(std::uint64_t seed, conf::venue venue);
+
 } // namespace cafnode::chaos

@@ -66,8 +66,11 @@ void lose_home(base::rng& chance, run_plan& plan, std::chrono::milliseconds at) 
     plan.faults.push_back({when, {std::move(type), std::string{target}, {}, lasts}});
   };
   const auto alone = 1ms * chance.between(100, 2'500);
-  const auto how = chance.between(0, 5);
-  if (how == 0) {
+  const auto how = chance.between(0, 6);
+  if (how == 6) { // from the exchange, and neither side is told
+    add(at, "hold_link", pool_connection(0), 3 * alone);
+    add(at, "swallow_dials", old_home_target, 3 * alone);
+  } else if (how == 0) {
     add(at, "kill_node", old_home_target, 1ms * chance.between(200, 6'000));
   } else if (how == 1) {
     add(at, "freeze_node", old_home_target, 1ms * chance.between(300, 6'000));
@@ -109,6 +112,11 @@ void draw_early_clients(run_plan& plan) {
   }
 }
 
+void use_default_rate(world_plan& world) {
+  world.orders_per_second = simulated(world.venue).lowest_tier;
+  world.orders_burst = world_plan{}.orders_burst;
+}
+
 void make_direct(run_plan& plan) {
   plan.world.pool->rules.durability = conf::pool_durability::direct;
 }
@@ -146,6 +154,8 @@ void make_direct_run(run_plan& plan) {
   if (kind == 0)
     return make_timed_run(chance, plan);
   plan.mood = pool_mood::storm;
+  if (stream(plan.seed, "direct rate").chance(3, 4))
+    use_default_rate(plan.world);
   if (chance.chance(1, 2))
     plan.world.cluster->apart = distances::continents;
   if (chance.chance(1, 2)) // most orders go ahead, and reach the position limit

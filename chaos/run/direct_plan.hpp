@@ -8,6 +8,9 @@ namespace cafnode::chaos {
 inline constexpr std::string_view old_home_target = "home";
 inline constexpr std::string_view new_home_target = "new_home";
 
+/// The rate limits of a new account.
+void use_default_rate(world_plan& world);
+
 /// Has most strategies of the plan take early events, and mark their new IDs.
 void draw_early_clients(run_plan& plan);
 

@@ -97,10 +97,13 @@ void find_lost_places(const world_plan& world, const exchange_story& exchange, s
   }
 }
 
-/// Records the first halt that cancelled orders as a request to cancel this order, without an answer.
+/// Records the first halt that cancelled orders, or the first target, as a request to cancel this order, without an
+/// answer.
 void note_halt(const orders::intent& ended, std::size_t operation, testimony& told) {
-  const auto halt = std::ranges::find_if(told.events, [](const told_event& each) {
-    return each.what.kind == "halted" && number_of(each.what, "orders_cancelled") > 0;
+  const auto halt = std::ranges::find_if(told.events, [&ended](const told_event& each) {
+    return ended.note.starts_with("in_the_way: ")
+               ? each.what.kind == "flatten_started" || each.what.kind == "stop_continued"
+               : each.what.kind == "halted" && number_of(each.what, "orders_cancelled") > 0;
   });
   if (halt == told.events.end())
     return;
@@ -112,9 +115,10 @@ void note_halt(const orders::intent& ended, std::size_t operation, testimony& to
   told.answers.insert(std::ranges::upper_bound(told.answers, halt->at_us, {}, &told_answer::at_us), cancel);
 }
 
-/// A halt or a limit counts as a cancel of a user's order, if the list of orders names it as the reason for the end.
+/// A halt, a limit or the guard counts as a cancel of a user's order, if the list of orders names it as the reason for
+/// the end.
 void note_end_by_rule(const orders::intent& one, run_history& into) {
-  const bool is_halted = one.note.starts_with("halted: ");
+  const bool is_halted = one.note.starts_with("halted: ") || one.note.starts_with("in_the_way: ");
   if (!is_halted && !one.note.starts_with("limit_"))
     return;
   auto& asked = into.pool->orders;

@@ -340,6 +340,27 @@ inline constexpr std::array protection_mutants{
                    "closed_others"},
 };
 
+/// Those of `caf-chaos takeover`.
+inline constexpr std::array takeover_mutants{
+    driver::mutant{"silence_unnoticed", "actors/pool/berth.cpp", "takes an unanswered order for no symptom",
+                   "exit_slow"},
+    driver::mutant{"exit_not_relayed", "trading/pools/exit_relay.cpp", "leaves an exit with a silent connection",
+                   "exit_slow"},
+    driver::mutant{"exit_waits_for_sweep", "trading/pools/exit_rules.cpp",
+                   "holds a repeated exit back until the sweep has ended", "exit_slow"},
+    driver::mutant{"partial_exit_repeated", "trading/pools/exit_rules.cpp",
+                   "sends an exit for a part of the position twice", "exit_twice"}
+        .on("bybit"),
+    driver::mutant{"witness_silent", "trading/pools/witness_relay.cpp",
+                   "keeps what it has heard of unlogged orders to itself", "cancel_slow"}
+        .on("bybit"),
+    driver::mutant{"guard_waits_for_sweep", "actors/risk/target_run.cpp",
+                   "closes one of two keys' positions only after the sweep", "exit_slow"},
+    driver::mutant{"moved_lease_counted", "trading/pools/rule_writer.cpp",
+                   "lets a former home cancel the orders of a strategy that has moved", "moved_orders_cancelled"}
+        .on("bybit"),
+};
+
 /// Those of `caf-chaos stops`.
 inline constexpr std::array stop_mutants{
     driver::mutant{"fired_stop_waits_again", "actors/orders/stop_rules.cpp",

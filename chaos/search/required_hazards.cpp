@@ -8,6 +8,7 @@
 #include "chaos/strategies/account_trial.hpp"
 #include "chaos/strategies/protection_trial.hpp"
 #include "chaos/strategies/stop_checker.hpp"
+#include "chaos/strategies/takeover_trial.hpp"
 
 namespace cafnode::chaos {
 
@@ -29,6 +30,10 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
   }
   if (choice.kind == run_kind::protection) {
     add(protection_hazards, 40);
+    return all;
+  }
+  if (choice.kind == run_kind::takeover) {
+    add(takeover_hazards, 20);
     return all;
   }
   if (choice.kind == run_kind::stops) {

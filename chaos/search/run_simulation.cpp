@@ -23,7 +23,8 @@ namespace {
 
 /// The rules of orders see nothing of such a run.
 bool has_own_rules(run_kind kind) {
-  return kind == run_kind::stops || kind == run_kind::accounts || kind == run_kind::protection;
+  return kind == run_kind::stops || kind == run_kind::accounts || kind == run_kind::protection ||
+         kind == run_kind::takeover;
 }
 
 /// By chance, a lease runs out without a master about once in a thousand runs. A sweep of that size must not miss it.
@@ -41,6 +42,8 @@ run_plan draw_plan(const run_choice& choice, const driver::trial& wanted) {
     return draw_account_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::protection)
     return draw_protection_plan(wanted.seed, size.venue);
+  if (choice.kind == run_kind::takeover)
+    return draw_takeover_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::stops)
     return draw_stop_plan(wanted.seed, size.venue);
   if (choice.kind == run_kind::pools && borrows_halt_plan(wanted.seed))
@@ -123,6 +126,12 @@ driver::simulation_info run_simulation::info() const {
             .help = "Simulate stops and loss limits on a bad day: beside another key, and while orders are refused",
             .mutants = protection_mutants,
             .seeds = 100,
+            .hunt_seeds = 100};
+  case run_kind::takeover:
+    return {.name = "takeover",
+            .help = "Simulate the loss of a direct pool's home, and time a strategy's cancel and exit",
+            .mutants = takeover_mutants,
+            .seeds = 50,
             .hunt_seeds = 100};
   case run_kind::nodes:
     break;

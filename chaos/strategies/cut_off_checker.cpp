@@ -38,6 +38,9 @@ void check_lease(run_evidence& run, const traced_order& order, const node_absenc
   if (confirmed == lease.confirmed_at.end() || last == lease.last_at.end() || confirmed->second > absence.from_us ||
       confirmed->second + lease.timeout_us < absence.from_us - noticed_after_us + run.bounds.commit_us)
     return; // the node may not have held it
+  if (const auto moved = lease.moved_at.find(absence.node);
+      moved != lease.moved_at.end() && moved->second >= confirmed->second)
+    return; // it is for the other node to end it
   const auto run_out_us = std::min(last->second, absence.from_us) + lease.timeout_us;
   check_gone(run, "lease_needs_master", order, absence, absence.from_us,
              std::max<std::int64_t>(0, run_out_us - absence.from_us) + lease_left_us);

@@ -26,6 +26,8 @@ constexpr auto seek_pause = 1s;
 constexpr auto call_timeout = 8s;
 constexpr auto idle_renewal = 1'000ms;
 constexpr int renewals_per_lease = 5;
+constexpr auto ping_soon_after = 50ms;
+constexpr auto silent_max = 250ms; // and two round trips
 
 /// Refusals that leave open what an earlier try has done.
 constexpr auto inconclusive_reasons =
@@ -39,8 +41,13 @@ call_outcome outcome_in(const boost::json::object& response) {
   if (const auto* result = response.if_contains("result"))
     return {.what = call_outcome::kind::done, .result = result->as_object()};
   const auto& error = response.at("error");
+  const auto* sent = error.at("data").as_object().if_contains("sent");
   return {error.at("code") == unknown_code ? call_outcome::kind::unknown : call_outcome::kind::refused,
-          std::string{error.at("data").at("reason").as_string()}, std::string{error.at("message").as_string()}};
+          std::string{error.at("data").at("reason").as_string()},
+          std::string{error.at("message").as_string()},
+          false,
+          {},
+          error.at("code") != unknown_code && sent != nullptr && *sent == "no"};
 }
 
 } // namespace
@@ -55,13 +62,16 @@ struct gateway_client::connection {
   bool is_ready = false; // false: its node can only cancel
   std::int64_t last_id = 0;
   std::map<std::int64_t, on_response> waiting{};
+  base::duration latency{};
+  base::time_point heard_at{};
+  bool is_chosen = false; // it replaces the current one as soon as it has its stream
 };
 
 gateway_client::gateway_client(world& where, client_login login, client_listener& listener)
     : world_{where}, login_{std::move(login)}, listener_{listener}, chance_{login_.seed}, next_node_{login_.node} {}
 
 gateway_client::~gateway_client() {
-  for (const auto* each : {current_.get(), candidate_.get()})
+  for (const auto* each : {current_.get(), candidate_.get(), standby_.get(), former_.get()})
     if (each != nullptr)
       each->socket->hang_up();
 }
@@ -71,8 +81,11 @@ memory_socket* gateway_client::socket() const noexcept {
 }
 
 void gateway_client::tick() {
-  watch(current_);
-  watch(candidate_);
+  watch_silence();
+  for (auto* place : {&current_, &candidate_, &standby_, &former_})
+    watch(*place);
+  if (login_.keeps_standby)
+    keep_standby();
   if (!candidate_ && !(current_ && current_->is_ready) && now() >= dial_from_)
     dial();
   if (!candidate_ && current_ && home_ && *home_ != current_->node && now() >= seek_from_) {
@@ -97,23 +110,33 @@ void gateway_client::move() {
 }
 
 void gateway_client::pause(base::time_point until) {
-  for (auto* each : {current_.get(), candidate_.get()})
+  silent_since_.reset();
+  for (auto* each : {current_.get(), candidate_.get(), standby_.get(), former_.get()})
     if (each != nullptr)
       each->socket->stall_to_client(until);
 }
 
 // -- finding a node ---------------------------------------------------------------------------------------------------
 
-void gateway_client::dial() {
-  candidate_ = std::make_unique<connection>(connection{next_node_++ % world_.computers().size()});
-  auto& at = *candidate_;
+std::unique_ptr<gateway_client::connection> gateway_client::open(std::size_t node,
+                                                                 void (gateway_client::*on_open)(connection&)) {
+  auto opened = std::make_unique<connection>(connection{node % world_.computers().size()});
+  auto& at = *opened;
   at.usable_by = now() + open_within;
-  const auto latency =
-      socket_latencies.at(static_cast<std::size_t>(chance_.between(0, std::ssize(socket_latencies) - 1)));
+  at.latency = socket_latencies.at(static_cast<std::size_t>(chance_.between(0, std::ssize(socket_latencies) - 1)));
+  const auto on_pong = [this, &at] {
+    at.pong_by = base::time_point::max();
+    at.heard_at = now();
+  };
   at.socket = world_.computers()[at.node]->dial_gateway(
-      latency, {[this, &at] { log_in(at); }, [this, &at](const std::string& text) { on_message(at, text); },
-                [&at] { at.pong_by = base::time_point::max(); }, [&at](const std::string& why) { at.trouble = why; },
-                listener_.tap_for(at.node)});
+      at.latency,
+      {[this, &at, on_open] { (this->*on_open)(at); }, [this, &at](const std::string& text) { on_message(at, text); },
+       on_pong, [&at](const std::string& why) { at.trouble = why; }, listener_.tap_for(at.node)});
+  return opened;
+}
+
+void gateway_client::dial() {
+  candidate_ = open(next_node_++, &gateway_client::log_in);
 }
 
 void gateway_client::note_home(const boost::json::object& status) {
@@ -124,7 +147,7 @@ void gateway_client::note_home(const boost::json::object& status) {
       home_ = node;
 }
 
-void gateway_client::log_in(connection& at) {
+boost::json::object gateway_client::begin_login(connection& at) {
   at.usable_by = now() + login_within;
   at.ping_from = now() + ping_every;
   const auto now_ms = base::to_unix_ms(world_.time().agenda().now().wall);
@@ -138,7 +161,11 @@ void gateway_client::log_in(connection& at) {
     params["lease_ms"] = login_.lease.count();
   if (login_.is_early)
     params["early"] = true;
-  send(at, "login", std::move(params),
+  return params;
+}
+
+void gateway_client::log_in(connection& at) {
+  send(at, "login", begin_login(at),
        [this, &at, asked_us = world_.age_us()](const call_outcome& said) { on_login(at, said, asked_us); });
 }
 
@@ -157,10 +184,11 @@ void gateway_client::on_login(connection& at, const call_outcome& said, std::int
   }
   if (current_)
     close(current_, "another node is ready");
+  at.is_chosen = true;
   const auto use = [this, &at, asked_us, lease = said.result.at("lease")] {
     listener_.on_note(at.node, at.is_ready ? "logged in" : "logged in, only to cancel");
     if (!lease.is_null())
-      listener_.on_lease(at.node, lease.to_number<std::uint64_t>(), asked_us);
+      note_lease(at.node, lease.to_number<std::uint64_t>(), asked_us);
     at.usable_by = base::time_point::max();
     current_ = std::move(candidate_);
     next_node_ = at.node + 1;
@@ -170,14 +198,18 @@ void gateway_client::on_login(connection& at, const call_outcome& said, std::int
   };
   if (!at.is_ready)
     return use();
-  send(at, "orders.subscribe", resume_, [this, &at, use](const call_outcome& subscribed) {
+  subscribe(at, use);
+}
+
+void gateway_client::subscribe(connection& at, std::function<void()> then) {
+  send(at, "orders.subscribe", resume_, [this, &at, then = std::move(then)](const call_outcome& subscribed) {
     if (subscribed.what != call_outcome::kind::done) {
       at.trouble = "no stream: " + subscribed.text;
       return;
     }
     resume_ = {{"stream", subscribed.result.at("stream")}, {"after", subscribed.result.at("seq")}};
     listener_.on_subscribed(at.node, subscribed.result);
-    use();
+    then();
   });
   send(at, "status.subscribe", {}, [](const call_outcome&) {});
 }
@@ -208,6 +240,80 @@ void gateway_client::close(std::unique_ptr<connection>& place, const std::string
     }
 }
 
+// -- the second login -------------------------------------------------------------------------------------------------
+
+void gateway_client::note_lease(std::size_t node, std::uint64_t number, std::int64_t asked_us) {
+  holders_[node] = now() + login_.lease;
+  listener_.on_lease(node, number, asked_us);
+}
+
+void gateway_client::keep_standby() {
+  if (!current_ && standby_ && standby_->is_ready && !(candidate_ && candidate_->is_chosen))
+    go_on_with_standby();
+  if (!current_ || !current_->is_ready)
+    return;
+  if (standby_ && standby_->node == current_->node)
+    close(standby_, "the second login is at the same node");
+  if (!standby_ && now() >= standby_from_) {
+    standby_from_ = now() + 2 * retry_pause;
+    standby_ = open(current_->node + 1 + standby_tries_++ % (world_.computers().size() - 1),
+                    &gateway_client::log_in_as_standby);
+  }
+  std::erase_if(holders_, [this](const auto& each) { return each.second <= now(); });
+  const auto former = std::ranges::find_if(holders_, [this](const auto& each) { return each.first != current_->node; });
+  if (!former_ && former != holders_.end() && holders_.contains(current_->node) && now() >= tell_from_) {
+    tell_from_ = now() + 2 * retry_pause;
+    former_ = open(former->first, &gateway_client::tell_of_move);
+  }
+}
+
+void gateway_client::log_in_as_standby(connection& at) {
+  auto params = begin_login(at);
+  params["standby"] = true;
+  send(at, "login", std::move(params), [&at](const call_outcome& said) {
+    at.is_ready = said.what == call_outcome::kind::done && said.result.at("ready").as_bool();
+    at.usable_by = base::time_point::max();
+    if (!at.is_ready)
+      at.trouble = "it takes no second login";
+  });
+}
+
+void gateway_client::tell_of_move(connection& at) {
+  auto params = begin_login(at);
+  params["standby"] = true;
+  send(at, "login", std::move(params), [this, &at](const call_outcome&) {
+    send(at, "lease.moved", {}, [this, &at](const call_outcome&) {
+      holders_.erase(at.node);
+      at.trouble = "it knows of the move";
+    });
+  });
+}
+
+/// Requests wait neither for the subscriptions nor for the lease.
+void gateway_client::go_on_with_standby() {
+  current_ = std::move(standby_);
+  listener_.on_note(current_->node, "goes on with its second login");
+  next_node_ = current_->node + 1;
+  renew_from_ = now();
+  subscribe(*current_, [] {});
+}
+
+void gateway_client::watch_silence() {
+  const auto waits = [this](const open_call& each) {
+    return each.sent_on == current_.get() && each.wanted.method.starts_with("order.");
+  };
+  if (!current_ || !standby_ || !standby_->is_ready || std::ranges::none_of(calls_, waits))
+    return silent_since_.reset();
+  if (!silent_since_ || current_->heard_at > *silent_since_)
+    silent_since_ = now();
+  const auto silence = now() - *silent_since_;
+  if (silence >= ping_soon_after + silent_max + 4 * current_->latency && standby_->heard_at > *silent_since_)
+    current_->trouble = "it is silent, and the other node answers";
+  for (auto* each : {current_.get(), standby_.get()})
+    if (silence >= ping_soon_after && each->heard_at <= *silent_since_)
+      each->ping_from = now();
+}
+
 // -- messages ---------------------------------------------------------------------------------------------------------
 
 std::int64_t gateway_client::send(connection& at, std::string_view method, boost::json::object params,
@@ -220,6 +326,7 @@ std::int64_t gateway_client::send(connection& at, std::string_view method, boost
 }
 
 void gateway_client::on_message(connection& at, const std::string& text) {
+  at.heard_at = now();
   const auto parsed = boost::json::parse(text);
   const auto& message = parsed.as_object();
   const auto* method = message.if_contains("method");
@@ -251,7 +358,7 @@ void gateway_client::renew() {
   const auto heard = [this, asked_us = world_.age_us()](const call_outcome& said) {
     is_renewing_ = false;
     if (said.what == call_outcome::kind::done && !said.result.at("lease").is_null())
-      listener_.on_lease(current_->node, said.result.at("lease").to_number<std::uint64_t>(), asked_us);
+      note_lease(current_->node, said.result.at("lease").to_number<std::uint64_t>(), asked_us);
   };
   start({"lease.renew", {}, heard}, 2 * every);
 }
@@ -285,7 +392,7 @@ void gateway_client::try_again(call_place call) {
   if (auto* left = params.if_contains("timeout_ms"))
     *left = std::max<std::int64_t>(1, (call->deadline - now()) / 1ms);
   if (auto* is_first = call->wanted.params.if_contains("first"))
-    *is_first = false;
+    call->was_first = std::exchange(is_first->as_bool(), false);
   call->sent_on = current_.get();
   call->id = send(*current_, call->wanted.method, std::move(params),
                   [this, call](const call_outcome& said) { on_try(call, said); });
@@ -297,6 +404,8 @@ void gateway_client::on_try(call_place call, const call_outcome& said) {
   call->next_try = now() + retry_pause;
   call->last = said;
   call->last.may_be_done = may_be_done;
+  if (call->was_first && said.is_unsent && login_.keeps_standby)
+    call->wanted.params["first"] = true;
   if (said.what == call_outcome::kind::unknown)
     return;
   if (said.reason == "not_master") {

@@ -7,6 +7,7 @@
 #include <boost/json/object.hpp>
 
 #include <list>
+#include <map>
 
 namespace cafnode::chaos {
 
@@ -19,6 +20,7 @@ struct call_outcome {
   std::string text{};
   bool may_be_done = false; // an earlier try has had no outcome
   boost::json::object result{};
+  bool is_unsent = false; // it was refused, and the exchange has not got it
 };
 
 struct client_call {
@@ -37,6 +39,7 @@ struct client_login {
   std::uint64_t seed = 0;            // of nonces and latencies
   bool is_early = false;
   bool seeks_home = false;
+  bool keeps_standby = false; // the clients of earlier releases do not
 };
 
 /// Is told what a gateway_client learns. It must not destroy the client from inside a call.
@@ -114,12 +117,16 @@ private:
     call_outcome last{call_outcome::kind::refused, "not_live", "no node can be reached"};
     connection* sent_on = nullptr; // null: no try is under way
     std::int64_t id = 0;           // of that try
+    bool was_first = false;        // likewise
   };
 
   using call_place = std::list<open_call>::iterator;
 
   [[nodiscard]] base::time_point now() const { return world_.time().now(); }
 
+  [[nodiscard]] std::unique_ptr<connection> open(std::size_t node, void (gateway_client::*on_open)(connection&));
+  [[nodiscard]] boost::json::object begin_login(connection& at);
+  void subscribe(connection& at, std::function<void()> then);
   void dial();
   void note_home(const boost::json::object& status);
   void log_in(connection& at);
@@ -128,6 +135,12 @@ private:
   void watch(std::unique_ptr<connection>& place);
   void close(std::unique_ptr<connection>& place, const std::string& why);
   std::int64_t send(connection& at, std::string_view method, boost::json::object params, on_response heard);
+  void note_lease(std::size_t node, std::uint64_t number, std::int64_t asked_us);
+  void keep_standby();
+  void log_in_as_standby(connection& at);
+  void go_on_with_standby();
+  void watch_silence();
+  void tell_of_move(connection& at);
   void renew();
   void start(client_call wanted, base::duration timeout);
   void try_again(call_place call);
@@ -140,6 +153,13 @@ private:
   base::rng chance_;
   std::unique_ptr<connection> current_;   // requests go here
   std::unique_ptr<connection> candidate_; // logs in and subscribes
+  std::unique_ptr<connection> standby_;   // the second login
+  std::unique_ptr<connection> former_;    // tells a node that the lease has moved
+  base::time_point standby_from_{};
+  base::time_point tell_from_{};
+  std::size_t standby_tries_ = 0;
+  std::optional<base::time_point> silent_since_;    // of the current node, while a request waits
+  std::map<std::size_t, base::time_point> holders_; // by node: until when it counts the lease down
   std::size_t next_node_;
   std::size_t misses_ = 0; // nodes tried since one was ready
   base::time_point dial_from_{};

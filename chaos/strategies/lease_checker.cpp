@@ -99,11 +99,11 @@ void check_early_ends(run_evidence& run, const std::map<std::uint64_t, std::int6
   if (revokes)
     return;
   for (const auto& [number, lease] : history.leases)
-    if (!lease.is_released && ends.at(number) < lease.confirmed_us + lease.timeout_us * 99 / 100 &&
-        !lost_its_node(history, lease, ends.at(number)))
+    if (!lease.is_released && ends.at(number) < lease.confirmed_us + lease.timeout_us * 99 / 100)
       run.blame("lease_early", nullptr, ends.at(number),
                 fmt::format("lease {} was renewed at {} ms, for {} ms", number, lease.confirmed_us / 1000,
-                            lease.timeout_us / 1000));
+                            lease.timeout_us / 1000),
+                excuse_if(lost_its_node(history, lease, ends.at(number)), excuse::lease_ends_early));
 }
 
 } // namespace

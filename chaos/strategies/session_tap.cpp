@@ -26,7 +26,8 @@ void session_tap::on_arrival(tapped_socket& at, const std::string& text) {
   const auto request = boost::json::parse(text);
   const auto& method = request.at("method");
   const auto& params = request.at("params").as_object();
-  const bool holds = method == "login" || method == "lease.renew";
+  at.is_standby = at.is_standby || params.contains("standby");
+  const bool holds = (method == "login" && !at.is_standby) || method == "lease.renew";
   if (holds)
     at.holds[request.at("id").as_int64()] = world_.age_us();
   if (method == "order.place")
@@ -39,6 +40,8 @@ void session_tap::on_arrival(tapped_socket& at, const std::string& text) {
     at.samples = history_.statuses.size();
     history_.statuses.emplace_back();
   }
+  if (method == "lease.moved" && lease_ != 0)
+    history_.leases[lease_].moved_at[at.node] = world_.age_us();
   if (method == "logout" && lease_ != 0)
     history_.leases[lease_].is_released = true;
   if (holds || method == "order.place" || method == "order.edit") {
@@ -104,7 +107,7 @@ void session_tap::note_order(const tapped_socket& at, std::string_view id) {
   if (tables.claim_of(std::string{pool_name}, orders::keyed_id(order.id, order.key)) != nullptr)
     ++history_.teeth["order_repeated"];
   else
-    order.lease = std::max(order.lease, at.lease);
+    order.lease = std::max(order.lease, at.is_standby && at.lease == 0 ? lease_ : at.lease);
 }
 
 void session_tap::note_resume(const tapped_socket& at, std::uint64_t after) {

@@ -26,6 +26,7 @@ private:
     std::optional<std::size_t> samples{};         // their place in the history, once it has asked for the status
     status_sample told{};
     std::map<std::int64_t, timed_answer> requests{}; // for orders, without a response
+    bool is_standby = false;
   };
 
   void on_arrival(tapped_socket& at, const std::string& text);

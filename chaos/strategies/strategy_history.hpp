@@ -47,6 +47,7 @@ struct known_lease {
   std::int64_t confirmed_us = 0;                      // the last time that has to count
   std::map<std::size_t, std::int64_t> last_at{};      // likewise `renewed_us`, by node
   std::map<std::size_t, std::int64_t> confirmed_at{}; // likewise `confirmed_us`
+  std::map<std::size_t, std::int64_t> moved_at{};     // by node: when it was last told that another one holds it
   std::int64_t ended_us = never_us;                   // when a strategy was first told so
   bool is_released = false;                           // by its strategy
   bool is_kept = false;                               // its strategy still renews it at rest

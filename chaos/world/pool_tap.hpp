@@ -35,9 +35,11 @@ namespace cafnode::chaos {
     const auto parts = book.labels().read(label);
     if (!parts)
       continue;
-    if (row.node != node)
-      return "I5_sent_by_old_owner";
     const auto known = book.find(parts->intent);
+    const bool is_repeated_exit = known && known->asked.reduce_only && !known->latest().is_known() &&
+                                  parts->attempt == 1 && (row.said.is_silent || !row.said.is_live);
+    if (row.node != node && !is_repeated_exit)
+      return "I5_sent_by_old_owner";
     const bool is_covered = (parts->epoch != 0 && !row.said.block.instruments.empty()) ||
                             (known && (known->latest().number >= parts->attempt ||
                                        follows_logged_cancel(frame, book, *known, parts->attempt)));

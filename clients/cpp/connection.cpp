@@ -97,7 +97,13 @@ void connection::on_sent() {
 }
 
 void connection::on_pong() {
-  awaits_pong_ = false;
+  awaits_pong_ = is_ping_due_ = false;
+  ++pongs_;
+  changed_.notify_all();
+}
+
+void connection::ping_soon() {
+  is_ping_due_ = true;
   changed_.notify_all();
 }
 
@@ -146,8 +152,8 @@ void connection::take(const json::value& message) {
 task<void> connection::keep_pinging(std::shared_ptr<connection> self) {
   auto& link = *self;
   for (;;) {
-    const bool is_closed = co_await link.wait_closed(ping_pause);
-    if (is_closed)
+    co_await link.changed_.within(ping_pause, [&link] { return link.is_ping_due_ || !link.is_open(); });
+    if (!link.is_open())
       co_return;
     const auto asked_at = steady::now();
     const auto messages = link.messages_;
@@ -156,6 +162,7 @@ task<void> connection::keep_pinging(std::shared_ptr<connection> self) {
     auto limit = time_limit::patient(pong_wait);
     const bool is_heard =
         co_await link.changed_.until(limit, [&link] { return !link.awaits_pong_ || !link.is_open(); });
+    link.round_trip_ = steady::now() - asked_at;
     // After a busy time the pong may still lie behind messages that are being read.
     const bool is_behind = steady::now() - asked_at > 2 * pong_wait && link.messages_ != messages;
     if (!is_heard && !is_behind)

@@ -55,6 +55,14 @@ public:
 
   [[nodiscard]] const std::string& close_reason() const noexcept { return close_reason_; }
 
+  /// Messages and pongs, so far.
+  [[nodiscard]] std::uint64_t signs_of_life() const noexcept { return messages_ + pongs_; }
+
+  /// Of the last ping.
+  [[nodiscard]] steady::duration round_trip() const noexcept { return round_trip_; }
+
+  void ping_soon();
+
   /// It was closed since the node has sent something that this client does not understand.
   [[nodiscard]] bool was_unreadable() const noexcept { return was_unreadable_; }
 
@@ -77,6 +85,9 @@ private:
   std::uint64_t last_number_ = 0;
   std::uint64_t last_sent_ = 0;
   std::uint64_t messages_ = 0; // received
+  std::uint64_t pongs_ = 0;
+  steady::duration round_trip_ = pong_wait;
+  bool is_ping_due_ = false;
   bool has_opened_ = false;
   bool is_sending_ = false;
   bool awaits_pong_ = false;

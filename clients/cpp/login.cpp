@@ -63,12 +63,15 @@ std::string random_name(std::size_t bytes) {
   return hex_of(drawn);
 }
 
-task<outcome<welcome>> log_in(connection& at, const client_options& as) {
+task<outcome<welcome>> log_in(connection& at, const client_options& as, bool is_standby) {
   const bool is_open = co_await at.open();
   if (!is_open)
     co_return base::failure{error{error_kind::refused, "not_live", at.close_reason()}};
   auto limit = time_limit::patient(login_wait);
-  for (auto params = signed_login(as);;) {
+  auto params = signed_login(as);
+  if (is_standby)
+    params["standby"] = true;
+  for (;;) {
     connection::request login{at, "login", params};
     const auto result = co_await login.response(limit);
     if (result || !drop_refused_parameter(params, result.fault().text))

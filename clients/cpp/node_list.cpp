@@ -22,6 +22,12 @@ node_list::indexes node_list::named(const std::string& name) const {
   return found;
 }
 
+node_list::indexes node_list::others_than(const std::string& node) const {
+  auto found = in_turn();
+  std::erase_if(found, [&](std::size_t index) { return nodes_[index].name == node; });
+  return found;
+}
+
 void node_list::note_login(std::size_t index, const welcome& result, time_point now) {
   nodes_[index].name = result.node;
   if (result.lease)

@@ -25,6 +25,9 @@ public:
   /// From the one that was used last.
   [[nodiscard]] indexes in_turn() const;
 
+  /// Those that may be another node's, in turn.
+  [[nodiscard]] indexes others_than(const std::string& node) const;
+
   void put_first(std::size_t index) noexcept { first_ = index; }
 
   void pass_over_first() noexcept { first_ = (first_ + 1) % nodes_.size(); }

@@ -13,6 +13,12 @@ constexpr std::chrono::milliseconds response_grace{500}; // a node answers by ti
 constexpr std::chrono::seconds move_wait{3};             // for the responses to new orders; the budget may take 2 s
 constexpr std::chrono::seconds timeout_max{60};
 
+void tell_former_nodes(const std::shared_ptr<standby>& teller, const welcome& login, const node_list& nodes) {
+  if (teller && login.lease)
+    for (const auto index : nodes.holders_besides(login.node, steady::now()))
+      teller->tell_of_move(index, steady::now() + std::chrono::milliseconds{login.lease_ms});
+}
+
 bool says_first(const json::object& params) {
   const auto* first = params.if_contains("first");
   return first != nullptr && *first == true;
@@ -71,6 +77,14 @@ task<outcome<done>> session::start() {
   if (failure_)
     co_return base::failure{*failure_};
   start_task(executor_, keep_connected(shared_from_this()));
+  if (login_.may_trade && nodes_.size() > 1) {
+    standby_ = std::make_shared<standby>(
+        executor_, options_,
+        standby::owner{[this] { return nodes_.others_than(login_.node); },
+                       [this](std::size_t index) { return dial(index); },
+                       [this](std::size_t index, const welcome& as) { nodes_.note_login(index, as, steady::now()); }});
+    standby_->start();
+  }
   co_return done{};
 }
 
@@ -80,6 +94,8 @@ void session::fail(error why) {
   for (const auto& each : {std::exchange(connection_, {}), std::exchange(candidate_, {})})
     if (each)
       each->close(failure_->text);
+  if (standby_)
+    standby_->stop();
   changed_.notify_all();
   arrived_.notify_all();
 }
@@ -158,9 +174,12 @@ task<outcome<json::value>> session::call(repeated_call& what) {
       break;
     }
     const auto at = connection_;
-    auto result = co_await try_once(*at, what, deadline);
+    const bool was_first = says_first(what.params);
+    auto result = co_await try_once(at, what, deadline);
     if (result)
       co_return result;
+    if (was_first && result.fault().kind == error_kind::refused && result.fault().sent == "no")
+      what.params["first"] = true;
     if (!tries.take(result.fault()))
       break;
     if (result.fault().kind == error_kind::refused && result.fault().reason == "not_master" && nodes_.size() > 1 &&
@@ -171,19 +190,25 @@ task<outcome<json::value>> session::call(repeated_call& what) {
   co_return base::failure{tries.result(failure_)};
 }
 
-task<outcome<json::value>> session::try_once(connection& at, repeated_call& what, steady::time_point deadline) {
+task<outcome<json::value>> session::try_once(const link& at, repeated_call& what, steady::time_point deadline) {
   const std::size_t counted = says_first(what.params) ? 1 : 0;
   const bool has_first = what.params.contains("first");
   if (auto* timeout_ms = what.params.if_contains("timeout_ms"))
     *timeout_ms = std::max<std::int64_t>(1, (deadline - steady::now()) / std::chrono::milliseconds{1});
   if (!login_.early) // a node of an older version
     what.params.erase("first");
-  connection::request sent{at, what.method, what.params};
+  connection::request sent{*at, what.method, what.params};
   if (has_first)
     what.params["first"] = false;
   first_tries_ += counted;
-  const on_exit ended{[this, counted] {
+  // To leave would end a lease that ends with its socket.
+  const bool is_urgent = standby_ && what.method.starts_with("order.") && !options_.cancel_on_disconnect;
+  if (is_urgent)
+    standby_->begin_request(at);
+  const on_exit ended{[this, counted, is_urgent] {
     first_tries_ -= counted;
+    if (is_urgent)
+      standby_->end_request();
     if (is_leaving_)
       changed_.notify_all();
   }};
@@ -213,12 +238,51 @@ task<void> session::replace_connection() {
   inbox_.doubt_unlogged();
   mark_markets_stale();
   nodes_.pass_over_first();
+  if (auto second = standby_ ? standby_->take() : std::nullopt) {
+    co_await go_on_with(std::move(*second));
+    co_return;
+  }
   while (!failure_) {
     const bool is_found = co_await find_node(false);
     if (is_found)
       break;
     co_await changed_.within(retry_pause, [this] { return failure_.has_value(); });
   }
+}
+
+/// Requests wait neither for the subscriptions nor for the lease, which needs a master.
+task<void> session::go_on_with(standby::login second) {
+  use(second.index, second.link, second.result);
+  connection::request renewal{*second.link, "lease.renew", {}};
+  const auto subscribed = co_await subscribe(*second.link, second.result);
+  if (!subscribed)
+    co_return second.link->close(subscribed.fault().text);
+  auto limit = time_limit::patient(login_wait);
+  const auto renewed = co_await renewal.response(limit);
+  const auto lease = read_result(
+      renewed, [](const json::value& said) { return read_field<std::optional<std::uint64_t>>(said, "lease"); });
+  login_.ready = login_.ready && lease.has_value();
+  if (lease) {
+    inbox_.note_lease(login_.lease = lease.value());
+    nodes_.note_login(second.index, login_, steady::now());
+    tell_former_nodes(standby_, login_, nodes_);
+  }
+}
+
+session::link session::dial(std::size_t index) {
+  return std::make_shared<connection>(
+      executor_, nodes_.address(index), tls_,
+      [this](std::string_view method, const json::value& params) { inbox_.notify(method, params); });
+}
+
+void session::use(std::size_t index, link at, const welcome& as) {
+  if (connection_)
+    nodes_.note_login(login_index_, login_, steady::now());
+  nodes_.put_first(login_index_ = index);
+  login_ = as;
+  connection_ = std::move(at);
+  tell_former_nodes(standby_, login_, nodes_);
+  changed_.notify_all();
 }
 
 /// The first node that is ready; else one that can still cancel.
@@ -260,9 +324,7 @@ task<void> session::go_home() {
 }
 
 task<outcome<bool>> session::enter(std::size_t index, bool only_if_ready, std::string only_at) {
-  const auto at = candidate_ = std::make_shared<connection>(
-      executor_, nodes_.address(index), tls_,
-      [this](std::string_view method, const json::value& params) { inbox_.notify(method, params); });
+  const auto at = candidate_ = dial(index);
   const on_exit closing{[this, &at] {
     candidate_.reset();
     if (at != connection_)
@@ -283,12 +345,7 @@ task<outcome<bool>> session::enter(std::size_t index, bool only_if_ready, std::s
   const auto subscribed = co_await subscribe(*at, login.value());
   if (!subscribed || failure_)
     co_return given_up(failure_ ? *failure_ : subscribed.fault());
-  if (connection_)
-    nodes_.note_login(login_index_, login_, steady::now());
-  nodes_.put_first(login_index_ = index);
-  login_ = login.value();
-  connection_ = at;
-  changed_.notify_all();
+  use(index, at, login.value());
   co_return true;
 }
 

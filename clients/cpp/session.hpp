@@ -1,8 +1,7 @@
 #pragma once
 
 #include "clients/cpp/inbox.hpp"
-#include "clients/cpp/login.hpp"
-#include "clients/cpp/node_list.hpp"
+#include "clients/cpp/standby.hpp"
 
 namespace cafnode::strategy {
 
@@ -62,13 +61,16 @@ private:
   using link = std::shared_ptr<connection>;
 
   [[nodiscard]] std::optional<error> read_options();
-  [[nodiscard]] task<outcome<json::value>> try_once(connection& at, repeated_call& what, steady::time_point deadline);
+  [[nodiscard]] task<outcome<json::value>> try_once(const link& at, repeated_call& what, steady::time_point deadline);
   [[nodiscard]] static task<void> keep_connected(std::shared_ptr<session> self);
   [[nodiscard]] task<void> replace_connection();
   [[nodiscard]] task<bool> find_node(bool only_if_ready);
   [[nodiscard]] task<void> go_home();
   /// True: it is the connection now. False: that node is not ready, or has another name.
   [[nodiscard]] task<outcome<bool>> enter(std::size_t index, bool only_if_ready, std::string only_at = {});
+  [[nodiscard]] link dial(std::size_t index);
+  void use(std::size_t index, link at, const welcome& as);
+  [[nodiscard]] task<void> go_on_with(standby::login second);
   [[nodiscard]] task<void> leave();
   [[nodiscard]] task<outcome<done>> subscribe(connection& at, const welcome& as);
   [[nodiscard]] static task<void> log_out_beside(std::shared_ptr<session> self, std::size_t index);
@@ -87,8 +89,9 @@ private:
   welcome login_;
   std::size_t login_index_ = 0;
   link connection_;
-  link candidate_;     // that is being entered
-  std::string faults_; // of the last round over the nodes
+  link candidate_;                   // that is being entered
+  std::shared_ptr<standby> standby_; // null: it keeps no second login
+  std::string faults_;               // of the last round over the nodes
   std::optional<error> failure_;
   std::size_t first_tries_ = 0;                       // of new orders, without a response
   std::size_t logouts_ = 0;                           // under way at former nodes

@@ -12,6 +12,8 @@ namespace {
 
 constexpr std::size_t batch_max = 100;
 constexpr std::chrono::seconds login_within{10};
+constexpr std::size_t held_max = 256; // messages, after a pause of this node
+constexpr std::chrono::milliseconds held_for{5};
 
 const native_method* find_method(std::string_view name) {
   for (const auto methods : {order_methods, session_methods, data_methods, account_methods}) {
@@ -26,7 +28,23 @@ class native_socket final : public client_socket {
 public:
   using client_socket::client_socket;
 
+  /// A client that has left meanwhile has closed its socket, which shows behind its requests.
   void on_message(std::string_view text) override {
+    if (held_.empty() && !(key() && may_be_left()))
+      return read(text);
+    held_since_ = held_.empty() ? context().loop.now() : held_since_;
+    held_.emplace_back(text);
+    if (held_.size() >= held_max)
+      read_held();
+  }
+
+  void read_held() {
+    for (const auto& text : std::exchange(held_, {}))
+      if (is_open())
+        read(text);
+  }
+
+  void read(std::string_view text) {
     if (!context().why_closed.empty())
       return;
     plain_request_reader reader;
@@ -49,6 +67,8 @@ public:
 
   void tick() override {
     client_socket::tick();
+    if (!held_.empty() && context().loop.now() - held_since_ >= held_for)
+      read_held();
     if (is_anonymous() && age() > login_within)
       close(close_code::policy, "no login within 10 s");
     if (const auto* market =
@@ -67,8 +87,12 @@ public:
   }
 
   void on_closed() override {
+    for (const auto& text : std::exchange(held_, {})) // what lowers risk is never too old
+      if (text.find("\"order.cancel") != std::string::npos || text.find("\"logout\"") != std::string::npos ||
+          text.find("\"lease.moved\"") != std::string::npos)
+        read(text);
     client_socket::on_closed();
-    if (state_->ends_with_socket && key() && !was_sent_away())
+    if (state_->ends_with_socket && !is_standby() && key() && !was_sent_away())
       context().inputs.strategies->release(key()->name, state_->session);
   }
 
@@ -122,6 +146,8 @@ private:
   }
 
   std::shared_ptr<native_state> state_ = std::make_shared<native_state>();
+  std::vector<std::string> held_;
+  base::time_point held_since_{};
 };
 
 } // namespace

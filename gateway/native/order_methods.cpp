@@ -212,7 +212,10 @@ bool is_fresh(const native_call& call) {
 
 /// Whatever a strategy asks for shows that its loop runs. False: it has no lease here.
 bool renews_lease(const native_call& call) {
-  const auto& state = *call.state;
+  auto& state = *call.state;
+  if (call.socket->is_standby() && state.lease_timeout != milliseconds{0})
+    return (state.lease =
+                call.context().inputs.strategies->join(call.key().name, state.session, state.lease_timeout)) != 0;
   // While a lease that has run out here is asked for again, the log may have ended it without this node knowing.
   const bool is_held = state.lease != 0 && !call.context().orders.is_asking_for(call.key().name, state.session);
   return state.lease_timeout == milliseconds{0} ||
@@ -295,8 +298,10 @@ void place(native_call& call) {
     return refuse_without_lease(call, timeout);
   if (!order.reduce_only && !is_fresh(call))
     return;
-  order.is_early = call.state->is_early;
+  order.is_early = call.state->is_early && !call.socket->is_standby(); // only the log knows that the lease goes on
   order.id_use = may_repeat ? order.id_use : session::id_use::first;
+  if (order.reduce_only && may_repeat && call.socket->may_be_left()) // another node may have sent it by now
+    order.id_use = session::id_use::repeat;
   order.origin.key = call.key().name;
   order.origin.lease = order.is_protective || CAFNODE_MUTANT(order_without_lease) ? 0 : call.state->lease;
   auto done = answering(call, pool->name, order.id, order.instrument);
@@ -307,7 +312,7 @@ void edit(native_call& call) {
   call.in.require({"id"});
   session::edit_order change{orders::keyed_id(read_id(call.in), call.key().name), call.in.amount("amount"),
                              call.in.number("price")};
-  change.is_early = call.state->is_early;
+  change.is_early = call.state->is_early && !call.socket->is_standby();
   const auto named = call.in.text("pool", text_kind::connection);
   const auto timeout = read_timeout(call.in);
   if (call.in.may_have_unread())

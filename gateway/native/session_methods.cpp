@@ -1,3 +1,4 @@
+#include "actors/risk/risk_board.hpp"
 #include "control/strategies/rule_requests.hpp"
 #include "gateway/native/native_call.hpp"
 #include "gateway/rpc/credentials.hpp"
@@ -21,6 +22,7 @@ constexpr auto new_key_patience = 500ms; // another node may have made it a mome
 struct login_request {
   signed_text proof;
   native_state wanted;
+  bool is_standby = false;
 };
 
 rpc_reply login_result_of(gateway_context& context, const risk::strategy_key& key, const native_state& state,
@@ -81,9 +83,10 @@ void complete_login(const std::shared_ptr<client_socket>& socket, const std::sha
   else if (timeout == 0ms && (longest != 0ms || asked.wanted.ends_with_socket))
     timeout = longest == 0ms ? usual_lease : std::min(usual_lease, longest);
   socket->log_in(key);
+  socket->set_standby(asked.is_standby);
   *state = std::move(asked.wanted);
   const bool is_current = context.inputs.strategies->is_current();
-  if (state->lease_timeout == 0ms || !is_current)
+  if (state->lease_timeout == 0ms || !is_current || asked.is_standby)
     return respond(login_result_of(context, key, *state, is_current));
   // Without a lease it may still cancel.
   context.orders.with_lease(key.name, state->session, state->lease_timeout,
@@ -111,6 +114,7 @@ void login(native_call& call) {
       std::chrono::milliseconds{in.whole("lease_ms", control::lease_min_ms, control::lease_max_ms).value_or(0)};
   asked.wanted.ends_with_socket = in.flag("cancel_on_disconnect").value_or(false);
   asked.wanted.is_early = in.flag("early").value_or(false);
+  asked.is_standby = in.flag("standby").value_or(false);
   if (const auto version = in.whole("api_version", 1, INT32_MAX)) {
     asked.wanted.version = static_cast<api_version>(std::min(*version, static_cast<std::int64_t>(latest_api_version)));
     asked.wanted.is_version_stated = true;
@@ -133,12 +137,13 @@ void login(native_call& call) {
 void renew_lease(native_call& call) {
   if (call.is_faulty())
     return;
-  const auto answer = [state = call.state,
+  const auto answer = [state = call.state, socket = call.socket,
                        respond = call.respond](const base::result<std::uint64_t, session::order_outcome>& lease) {
     if (!lease)
       return respond(base::failure{native_error(lease.fault())});
     const bool is_new = std::exchange(state->lease, lease.value()) != lease.value();
     state->has_had_lease = true;
+    socket->set_standby(false);
     json_writer out;
     out.open_object()
         .field("lease", state->lease == 0 ? std::nullopt : std::optional{state->lease})
@@ -150,6 +155,13 @@ void renew_lease(native_call& call) {
   if (call.state->lease_timeout == 0ms)
     return answer(std::uint64_t{0});
   call.context().orders.with_lease(call.key().name, call.state->session, call.state->lease_timeout, answer);
+}
+
+void note_moved(native_call& call) {
+  if (call.is_faulty())
+    return;
+  call.context().inputs.strategies->board()->leases().note_moved(call.key().name, call.state->session);
+  call.respond(std::string{"{}"});
 }
 
 void logout(native_call& call) {
@@ -183,6 +195,7 @@ void discover(native_call& call) {
 constexpr std::array methods_of_sessions{
     native_method{"login", method_access::anybody, login, 100},
     native_method{"lease.renew", method_access::key, renew_lease, 1, true},
+    native_method{"lease.moved", method_access::key, note_moved, 1, true},
     native_method{"logout", method_access::key, logout, 1, true},
     native_method{"status.subscribe", method_access::key, subscribe_status, 20},
     native_method{"rpc.discover", method_access::anybody, discover, 100},

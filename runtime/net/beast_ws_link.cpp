@@ -70,6 +70,11 @@ void link_core::acquit() {
     trial_->acquit();
 }
 
+void link_core::discard_unsent() {
+  if (ws_)
+    ws_->discard_unsent();
+}
+
 void link_core::on_dialed(dialer::outcome dialed) {
   dialer_ = nullptr;
   if (!dialed)
@@ -299,6 +304,8 @@ public:
   void proven() override { core_->proven(); }
 
   void acquit() override { core_->acquit(); }
+
+  void discard_unsent() override { core_->discard_unsent(); }
 
   void read_next() override { core_->read_next(); }
 

@@ -30,6 +30,7 @@ public:
   void open();
   void proven();
   void acquit();
+  void discard_unsent();
   void read_next();
   void read_backlog();
   bool send(std::string_view text, std::uint64_t mark);

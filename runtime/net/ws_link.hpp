@@ -93,6 +93,9 @@ public:
   /// The link is about to end for what is not its address's fault, as a login that was refused: it does not count.
   virtual void acquit() {}
 
+  /// The link is about to end because its peer is silent. What it has sent must not arrive when the network is back.
+  virtual void discard_unsent() {}
+
   /// Asks for the next message. Once for each on_link_open or on_link_frame.
   virtual void read_next() = 0;
 

@@ -104,6 +104,11 @@ void ws_stream::drop_in_order() noexcept {
   drop();
 }
 
+void ws_stream::discard_unsent() noexcept {
+  boost::system::error_code ignored; // it may be closed already
+  link_.socket().set_option(boost::asio::socket_base::linger{true, 0}, ignored);
+}
+
 void ws_stream::discard_until_end() {
   link_.finish_sending();
   discard_all(link_.socket(), weak_owner_.lock());

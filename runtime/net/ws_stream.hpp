@@ -98,6 +98,9 @@ public:
   /// The same, but the peer sees an end and not a reset.
   void drop_in_order() noexcept;
 
+  /// What the peer has not confirmed when the socket is closed is not sent again.
+  void discard_unsent() noexcept;
+
   /// After `on_ended`: stops sending, discards what still comes, and calls `on_ended` again at the peer's end.
   void discard_until_end();
 

@@ -436,5 +436,62 @@ class Repetitions(unittest.IsolatedAsyncioTestCase):
                 await anext(client.events())
 
 
+class NodeOfTwo:
+    """Keeps the names of all requests, and takes every order. A frozen one reads nothing."""
+
+    def __init__(self, name):
+        self.name, self.methods, self.sockets, self.is_old = name, [], [], False
+
+    async def serve(self, socket, *_):
+        self.sockets.append(socket)
+        with contextlib.suppress(websockets.ConnectionClosed):
+            async for text in socket:
+                request = json.loads(text)
+                method, params = request["method"], request["params"]
+                self.methods.append("standby" if params.get("standby") else method)
+                results = {"login": {"node": self.name, "may_trade": True, "ready": True, "early": True, "pools": [],
+                                     "lease_ms": 60_000, "lease": None if params.get("standby") else 1},
+                           "orders.subscribe": {"stream": "1", "seq": 0, "resumed": True}, "lease.renew": {"lease": 1},
+                           "order.place": {"order": order(params.get("id")), "epoch": 1, "record": 1}}
+                refusal = {"code": 1, "message": "standby is no parameter", "data": {"reason": "bad_request"}}
+                is_refused = self.is_old and params.get("standby")
+                answer = {"error": refusal} if is_refused else {"result": results.get(method, {})}
+                await socket.send(json.dumps({"id": request["id"], **answer}))
+
+    async def hears(self, method):
+        async with asyncio.timeout(20):
+            while method not in self.methods:
+                await asyncio.sleep(0.01)
+
+
+class SecondLogin(unittest.IsolatedAsyncioTestCase):
+    async def connect(self, is_second_old=False):
+        asyncio.get_running_loop().set_debug(False)
+        self.first, self.second = nodes = NodeOfTwo("first"), NodeOfTwo("second")
+        self.second.is_old = is_second_old
+        servers = [await self.enterAsyncContext(websockets.serve(each.serve, "127.0.0.1", 0, close_timeout=0.1))
+                   for each in nodes]
+        urls = [f"127.0.0.1:{next(iter(each.sockets)).getsockname()[1]}" for each in servers]
+        client = await self.enterAsyncContext(Client(urls, "k", "s", timeout=20))
+        await self.second.hears("standby")
+        await (await self.second.sockets[0].ping() if not is_second_old else self.second.sockets[0].wait_closed())
+        await client.place("X", "buy", 10, 1)
+        return client
+
+    async def test_a_frozen_node_is_left_without_a_new_login_and_is_told_of_the_move(self):
+        client = await self.connect()
+        self.first.sockets[0].transport.pause_reading()
+        await client.place("X", "buy", 10, 1)
+        self.assertIn("order.place", self.second.methods)
+        self.assertNotIn("login", self.second.methods)
+        await self.first.hears("lease.moved")
+
+    async def test_a_node_that_takes_no_second_login_still_takes_over(self):
+        client = await self.connect(is_second_old=True)
+        await self.first.sockets[0].close()
+        await client.place("X", "buy", 10, 1)
+        self.assertLess(self.second.methods.index("login"), self.second.methods.index("order.place"))
+
+
 if __name__ == "__main__":
     unittest.main()

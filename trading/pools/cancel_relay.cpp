@@ -132,7 +132,8 @@ bool cancel_relay::is_owner_able(const std::string& connection) const {
     return here != nullptr && gate_that_cancels(*here) != nullptr;
   }
   const auto* sight = row_of(at_.picture.seen.nodes, row.node);
-  return sight != nullptr && sight->link.is_heard && at_.has_lease() && row.said.is_live && row.heir.empty();
+  return sight != nullptr && sight->link.is_heard && at_.has_lease() && row.said.is_live && !row.said.is_silent &&
+         row.heir.empty();
 }
 
 /// A session on this node knows more than the log, above all while there is no master.
@@ -141,6 +142,16 @@ orders::attempt cancel_relay::latest_of(const std::string& connection, const ord
   const auto ledger = here != nullptr ? here->record->orders() : nullptr;
   const auto known = ledger ? ledger->find(logged.latest().report.label) : std::nullopt;
   return known ? known->latest() : logged.latest();
+}
+
+/// A witness saves the credits of a cancel that another node has sent.
+bool cancel_relay::is_over(const std::string& connection, const orders::intent& logged) const {
+  const auto latest = latest_of(connection, logged);
+  const auto* witness = at_.witness_of(at_.tables().connections.at(connection).pool);
+  const auto* heard = witness != nullptr && !latest.report.trigger ? witness->find(latest.report.label) : nullptr;
+  return latest.is_over() || (heard != nullptr && heard->report && heard->report->order_id == latest.report.order_id &&
+                              (heard->report->state == venues::order_state::cancelled ||
+                               heard->report->state == venues::order_state::filled));
 }
 
 // -- the cancels ------------------------------------------------------------------------------------------------------
@@ -182,7 +193,7 @@ void cancel_relay::follow(const std::string& connection, watched_connection& wat
   for (auto at = watched.orders.begin(); at != watched.orders.end();) {
     auto& one = at->second;
     const auto* logged = row_of(live, at->first);
-    const bool was_over = std::exchange(one.is_over, logged == nullptr || latest_of(connection, *logged).is_over());
+    const bool was_over = std::exchange(one.is_over, logged == nullptr || is_over(connection, *logged));
     if (!one.is_over)
       oldest_left = std::min(oldest_left, one.since);
     else if (!was_over)
@@ -199,7 +210,9 @@ void cancel_relay::collect_result(unwanted_order& one) const {
   const auto result = one.handed ? one.handed->result.load() : session::cancel_result::pending;
   if (!one.handed || (result == session::cancel_result::pending && at_.now() - one.handed_at < answer_patience))
     return;
-  if (result != session::cancel_result::pending)
+  if (result == session::cancel_result::gone)
+    one.may_have_fired = one.handed->is_stop;
+  if (result != session::cancel_result::pending && !(result == session::cancel_result::gone && one.may_have_fired))
     one.retry.note(result, !one.handed->order_id.empty() || at_.now() - one.since > label_tries_span, at_.now());
   ++one.turn;
   one.handed = nullptr;
@@ -241,9 +254,9 @@ void cancel_relay::relay(const std::string& connection, watched_connection& watc
       continue;
     one.handed = std::make_shared<session::relayed_cancel>();
     one.handed->instrument = logged.asked.instrument;
-    one.handed->order_id = order.order_id;
+    one.handed->order_id = one.may_have_fired && order.trigger ? std::string{} : order.order_id;
     one.handed->label = order.label;
-    one.handed->is_stop = order.trigger.has_value();
+    one.handed->is_stop = order.trigger && !one.may_have_fired;
     one.handed_at = now;
     ++handed;
     process::tell(at_.self, (*gates)[one.turn % gates->size()], session::relay_cancel{one.handed});

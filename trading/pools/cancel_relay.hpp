@@ -39,6 +39,9 @@ public:
   /// Whether the exchange has told this node that this unsettled order is not open; the log may not know.
   [[nodiscard]] bool is_gone(std::string_view connection, std::uint64_t intent) const;
 
+  /// False: its cancels are relayed at once.
+  [[nodiscard]] bool is_owner_able(const std::string& connection) const;
+
   /// A session that has just come to this node learns what was withdrawn, before it can restore an order.
   void settle();
   /// Hands the cancels that are due to the sessions.
@@ -52,6 +55,7 @@ private:
     bool is_over = false; // its latest attempt
     std::string target{}; // the label and the ID that `retry` speaks of
     session::cancel_retry retry{};
+    bool may_have_fired = false; // the exchange has no such stop, so the next try is for the order that it has made
     std::shared_ptr<session::relayed_cancel> handed{};
     base::time_point handed_at{};
     std::size_t turn = 0; // among the sessions
@@ -66,7 +70,7 @@ private:
   [[nodiscard]] const unwanted_order* find(std::string_view connection, std::uint64_t intent) const;
   [[nodiscard]] const berth* own_session(const std::string& connection) const;
   [[nodiscard]] std::vector<caf::actor> gates_for(const std::string& connection) const;
-  [[nodiscard]] bool is_owner_able(const std::string& connection) const;
+  [[nodiscard]] bool is_over(const std::string& connection, const orders::intent& logged) const;
   [[nodiscard]] orders::attempt latest_of(const std::string& connection, const orders::intent& logged) const;
   void cancel_at(const berth& here, const std::string& label, const std::string& note) const;
   std::size_t withdraw_unlogged(const std::string& connection, const reason_of& why);

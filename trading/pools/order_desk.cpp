@@ -2,6 +2,7 @@
 
 #include "actors/old_formats/codec.hpp"
 #include "actors/orders/order_view.hpp"
+#include "actors/risk/closing_rules.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
 #include "runtime/base/points.hpp"
@@ -57,12 +58,25 @@ std::optional<order_outcome> beyond_older_nodes(const keeper_context& at, const 
                        at.why_not(orders::features::wide_numbers) + "; nothing was sent");
 }
 
+/// Whether a lost home's order with this ID is known, with its terms.
+bool is_found(const berth& here, const std::string& id) {
+  const auto stray = here.record->orders()->book().find_unnamed(id);
+  return stray && !stray->latest().report.amount.is_zero();
+}
+
+/// Under the halt that has left the sweep without a marker, the gate refuses all orders but exits.
+bool lacks_proof(const keeper_context& at, const berth& here, const order_wish& wish) {
+  return here.tenure()->awaits_marker && std::holds_alternative<session::place_order>(wish) && !is_reduce_only(wish) &&
+         !risk::bars_markers(at.tables().rules, here.pool().name);
+}
+
 /// After a direct pool's block the new owner has numbers of its own, so only an id that the lost home may have used has
-/// to wait for the sweep.
-bool passes_sweep(const session::label_block& unswept, const order_wish& wish) {
+/// to wait for the sweep, until its order is found.
+bool passes_sweep(const berth& here, const order_wish& wish) {
+  const auto& unswept = here.tenure()->unswept;
   const auto* order = std::get_if<session::place_order>(&wish);
   return order != nullptr && !unswept.keys.empty() &&
-         (order->id_use == session::id_use::first || !unswept.names(order->origin.key) ||
+         (order->id_use == session::id_use::first || !unswept.names(order->origin.key) || is_found(here, order->id) ||
           CAFNODE_MUTANT(known_id_before_sweep));
 }
 
@@ -114,7 +128,8 @@ std::optional<order_outcome> order_desk::why_not_now(const routed_wish& wanted, 
   const bool may_wait = is_edit && here->pool().rules.when_unavailable != conf::pool_wait::refuse;
   if ((!here->record->is_live() && !may_wait) || !here->record->gate())
     return not_now(refusal_reason::not_live, name + " is not live");
-  if (here->tenure()->is_swept || is_edit || passes_sweep(here->tenure()->unswept, wanted.wish))
+  if ((here->tenure()->is_swept && !lacks_proof(at_, *here, wanted.wish)) || is_edit ||
+      passes_sweep(*here, wanted.wish))
     return std::nullopt;
   return not_now(refusal_reason::not_live, name + " looks for orders that its last node has left no record of");
 }
@@ -228,7 +243,8 @@ void order_desk::begin(open_wish& one, berth& here, const session::cancel_order&
   here.note_cancel(order.name);
   if (here.record->gate())
     return ask_gate(one, here, order);
-  answer(one, session::cancel_while_down(*here.record, order.name, [] {}));
+  answer(one, session::cancel_while_down(
+                  *here.record, order.name, [] {}, order.note));
 }
 
 void order_desk::begin(open_wish& one, berth& here, reconcile_wish) {

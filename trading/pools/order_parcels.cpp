@@ -21,7 +21,7 @@ void fields(Archive& all, edit_order& of) {
 
 template<class Archive>
 void fields(Archive& all, cancel_order& of) {
-  all(of.name, of.waits_at_most, of.is_early);
+  all(of.name, of.waits_at_most, of.is_early, of.note);
 }
 
 template<class Archive>
@@ -67,9 +67,29 @@ void fields(Archive& all, routed_answer& of) {
     of.answer.end = end;
 }
 
+/// The fields of a fill lack whether its fee is in the base coin.
+template<class Archive>
+void fields(Archive& all, testimony& of) {
+  auto& fills = of.heard.fills;
+  std::vector<std::uint32_t> with_fee_in_base;
+  for (std::uint32_t place = 0; place < fills.size(); ++place)
+    if (fills[place].is_fee_in_base)
+      with_fee_in_base.push_back(place);
+  all(of.connection, of.epoch, of.heard.reports, fills, with_fee_in_base);
+  if constexpr (Archive::is_reading)
+    for (const auto place : with_fee_in_base)
+      if (place < fills.size())
+        fills[place].is_fee_in_base = true;
+}
+
+template<class Archive>
+void fields(Archive& all, unanswered_exit& of) {
+  all(of.connection, of.label, of.sent_ms, of.valid_until_ms);
+}
+
 namespace {
 
-constexpr std::uint16_t wish_kind = 1, answer_kind = 2, fill_kind = 3;
+constexpr std::uint16_t wish_kind = 1, answer_kind = 2, fill_kind = 3, testimony_kind = 4, exit_kind = 5;
 constexpr std::uint16_t old_version = 1, format_7_version = 2;
 
 template<class Content>
@@ -85,6 +105,15 @@ std::optional<Content> opened(const cluster::parcel& what, std::uint16_t kind) {
   Content content;
   const bool is_read = what.version == format_7_version ? orders::read_record(what.bytes, content)
                                                         : old_formats::read(what.bytes, content);
+  return is_read ? std::optional{std::move(content)} : std::nullopt;
+}
+
+/// Of a kind that no earlier format had.
+template<class Content>
+std::optional<Content> opened_in_format_7(const cluster::parcel& what, std::uint16_t kind) {
+  Content content;
+  const bool is_read = what.schema == cluster::parcel_schema::pool && what.kind == kind &&
+                       what.version == format_7_version && orders::read_record(what.bytes, content);
   return is_read ? std::optional{std::move(content)} : std::nullopt;
 }
 
@@ -123,11 +152,24 @@ cluster::parcel parcel_of(const orders::order_event& fill) {
 }
 
 std::optional<orders::order_event> early_fill_in(const cluster::parcel& what) {
-  if (what.schema != cluster::parcel_schema::pool || what.kind != fill_kind || what.version != format_7_version)
-    return std::nullopt;
-  orders::order_event event;
-  const bool is_read = orders::read_record(what.bytes, event) && event.fill && event.number == 0;
-  return is_read ? std::optional{std::move(event)} : std::nullopt;
+  auto event = opened_in_format_7<orders::order_event>(what, fill_kind);
+  return event && event->fill && event->number == 0 ? std::move(event) : std::nullopt;
+}
+
+cluster::parcel parcel_of(const testimony& what) {
+  return {cluster::parcel_schema::pool, testimony_kind, format_7_version, orders::record_of(what)};
+}
+
+cluster::parcel parcel_of(const unanswered_exit& what) {
+  return {cluster::parcel_schema::pool, exit_kind, format_7_version, orders::record_of(what)};
+}
+
+std::optional<testimony> testimony_in(const cluster::parcel& what) {
+  return opened_in_format_7<testimony>(what, testimony_kind);
+}
+
+std::optional<unanswered_exit> unanswered_exit_in(const cluster::parcel& what) {
+  return opened_in_format_7<unanswered_exit>(what, exit_kind);
 }
 
 std::optional<routed_wish> wish_in(const cluster::parcel& what) {

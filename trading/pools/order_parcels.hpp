@@ -2,6 +2,7 @@
 
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/pool_messages.hpp"
+#include "actors/session/sibling_messages.hpp"
 #include "runtime/cluster/links/parcel.hpp"
 #include "trading/pools/edit_guard.hpp"
 
@@ -22,6 +23,21 @@ struct routed_answer {
   std::uint64_t ticket = 0; // not 0: the edit is to be sent again with this, if its user still waits
 };
 
+/// To the owner of a connection: what another node has heard of its orders.
+struct testimony {
+  std::string connection;
+  std::uint64_t epoch = 0;
+  session::witnessed heard{};
+};
+
+/// From the owner of a silent connection: see session::repeat_exit.
+struct unanswered_exit {
+  std::string connection;
+  std::string label;
+  std::int64_t sent_ms = 0; // by the exchange's clock, both
+  std::int64_t valid_until_ms = 0;
+};
+
 /// What a node of this level lacks to carry the request out; none: nothing. It would take a stop for a plain order.
 [[nodiscard]] std::optional<orders::feature> missing_feature(const order_wish& what, std::uint32_t level);
 
@@ -31,10 +47,15 @@ struct routed_answer {
 [[nodiscard]] cluster::parcel parcel_of(const routed_answer& what, std::uint16_t version);
 /// An early fill, which gets no answer. Needs features::early_events.
 [[nodiscard]] cluster::parcel parcel_of(const orders::order_event& fill);
+/// These get no answer either. An older node drops them.
+[[nodiscard]] cluster::parcel parcel_of(const testimony& what);
+[[nodiscard]] cluster::parcel parcel_of(const unanswered_exit& what);
 
 // None: it is something else, or of a later version.
 [[nodiscard]] std::optional<routed_wish> wish_in(const cluster::parcel& what);
 [[nodiscard]] std::optional<routed_answer> answer_in(const cluster::parcel& what);
 [[nodiscard]] std::optional<orders::order_event> early_fill_in(const cluster::parcel& what);
+[[nodiscard]] std::optional<testimony> testimony_in(const cluster::parcel& what);
+[[nodiscard]] std::optional<unanswered_exit> unanswered_exit_in(const cluster::parcel& what);
 
 } // namespace cafnode::pool

@@ -193,7 +193,8 @@ void order_router::step(job& one) {
     return;
   if (one.out_under)
     log_for_new_owner(one);
-  if (now - one.asked >= cancel_relay::log_patience)
+  if (now - one.asked >= cancel_relay::log_patience ||
+      (one.intent != 0 && one.out_under && !relay_.is_owner_able(one.connection)))
     withdraw(one);
   const bool is_under_way = one.out_under || one.heard || one.command > at_.out.committed();
   if (now >= (is_under_way ? one.wanted.until : one.sent_by))
@@ -267,7 +268,7 @@ void order_router::send(job& one, const std::string& connection) {
       },
       wanted.wish);
   one.connection = connection;
-  one.out_under = row.epoch;
+  one.out_under = one.epoch = row.epoch;
   ++in_flight_[connection];
   one.hindrance = row.node + " has not answered";
   const bool is_remote = row.node != at_.inputs.node;
@@ -381,7 +382,10 @@ void order_router::send_to(const std::string& node, routed_wish wanted, order_de
 
 /// After a try that has no outcome.
 void order_router::try_again(job& one, const order_outcome& what, bool is_repeatable) {
-  one.is_doubtful |= what.end == request_end::unknown;
+  if (what.end == request_end::unknown) {
+    one.is_doubtful = true;
+    one.doubted = {one.connection, one.epoch};
+  }
   one.not_before = one.ticket != 0 ? at_.now() : at_.now() + (one.is_kept ? pool_tick : pool_tick / 5);
   one.hindrance = what.text;
   if (one.is_doubtful && !is_repeatable)
@@ -495,7 +499,7 @@ void order_router::withdraw(job& one) {
   if (one.intent == 0 || is_stopping_ || drops_cancels())
     return;
   one.is_doubtful = true;
-  relay_.withdraw(one.connection, one.intent);
+  relay_.withdraw(one.connection, one.intent, std::get<session::cancel_order>(one.wanted.wish).note);
 }
 
 /// For a cancel whose time is up. False: it is another request, or it cannot be kept; nobody was answered then.

@@ -62,6 +62,9 @@ private:
     std::optional<routed_answer> heard{};
     session::refusal_reason reason = session::refusal_reason::not_live; // of the hindrance
     base::time_point asked{};
+    std::uint64_t epoch = 0; // of the last try
+    std::optional<std::pair<std::string, std::uint64_t>>
+        doubted{}; // the connection and epoch of the last without an answer
 
     // Of a cancel.
     std::uint64_t intent = 0; // of its order in the log, on `connection`; 0: not known
@@ -103,6 +106,7 @@ private:
 
   // order_router_choice.cpp
   void place(job& one, session::place_order& order);
+  [[nodiscard]] bool has_doubt_ended(const job& one, const pool_spec& pool, const std::string& id) const;
   [[nodiscard]] bool goes_home(job& one, const pool_spec& pool, session::place_order& order);
   [[nodiscard]] bool asks_home(job& one, const std::string& name);
   [[nodiscard]] bool goes_to_stray(job& one, const std::string& id);

@@ -7,6 +7,7 @@
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
 #include "runtime/base/points.hpp"
+#include "trading/pools/exit_rules.hpp"
 #include "trading/pools/order_router.hpp"
 #include "trading/pools/part_answers.hpp"
 
@@ -89,11 +90,23 @@ void order_router::place(job& one, session::place_order& order) {
   if (!at_.has_lease())
     return wait(one, no_master, session::refusal_reason::not_master);
   if (one.is_doubtful && order.id_use == session::id_use::first && one.connection == pool.connection(home_number))
-    order.id_use = session::id_use::repeat;                                      // it may have gone ahead
-  if (one.is_doubtful && !is_for_home(at_.tables(), pool.name, one.wanted.wish)) // only that one can know
-    return send(one, one.connection);
-  if ((order.id.empty() || !goes_to_stray(one, order.id)) && !goes_home(one, pool, order))
+    order.id_use = session::id_use::repeat; // it may have gone ahead
+  if (one.is_doubtful && !is_for_home(at_.tables(), pool.name, one.wanted.wish) &&
+      !has_doubt_ended(one, pool, order.id))
+    return send(one, one.connection); // only that one can know
+  if (!order.id.empty() && goes_to_stray(one, order.id))
+    return;
+  if (is_for_home(at_.tables(), pool.name, one.wanted.wish) && (order.reduce_only || order.is_conditional()) &&
+      needs_no_sweep(at_, pool, order, sessions_.instruments(pool.exchange).get()))
+    order.id_use = session::id_use::first;
+  if (!goes_home(one, pool, order))
     place_anew(one, pool, order);
+}
+
+/// The log takes no record of an earlier epoch, and the order is not there.
+bool order_router::has_doubt_ended(const job& one, const pool_spec& pool, const std::string& id) const {
+  return one.doubted && at_.tables().connections.at(one.doubted->first).epoch != one.doubted->second &&
+         !goes_ahead(pool, id);
 }
 
 /// A strategy's order goes to the home of a direct pool. False: it need not, and the home cannot take it now.
@@ -102,7 +115,8 @@ bool order_router::goes_home(job& one, const pool_spec& pool, session::place_ord
   if (home == nullptr)
     return false;
   const auto* node = row_of(at_.picture.seen.nodes, home->node);
-  const bool takes_it = is_direct(pool) && one.wanted.target == pool.name && home->is_healthy() && home->heir.empty() &&
+  const bool takes_it = is_direct(pool) && one.wanted.target == pool.name && home->is_healthy() &&
+                        !home->said.is_silent && home->heir.empty() &&
                         (home->said.is_swept || !home->unswept.keys.empty()) && node != nullptr && node->link.is_heard;
   if (!takes_it && !is_for_home(at_.tables(), pool.name, one.wanted.wish))
     return false;
@@ -319,7 +333,8 @@ void order_router::cancel_unowned(job& one, const std::string& connection, const
   }
   one.hindrance = no_master;
   one.is_doubtful = true; // whatever is found from now on may be the work of this
-  one.command = at_.out.push(command::unwanted{connection, known->number});
+  one.command =
+      at_.out.push(command::unwanted{connection, known->number, std::get<session::cancel_order>(one.wanted.wish).note});
   withdraw(one);
 }
 

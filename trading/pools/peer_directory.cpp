@@ -1,6 +1,7 @@
 #include "trading/pools/peer_directory.hpp"
 
 #include "actors/pool/pool_messages.hpp"
+#include "runtime/process/tell.hpp"
 
 namespace cafnode::pool {
 
@@ -13,6 +14,15 @@ void peer_directory::look_up(const std::string& node, const std::function<void(b
         done(true);
       },
       [done](const caf::error&) { done(false); });
+}
+
+void peer_directory::tell(const std::string& node, const cluster::parcel& what) {
+  if (const auto* keeper = find(node))
+    return process::tell_anonymous(*keeper, what);
+  look_up(node, [this, node, what](bool is_found) {
+    if (is_found)
+      process::tell_anonymous(*find(node), what);
+  });
 }
 
 } // namespace cafnode::pool

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/pool/keeper_context.hpp"
+#include "runtime/cluster/links/parcel.hpp"
 #include "runtime/cluster/remote_name.hpp"
 
 namespace cafnode::pool {
@@ -15,6 +16,8 @@ public:
 
   /// Asks that node. `done` is told later whether `find` has its keeper now.
   void look_up(const std::string& node, const std::function<void(bool is_found)>& done);
+  /// Without a sender, so that nothing comes back. It is dropped if that node's keeper is not found.
+  void tell(const std::string& node, const cluster::parcel& what);
 
 private:
   process::process_base& self_;

@@ -320,8 +320,12 @@ void rule_writer::cancel_unwritten(bool has_halts) {
   // A node that reads the log again is about to learn who holds the lease now.
   const bool is_cut_off = at_.picture.has_caught_up && !at_.has_lease() && at_.now() - heard_at_ >= unwritten_max &&
                           at_.now() - awake_since_ >= 2 * unwritten_max && !CAFNODE_MUTANT(lease_waits_for_master);
-  const auto leases =
+  auto leases =
       is_cut_off ? board.leases().run_out(at_.tables().rules, at_.inputs.node, at_.now()) : std::set<std::uint64_t>{};
+  std::erase_if(leases, [&](std::uint64_t number) {
+    const auto& lease = at_.tables().rules.leases().at(number);
+    return board.leases().has_moved(lease.key, lease.session) && !CAFNODE_MUTANT(moved_lease_counted);
+  });
   if (leases.empty() && (!has_halts || CAFNODE_MUTANT(halt_waits_for_master)))
     return;
   const auto rules = at_.tables().rules.with_local(board.local_halts());

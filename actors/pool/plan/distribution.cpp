@@ -26,6 +26,11 @@ std::vector<responder> responders(const pool_tables& tables, const lookout& seen
   };
   if (!std::ranges::all_of(all, has_obstacle))
     std::erase_if(all, has_obstacle);
+  const auto is_silent = [&tables](const responder& each) {
+    return tables.connections.at(each.connection).said.is_silent;
+  };
+  if (!std::ranges::all_of(all, is_silent))
+    std::erase_if(all, is_silent);
   std::ranges::stable_sort(all, {}, [incumbent](const responder& each) {
     return std::pair{!each.is_measured, each.connection == incumbent ? each.cost_us : each.cost_us * 11 / 10 + 500};
   });

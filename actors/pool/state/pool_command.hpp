@@ -135,6 +135,9 @@ struct connection_report {
   std::uint32_t p99_us = 0;
   session::label_block block{};
   base::unknown_fields unknown{};
+  bool is_silent = false; // see answer_watch
+  bool is_witnessed =
+      false; // the lost home's block is over, and this node has heard the account's stream all through it
 };
 
 /// A command of the connection's ledger, as a journal has it.

@@ -100,7 +100,7 @@ void fields(Archive& all, node_report& of) {
 template<class Archive>
 void fields(Archive& all, connection_report& of) {
   all(of.unknown, of.connection, of.epoch, of.is_live, of.is_swept, of.is_proven, of.trouble, of.latency_us, of.mean_us,
-      of.p99_us, of.block);
+      of.p99_us, of.block, of.is_silent, of.is_witnessed);
 }
 
 } // namespace command

@@ -18,6 +18,9 @@ namespace {
 /// So many reducing requests may wait, however low `in_flight_max` is: a strategy closes all its positions at once.
 constexpr std::size_t reducing_waiting_min = 64;
 
+/// An older exit waits for the log. This node may have stood still, and its successor may have sent the repetition.
+constexpr std::chrono::milliseconds exit_ahead_within{100};
+
 /// Beyond `in_flight_max`, so many requests wait at most.
 constexpr std::int64_t burst_waiting_max = 1'000;
 
@@ -191,7 +194,7 @@ void admission_queue::ask(const cancel_order& wanted, caf::response_promise prom
   const auto has_id = [&wanted](const place_order& each) { return !each.id.empty() && each.id == wanted.name; };
   const bool has_waited = core_.book().number_of_id(wanted.name) == 0 && take_back(has_id) != 0;
   if (const auto intent = has_waited ? 0 : core_.book().number_of(wanted.name); intent != 0) {
-    cancels_.cancel(intent, std::move(promise), std::min(wanted.waits_at_most, order_wait_max), wanted.is_early);
+    cancels_.cancel(intent, std::move(promise), wanted);
     return core_.attend();
   }
   if (!has_waited)
@@ -452,7 +455,9 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
   if (auto wrong = wanted.is_conditional() ? add_conditions(core_, wanted, what) : std::nullopt)
     return refuse(wrong->reason, std::move(wrong->text));
   const bool has_its_label = !wanted.needs_label || core_.book().labels().can_append(wanted.origin.label);
-  auto cleared = risk_.clear(seen, wanted.may_go_ahead && has_its_label && !wanted.is_conditional());
+  const bool may_be_repeated = wanted.reduce_only && core_.now().steady - order.asked.steady > exit_ahead_within;
+  auto cleared =
+      risk_.clear(seen, wanted.may_go_ahead && has_its_label && !wanted.is_conditional() && !may_be_repeated);
   if (cleared.refusal)
     return refuse(cleared.refusal->reason, refusal_for(*cleared.refusal).text);
   const bool leaves_ahead = cleared.ahead_until_ms != 0;

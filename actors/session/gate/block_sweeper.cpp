@@ -19,6 +19,7 @@ constexpr std::int64_t repeated_for_ms = 30'000; // after the block's end, a swe
 
 constexpr std::int64_t marker_worth_ms = 2'000; // a lag up to this is waited out: a marker costs an order's credits
 
+constexpr std::chrono::milliseconds halt_look_pause{250};
 constexpr std::chrono::milliseconds terms_wait{25};
 constexpr std::size_t terms_waits_max = 80;
 
@@ -48,8 +49,8 @@ bool is_unrecorded(const orders::ledger& book, const std::string& label) {
   return parts && parts->birth_ms == book.birth_ms() && parts->epoch != 0 && book.number_of(label) == 0;
 }
 
-/// Whether a sweep that a halt has left without a marker is made again. An order that the exchange has accepted and
-/// does not show is a sign that the lists lag. Orders that reduce are not held up for that.
+/// Whether a sweep that a halt has left without a marker is made again at once. An order that the exchange has accepted
+/// and does not show is a sign that the lists lag. Orders that reduce are not held up for that.
 bool is_worth_repeating(const gate_core& core, const label_block& block) {
   const auto& outside = core.context.outside;
   if (!outside.risk || !core.context.config.care.proof.sends_markers ||
@@ -72,8 +73,12 @@ bool is_worth_repeating(const gate_core& core, const label_block& block) {
 /// closed orders.
 void block_sweeper::sweep() {
   const auto& tenure = core_.context.outside.tenure;
-  if (!tenure || tenure->is_swept || !core_.is_live)
+  if (!tenure || (tenure->is_swept && !tenure->awaits_marker) || !core_.is_live)
     return;
+  if (tenure->is_swept && are_markers_halted(core_.context)) {
+    timer_ = core_.self.after(halt_look_pause, [this] { sweep(); });
+    return;
+  }
   const auto& block = tenure->unswept;
   const bool lacks_trades = trades_.instruments < block.instruments.size();
   const bool lacks_closed = closed_.instruments < block.instruments.size() && reads_closed(block);
@@ -82,24 +87,30 @@ void block_sweeper::sweep() {
     timer_ = core_.self.after(terms_wait, [this] { sweep(); });
     return;
   }
-  if (!lacks_trades && !lacks_closed && is_worth_repeating(core_, block) &&
-      lists_.advance(block.instruments, block.until_ms) == list_barrier::state::unmarked) {
-    lists_.restart();
-    later_lists_.restart();
-    listed_ms_ = 0;
-    trades_.instruments = closed_.instruments = 0;
-    timer_ = core_.self.after({}, [this] { sweep(); });
-    return;
+  if ((!lacks_trades && !lacks_closed) || CAFNODE_MUTANT(block_unswept)) {
+    const bool is_unproven = !lacks_trades && !lacks_closed && core_.context.config.care.proof.sends_markers &&
+                             core_.context.outside.instruments &&
+                             lists_.advance(block.instruments, block.until_ms) == list_barrier::state::unmarked;
+    if (!is_unproven || !is_worth_repeating(core_, block)) {
+      tenure->is_swept = true;
+      tenure->awaits_marker = is_unproven;
+    }
+    return is_unproven ? begin_again() : void();
   }
-  tenure->is_swept = (!lacks_trades && !lacks_closed) || CAFNODE_MUTANT(block_unswept);
-  if (tenure->is_swept)
-    return;
   const bool is_hasty = CAFNODE_MUTANT(sweep_without_lag);
   if (!is_hasty && !have_lists_passed(block))
     return;
   if (listed_ms_ == 0)
     return ask(trades_, {}, is_hasty ? 0 : block.until_ms + core_.context.config.care.proof.lag_max_ms);
   read_lists(block, is_hasty ? 0 : second_reading_ms(block));
+}
+
+void block_sweeper::begin_again() {
+  lists_.restart();
+  later_lists_.restart();
+  listed_ms_ = 0;
+  trades_.instruments = closed_.instruments = 0;
+  timer_ = core_.self.after({}, [this] { sweep(); });
 }
 
 /// An order that ended just before the open orders were listed may be missing in the other lists for one more lag. A

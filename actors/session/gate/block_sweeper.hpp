@@ -45,6 +45,7 @@ private:
     process::timer timer;
   };
 
+  void begin_again();
   /// False: the lists may still show a time before the block's end.
   bool have_lists_passed(const label_block& block);
   /// From when the trades and the closed orders may be read, by the exchange's clock.

@@ -86,19 +86,20 @@ order_outcome answer_to_cancel(const orders::intent& one, const order_outcome& s
 
 } // namespace
 
-void cancel_queue::cancel(std::uint64_t intent, caf::response_promise promise, base::duration patience, bool is_early) {
+void cancel_queue::cancel(std::uint64_t intent, caf::response_promise promise, const cancel_order& wanted) {
   // An order that is over is marked, too: the exchange may still contradict that.
   if (const auto one = core_.book().find(intent); one && cancel_outcome(*one).outcome != outcome::refused)
-    core_.apply(orders::command::unwanted{intent, {}});
+    core_.apply(orders::command::unwanted{intent, one->is_wanted ? wanted.note : std::string{}});
   if (core_.find_live(intent) != nullptr)
     committed_.insert(intent);
   auto& waiting =
-      waiters_.emplace(intent, waiter{std::move(promise), core_.context.orders->latest_record(), {}, is_early})->second;
+      waiters_.emplace(intent, waiter{std::move(promise), core_.context.orders->latest_record(), {}, wanted.is_early})
+          ->second;
   if (!enqueue(intent))
     return answer(intent, {});
   if (waiters_.size() > waiters_max)
     return answer(intent, still_queued());
-  waiting.timer = core_.self.after(patience, [this, intent] {
+  waiting.timer = core_.self.after(std::min(wanted.waits_at_most, order_wait_max), [this, intent] {
     if (in_flight_.has(in_flight_table::kind::cancel, intent))
       return; // its answer comes within the connection's own deadline
     if (CAFNODE_MUTANT(waiting_cancel_dropped)) {

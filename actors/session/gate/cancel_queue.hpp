@@ -19,8 +19,8 @@ public:
   cancel_queue(gate_core& core, commit_barrier& barrier, in_flight_table& in_flight)
       : core_{core}, barrier_{barrier}, in_flight_{in_flight} {}
 
-  /// Cancels an order of the ledger, and answers when it is over or the cancel has waited for `patience`.
-  void cancel(std::uint64_t intent, caf::response_promise promise, base::duration patience, bool is_early = false);
+  /// Cancels an order of the ledger, and answers when it is over or the cancel has waited for too long.
+  void cancel(std::uint64_t intent, caf::response_promise promise, const cancel_order& wanted);
   /// Cancels all matching orders that may live or be placed again, and gives their number.
   std::size_t cancel_matching(const cancel_orders& wanted);
 

@@ -65,6 +65,11 @@ risk::verdict take_verdict(tenure& owner, Place first, Place at) {
   return own;
 }
 
+bool is_repeated(const gate_core& core, const in_flight_table::request& what) {
+  const auto& tenure = core.context.outside.tenure;
+  return what.kind == in_flight_table::kind::place && tenure && tenure->repeated_exits.contains(what.label);
+}
+
 bool is_for_stop(const order_command& command) {
   if (const auto* order = std::get_if<venues::order_request>(&command.what))
     return order->trigger.has_value();
@@ -337,6 +342,8 @@ void in_flight_table::finish(entry& one, order_outcome&& answer) {
 
 void in_flight_table::settle_unsent(entry one, refusal_reason reason, const std::string& why) {
   one.slot.unsent(core_.now().steady);
+  if (is_repeated(core_, one.what))
+    return settle_failed(std::move(one), {0, 0, disposition::unknown, why});
   if (one.what.kind == kind::place)
     core_.apply(orders::command::unsent{one.what.label});
   else if (one.what.kind == kind::edit)
@@ -373,10 +380,12 @@ void in_flight_table::settle_accepted(entry one, const venues::order_accepted& a
       corrected && is_outdated(known, order) && known->report.updated_ms == one.updated_ms &&
       order.amount == one.amount && order.price == one.price)
     corrected->updated_ms = one.updated_ms + 1;
-  if (is_edit)
-    writer_.learn_edited(order);
-  else
+  // OKX's answer to the edit of a stop has no date, and may come after the answer to its cancel.
+  const auto* edited = is_edit && one.is_for_stop ? core_.book().find_attempt(what.label) : nullptr;
+  if (!is_edit)
     writer_.learn(order, "answer");
+  else if (!one.is_for_stop || (edited != nullptr && !edited->is_over()))
+    writer_.learn_edited(order);
   for (const auto& fill : accepted.fills)
     writer_.learn(fill);
   // It was done; what the order is now is not known before the exchange says it in words that can be read.
@@ -406,8 +415,8 @@ void in_flight_table::settle_failed(entry one, const venues::request_failed& fai
   if (failed.disposition == disposition::back_off)
     core_.policy.drain(core_.now().steady);
   const bool is_duplicate = failed.disposition == disposition::duplicate && !CAFNODE_MUTANT(duplicate_is_refused);
-  const bool unknown =
-      is_duplicate || (failed.disposition == disposition::unknown && !CAFNODE_MUTANT(unknown_is_refused));
+  const bool unknown = is_duplicate || is_repeated(core_, what) ||
+                       (failed.disposition == disposition::unknown && !CAFNODE_MUTANT(unknown_is_refused));
   // An edit or a cancel that met no open order: what became of it has to be asked.
   const bool lost_race = failed.disposition == disposition::gone && !is_place;
   const auto* sent = book.find_attempt(what.label);
@@ -416,7 +425,7 @@ void in_flight_table::settle_failed(entry one, const venues::request_failed& fai
       (sent == nullptr || sent->is_over() || (sent->is_known() && sent->standing == orders::standing::open));
   if (lost_race && what.kind == kind::edit) // it was not carried out, so nobody has to wait until it cannot be
     core_.apply(orders::command::edit_settled{what.label});
-  if (!was_told && unknown && is_place)
+  if (!was_told && unknown && is_place && !is_repeated(core_, what))
     writer_.note_error(what.label, failed);
   if (!was_told && (unknown || lost_race))
     writer_.doubt(what.label, failed.text);

@@ -9,6 +9,7 @@
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/order_owner.hpp"
 #include "actors/session/position_news.hpp"
+#include "actors/session/witness_book.hpp"
 #include "runtime/base/built_in_place.hpp"
 #include "runtime/base/points.hpp"
 
@@ -205,6 +206,15 @@ void raise_repriced(const gate_core& core, const venues::order_report& report) {
                                   report.price.to_string()));
 }
 
+/// Keeps an order's report or fill if it is another connection's.
+template<class News>
+void witness(const gate_core& core, const News& news) {
+  const auto& tenure = core.context.outside.tenure;
+  if (tenure && tenure->witness && !news.label.empty() && core.book().find_attempt(news.label) == nullptr &&
+      !core.book().labels().read(news.label))
+    tenure->witness->hear(news, core.context.exchange.ms(core.now()));
+}
+
 orders::command::any record_of_report(const venues::order_report& report, std::int64_t asked_ms, std::string&& key) {
   const base::built_in_place record{[&] { return orders::command::reported{report, asked_ms, std::move(key)}; }};
   return orders::command::any{std::in_place_type<orders::command::reported>, record};
@@ -279,8 +289,15 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
   return true;
 }
 
+void ledger_writer::learn_streamed(const venues::order_report& report) {
+  if (!learn(report, "stream"))
+    witness(core_, report);
+}
+
 void ledger_writer::learn_streamed(const venues::fill_report& fill) {
   learn(fill);
+  if (!fill.is_leg && fill.forced == venues::forced_by::none)
+    witness(core_, fill);
   report_foreign_trade(core_.context, fill);
 }
 

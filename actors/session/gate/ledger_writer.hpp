@@ -17,7 +17,8 @@ public:
   /// The answer to an edit.
   void learn_edited(const venues::order_report& report);
   void learn(const venues::fill_report& fill);
-  /// The account's stream also has the trades of others.
+  /// The account's stream also has the orders of other connections, and the trades of others.
+  void learn_streamed(const venues::order_report& report);
   void learn_streamed(const venues::fill_report& fill);
   void doubt(const std::string& label, const std::string& why);
   /// The exchange has answered an edit with an error. The next query says what the order is, without a wait for the

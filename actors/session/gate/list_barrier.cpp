@@ -1,6 +1,7 @@
 #include "actors/session/gate/list_barrier.hpp"
 
 #include "actors/orders/answer_worth.hpp"
+#include "actors/risk/closing_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/gate/marker_sender.hpp"
@@ -20,12 +21,7 @@ constexpr std::int64_t witness_patience_ms = 120'000;
 
 /// A halt waits for what the lists show, to cancel it. So this must not wait for the halt's end.
 bool may_send_markers(const session_context& context) {
-  const auto& outside = context.outside;
-  const auto rules = outside.risk ? outside.risk->rules() : nullptr;
-  const auto pool = risk::pool_scope(outside.tenure ? outside.tenure->pool : context.config.name);
-  const bool is_halted =
-      rules && (rules->halts().contains(std::string{risk::all_scope}) || rules->halts().contains(pool));
-  return context.config.care.proof.sends_markers && outside.instruments && !is_halted;
+  return context.config.care.proof.sends_markers && context.outside.instruments && !are_markers_halted(context);
 }
 
 /// Where lists spend the weight of the whole address, the pause doubles the wait: a lag must leave enough weight for
@@ -36,6 +32,12 @@ std::int64_t look_pause_ms(const orders::care_limits& limits, std::int64_t waite
 }
 
 } // namespace
+
+bool are_markers_halted(const session_context& context) {
+  const auto& outside = context.outside;
+  return outside.risk &&
+         risk::bars_markers(*outside.risk->rules(), outside.tenure ? outside.tenure->pool : context.config.name);
+}
 
 list_barrier::state list_barrier::advance(std::span<const std::string> instruments, std::int64_t until_ms,
                                           std::optional<std::int64_t> look_after_ms) {

@@ -9,6 +9,8 @@ namespace cafnode::session::gate {
 
 class marker_sender;
 
+[[nodiscard]] bool are_markers_halted(const session_context& context);
+
 /// Waits until the exchange's lists have passed a point in time. Time proves nothing: the closed orders of each
 /// instrument have to show a change from after it, and markers make one. It serves one wait at a time.
 class list_barrier {

@@ -337,7 +337,7 @@ void reconciler::take_unasked(const order_news& news) {
     stream_doubted_ = false;
   }
   if (const auto* updated = std::get_if<venues::order_updated>(&news.what); updated && !CAFNODE_MUTANT(stream_unheard))
-    writer_.learn(updated->order, "stream");
+    writer_.learn_streamed(updated->order);
   else if (const auto* filled = std::get_if<venues::filled>(&news.what))
     writer_.learn_streamed(filled->fill);
   else if (const auto* accepted = std::get_if<venues::order_accepted>(&news.what))

@@ -20,19 +20,6 @@ bool is_position_in_question(const session_context& context, const risk::checked
                              [&](const auto& each) { return each.instrument == request.terms.instrument; });
 }
 
-/// The home's reserve may be from before the doubt, so only the log can tell what room is left.
-bool is_doubted(const risk::rule_book& rules, const risk::checked_request& request) {
-  if (rules.positions().rows().empty() || request.terms.reduce_only)
-    return false;
-  return std::ranges::any_of(std::array{risk::key_scope(request.origin.key), risk::pool_scope(request.pool)},
-                             [&](const std::string& scope) {
-                               const auto* row = rules.positions().find(scope, request.pool, request.terms.instrument);
-                               return row != nullptr && !row->doubt.is_zero() &&
-                                      (row->doubt > base::numeric{}) == (request.terms.side == venues::side::buy) &&
-                                      risk::has_position_limit(rules, scope, request.terms.instrument);
-                             });
-}
-
 } // namespace
 
 const std::string& risk_check::pool() const {
@@ -134,7 +121,7 @@ risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead
   if (may_go_ahead || counts)
     made.draws = risk::draws_of(request, request.growth);
   // Nobody checks it after this, and the rules may have changed since the first look.
-  if (may_go_ahead && !is_position_in_question(context, request) && !is_doubted(*rules, request) &&
+  if (may_go_ahead && !is_position_in_question(context, request) &&
       (key.empty() ||
        (counts && (has_passed || (!risk::check_rules(*rules, request) && !risk::check_prices(*rules, request)))))) {
     const auto until_ms = permit.deadline_ms(key, request.terms.instrument, risk::needs_of(*rules, request, made.draws),

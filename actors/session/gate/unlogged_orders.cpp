@@ -41,6 +41,13 @@ void unlogged_orders::close(const close_unlogged& wanted) {
   send(std::move(order), core_.context.exchange.ms(now + core_.context.config.gate.valid_for), 0, {});
 }
 
+void unlogged_orders::repeat(const repeat_exit& exit) {
+  if (*exit.is_sent || !core_.is_live || !core_.may_decide() || !admit(exit.order.instrument))
+    return;
+  *exit.is_sent = true;
+  send(exit.order, exit.order.valid_until_ms, core_.epoch(), {});
+}
+
 std::optional<unlogged_orders::answer> unlogged_orders::take(const order_news& news) {
   auto sent = sent_.extract(news.token);
   if (!sent)

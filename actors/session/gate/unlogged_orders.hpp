@@ -1,13 +1,14 @@
 #pragma once
 
 #include "actors/session/gate/gate_core.hpp"
+#include "actors/session/sibling_messages.hpp"
 
 #include <map>
 
 namespace cafnode::session::gate {
 
-/// Sends the immediate orders that no ledger records: markers, and those that close an account's position. Their
-/// answers matter only to the rate budget.
+/// Sends the immediate orders that its ledger does not record: markers, those that close an account's position, and
+/// the exits of a silent connection. Their answers matter only to the rate budget.
 class unlogged_orders {
 public:
   struct answer {
@@ -24,6 +25,7 @@ public:
   void send(venues::order_request order, std::int64_t valid_until_ms, std::uint64_t epoch, permission_check stopped);
   /// Needs no lease, since a reduce-only order cannot open a position however many nodes send it.
   void close(const close_unlogged& wanted);
+  void repeat(const repeat_exit& exit);
 
   /// None: this is no answer to such an order.
   std::optional<answer> take(const order_news& news);

@@ -120,6 +120,11 @@ public:
       probes_.ask_all(!link_.has_login() || handshake_.has_stream());
   }
 
+  void probe_orders(base::moment now, venues::outbox& out) override {
+    if (enter(now, out) && link_.has_login() && handshake_.has_stream())
+      probes_.ask_for_orders();
+  }
+
   request_id place(const venues::order_request& order, base::moment now, venues::outbox& out) override {
     return may_trade(now, out) ? orders_.place(order) : 0;
   }

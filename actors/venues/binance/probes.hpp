@@ -26,6 +26,9 @@ public:
   /// An order has no answer: is it the answer that was lost, or the lane?
   void ask_trade_lane();
 
+  /// `machine::probe_orders`. While the trade lane is spared, the other one stands for it.
+  void ask_for_orders() { ask(is_trade_lane_spared() ? private_lane : trade_lane, true); }
+
   /// Any answer shows life, also an error. Gives when it was asked for, if that is known.
   std::optional<base::time_point> on_answer(venues::lane from, venues::request_id id);
 
@@ -44,6 +47,8 @@ private:
   };
 
   void ask(venues::lane on, bool at_once);
+
+  [[nodiscard]] bool is_trade_lane_spared() const { return link_.is_held() || link_.now().steady < spared_until_; }
 
   [[nodiscard]] base::time_point beat_due() const { return last_beat_ + link_.config().heartbeat_interval; }
 

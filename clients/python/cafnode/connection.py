@@ -48,6 +48,9 @@ class Connection:
         self._ids = itertools.count(1)
         self._waiting: dict[int, tuple[asyncio.Future[Fields], Callable[[Fields], None] | None]] = {}
         self._messages = 0  # received
+        self._pongs = 0
+        self.round_trip = PONG_SECONDS  # of the last ping
+        self._is_ping_due = asyncio.Event()
         self._is_silent = False
         self._pinger = asyncio.create_task(self._ping())
         self._reader = asyncio.create_task(self._read())
@@ -69,6 +72,20 @@ class Connection:
     @property
     def is_open(self) -> bool:
         return not self._reader.done()
+
+    @property
+    def signs_of_life(self) -> int:
+        return self._messages + self._pongs
+
+    def ping_soon(self) -> None:
+        self._is_ping_due.set()
+
+    def abandon(self) -> None:
+        """For a node that is silent."""
+        self._is_silent = True
+        with contextlib.suppress(OSError, AttributeError):  # a request that is not delivered yet must never arrive
+            self._socket.transport.get_extra_info("socket").setsockopt(SOL_SOCKET, SO_LINGER, struct.pack("ii", 1, 0))
+        self._socket.transport.abort()
 
     @property
     def close_reason(self) -> str:
@@ -106,19 +123,21 @@ class Connection:
 
     async def _ping(self) -> None:
         while not self._is_silent:
-            await asyncio.sleep(PING_SECONDS)
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(PING_SECONDS):
+                    await self._is_ping_due.wait()
             asked_at, messages = time.monotonic(), self._messages
             try:
                 async with patience(PONG_SECONDS):
                     await (await self._socket.ping())
+                self.round_trip, self._pongs = time.monotonic() - asked_at, self._pongs + 1
+                self._is_ping_due.clear()
             except ConnectionClosed:
                 return
             except TimeoutError:  # after a busy time the pong may still lie behind messages that are being read
                 was_busy = time.monotonic() - asked_at > 2 * PONG_SECONDS
                 self._is_silent = not (was_busy and self._messages != messages)
-        with contextlib.suppress(OSError, AttributeError):  # a request that is not delivered yet must never arrive
-            self._socket.transport.get_extra_info("socket").setsockopt(SOL_SOCKET, SO_LINGER, struct.pack("ii", 1, 0))
-        self._socket.transport.abort()
+        self.abandon()
 
     async def _read(self) -> None:
         try:

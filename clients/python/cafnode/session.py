@@ -15,6 +15,7 @@ from .errors import Disconnected, Error, LoginFailed, Refused, Unknown
 from .inbox import Inbox, Topic
 from .patience import patience
 from .records import Order, Stale
+from .standby import Login, Standby
 
 API_VERSION = 2
 LOGIN_SECONDS = 3.0
@@ -58,6 +59,7 @@ class Session:
         self._holders: dict[str, float] = {}  # by address: until when that node may count the lease down
         self._placed: collections.OrderedDict[str, None] = collections.OrderedDict()  # the latest IDs
         self._keeper: asyncio.Task[None] | None = None
+        self._standby = Standby(self._log_in_as_standby, self._other_urls)
 
     async def start(self) -> None:
         connection, faults = await self._find_node()
@@ -66,6 +68,8 @@ class Session:
         self._use(connection)
         await self._go_home()
         self._keeper = asyncio.create_task(self._keep())
+        if self.welcome["may_trade"] and len(self._urls) > 1:
+            self._standby.start()
 
     async def stop(self) -> None:
         connection, was_rejected = self._connection, isinstance(self.failure, LoginFailed)
@@ -73,6 +77,7 @@ class Session:
         if self._keeper:
             self._keeper.cancel()
             await asyncio.wait([self._keeper])
+        await self._standby.stop()
         is_logged_out = False
         former = [url for url, until in self._holders.items()
                   if time.monotonic() < until and self._names[url] != self.welcome["node"] and not was_rejected]
@@ -131,6 +136,8 @@ class Session:
                 if why.reason != "not_master" and not (may_be_done and why.reason in INCONCLUSIVE):
                     raise
                 problem = why
+                if sent.get("first") and why.sent == "no":
+                    params = params | {"first": True}
                 if why.reason == "lease_ended":
                     break
                 if why.reason == "not_master" and len(self._urls) > 1:
@@ -145,8 +152,11 @@ class Session:
     async def _try(self, connection: Connection, method: str, params: Fields) -> Fields:
         count = 1 if params.get("first") else 0
         self._first_tries += count
+        # To leave would end a lease that ends with its socket.
+        is_urgent = method.startswith("order.") and not self._login["cancel_on_disconnect"]
         try:
-            return await connection.call(method, params)
+            with self._standby.watching(connection) if is_urgent else contextlib.nullcontext():
+                return await connection.call(method, params)
         finally:
             self._first_tries -= count
             self._try_has_ended.set()
@@ -219,6 +229,9 @@ class Session:
                 self.inbox.doubt_unlogged()
                 self._mark_markets_stale()
                 self._urls.append(self._urls.pop(0))
+                if login := self._standby.take():
+                    await self._go_on_with(login)
+                    continue
                 while not (found := (await self._find_node())[0]):
                     await asyncio.sleep(PAUSE_SECONDS)
                 self._use(found)
@@ -227,6 +240,54 @@ class Session:
         except Exception as why:
             log.exception("the client has failed")
             self._fail(Error("other", repr(why)))
+
+    def _other_urls(self) -> list[str]:
+        return [] if self.failure else [url for url in self._urls if self._names.get(url) != self.welcome["node"]]
+
+    async def _log_in_as_standby(self, url: str) -> Login:
+        connection = await Connection.open(url, self._tls, self.inbox.notify)
+        try:
+            async with patience(LOGIN_SECONDS):
+                welcome = await connection.call("login", self._signed_login() | {"api_version": API_VERSION,
+                                                                                 "standby": True})
+            self._names[url] = welcome["node"]
+        except BaseException:
+            await connection.close()
+            raise
+        return Login(url, connection, welcome)
+
+    async def _go_on_with(self, login: Login) -> None:
+        """Requests wait neither for the subscriptions nor for the lease, which needs a master."""
+        self._note_login(login.url, login.welcome)
+        self._use(login.connection)
+        try:
+            async with patience(LOGIN_SECONDS):
+                await asyncio.gather(self._subscribe(login.connection, login.welcome), self._hold_lease(login))
+        except (Disconnected, Refused, TimeoutError):
+            await login.connection.close()
+
+    async def _hold_lease(self, login: Login) -> None:
+        try:
+            login.welcome["lease"] = (await login.connection.call("lease.renew", {}))["lease"]
+        except Refused:
+            login.welcome["ready"] = False
+            return
+        self.inbox.note_lease(login.welcome["lease"])
+        self._note_holder(login.url, login.welcome)
+        self._tell_former_nodes()
+
+    def _note_login(self, url: str, welcome: Fields) -> None:
+        if self.welcome:
+            self._note_holder(self._url, self.welcome)
+        self.welcome, self._url = welcome, url
+        place = self._urls.index(url)
+        self._urls = self._urls[place:] + self._urls[:place]
+        log.info("connected to %s", welcome["node"])
+        self._tell_former_nodes()
+
+    def _tell_former_nodes(self) -> None:
+        for url in self._other_urls() if self.welcome["lease"] else []:
+            self._standby.tell_of_move(url, self._holders.get(url, 0))
 
     async def _go_home(self) -> None:
         """Moves to the node that sends the orders of the key's first pool, if that has a home."""
@@ -280,12 +341,7 @@ class Session:
                     self._mark_markets_stale()
                 async with patience(LOGIN_SECONDS):
                     await self._subscribe(connection, welcome)
-                if self.welcome:
-                    self._note_holder(self._url, self.welcome)
-                self.welcome, self._url = welcome, url
-                place = self._urls.index(url)
-                self._urls = self._urls[place:] + self._urls[:place]
-                log.info("connected to %s", welcome["node"])
+                self._note_login(url, welcome)
                 return connection
         except BaseException as why:
             await connection.close()

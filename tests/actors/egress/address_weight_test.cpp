@@ -41,6 +41,31 @@ TEST_CASE("cancels and cancel timers have a reserve that queries cannot spend") 
   CHECK(!shared.ask(shared.guard(), 10, true)->has_left());
 }
 
+TEST_CASE("queries leave as much weight as the countdowns will need for the rest of the minute") {
+  weight_rig rig{1};
+  auto& addresses = rig.state().addresses;
+  const auto from = proxy_address(rig.exchange, rig.route_of("p1"), 100);
+  const auto leaves = [&](bool is_urgent) {
+    return !addresses.hindrance(from, {false, purpose::orders, 1000, 10, is_urgent}, rig.now());
+  };
+  addresses.counted(from, 1'500, {rig.now(), {}}); // a minute has just begun
+  CHECK(leaves(false));
+  static_cast<void>(addresses.take(from, {false, purpose::orders, 1000, 500, true}, rig.now()));
+  CHECK((leaves(true) && !leaves(false)));
+}
+
+TEST_CASE("behind a proxy, queries leave room for the next renewal of the countdowns") {
+  weight_rig rig{1};
+  auto& addresses = rig.state().addresses;
+  const auto from = proxy_address(rig.exchange, rig.route_of("p1"), 20); // 480
+  const auto leaves = [&](bool is_urgent) {
+    return !addresses.hindrance(from, {false, purpose::orders, 1000, 10, is_urgent}, rig.now());
+  };
+  static_cast<void>(addresses.take(from, {false, purpose::orders, 1000, 120, true}, rig.now()));
+  static_cast<void>(addresses.take(from, {false, purpose::orders, 1000, 340}, rig.now()));
+  CHECK((leaves(true) && !leaves(false)));
+}
+
 TEST_CASE("urgent requests borrow other nodes' parts of an address while the exchange counts little") {
   weight_rig rig{1};
   auto& addresses = rig.state().addresses;

@@ -34,6 +34,21 @@ TEST_CASE_FIXTURE(timer_fixture, "a lease is released one timeout after its last
   CHECK(due(3s) == "");
 }
 
+TEST_CASE_FIXTURE(timer_fixture, "a node confirms no renewal before the log knows that it holds the lease") {
+  timers.start_ahead("maker", "s", 1s, start);
+  CHECK(timers.is_running("maker", "s", start));
+  CHECK_FALSE(timers.renew("maker", "s", start));
+  CHECK(due(0s, "b") == "hold");
+}
+
+TEST_CASE_FIXTURE(timer_fixture, "a lease counts as moved until it is renewed here again") {
+  timers.start("maker", "s", 1s, start);
+  timers.note_moved("maker", "s");
+  CHECK(timers.has_moved("maker", "s"));
+  CHECK(timers.renew("maker", "s", start + 500ms));
+  CHECK_FALSE(timers.has_moved("maker", "s"));
+}
+
 TEST_CASE_FIXTURE(timer_fixture, "a countdown that is stopped runs out at once, and can be started again") {
   CHECK_FALSE(timers.renew("maker", "s", start));
   timers.start("maker", "s", 1s, start);

@@ -1,0 +1,94 @@
+#include "trading/pools/exit_relay.hpp"
+
+#include "actors/pool/plan/distribution.hpp"
+#include "actors/session/messages.hpp"
+#include "runtime/base/points.hpp"
+#include "runtime/process/tell.hpp"
+#include "trading/pools/exit_rules.hpp"
+
+namespace cafnode::pool {
+
+const orders::intent* exit_relay::find_unanswered(const pool_spec& pool, const orders::ledger& book,
+                                                  const std::string& label) const {
+  const auto* order = row_of(book.live(), book.number_of(label));
+  if (order == nullptr || !order->is_wanted || order->attempts.size() != 1 || order->latest().is_known() ||
+      order->latest().is_over() || !order->latest().refusal.empty())
+    return nullptr;
+  const auto& terms = order->asked;
+  const bool is_immediate = terms.kind == venues::order_kind::market ||
+                            terms.tif == venues::time_in_force::immediate_or_cancel ||
+                            terms.tif == venues::time_in_force::fill_or_kill;
+  return is_immediate && !terms.trigger &&
+                 closes_account(at_.picture.state, pool, terms, sessions_.instruments(pool.exchange).get())
+             ? order
+             : nullptr;
+}
+
+void exit_relay::tick() {
+  std::erase_if(received_, [this](const received_exit& each) { return *each.is_sent || at_.now() >= each.until; });
+  for (const auto& each : received_)
+    repeat(each);
+  for (const auto& [name, here] : sessions_.all()) {
+    std::erase_if(here.tenure()->repeated_exits, [&session = here](const std::string& label) {
+      return session.record->orders()->book().find_attempt(label) == nullptr;
+    });
+    if (here.is_current() && at_.tables().connections.at(name).said.is_silent && !CAFNODE_MUTANT(exit_not_relayed))
+      hand_over(name, here);
+  }
+}
+
+void exit_relay::hand_over(const std::string& connection, const berth& silent) {
+  const auto& pool = silent.pool();
+  const auto others = responders(at_.tables(), at_.picture.seen, pool, {}, {});
+  const auto other = std::ranges::find_if(others, [this](const responder& each) {
+    const auto& row = at_.tables().connections.at(each.connection);
+    return row.node != at_.inputs.node && !row.said.is_silent;
+  });
+  if (other == others.end())
+    return;
+  const auto& book = silent.record->orders()->book();
+  const auto& logged = at_.picture.state.ledger(connection)->book();
+  auto& tenure = *silent.tenure();
+  for (const auto& [number, order] : book.live()) {
+    const auto& attempt = order.latest();
+    const auto& label = attempt.report.label;
+    const auto age_ms = base::to_unix_ms(at_.self.now().wall) - attempt.planned_ms;
+    if (!order.asked.reduce_only || age_ms < unanswered_for.count() || find_unanswered(pool, book, label) == nullptr ||
+        logged.find_attempt(label) == nullptr || !tenure.repeated_exits.insert(label).second)
+      continue;
+    // Its user's deadline may be earlier than the ledger's, by half of `valid_for`.
+    const auto sent_ms = at_.stamp_ms() + tenure.exchange_lead_ms - age_ms;
+    const auto until_ms = std::min(attempt.valid_until_ms, sent_ms + silent.exchange().orders.valid_for.count() / 2);
+    keepers_.tell(at_.tables().connections.at(other->connection).node,
+                  parcel_of(unanswered_exit{connection, label, sent_ms, until_ms}));
+    // Else the first copy could arrive when the network is back, and close a later position.
+    process::tell(at_.self, silent.record->client(), session::connection_silent{std::chrono::milliseconds{age_ms}});
+  }
+}
+
+void exit_relay::receive(const unanswered_exit& exit) {
+  if (received_.size() < received_max)
+    repeat(received_.emplace_back(
+        received_exit{exit, at_.now() + std::chrono::milliseconds{exit.valid_until_ms - exit.sent_ms}}));
+}
+
+void exit_relay::repeat(const received_exit& received) {
+  const auto& exit = received.exit;
+  const auto* row = at_.has_lease() ? row_of(at_.tables().connections, exit.connection) : nullptr;
+  const auto* order = row != nullptr ? find_unanswered(at_.tables().spec_of(*row),
+                                                       at_.picture.state.ledger(exit.connection)->book(), exit.label)
+                                     : nullptr;
+  if (order == nullptr || (row->said.is_live && !row->said.is_silent) ||
+      !is_position_witnessed(at_, row->pool, order->asked.instrument, exit.sent_ms) ||
+      at_.witness_of(row->pool)->find(exit.label) != nullptr ||
+      (order->asked.purpose != orders::purpose::flatten &&
+       risk::check_permission(at_.tables().rules, row->pool, order->origin, true)))
+    return;
+  auto request = orders::request_of(*order, order->latest());
+  request.valid_until_ms = std::min(request.valid_until_ms, exit.valid_until_ms);
+  for (const auto& [name, here] : sessions_.all())
+    if (here.pool().name == row->pool && here.is_current() && here.record->is_live() && here.record->gate())
+      return process::tell(at_.self, here.record->gate(), session::repeat_exit{std::move(request), received.is_sent});
+}
+
+} // namespace cafnode::pool

@@ -1,0 +1,63 @@
+#include "trading/pools/exit_rules.hpp"
+
+#include "actors/orders/instrument_table.hpp"
+#include "actors/risk/holdings.hpp"
+#include "actors/session/asked_again.hpp"
+#include "runtime/base/points.hpp"
+
+namespace cafnode::pool {
+
+bool closes_account(const pool_state& state, const pool_spec& pool, const orders::order_terms& terms,
+                    const orders::instrument_table* table) {
+  const auto* listed = terms.reduce_only && table != nullptr ? table->find(terms.instrument) : nullptr;
+  if (listed == nullptr || !listed->enforces_reduce_only())
+    return false;
+  base::numeric size;
+  std::vector<std::string> pools;
+  for (const auto& [name, row] : state.tables().pools)
+    if (row.spec.account == pool.account)
+      size += state.records()->positions().find(pools.emplace_back(name), {}, terms.instrument).size();
+  size += state.tables().rules.positions().outside_size({pool.account, terms.instrument}, std::move(pools));
+  return terms.amount >= risk::closable(size, terms.side) || CAFNODE_MUTANT(partial_exit_repeated);
+}
+
+bool lacks_fill(const orders::ledger& book, const venues::fill_report& fill) {
+  const auto order = book.peek(book.number_of(fill.label));
+  return order ? std::ranges::count(order->fills, fill.trade_id, &orders::fill::trade_id) == 0 : true;
+}
+
+bool is_position_witnessed(const keeper_context& at, const std::string& pool, const std::string& instrument,
+                           std::int64_t since_ms) {
+  const auto* witness = at.witness_of(pool);
+  bool is_known = witness != nullptr && witness->has_heard_all_since(since_ms);
+  for (const auto& [name, row] : at.tables().connections_like(pool)) {
+    const auto& book = at.picture.state.ledger(name)->book();
+    if (is_known && row.pool == pool)
+      witness->for_each([&](const std::string& label, const session::witness_book::heard_order& heard) {
+        for (const auto& fill : heard.fills)
+          is_known = is_known && !(fill.at_ms >= since_ms && fill.instrument == instrument &&
+                                   book.labels().read(label) && lacks_fill(book, fill));
+      });
+  }
+  return is_known;
+}
+
+bool needs_no_sweep(const keeper_context& at, const pool_spec& pool, const session::place_order& order,
+                    const orders::instrument_table* table) {
+  const auto* home = at.tables().home_of(pool.name);
+  if (home == nullptr || !home->unswept.names(order.origin.key) || CAFNODE_MUTANT(exit_waits_for_sweep))
+    return false;
+  const auto& labels = at.picture.state.ledger(pool.connection(home_number))->book().labels();
+  bool was_heard = false;
+  if (const auto* witness = at.witness_of(pool.name))
+    witness->for_each([&, mark = orders::direct_mark_of(order.id)](const std::string& label, const auto&) {
+      const auto parts = was_heard ? std::nullopt : labels.read(label);
+      was_heard = was_heard || (parts && parts->direct_mark == mark);
+    });
+  // A stop never goes ahead of the log.
+  return !was_heard &&
+         (order.is_conditional() || (closes_account(at.picture.state, pool, session::terms_of(order), table) &&
+                                     is_position_witnessed(at, pool.name, order.instrument, home->unswept.from_ms)));
+}
+
+} // namespace cafnode::pool
