@@ -235,6 +235,8 @@ void berth::watch_answers() {
                          at_.now()))
     process::tell(at_.self, record->client(), session::send_probe{true});
   said_.is_silent = answers_.is_silent() && !CAFNODE_MUTANT(silence_unnoticed);
+  if (const auto gate = record->gate(); std::exchange(tenure_->is_silent, said_.is_silent) != said_.is_silent && gate)
+    process::tell(at_.self, gate, session::cancels_written{}); // it looks at what waits
 }
 
 void berth::report(bool is_due) {

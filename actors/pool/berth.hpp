@@ -38,6 +38,9 @@ public:
   /// The log knows no later epoch.
   [[nodiscard]] bool is_current() const { return at_.tables().connections.at(said_.connection).epoch == epoch(); }
 
+  /// See answer_watch. The log may not know yet.
+  [[nodiscard]] bool is_silent() const noexcept { return said_.is_silent; }
+
   /// Of a direct pool.
   [[nodiscard]] bool is_home() const;
 

@@ -77,6 +77,7 @@ struct connection_counters {
   duration_histogram answer_time;                   // test_request in to public/test out
   duration_histogram round_trip;                    // public/test out to its reply in
   std::atomic<std::uint64_t> order_socket_pongs{0}; // those of them on the socket of the orders
+  std::atomic<base::time_point> stream_pinged_at{}; // the account's stream has answered a ping of that time
   duration_histogram order_round_trip;              // an order, edit or cancel out to the exchange's answer in
 };
 

@@ -10,7 +10,6 @@
 #include "actors/session/recording/recorder.hpp"
 #include "actors/session/restart_scope.hpp"
 #include "actors/session/tenure.hpp"
-#include "actors/venues/listing_state.hpp"
 #include "conf/fingerprint.hpp"
 #include "conf/secret_source.hpp"
 #include "conf/venue_profile.hpp"

@@ -222,6 +222,8 @@ void exchange_client::count_unanswered(bool for_it) {
 void exchange_client::handle(const venues::heartbeat_acknowledged& acknowledged) {
   counters_.round_trip.record(acknowledged.round_trip);
   counters_.order_socket_pongs += acknowledged.is_beside_orders ? 0 : 1;
+  if (!acknowledged.is_beside_stream)
+    counters_.stream_pinged_at = now().steady - acknowledged.round_trip;
   role_ = frame_role::answer;
   if (auto* way = path_.way())
     way->measured(acknowledged.round_trip);

@@ -52,6 +52,9 @@ public:
   /// slot of the limit of batches if `batch_room` of those are free; 0: it cannot go in a batch.
   gate_verdict admit_cancel(bool live, base::time_point now, const charge& what = {}, std::int64_t batch_room = 0);
 
+  /// A request for which another node's quota has paid.
+  void admit_paid() noexcept { ++in_flight_; }
+
   /// Whether the cancel that was admitted last, and is not sent yet, goes in a batch.
   [[nodiscard]] bool is_for_batch() const noexcept { return slot_.is_of_batch(); }
 

@@ -127,12 +127,7 @@ caf::behavior order_gate::behave() {
       },
       [this](limits_changed) { parts_->core.policy.use(context_->config.gate); },
       [this](begin_reconcile) { on_begin_reconcile(); },
-      [this](orders_allowed now) {
-        parts_->core.can_cancel = now.allowed && !stopping_;
-        allow(now.allowed && !stopping_);
-        drains_ = now.drains;
-        tell_if_drained();
-      },
+      [this](orders_allowed now) { on_allowed(now); },
   };
 }
 
@@ -151,6 +146,13 @@ void order_gate::on_news(const order_news& news) {
     is.reconciler.take_unasked(news);
   is.in_flight.settle_reported();
   is.core.attend();
+}
+
+void order_gate::on_allowed(orders_allowed now) {
+  parts_->core.can_cancel = now.allowed && !stopping_;
+  allow(now.allowed && !stopping_);
+  drains_ = now.drains;
+  tell_if_drained();
 }
 
 void order_gate::on_witnessed(const witnessed& heard) {

@@ -36,6 +36,7 @@ private:
   struct parts;
 
   void on_news(const order_news& news);
+  void on_allowed(orders_allowed now);
   void on_witnessed(const witnessed& heard);
   void on_begin_reconcile();
   void on_look_now();

@@ -48,6 +48,7 @@ struct tenure {
   std::vector<inherited_edit> edits; // set before the session starts; from then on only its gate touches them
 
   ahead_permit permit;
+  bool is_silent = false;     // see pool::answer_watch
   bool awaits_marker = false; // a halt has left the sweep without its proof, so it is made again after the halt
   /// The labels of exits that another connection may send too. No refusal here says what has become of those.
   std::set<std::string> repeated_exits;
@@ -59,6 +60,10 @@ struct tenure {
   std::atomic<std::int64_t> exchange_lead_ms{0}; // of the exchange's clock before the steady one
   /// When the oldest request that the exchange has not answered left, by the steady clock; the epoch: none.
   std::atomic<base::time_point> unanswered_since{};
+
+  /// Whether a sweep may still find orders of that block.
+  [[nodiscard]] bool is_sweeping() const noexcept { return !is_swept || awaits_marker; }
+
   /// The record of the latest order that nobody here has planned. Until the log takes it, that may be a successor's,
   /// and the next label here would be its next one, too.
   std::atomic<std::uint64_t> stranger{0};

@@ -43,6 +43,7 @@ struct heartbeat_seen {};
 struct heartbeat_acknowledged {
   base::duration round_trip{};
   bool is_beside_orders = false; // it has come on another socket than theirs, and says nothing of that one
+  bool is_beside_stream = false; // likewise for the account's stream
 };
 
 /// Channels that were asked for and are not in the exchange's answer, or that were given up.

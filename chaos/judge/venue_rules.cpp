@@ -163,11 +163,16 @@ private:
   bool take_stalled_renewal(std::int64_t at_us, std::string_view method) {
     if (!is_set_up_path(method) || method != limits_.timer_path || limits_.cancel_after_us == 0)
       return false;
-    return std::ranges::any_of(troubles_, [&](const trouble& stall) {
-      return (stall.type == "hold_link" || stall.type == "exchange_freeze") && stall.to_us >= 0 &&
-             stall.to_us <= at_us && at_us <= stall.to_us + log_second &&
-             stalled_renewals_[&stall]++ < (stall.to_us - stall.from_us) / (limits_.cancel_after_us / 3);
-    });
+    const auto has_held_it = [&](const logged_lag& lag) {
+      return !lag.is_of_order && !lag.is_stale && lag.lasts_us > limits_.cancel_after_us / 4 &&
+             lag.at_us + limits_.cancel_after_us / 4 < at_us && at_us <= lag.at_us + lag.lasts_us;
+    };
+    return std::ranges::any_of(exchange_.lags, has_held_it) ||
+           std::ranges::any_of(troubles_, [&](const trouble& stall) {
+             return (stall.type == "hold_link" || stall.type == "exchange_freeze") && stall.to_us >= 0 &&
+                    stall.to_us <= at_us && at_us <= stall.to_us + log_second &&
+                    stalled_renewals_[&stall]++ < (stall.to_us - stall.from_us) / (limits_.cancel_after_us / 3);
+           });
   }
 
   /// Whether a stall has just delivered what nobody could wait for: cancels, or the orders of a process that is gone.

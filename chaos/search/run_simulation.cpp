@@ -129,7 +129,7 @@ driver::simulation_info run_simulation::info() const {
             .hunt_seeds = 100};
   case run_kind::takeover:
     return {.name = "takeover",
-            .help = "Simulate the loss of a direct pool's home, and time a strategy's cancel and exit",
+            .help = "Simulate the loss of a direct pool's home, with bounds on a strategy's cancel and exit",
             .mutants = takeover_mutants,
             .seeds = 50,
             .hunt_seeds = 100};

@@ -248,8 +248,13 @@ void gateway_client::note_lease(std::size_t node, std::uint64_t number, std::int
 }
 
 void gateway_client::keep_standby() {
-  if (!current_ && standby_ && standby_->is_ready && !(candidate_ && candidate_->is_chosen))
-    go_on_with_standby();
+  if (!current_ && standby_ && standby_->is_ready && !(candidate_ && candidate_->is_chosen)) {
+    current_ = std::move(standby_);
+    listener_.on_note(current_->node, "goes on with its second login");
+    next_node_ = current_->node + 1;
+    renew_from_ = now();
+    subscribe(*current_, [] {}); // requests wait neither for this nor for the lease
+  }
   if (!current_ || !current_->is_ready)
     return;
   if (standby_ && standby_->node == current_->node)
@@ -263,39 +268,26 @@ void gateway_client::keep_standby() {
   const auto former = std::ranges::find_if(holders_, [this](const auto& each) { return each.first != current_->node; });
   if (!former_ && former != holders_.end() && holders_.contains(current_->node) && now() >= tell_from_) {
     tell_from_ = now() + 2 * retry_pause;
-    former_ = open(former->first, &gateway_client::tell_of_move);
+    former_ = open(former->first, &gateway_client::log_in_as_standby);
   }
 }
 
 void gateway_client::log_in_as_standby(connection& at) {
   auto params = begin_login(at);
   params["standby"] = true;
-  send(at, "login", std::move(params), [&at](const call_outcome& said) {
+  send(at, "login", std::move(params), [this, &at](const call_outcome& said) {
+    if (&at == former_.get()) {
+      send(at, "lease.moved", {}, [this, &at](const call_outcome&) {
+        holders_.erase(at.node);
+        at.trouble = "it knows of the move";
+      });
+      return;
+    }
     at.is_ready = said.what == call_outcome::kind::done && said.result.at("ready").as_bool();
     at.usable_by = base::time_point::max();
     if (!at.is_ready)
       at.trouble = "it takes no second login";
   });
-}
-
-void gateway_client::tell_of_move(connection& at) {
-  auto params = begin_login(at);
-  params["standby"] = true;
-  send(at, "login", std::move(params), [this, &at](const call_outcome&) {
-    send(at, "lease.moved", {}, [this, &at](const call_outcome&) {
-      holders_.erase(at.node);
-      at.trouble = "it knows of the move";
-    });
-  });
-}
-
-/// Requests wait neither for the subscriptions nor for the lease.
-void gateway_client::go_on_with_standby() {
-  current_ = std::move(standby_);
-  listener_.on_note(current_->node, "goes on with its second login");
-  next_node_ = current_->node + 1;
-  renew_from_ = now();
-  subscribe(*current_, [] {});
 }
 
 void gateway_client::watch_silence() {

@@ -138,9 +138,7 @@ private:
   void note_lease(std::size_t node, std::uint64_t number, std::int64_t asked_us);
   void keep_standby();
   void log_in_as_standby(connection& at);
-  void go_on_with_standby();
   void watch_silence();
-  void tell_of_move(connection& at);
   void renew();
   void start(client_call wanted, base::duration timeout);
   void try_again(call_place call);

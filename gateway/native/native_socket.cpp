@@ -61,7 +61,7 @@ public:
                           fmt::format("a batch has 1 to {} requests: nothing was done", batch_max));
     const auto batch = std::make_shared<batch_responses>();
     batch->texts.resize(batch->missing = message.items.size());
-    for (std::size_t place = 0; place < message.items.size() && is_open(); ++place)
+    for (std::size_t place = 0; place < message.items.size() && (is_open() || is_left_); ++place)
       serve(read_request(std::move(message.items[place])), {weak_from_this(), batch, place});
   }
 
@@ -87,10 +87,9 @@ public:
   }
 
   void on_closed() override {
-    for (const auto& text : std::exchange(held_, {})) // what lowers risk is never too old
-      if (text.find("\"order.cancel") != std::string::npos || text.find("\"logout\"") != std::string::npos ||
-          text.find("\"lease.moved\"") != std::string::npos)
-        read(text);
+    is_left_ = true;
+    for (const auto& text : std::exchange(held_, {}))
+      read(text);
     client_socket::on_closed();
     if (state_->ends_with_socket && !is_standby() && key() && !was_sent_away())
       context().inputs.strategies->release(key()->name, state_->session);
@@ -128,6 +127,8 @@ private:
       respond(base::failure{error});
       return count_fault();
     }
+    if (is_left_ && (!method->is_cancel || method->name == "lease.renew")) // what lowers risk is never too old
+      return;
     if (!spend(method->cost))
       return;
     respond.id = request.id;
@@ -148,6 +149,7 @@ private:
   std::shared_ptr<native_state> state_ = std::make_shared<native_state>();
   std::vector<std::string> held_;
   base::time_point held_since_{};
+  bool is_left_ = false; // by its client, before those were read
 };
 
 } // namespace

@@ -70,11 +70,6 @@ void link_core::acquit() {
     trial_->acquit();
 }
 
-void link_core::discard_unsent() {
-  if (ws_)
-    ws_->discard_unsent();
-}
-
 void link_core::on_dialed(dialer::outcome dialed) {
   dialer_ = nullptr;
   if (!dialed)
@@ -252,7 +247,7 @@ void link_core::drop() {
   place_ = {};
   trial_ = nullptr; // unproven, it counts against the address
   if (ws_)
-    ws_->drop_in_order();
+    discards_unsent_ ? ws_->drop(true) : ws_->drop_in_order();
 }
 
 void link_core::finish(close_info info) {

@@ -30,7 +30,9 @@ public:
   void open();
   void proven();
   void acquit();
-  void discard_unsent();
+
+  void discard_unsent() noexcept { discards_unsent_ = true; }
+
   void read_next();
   void read_backlog();
   bool send(std::string_view text, std::uint64_t mark);
@@ -74,6 +76,7 @@ private:
   ws_link_handler* handler_; // none once the owner has gone or heard the last call
   phase phase_ = phase::idle;
   bool reading_ = false;
+  bool discards_unsent_ = false;
   std::chrono::milliseconds allowed_{}; // what the deadline left for this address
   time_point upgrade_asked_at_{};
   std::chrono::microseconds upgrade_time_{};

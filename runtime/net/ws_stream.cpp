@@ -91,7 +91,9 @@ void ws_stream::request_upgrade(const std::shared_ptr<ws_stream_owner>& owner, s
   read_next();
 }
 
-void ws_stream::drop() noexcept {
+void ws_stream::drop(bool discards_unsent) noexcept {
+  if (error_code ignored; discards_unsent) // it may be closed already
+    link_.socket().set_option(boost::asio::socket_base::linger{true, 0}, ignored);
   link_.close();
   outbox_.clear();
 }
@@ -102,11 +104,6 @@ void ws_stream::drop_in_order() noexcept {
   link_.finish_sending();
   discard_unread(link_.socket()); // it would make the close a reset
   drop();
-}
-
-void ws_stream::discard_unsent() noexcept {
-  boost::system::error_code ignored; // it may be closed already
-  link_.socket().set_option(boost::asio::socket_base::linger{true, 0}, ignored);
 }
 
 void ws_stream::discard_until_end() {

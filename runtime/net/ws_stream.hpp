@@ -92,14 +92,12 @@ public:
   /// Sends what is queued and a close frame, and discards messages until the peer's close frame.
   void close(std::uint16_t code, std::string_view reason);
 
-  /// Closes the socket and frees what was to be written. The owner hears nothing more.
-  void drop() noexcept;
+  /// Closes the socket and frees what was to be written. The owner hears nothing more. With `discards_unsent`, the
+  /// system does not send again what the peer has not confirmed.
+  void drop(bool discards_unsent = false) noexcept;
 
   /// The same, but the peer sees an end and not a reset.
   void drop_in_order() noexcept;
-
-  /// What the peer has not confirmed when the socket is closed is not sent again.
-  void discard_unsent() noexcept;
 
   /// After `on_ended`: stops sending, discards what still comes, and calls `on_ended` again at the peer's end.
   void discard_until_end();

@@ -15,11 +15,9 @@ const orders::intent* exit_relay::find_unanswered(const pool_spec& pool, const o
       order->latest().is_over() || !order->latest().refusal.empty())
     return nullptr;
   const auto& terms = order->asked;
-  const bool is_immediate = terms.kind == venues::order_kind::market ||
-                            terms.tif == venues::time_in_force::immediate_or_cancel ||
-                            terms.tif == venues::time_in_force::fill_or_kill;
-  return is_immediate && !terms.trigger &&
-                 closes_account(at_.picture.state, pool, terms, sessions_.instruments(pool.exchange).get())
+  return is_immediate(terms) && !terms.trigger &&
+                 closes_account(at_.picture.state, pool, terms, sessions_.instruments(pool.exchange).get(),
+                                unanswered_takers(book, terms, order->number))
              ? order
              : nullptr;
 }
@@ -32,20 +30,32 @@ void exit_relay::tick() {
     std::erase_if(here.tenure()->repeated_exits, [&session = here](const std::string& label) {
       return session.record->orders()->book().find_attempt(label) == nullptr;
     });
-    if (here.is_current() && at_.tables().connections.at(name).said.is_silent && !CAFNODE_MUTANT(exit_not_relayed))
+    if (here.is_silent() && !CAFNODE_MUTANT(exit_not_relayed))
       hand_over(name, here);
   }
+  std::erase_if(current_ms_, [this](const auto& each) {
+    const auto* here = row_of(sessions_.all(), each.first);
+    return here == nullptr || !here->is_silent();
+  });
+}
+
+void exit_relay::note_witness(const testimony& told) {
+  if (told.current_ms != 0)
+    current_ms_[told.connection][told.witness] = told.current_ms;
+}
+
+std::string exit_relay::witness_after(const std::string& connection, const pool_spec& pool, std::int64_t at_ms) const {
+  if (const auto* by_node = row_of(current_ms_, connection))
+    for (const auto& each : responders(at_.tables(), at_.picture.seen, pool, {}, {})) {
+      const auto& node = at_.tables().connections.at(each.connection).node;
+      if (const auto* current_ms = row_of(*by_node, node); current_ms != nullptr && *current_ms > at_ms)
+        return node;
+    }
+  return {};
 }
 
 void exit_relay::hand_over(const std::string& connection, const berth& silent) {
   const auto& pool = silent.pool();
-  const auto others = responders(at_.tables(), at_.picture.seen, pool, {}, {});
-  const auto other = std::ranges::find_if(others, [this](const responder& each) {
-    const auto& row = at_.tables().connections.at(each.connection);
-    return row.node != at_.inputs.node && !row.said.is_silent;
-  });
-  if (other == others.end())
-    return;
   const auto& book = silent.record->orders()->book();
   const auto& logged = at_.picture.state.ledger(connection)->book();
   auto& tenure = *silent.tenure();
@@ -53,14 +63,20 @@ void exit_relay::hand_over(const std::string& connection, const berth& silent) {
     const auto& attempt = order.latest();
     const auto& label = attempt.report.label;
     const auto age_ms = base::to_unix_ms(at_.self.now().wall) - attempt.planned_ms;
-    if (!order.asked.reduce_only || age_ms < unanswered_for.count() || find_unanswered(pool, book, label) == nullptr ||
-        logged.find_attempt(label) == nullptr || !tenure.repeated_exits.insert(label).second)
+    if (!order.asked.reduce_only || attempt.is_known() || attempt.is_over() || age_ms < unanswered_for.count() ||
+        tenure.repeated_exits.contains(label))
       continue;
-    // Its user's deadline may be earlier than the ledger's, by half of `valid_for`.
-    const auto sent_ms = at_.stamp_ms() + tenure.exchange_lead_ms - age_ms;
-    const auto until_ms = std::min(attempt.valid_until_ms, sent_ms + silent.exchange().orders.valid_for.count() / 2);
-    keepers_.tell(at_.tables().connections.at(other->connection).node,
-                  parcel_of(unanswered_exit{connection, label, sent_ms, until_ms}));
+    // Without its record, this node is cut off from the others too, and its successor takes the repetition.
+    if (logged.find_attempt(label) != nullptr) {
+      const auto sent_ms = at_.stamp_ms() + tenure.exchange_lead_ms - age_ms;
+      const auto node = witness_after(connection, pool, sent_ms + way_ms);
+      if (node.empty() || !silent.is_current() || find_unanswered(pool, book, label) == nullptr)
+        continue;
+      // Its user's deadline may be earlier than the ledger's, by half of `valid_for`.
+      const auto until_ms = std::min(attempt.valid_until_ms, sent_ms + silent.exchange().orders.valid_for.count() / 2);
+      keepers_.tell(node, parcel_of(unanswered_exit{connection, label, sent_ms, until_ms}));
+    }
+    tenure.repeated_exits.insert(label);
     // Else the first copy could arrive when the network is back, and close a later position.
     process::tell(at_.self, silent.record->client(), session::connection_silent{std::chrono::milliseconds{age_ms}});
   }

@@ -7,8 +7,23 @@
 
 namespace cafnode::pool {
 
+bool is_immediate(const orders::order_terms& terms) noexcept {
+  return terms.kind == venues::order_kind::market || terms.tif == venues::time_in_force::immediate_or_cancel ||
+         terms.tif == venues::time_in_force::fill_or_kill;
+}
+
+base::numeric unanswered_takers(const orders::ledger& book, const orders::order_terms& exit,
+                                std::uint64_t last_number) {
+  base::numeric sum;
+  for (const auto& [number, order] : book.live())
+    if (const auto& terms = order.asked; number <= last_number && terms.instrument == exit.instrument &&
+                                         terms.side != exit.side && is_immediate(terms) && !terms.trigger)
+      sum += terms.amount;
+  return sum;
+}
+
 bool closes_account(const pool_state& state, const pool_spec& pool, const orders::order_terms& terms,
-                    const orders::instrument_table* table) {
+                    const orders::instrument_table* table, base::numeric more) {
   const auto* listed = terms.reduce_only && table != nullptr ? table->find(terms.instrument) : nullptr;
   if (listed == nullptr || !listed->enforces_reduce_only())
     return false;
@@ -18,7 +33,7 @@ bool closes_account(const pool_state& state, const pool_spec& pool, const orders
     if (row.spec.account == pool.account)
       size += state.records()->positions().find(pools.emplace_back(name), {}, terms.instrument).size();
   size += state.tables().rules.positions().outside_size({pool.account, terms.instrument}, std::move(pools));
-  return terms.amount >= risk::closable(size, terms.side) || CAFNODE_MUTANT(partial_exit_repeated);
+  return terms.amount >= risk::closable(size, terms.side) + more || CAFNODE_MUTANT(partial_exit_repeated);
 }
 
 bool lacks_fill(const orders::ledger& book, const venues::fill_report& fill) {
@@ -47,7 +62,9 @@ bool needs_no_sweep(const keeper_context& at, const pool_spec& pool, const sessi
   const auto* home = at.tables().home_of(pool.name);
   if (home == nullptr || !home->unswept.names(order.origin.key) || CAFNODE_MUTANT(exit_waits_for_sweep))
     return false;
-  const auto& labels = at.picture.state.ledger(pool.connection(home_number))->book().labels();
+  const auto& book = at.picture.state.ledger(pool.connection(home_number))->book();
+  const auto& labels = book.labels();
+  const auto terms = session::terms_of(order);
   bool was_heard = false;
   if (const auto* witness = at.witness_of(pool.name))
     witness->for_each([&, mark = orders::direct_mark_of(order.id)](const std::string& label, const auto&) {
@@ -56,7 +73,8 @@ bool needs_no_sweep(const keeper_context& at, const pool_spec& pool, const sessi
     });
   // A stop never goes ahead of the log.
   return !was_heard &&
-         (order.is_conditional() || (closes_account(at.picture.state, pool, session::terms_of(order), table) &&
+         (order.is_conditional() || (closes_account(at.picture.state, pool, terms, table,
+                                                    unanswered_takers(book, terms, home->unswept.last_logged)) &&
                                      is_position_witnessed(at, pool.name, order.instrument, home->unswept.from_ms)));
 }
 

@@ -11,9 +11,16 @@ class instrument_table;
 
 namespace cafnode::pool {
 
-/// Whether this order is reduce-only, and for all that the log has of its account's position. `table` may be null.
+[[nodiscard]] bool is_immediate(const orders::order_terms& terms) noexcept;
+
+/// By how much immediate orders up to that number may have added to the position that this exit would close.
+[[nodiscard]] base::numeric unanswered_takers(const orders::ledger& book, const orders::order_terms& exit,
+                                              std::uint64_t last_number);
+
+/// Whether this order is reduce-only, and for all that the log has of its account's position and `more`. `table` may
+/// be null.
 [[nodiscard]] bool closes_account(const pool_state& state, const pool_spec& pool, const orders::order_terms& terms,
-                                  const orders::instrument_table* table);
+                                  const orders::instrument_table* table, base::numeric more);
 
 /// Whether this node has heard the account's stream without a gap since that time, and the log has each fill of the
 /// pool that it has heard in that instrument.

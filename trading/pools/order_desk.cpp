@@ -7,6 +7,7 @@
 #include "actors/session/cancel_while_down.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/ask.hpp"
+#include "trading/pools/exit_rules.hpp"
 
 namespace cafnode::pool {
 
@@ -131,7 +132,9 @@ std::optional<order_outcome> order_desk::why_not_now(const routed_wish& wanted, 
   if ((here->tenure()->is_swept && !lacks_proof(at_, *here, wanted.wish)) || is_edit ||
       passes_sweep(*here, wanted.wish))
     return std::nullopt;
-  return not_now(refusal_reason::not_live, name + " looks for orders that its last node has left no record of");
+  return not_now(refusal_reason::not_live,
+                 name +
+                     " looks for orders that its last node has left no record of (`cafctl pool show` says `sweeping`)");
 }
 
 std::optional<routed_answer> order_desk::why_too_late(const routed_wish& wanted, const berth& here, bool is_local) {
@@ -181,6 +184,24 @@ void order_desk::serve(routed_wish wanted, on_routed done, bool is_local) {
   std::visit([&](const auto& wish) { begin(one, *here, wish); }, one.wanted.wish);
 }
 
+/// Whether an exit for a part is for all that the log has so far. A successor would repeat it.
+bool order_desk::looks_whole(const berth& here, const std::string& connection, const session::place_order& exit) const {
+  const auto& state = at_.picture.state;
+  const auto& own = here.record->orders()->book();
+  const auto terms = session::terms_of(exit);
+  const auto unlogged =
+      own.sums().of({}, exit.instrument) - state.ledger(connection)->book().sums().of({}, exit.instrument);
+  auto more = risk::closable(unlogged, exit.side) + unanswered_takers(own, terms, own.last_number());
+  for (const auto& [number, other] : open_)
+    if (const auto* order = std::get_if<session::place_order>(&other.wanted.wish);
+        order != nullptr && order->instrument == exit.instrument && order->side != exit.side &&
+        is_immediate(session::terms_of(*order)) && own.number_of_id(order->id) == 0)
+      more += order->amount;
+  const auto table = more > base::numeric{} ? sessions_.instruments(here.pool().exchange) : nullptr;
+  return closes_account(state, here.pool(), terms, table.get(), {}) &&
+         !closes_account(state, here.pool(), terms, table.get(), more);
+}
+
 /// For an id that the log lacks. With the block committed, no other connection can be placing it.
 bool order_desk::may_go_ahead(const berth& here, const routed_wish& wanted, const session::place_order& order) const {
   const auto& tables = at_.tables();
@@ -194,7 +215,8 @@ bool order_desk::may_go_ahead(const berth& here, const routed_wish& wanted, cons
            !tables.rules.limits().contains(risk::pool_scope(pool.name));
   // The first try may have gone to any connection.
   return here.is_home() && order.is_early && tables.other_pool_of(pool.name, order.id).empty() &&
-         (order.id_use != session::id_use::repeat || CAFNODE_MUTANT(repeat_goes_ahead));
+         (order.id_use != session::id_use::repeat || CAFNODE_MUTANT(repeat_goes_ahead)) &&
+         !(order.reduce_only && looks_whole(here, wanted.connection, order));
 }
 
 void order_desk::begin(open_wish& one, berth& here, session::place_order order) {

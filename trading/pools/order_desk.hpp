@@ -51,6 +51,8 @@ private:
   [[nodiscard]] std::optional<order_outcome> why_not_now(const routed_wish& wanted, const berth* here) const;
   [[nodiscard]] std::optional<routed_answer> why_too_late(const routed_wish& wanted, const berth& here, bool is_local);
   [[nodiscard]] std::string why_full(const berth& here) const;
+  [[nodiscard]] bool looks_whole(const berth& here, const std::string& connection,
+                                 const session::place_order& exit) const;
   [[nodiscard]] bool may_go_ahead(const berth& here, const routed_wish& wanted,
                                   const session::place_order& order) const;
   void begin(open_wish& one, berth& here, session::place_order order);

@@ -75,7 +75,7 @@ void fields(Archive& all, testimony& of) {
   for (std::uint32_t place = 0; place < fills.size(); ++place)
     if (fills[place].is_fee_in_base)
       with_fee_in_base.push_back(place);
-  all(of.connection, of.epoch, of.heard.reports, fills, with_fee_in_base);
+  all(of.connection, of.epoch, of.heard.reports, fills, with_fee_in_base, of.witness, of.current_ms);
   if constexpr (Archive::is_reading)
     for (const auto place : with_fee_in_base)
       if (place < fills.size())

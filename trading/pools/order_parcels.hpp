@@ -28,6 +28,8 @@ struct testimony {
   std::string connection;
   std::uint64_t epoch = 0;
   session::witnessed heard{};
+  std::string witness{};       // the node
+  std::int64_t current_ms = 0; // its stream has answered a ping of that time, by the exchange's clock
 };
 
 /// From the owner of a silent connection: see session::repeat_exit.

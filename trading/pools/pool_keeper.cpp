@@ -13,12 +13,10 @@
 #include "trading/pools/bulk_canceller.hpp"
 #include "trading/pools/cancel_monitor.hpp"
 #include "trading/pools/cover_holder.hpp"
-#include "trading/pools/exit_relay.hpp"
-#include "trading/pools/fill_forwarder.hpp"
 #include "trading/pools/hedge_announcer.hpp"
 #include "trading/pools/hedge_placer.hpp"
+#include "trading/pools/news_relays.hpp"
 #include "trading/pools/rule_writer.hpp"
-#include "trading/pools/witness_relay.hpp"
 
 namespace cafnode::pool {
 struct keeper_call {
@@ -110,9 +108,7 @@ struct pool_keeper::parts {
                        router.keep_cancel(connection, label);
                      }};
   peer_directory keepers{at.self};
-  fill_forwarder fills{at, keepers};
-  witness_relay witnesses{at, sessions, keepers};
-  exit_relay exits{at, sessions, keepers};
+  news_relays news{at, sessions, keepers};
   order_router router{at, sessions, desk, relay, keepers};
   cancel_monitor overdue{at, relay};
   cover_holder cover{at, router};
@@ -168,13 +164,7 @@ caf::behavior pool_keeper::behave() {
                              [promise, version = what.version](const routed_answer& answer) mutable {
                                promise.deliver(parcel_of(answer, version));
                              });
-        else if (auto fill = early_fill_in(what))
-          parts_->fills.receive(std::move(*fill));
-        else if (auto told = testimony_in(what))
-          parts_->witnesses.receive(std::move(*told));
-        else if (const auto exit = unanswered_exit_in(what))
-          parts_->exits.receive(*exit);
-        else
+        else if (!parts_->news.receive(what))
           promise.deliver(cluster::not_known(what));
         return promise;
       },
@@ -235,9 +225,7 @@ void pool_keeper::tick() {
   parts_->desk.tick();
   parts_->relay.tick();
   parts_->overdue.tick();
-  parts_->fills.tick();
-  parts_->witnesses.tick();
-  parts_->exits.tick();
+  parts_->news.tick();
   parts_->rules.tick();
   parts_->offers.tick();
   parts_->sessions.tend_spares();

@@ -1,5 +1,6 @@
 #include "trading/pools/witness_relay.hpp"
 
+#include "actors/session/messages.hpp"
 #include "actors/venues/combination_name.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
@@ -30,6 +31,13 @@ session::witnessed witness_relay::news_for(const std::string& connection, const 
   return news;
 }
 
+const berth* witness_relay::listener_of(const std::string& pool) const {
+  for (const auto& [name, here] : sessions_.all())
+    if (here.pool().name == pool && here.is_current() && here.record->is_live())
+      return &here;
+  return nullptr;
+}
+
 void witness_relay::tick() {
   auto before = std::exchange(handed_, {});
   for (const auto& [name, row] : at_.tables().connections) {
@@ -39,11 +47,22 @@ void witness_relay::tick() {
       continue;
     handed_.insert(before.extract(name));
     auto& last = handed_[name];
-    if (last.epoch == row.epoch && last.version == witness->version() && at_.now() - last.at < repeated_after)
+    const auto* listener = row.said.is_silent && row.node != at_.inputs.node ? listener_of(row.pool) : nullptr;
+    if (listener != nullptr && at_.now() - last.probed_at >= probe_gap) {
+      last.probed_at = at_.now();
+      process::tell(at_.self, listener->record->client(), session::send_probe{});
+    }
+    const auto pinged_at = listener != nullptr ? listener->record->counters.stream_pinged_at.load() : last.pinged_at;
+    const bool has_pong = pinged_at != last.pinged_at;
+    if (last.epoch == row.epoch && last.version == witness->version() && !has_pong &&
+        at_.now() - last.at < repeated_after)
       continue;
-    last = {row.epoch, witness->version(), at_.now()};
-    testimony told{name, row.epoch, news_for(name, row, *witness)};
-    if (told.heard.reports.empty() && told.heard.fills.empty())
+    last = {row.epoch, witness->version(), at_.now(), pinged_at, last.probed_at};
+    testimony told{name, row.epoch, news_for(name, row, *witness), at_.inputs.node};
+    if (has_pong)
+      told.current_ms = at_.stamp_ms() + listener->tenure()->exchange_lead_ms -
+                        (at_.now() - pinged_at) / std::chrono::milliseconds{1};
+    if (told.heard.reports.empty() && told.heard.fills.empty() && !has_pong)
       continue;
     if (row.node == at_.inputs.node)
       receive(std::move(told));

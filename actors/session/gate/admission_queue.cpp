@@ -324,7 +324,11 @@ void admission_queue::serve() {
     }
     auto risk = is_due && core_.is_live ? look_at_risk(line_.front()) : risk_check::preview{};
     const auto verdict = is_due && !risk.refusal && !risk.may_wait ? admit(line_.front(), at) : gate_verdict::pass;
-    if (risk.may_wait || verdict == gate_verdict::over_rate) {
+    // Unanswered requests may hold the credits. The pool takes an exit that is turned away to another connection.
+    const auto& tenure = core_.context.outside.tenure;
+    const bool leaves =
+        tenure && tenure->is_silent && intent == nullptr && std::get<new_order>(line_.front()).wanted.reduce_only;
+    if (risk.may_wait || (verdict == gate_verdict::over_rate && !leaves)) {
       wake_by(at + (risk.may_wait ? base::duration{risk_check::retry_after} : core_.policy.order_wait(at)));
       if (!risk.may_wait && !core_.policy.take_instrument_full())
         break;

@@ -19,6 +19,9 @@ constexpr std::int64_t repeated_for_ms = 30'000; // after the block's end, a swe
 
 constexpr std::int64_t marker_worth_ms = 2'000; // a lag up to this is waited out: a marker costs an order's credits
 
+/// After more orders the ledger may have forgotten what the first sweep has found, and would count it twice.
+constexpr std::uint64_t remembered_min = 500;
+
 constexpr std::chrono::milliseconds halt_look_pause{250};
 constexpr std::chrono::milliseconds terms_wait{25};
 constexpr std::size_t terms_waits_max = 80;
@@ -73,7 +76,9 @@ bool is_worth_repeating(const gate_core& core, const label_block& block) {
 /// closed orders.
 void block_sweeper::sweep() {
   const auto& tenure = core_.context.outside.tenure;
-  if (!tenure || (tenure->is_swept && !tenure->awaits_marker) || !core_.is_live)
+  if (tenure && unproven_after_ != 0 && core_.book().last_number() > unproven_after_ + remembered_min)
+    tenure->awaits_marker = false;
+  if (!tenure || !tenure->is_sweeping() || !core_.is_live)
     return;
   if (tenure->is_swept && are_markers_halted(core_.context)) {
     timer_ = core_.self.after(halt_look_pause, [this] { sweep(); });
@@ -94,6 +99,7 @@ void block_sweeper::sweep() {
     if (!is_unproven || !is_worth_repeating(core_, block)) {
       tenure->is_swept = true;
       tenure->awaits_marker = is_unproven;
+      unproven_after_ = core_.book().last_number();
     }
     return is_unproven ? begin_again() : void();
   }

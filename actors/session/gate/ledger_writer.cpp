@@ -380,7 +380,7 @@ void ledger_writer::raise_alarm(const orders::applied& taken, const std::string&
     if (tenure->is_swept) // it may be a successor's
       tenure->stranger = core_.context.orders->latest_record();
     // With `durability: local` or `direct`, every takeover finds orders that left ahead of their records.
-    if (const auto parts = core_.book().labels().read(taken.label); !tenure->is_swept && parts && parts->epoch != 0)
+    if (const auto parts = core_.book().labels().read(taken.label); tenure->is_sweeping() && parts && parts->epoch != 0)
       return;
   }
   core_.raise_as_owner({taken.label, order_id}, std::string{words_of(taken.alarm)});
@@ -520,8 +520,8 @@ bool ledger_writer::is_bygone(const std::string& label) const {
   if (!tenure || book.find_attempt(label) != nullptr || !book.has_forgotten(label))
     return false;
   const auto parts = *book.labels().read(label);
-  if (tenure->is_swept || tenure->unswept.keys.empty())
-    return tenure->is_swept || parts.intent <= tenure->planned;
+  if (!tenure->is_sweeping() || tenure->unswept.keys.empty())
+    return !tenure->is_sweeping() || parts.intent <= tenure->planned;
   return parts.direct_mark == 0 || parts.intent <= tenure->unswept.last_logged;
 }
 

@@ -42,8 +42,9 @@ void unlogged_orders::close(const close_unlogged& wanted) {
 }
 
 void unlogged_orders::repeat(const repeat_exit& exit) {
-  if (*exit.is_sent || !core_.is_live || !core_.may_decide() || !admit(exit.order.instrument))
+  if (*exit.is_sent || !core_.is_live || !core_.may_decide())
     return;
+  core_.policy.admit_paid(); // this node may have one request a second, and a new order may have taken it
   *exit.is_sent = true;
   send(exit.order, exit.order.valid_until_ms, core_.epoch(), {});
 }

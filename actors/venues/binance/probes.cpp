@@ -41,8 +41,8 @@ void probes::ask(venues::lane on, bool at_once) {
 
 std::optional<base::time_point> probes::on_answer(venues::lane from, venues::request_id id) {
   if (const auto took = watch_.ponged(from, link_.now().steady))
-    link_.out().emit(
-        venues::heartbeat_acknowledged{*took, link_.has_login() && from != trade_lane && !is_trade_lane_spared()});
+    link_.out().emit(venues::heartbeat_acknowledged{
+        *took, link_.has_login() && from != trade_lane && !is_trade_lane_spared(), from != private_lane});
   return id == lanes_.at(from).last_id ? lanes_.at(from).sent : std::nullopt;
 }
 

@@ -174,7 +174,8 @@ private:
   void on_answer(venues::lane from, const frame_head& head) {
     if (head.is_pong()) {
       if (const auto took = pings_.ponged(from, link_.now().steady))
-        link_.out().emit(venues::heartbeat_acknowledged{*took, link_.has_trade_lane() && from != trade_lane});
+        link_.out().emit(
+            venues::heartbeat_acknowledged{*took, link_.has_trade_lane() && from != trade_lane, from != private_lane});
     } else if (head.op == "auth") {
       handshake_.on_login(from, head);
     } else if (from == trade_lane) {
