@@ -1,18 +1,17 @@
 #include "bench/continents_bench.hpp"
 
 #include "bench/contest.hpp"
+#include "bench/distant_ports.hpp"
 #include "bench/order_exchange.hpp"
 #include "bench/pool_bed.hpp"
 #include "bench/strategy_wire.hpp"
 #include "chaos/judge/exchange_story.hpp"
 #include "chaos/run/node_text.hpp"
-#include "chaos/shim/distant_exchange.hpp"
 #include "runtime/net/signing.hpp"
 
 #include <boost/json/parse.hpp>
 #include <fmt/format.h>
 
-#include <deque>
 #include <thread>
 
 namespace cafnode::bench {
@@ -25,35 +24,6 @@ constexpr std::string_view near_node = "node-3"; // in Frankfurt
 constexpr std::size_t continents_warm_up = 3;
 constexpr std::int64_t first_quote = 40'000; // far below the market
 constexpr auto request_pause = 400ms;        // keeps one request after the other within the account's rate
-
-/// The way from each region to the exchange. The relays have a thread of their own.
-class exchange_ways {
-public:
-  exchange_ways() = default;
-  exchange_ways(const exchange_ways&) = delete;
-  exchange_ways& operator=(const exchange_ways&) = delete;
-
-  ~exchange_ways() {
-    io_.stop();
-    if (thread_.joinable())
-      thread_.join();
-  }
-
-  [[nodiscard]] std::uint16_t port_from(std::string_view region, std::uint16_t exchange_port) {
-    if (relays_.empty()) {
-      for (const auto one_way_ms : chaos::ways_to_london_ms)
-        relays_.emplace_back(io_, exchange_port, std::chrono::milliseconds{one_way_ms});
-      thread_ = std::thread{[this] { io_.run(); }};
-    }
-    const auto place = std::ranges::find(chaos::region_names, region) - chaos::region_names.begin();
-    return relays_.at(static_cast<std::size_t>(place)).port();
-  }
-
-private:
-  boost::asio::io_context io_{1};
-  std::deque<chaos::distant_exchange> relays_;
-  std::thread thread_;
-};
 
 /// A strategy, or a client of the exchange itself.
 class quoter {
@@ -263,7 +233,8 @@ private:
 
   void adjust(conf::node_config& node) {
     auto& exchange = node.exchanges.front();
-    exchange.url.port = ways_.port_from(node.region, exchange.url.port);
+    exchange.url.port =
+        ways_.port_for(node.name, exchange.url.port, 1ms * chaos::ways_to_london_ms.at(place_of_region(node.region)));
     node.cluster.preferred = node.region == chaos::region_names.front(); // as in the demo
     if (node.name != near_node)
       return;
@@ -273,7 +244,7 @@ private:
     usable_per_second_ = exchange.rate.matching_per_second * exchange.rate.use_percent / 100.0;
   }
 
-  exchange_ways ways_;
+  distant_ports ways_;
   std::uint16_t gateway_port_ = 0;
   std::uint16_t near_port_ = 0;
   double usable_per_second_ = 0;

@@ -5,6 +5,7 @@
 #include "bench/contest.hpp"
 #include "bench/edits_bench.hpp"
 #include "bench/flatten_bench.hpp"
+#include "bench/home_lost_bench.hpp"
 #include "bench/pool_bed.hpp"
 #include "bench/stop_bench.hpp"
 #include "chaos/plan/world_plan.hpp"
@@ -340,6 +341,10 @@ bench_case run_pools_case(const std::string& name, const pools_options& options)
     return flatten_case(options.rounds, options.folder);
   if (name == "bad_day")
     return bad_day_case(options.folder);
+  if (name == "home_lost")
+    return home_lost_case(few_rounds, options.folder);
+  if (name == "home_lost_near")
+    return home_lost_near_case(few_rounds, options.folder);
   return loss_case(name, options);
 }
 

@@ -28,6 +28,8 @@ struct pools_options {
                                  "cancel_alone",
                                  "flatten",
                                  "bad_day",
+                                 "home_lost",
+                                 "home_lost_near",
                                  "edits",
                                  "idle_node"};
   std::size_t rounds = 30;

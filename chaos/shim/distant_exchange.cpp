@@ -2,6 +2,8 @@
 
 #include "chaos/shim/tcp_relay.hpp"
 
+#include <boost/asio/post.hpp>
+
 #include <memory>
 #include <utility>
 
@@ -23,6 +25,12 @@ distant_exchange::distant_exchange(boost::asio::io_context& io, std::uint16_t ex
   distance.weather.delay = one_way;
   delays_.begin(distance, base::clock::now());
   accept();
+}
+
+void distant_exchange::cut() {
+  boost::asio::post(acceptor_.get_executor(), [this] {
+    delays_.begin({{to_exchange, to_exchange.back()}, {.is_cut = true}}, base::clock::now());
+  });
 }
 
 void distant_exchange::accept() {

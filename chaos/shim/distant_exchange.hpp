@@ -24,6 +24,9 @@ public:
 
   [[nodiscard]] std::uint16_t port() const { return acceptor_.local_endpoint().port(); }
 
+  /// Nothing passes from now on, and neither end is told. Any thread.
+  void cut();
+
 private:
   void accept();
 
