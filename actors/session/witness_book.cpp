@@ -21,9 +21,12 @@ witness_book::heard_order& witness_book::open(const std::string& label, std::int
 
 void witness_book::hear(const venues::order_report& report, std::int64_t now_ms) {
   auto& known = open(report.label, now_ms).report;
+  // Binance dates the creation only in an order's first report, and its age tells whether a timer can have ended it.
+  const auto created_ms = std::max(report.created_ms, known ? known->created_ms : 0);
   if (!known ||
       (!orders::is_over(known->state) && (orders::is_over(report.state) || report.updated_ms >= known->updated_ms)))
     known = report;
+  known->created_ms = created_ms;
 }
 
 void witness_book::hear(const venues::fill_report& fill, std::int64_t now_ms) {

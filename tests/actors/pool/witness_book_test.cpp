@@ -31,6 +31,15 @@ TEST_CASE("a witness keeps the end of an order, and each of its fills once") {
   CHECK(book.find("b") == nullptr);
 }
 
+TEST_CASE("a witness keeps the creation time that only an order's first report has") {
+  witness_book book;
+  auto first = witnessed_report("a", venues::order_state::open, 5);
+  first.created_ms = 5;
+  book.hear(first, 10);
+  book.hear(witnessed_report("a", venues::order_state::cancelled, 6), 10);
+  CHECK(book.find("a")->report->created_ms == 5);
+}
+
 TEST_CASE("a witness whose stream had a gap does not vouch for that time") {
   witness_book book;
   CHECK_FALSE(book.has_heard_all_since(200));
