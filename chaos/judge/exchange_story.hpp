@@ -127,10 +127,11 @@ struct exchange_story {
   std::vector<logged_knock> knocks{};
   std::map<std::string, std::size_t, std::less<>> refusals_by_reason{};
   std::vector<logged_timer> timers{};
-  std::vector<logged_knock> earned_bans{};                     // that no fault has ordered
-  std::vector<std::int64_t> keys_deleted_us{};                 // when a listen key was
-  std::vector<std::string> too_many_methods{};                 // or paths, of each of `too_many_us`
-  std::map<std::string, base::numeric, std::less<>> expired{}; // by label: prices of orders that the engine dropped
+  std::vector<logged_knock> earned_bans{};                      // that no fault has ordered
+  std::vector<std::int64_t> keys_deleted_us{};                  // when a listen key was
+  std::vector<std::string> too_many_methods{};                  // or paths, of each of `too_many_us`
+  std::map<std::string, base::numeric, std::less<>> expired{};  // by label: prices of orders that the engine dropped
+  std::vector<std::pair<std::string, std::int64_t>> rejected{}; // labels, and when
   std::vector<logged_liquidation> liquidations{};
   std::map<std::int64_t, std::string> too_many_addresses{};   // by time: of refusals that were for the whole address
   std::map<std::string, logged_order, std::less<>> markers{}; // by label; they are in neither `orders` nor `requests`

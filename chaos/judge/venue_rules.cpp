@@ -284,10 +284,15 @@ findings overruns_in(const exchange_story& exchange, const bounds& limits, const
 }
 
 bool may_be_refused_again(const exchange_story& exchange, const logged_order& lost) {
-  return !lost.filled.is_zero() || std::ranges::any_of(exchange.requests, [&lost](const logged_request& each) {
-    return !each.is_edit && each.at_us >= lost.placed_us && each.label != lost.label &&
-           intent_of_label(each.label) == intent_of_label(lost.label);
-  });
+  const auto replaces = [&lost](const std::string& label, std::int64_t at_us) {
+    return at_us >= lost.placed_us && label != lost.label && intent_of_label(label) == intent_of_label(lost.label);
+  };
+  const auto has_arrived = [&](const logged_request& each) {
+    return !each.is_edit && replaces(each.label, each.at_us);
+  };
+  const auto was_rejected = [&](const auto& each) { return replaces(each.first, each.second); };
+  return !lost.filled.is_zero() || std::ranges::any_of(exchange.requests, has_arrived) ||
+         std::ranges::any_of(exchange.rejected, was_rejected);
 }
 
 bool is_refused_remainder(std::string_view cause) {

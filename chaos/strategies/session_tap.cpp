@@ -26,8 +26,9 @@ void session_tap::on_arrival(tapped_socket& at, const std::string& text) {
   const auto request = boost::json::parse(text);
   const auto& method = request.at("method");
   const auto& params = request.at("params").as_object();
-  at.is_standby = at.is_standby || params.contains("standby");
-  const bool holds = (method == "login" && !at.is_standby) || method == "lease.renew";
+  if (params.contains("standby"))
+    at.standby_of = params.at("session").as_string();
+  const bool holds = (method == "login" && !at.standby_of) || method == "lease.renew";
   if (holds)
     at.holds[request.at("id").as_int64()] = world_.age_us();
   if (method == "order.place")
@@ -76,10 +77,15 @@ void session_tap::on_sent(tapped_socket& at, const std::string& text) {
   if (result == nullptr || result->at("lease").is_null())
     return;
   at.lease = result->at("lease").to_number<std::uint64_t>();
-  history_.leases[at.lease].timeout_us = std::chrono::microseconds{traits_.timeout}.count();
-  lease_ = std::max(lease_, at.lease);
+  at.standby_of.reset();
+  note_lease(at.lease);
   renewed_us_[at.node] = world_.age_us();
   update_lease();
+}
+
+void session_tap::note_lease(std::uint64_t number) {
+  history_.leases[number].timeout_us = std::chrono::microseconds{traits_.timeout}.count();
+  lease_ = std::max(lease_, number);
 }
 
 bool session_tap::is_at_home(const tapped_socket& at) const {
@@ -100,14 +106,17 @@ void session_tap::note_request(tapped_socket& at, const boost::json::object& req
 }
 
 /// A session's next lease begins after the end of the last one. So a node that has named the next lease has read any
-/// order that an earlier try has placed under the last one.
+/// order that an earlier try has placed under the last one. A second login goes by its node's log until it renews.
 void session_tap::note_order(const tapped_socket& at, std::string_view id) {
   auto& order = *std::ranges::find(history_.orders, id, &strategy_order::id);
   const auto& tables = world_.computers()[at.node]->node()->member()->pools().tables();
+  const auto* joined = at.standby_of ? tables.rules.find_lease(order.key, *at.standby_of) : nullptr;
+  if (joined != nullptr)
+    note_lease(joined->number);
   if (tables.claim_of(std::string{pool_name}, orders::keyed_id(order.id, order.key)) != nullptr)
     ++history_.teeth["order_repeated"];
   else
-    order.lease = std::max(order.lease, at.is_standby && at.lease == 0 ? lease_ : at.lease);
+    order.lease = std::max(order.lease, joined != nullptr ? joined->number : at.lease);
 }
 
 void session_tap::note_resume(const tapped_socket& at, std::uint64_t after) {

@@ -26,12 +26,13 @@ private:
     std::optional<std::size_t> samples{};         // their place in the history, once it has asked for the status
     status_sample told{};
     std::map<std::int64_t, timed_answer> requests{}; // for orders, without a response
-    bool is_standby = false;
+    std::optional<std::string> standby_of{};         // the session, while it is a second login
   };
 
   void on_arrival(tapped_socket& at, const std::string& text);
   void on_sent(tapped_socket& at, const std::string& text);
   [[nodiscard]] bool is_at_home(const tapped_socket& at) const;
+  void note_lease(std::uint64_t number);
   void note_request(tapped_socket& at, const boost::json::object& request);
   void note_order(const tapped_socket& at, std::string_view id);
   void note_resume(const tapped_socket& at, std::uint64_t after);

@@ -180,11 +180,12 @@ TEST_CASE("while the exchange reads nothing the clock of a cancel stands still, 
   CHECK(overdue_alarms(run) == 1);
 }
 
-TEST_CASE("cancels that other sessions send for a held socket keep the stated bound, and raise no alarm") {
+TEST_CASE("cancels that other sessions send for a held socket take less than a second, and raise no alarm") {
   simulation_run run{cancels_under({"hold_link", "quotes-1", {}, 20s})};
   run.run();
   const auto history = run.history();
-  CHECK(history.hazards.at("cancel_took_a_second") > 0);
+  CHECK(history.hazards.at("cancel_held_to_bound") > 0);
+  CHECK(history.hazards.at("cancel_took_a_second") == 0);
   CHECK_FALSE(broken_by(history).contains("cancel_late"));
   CHECK(overdue_alarms(run) == 0);
 }

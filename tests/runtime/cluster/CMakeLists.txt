@@ -23,7 +23,8 @@ endif()
 add_executable(standby "${PROJECT_SOURCE_DIR}/docs/examples/heartbeat/standby.c")
 target_compile_options(standby PRIVATE -std=c99 -Wall -Wextra -Wpedantic)
 target_link_libraries(standby PRIVATE cafnode_heartbeat)
-set_target_properties(standby PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests" LINKER_LANGUAGE CXX)
+set_target_properties(standby PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests" LINKER_LANGUAGE CXX
+  OUTPUT_NAME heartbeat-standby)
 add_test(NAME heartbeat_api COMMAND ${Python3_EXECUTABLE} "${PROJECT_SOURCE_DIR}/tests/e2e/heartbeat_api.py"
   $<TARGET_FILE:standby> $<TARGET_FILE_DIR:cafnode_heartbeat> ${language})
 set_tests_properties(heartbeat_api PROPERTIES LABELS e2e TIMEOUT 120)
