@@ -232,7 +232,8 @@ foreach(run IN ITEMS deribit-5200156 bybit-5200341 bybit-5300655 bybit-5300660 b
     binance-216 deribit-7961878 binance-7963884 binance-7967427 bybit-7962026 okx-7962390
     binance-7964243 binance-7964711 binance-7965730 bybit-7964879 okx-7964387
     bybit-12000035 deribit-12000198 deribit-12000466 okx-12001039 bybit-12001060 bybit-7966359 binance-7966359
-    deribit-30000094 okx-30000071 binance-6800102 binance-6901036 binance-7200982 binance-7300901 okx-792 bybit-604)
+    deribit-30000094 okx-30000071 binance-6800102 binance-6901036 binance-7200982 binance-7300901 okx-792 bybit-604
+    okx-12300081)
   string(REPLACE "-" ";--replay;" words ${run})
   add_test(NAME pool_run_${run} COMMAND caf-chaos pools --venue ${words})
 endforeach()

@@ -95,6 +95,7 @@ void exit_relay::repeat(const received_exit& received) {
                                                        at_.picture.state.ledger(exit.connection)->book(), exit.label)
                                      : nullptr;
   if (order == nullptr || (row->said.is_live && !row->said.is_silent) ||
+      closable_in_account(at_.picture.state, at_.tables().spec_of(*row), order->asked).is_zero() ||
       !is_position_witnessed(at_, row->pool, order->asked.instrument, exit.sent_ms) ||
       at_.witness_of(row->pool)->find(exit.label) != nullptr ||
       (order->asked.purpose != orders::purpose::flatten &&

@@ -22,18 +22,22 @@ base::numeric unanswered_takers(const orders::ledger& book, const orders::order_
   return sum;
 }
 
-bool closes_account(const pool_state& state, const pool_spec& pool, const orders::order_terms& terms,
-                    const orders::instrument_table* table, base::numeric more) {
-  const auto* listed = terms.reduce_only && table != nullptr ? table->find(terms.instrument) : nullptr;
-  if (listed == nullptr || !listed->enforces_reduce_only())
-    return false;
+base::numeric closable_in_account(const pool_state& state, const pool_spec& pool, const orders::order_terms& terms) {
   base::numeric size;
   std::vector<std::string> pools;
   for (const auto& [name, row] : state.tables().pools)
     if (row.spec.account == pool.account)
       size += state.records()->positions().find(pools.emplace_back(name), {}, terms.instrument).size();
   size += state.tables().rules.positions().outside_size({pool.account, terms.instrument}, std::move(pools));
-  return terms.amount >= risk::closable(size, terms.side) + more || CAFNODE_MUTANT(partial_exit_repeated);
+  return risk::closable(size, terms.side);
+}
+
+bool closes_account(const pool_state& state, const pool_spec& pool, const orders::order_terms& terms,
+                    const orders::instrument_table* table, base::numeric more) {
+  const auto* listed = terms.reduce_only && table != nullptr ? table->find(terms.instrument) : nullptr;
+  if (listed == nullptr || !listed->enforces_reduce_only())
+    return false;
+  return terms.amount >= closable_in_account(state, pool, terms) + more || CAFNODE_MUTANT(partial_exit_repeated);
 }
 
 bool lacks_fill(const orders::ledger& book, const venues::fill_report& fill) {

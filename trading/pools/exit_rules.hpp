@@ -17,6 +17,10 @@ namespace cafnode::pool {
 [[nodiscard]] base::numeric unanswered_takers(const orders::ledger& book, const orders::order_terms& exit,
                                               std::uint64_t last_number);
 
+/// How much of the account's position an order on this side could close, by the log.
+[[nodiscard]] base::numeric closable_in_account(const pool_state& state, const pool_spec& pool,
+                                                const orders::order_terms& terms);
+
 /// Whether this order is reduce-only, and for all that the log has of its account's position and `more`. `table` may
 /// be null.
 [[nodiscard]] bool closes_account(const pool_state& state, const pool_spec& pool, const orders::order_terms& terms,
