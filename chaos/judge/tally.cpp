@@ -26,7 +26,7 @@ void tally::add(const tally& other) {
   canary_.add(other.canary_);
 }
 
-std::vector<std::string> tally::why_red(bool is_of_pools) const {
+std::vector<std::string> tally::why_red(bool is_of_pools, std::span<const std::string_view> undrawn) const {
   const std::size_t runs_min = is_of_pools ? pool_runs : 0;
   std::vector<std::string> reasons;
   for (const auto& [rule, times] : broken_)
@@ -35,7 +35,8 @@ std::vector<std::string> tally::why_red(bool is_of_pools) const {
     reasons.push_back(fmt::format("{} never occurred in {} lives", name, dangers_.lives));
   for (const auto& each : all_rules())
     if (const auto found = dangers_.checked.find(std::string{each.name});
-        found != dangers_.checked.end() && found->second == 0 && dangers_.lives >= std::max(each.lives, runs_min))
+        found != dangers_.checked.end() && found->second == 0 && dangers_.lives >= std::max(each.lives, runs_min) &&
+        std::ranges::count(undrawn, each.name) == 0)
       reasons.push_back(fmt::format("{} had nothing to check in {} lives", each.name, dangers_.lives));
   if (dangers_.lives < std::max(canary_lives, runs_min)) // a few may have nothing that a fault could be planted in
     return reasons;

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <map>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -31,7 +32,9 @@ public:
 
   /// Why the run is red, a sentence each: a rule was broken, a danger never occurred, or the canary is silent.
   /// Pools have hazards of their own, and need none of the dangers.
-  [[nodiscard]] std::vector<std::string> why_red(bool is_of_pools = false) const;
+  /// `undrawn` are the rules for which these runs draw nothing to check.
+  [[nodiscard]] std::vector<std::string> why_red(bool is_of_pools = false,
+                                                 std::span<const std::string_view> undrawn = {}) const;
 
   /// Rules that were broken, dangers and how far things went, for people.
   [[nodiscard]] std::string to_text() const;

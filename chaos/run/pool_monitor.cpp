@@ -5,6 +5,7 @@
 #include "chaos/excuses/excuses.hpp"
 #include "chaos/judge/rules.hpp"
 #include "chaos/run/observer.hpp"
+#include "chaos/run/pool_plan.hpp"
 
 #include <fmt/format.h>
 
@@ -268,6 +269,7 @@ void pool_monitor::record(run_history& into) const {
   count_pool_hazards(world_, exchange, into.hazards);
   into.hazards["place"] = plan_.mood == pool_mood::gentle ? exchange.orders.size() : 0;
   into.hazards["held_to_bound"] = bound_ && !owed_.empty() ? 1 : 0;
+  into.hazards["home_runs"] = plan_.seed >= direct_seeds_from && plan_.seed < aimed_seeds_from ? 1 : 0;
   into.hazards["spares_counted"] = spare_counts_;
   if (const auto* picture = picture_of(world_)) {
     drop_other_sessions(*picture, into.written.told);

@@ -59,4 +59,26 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
   return all;
 }
 
+std::vector<std::string_view> undrawn_in_home_runs(conf::venue venue) {
+  std::vector<std::string_view> names{"held_to_bound", "halted_alone", "lease_ended_alone", "no_instrument_data",
+                                      "ban_knocked",   "ban_earned",   "cancel_overruled"};
+  if (venue != conf::venue::deribit)
+    names.insert(names.end(), {"placed_again", "strategy_restored", "not_restored"});
+  return names;
+}
+
+std::vector<required_hazard> hazards_of_home_runs(conf::venue venue) {
+  std::vector<required_hazard> all;
+  const auto add = [&all, undrawn = undrawn_in_home_runs(venue)](const auto& names, std::uint64_t runs) {
+    for (const std::string_view name : names)
+      if (std::ranges::count(undrawn, name) == 0)
+        all.push_back({name, runs});
+  };
+  add(pool_hazards, 1'000);
+  add(strategy_teeth, 1'000);
+  add(direct_teeth, 1'000);
+  add(pool_checks, 100);
+  return all;
+}
+
 } // namespace cafnode::chaos

@@ -12,4 +12,11 @@ struct required_hazard {
 
 [[nodiscard]] std::vector<required_hazard> hazards_of(const run_choice& choice);
 
+/// The hazards and rules that runs about the home cannot meet. They draw no ban, no cancel by a person, no late list
+/// of instruments and no long outage. So only Deribit, which cancels on disconnect, has orders to restore.
+[[nodiscard]] std::vector<std::string_view> undrawn_in_home_runs(conf::venue venue);
+
+/// For a sweep that has only such runs.
+[[nodiscard]] std::vector<required_hazard> hazards_of_home_runs(conf::venue venue);
+
 } // namespace cafnode::chaos

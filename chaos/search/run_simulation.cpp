@@ -200,11 +200,13 @@ std::string run_simulation::summary(const driver::sweep_totals& totals) const {
 }
 
 std::vector<std::string> run_simulation::problems(const driver::sweep_totals& totals) const {
-  auto found =
-      has_own_rules(choice_.kind) ? std::vector<std::string>{} : found_.why_red(choice_.kind != run_kind::nodes);
+  const bool has_only_home_runs = choice_.kind == run_kind::pools && totals.count("home_runs") == totals.runs;
+  const auto undrawn = has_only_home_runs ? undrawn_in_home_runs(choice_.size.venue) : std::vector<std::string_view>{};
+  auto found = has_own_rules(choice_.kind) ? std::vector<std::string>{}
+                                           : found_.why_red(choice_.kind != run_kind::nodes, undrawn);
   for (auto& each : missing_proxy_hazards(totals.counters, simulated(choice_.size.venue).address_load))
     found.push_back(std::move(each));
-  auto required = hazards_of(choice_);
+  auto required = has_only_home_runs ? hazards_of_home_runs(choice_.size.venue) : hazards_of(choice_);
   if (totals.count("spares_counted") != 0)
     required.push_back({"spare_taken", 100});
   const auto has_only_proxies = totals.count("proxy_runs") == totals.runs; // those draw no 451
