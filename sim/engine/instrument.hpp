@@ -58,6 +58,7 @@ struct instrument {
   bool buyer_pays_in_base = false;                  // on spot: the fee of a buy is taken from the coins that it brings
   int leverage = 1;                                 // of an account that has set none
   numeric maintenance_rate = numeric::scaled(4, 3); // of a future: the share of its value that must stay covered
+  bool has_makers = true;                           // false: only accounts quote it, so that thousands cost little
   std::int64_t created_ms = 0;
   std::int64_t expires_ms = 0;
   numeric strike;               // options
@@ -83,6 +84,15 @@ struct instrument {
 
 [[nodiscard]] std::string_view name_of(instrument_kind kind);
 [[nodiscard]] std::string_view name_of(pay_style style);
+
+/// The base coin of an instrument that the setting `extra_instruments` adds. Its price is that of ether.
+[[nodiscard]] inline std::string extra_coin(std::int64_t number) {
+  return "COIN" + std::to_string(number + 1);
+}
+
+[[nodiscard]] inline bool is_extra_coin(std::string_view base) {
+  return base.starts_with("COIN");
+}
 
 /// The `index` of an instrument with this base coin.
 [[nodiscard]] inline std::string index_of_coin(std::string_view base) {

@@ -67,7 +67,7 @@ void market_flow::move(listing& at, const price_move& asked, base::moment now) {
   at.funding_rate = asked.funding_rate.value_or(at.funding_rate);
   price(at);
   ++at.changes;
-  if (options_.market_tick_ms > 0 && !at.what.is_spread())
+  if (options_.market_tick_ms > 0 && at.what.has_makers)
     requote(at, now);
   const auto tick = at.what.tick_at(at.mark);
   add_liquidity(at, side::buy, floor_to(at.mark, tick) - tick - gap_of(at), asked.liquidity, now);
@@ -98,8 +98,8 @@ void market_flow::tick(base::moment now) {
     if (each->is_delivered)
       continue;
     price(*each);
-    if (each->what.is_spread())
-      continue; // without makers: what rests there is the accounts'
+    if (!each->what.has_makers)
+      continue;
     requote(*each, now);
     if (chance_of(*each).chance(options_.taker_percent, 100) && !each->has_gap)
       send_taker(*each, now);

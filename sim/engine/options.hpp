@@ -24,9 +24,10 @@ struct exchange_options {
 
   // The market. A tick moves the indexes, the makers and the takers; 0 ms means a still market without makers.
   std::int64_t market_tick_ms = 100;
-  int levels = 20;             // a maker's levels on each side
-  int taker_percent = 30;      // chance of a taker an instrument and tick
-  std::int64_t volatility = 3; // largest move of an index in one tick, in 1/100000
+  int levels = 20;               // a maker's levels on each side
+  int taker_percent = 30;        // chance of a taker an instrument and tick
+  std::int64_t volatility = 3;   // largest move of an index in one tick, in 1/100000
+  std::size_t chain_options = 0; // Deribit lists so many more options
   numeric btc_price = whole(60'000);
   numeric eth_price = whole(3'000);
 

@@ -103,6 +103,8 @@ std::vector<setting> host_settings::rows() {
       {"too_slow_close_code", &too_slow_close_code, "close code of connection_too_slow", 1000, 4999},
       {"http_recycle_ms", &http_recycle_ms, "an HTTP connection is closed after this time", 1},
       {"handshake_timeout_ms", &handshake_timeout_ms, "TLS and the first request must be in by then", 1},
+      {"extra_instruments", &extra_instruments, "so many more perpetuals, without makers; read at the start", 0,
+       20'000},
       {"shuffle_ms", &shuffle_ms, "answers come up to this much later, out of order", 0, 60'000},
       {"events_before_reply_percent", &events_before_reply_percent, "how often an order's events overtake the reply", 0,
        100},

@@ -38,6 +38,7 @@ struct host_settings {
   std::int64_t outbound_queue_limit = 4 * 1024 * 1024;
   std::int64_t too_slow_close_code = 1008;
   std::int64_t http_recycle_ms = 900'000;
+  std::int64_t extra_instruments = 0;
   std::int64_t handshake_timeout_ms = 10'000;
   std::int64_t shuffle_ms = 0;
   std::int64_t events_before_reply_percent = 25;

@@ -17,6 +17,7 @@ instrument instrument_of(const symbol_row& row) {
   made.base = row.base;
   made.quote = made.counter = made.settlement = row.quote;
   made.index = row.base == "BTC" ? "btc" : "eth";
+  made.has_makers = !is_extra_coin(row.base);
   made.tick = row.tick;
   made.contract = made.min_amount = made.amount_step = row.step;
   made.max_amount = row.qty_max;
@@ -44,10 +45,14 @@ void explain_cancel(order_row& row, cancel_reason reason, const settings& option
 } // namespace
 
 std::vector<symbol_row> listed_symbols(const settings& options) {
-  return {{"BTCUSDT", "BTC", "USDT", figure("0.1"), figure("0.001"), whole(1'000), 0},
-          {options.lists_chinese_symbol ? "测试USDT" : "ETHUSDT", "ETH", "USDT", figure("0.01"), figure("0.001"),
-           whole(10'000), 1},
-          {"BTCUSDC", "BTC", "USDC", figure("0.1"), figure("0.001"), whole(800), 2}};
+  std::vector<symbol_row> all{{"BTCUSDT", "BTC", "USDT", figure("0.1"), figure("0.001"), whole(1'000), 0},
+                              {options.lists_chinese_symbol ? "测试USDT" : "ETHUSDT", "ETH", "USDT", figure("0.01"),
+                               figure("0.001"), whole(10'000), 1},
+                              {"BTCUSDC", "BTC", "USDC", figure("0.1"), figure("0.001"), whole(800), 2}};
+  for (std::int64_t number = 0; number < options.extra_instruments; ++number)
+    all.push_back({extra_coin(number) + "USDT", extra_coin(number), "USDT", figure("0.01"), figure("0.001"),
+                   whole(10'000), all.size()});
+  return all;
 }
 
 venue_rules rules_for(const std::vector<symbol_row>& symbols, const settings& options) {

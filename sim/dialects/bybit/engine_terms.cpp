@@ -25,6 +25,7 @@ instrument instrument_of(const symbol_row& row) {
   made.quote = made.counter = row.quote;
   made.settlement = row.settle;
   made.index = index_of_coin(row.base);
+  made.has_makers = !is_extra_coin(row.base);
   made.tick = row.tick;
   made.contract = made.min_amount = made.amount_step = row.qty_step;
   made.max_amount = row.qty_max;
@@ -99,6 +100,9 @@ std::vector<symbol_row> listed_symbols(const settings& options) {
       {category::spot, "BTCUSDT", "BTC", "USDT", "USDT", figure("0.1"), figure("0.000001"), whole(83), five},
       {category::spot, "ETHUSDT", "ETH", "USDT", "USDT", figure("0.01"), figure("0.00001"), whole(2'000), five},
       {category::spot, "PEPEUSDT", "PEPE", "USDT", "USDT", figure("0.000000001"), whole(1), figure("1e15"), five}};
+  for (std::int64_t number = 0; number < options.extra_instruments; ++number)
+    all.push_back({category::linear, extra_coin(number) + "USDT", extra_coin(number), "USDT", "USDT", figure("0.01"),
+                   figure("0.01"), whole(7'240), five});
   for (std::size_t i = 0; i < all.size(); ++i) {
     all[i].number = i;
     all[i].buyer_pays_in_base = options.spot_fee_in_base && all[i].group == category::spot;

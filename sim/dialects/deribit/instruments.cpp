@@ -115,6 +115,7 @@ instrument future_spread(const std::string& coin, sys_days day, std::int64_t bas
   made.style = pay_style::linear;
   made.tick = number("0.5");
   made.taker_fee = {};
+  made.has_makers = false;
   return made;
 }
 
@@ -140,7 +141,7 @@ bool listed_under(const instrument& what, std::string_view currency) {
          (what.kind == instrument_kind::spot && what.base == currency);
 }
 
-std::vector<instrument> default_instruments(base::moment start, numeric btc_price) {
+std::vector<instrument> default_instruments(base::moment start, numeric btc_price, std::size_t chain_options) {
   const auto near = last_friday(start, days{7});
   const auto far = last_friday(start, days{60});
   std::vector<instrument> all{inverse_perpetual("BTC"),
@@ -158,6 +159,10 @@ std::vector<instrument> default_instruments(base::moment start, numeric btc_pric
       for (const bool call : {true, false})
         all.push_back(option(near, strike, call));
   all.push_back(future_spread("BTC", near, 2'000));
+  for (std::size_t number = 0; number < chain_options; ++number) {
+    const auto strike = 40'000 + 100 * static_cast<std::int64_t>(number / 2);
+    all.emplace_back(option(far, strike, number % 2 == 0)).has_makers = false;
+  }
   std::int64_t id = 124'972;
   for (auto& each : all) {
     each.id = id++;
@@ -167,7 +172,7 @@ std::vector<instrument> default_instruments(base::moment start, numeric btc_pric
   return all;
 }
 
-venue_rules deribit_rules(base::moment start, numeric btc_price) {
+venue_rules deribit_rules(base::moment start, const exchange_options& options) {
   const auto counted_from = [](std::uint64_t first) {
     return [first](const instrument& on, std::uint64_t count) {
       return (on.settlement == "BTC" ? "" : on.settlement + "-") + std::to_string(first + count);
@@ -182,7 +187,7 @@ venue_rules deribit_rules(base::moment start, numeric btc_price) {
     const char direction = waiting.direction == side::buy ? 'B' : 'S';
     return on.settlement + (stop ? "-SL" : "-TP") + watched + direction + "-" + std::to_string(count);
   };
-  return {.instruments = default_instruments(start, btc_price),
+  return {.instruments = default_instruments(start, options.btc_price, options.chain_options),
           .ids = id_scope::currency,
           .order_id = counted_from(1'000'000),
           .trade_id = counted_from(200'000),

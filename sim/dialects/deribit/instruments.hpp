@@ -1,6 +1,7 @@
 #pragma once
 
 #include "runtime/base/time.hpp"
+#include "sim/engine/options.hpp"
 #include "sim/engine/venue_rules.hpp"
 
 #include <string_view>
@@ -13,9 +14,10 @@ namespace cafnode::sim {
 
 /// Two and more of each style, with expiries counted from `start`: perpetuals, dated futures, options, spot; and one
 /// future spread, in which nobody but accounts trades.
-[[nodiscard]] std::vector<instrument> default_instruments(base::moment start, numeric btc_price);
+[[nodiscard]] std::vector<instrument> default_instruments(base::moment start, numeric btc_price,
+                                                          std::size_t chain_options = 0);
 
 /// Those instruments, and how Deribit makes its ids.
-[[nodiscard]] venue_rules deribit_rules(base::moment start, numeric btc_price);
+[[nodiscard]] venue_rules deribit_rules(base::moment start, const exchange_options& options);
 
 } // namespace cafnode::sim

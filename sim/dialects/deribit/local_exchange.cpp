@@ -24,7 +24,7 @@ refusal_words words_of(const refusal& why) {
 
 local_exchange::local_exchange(exchange_options options, audit_sink& audit, base::moment start)
     : audit_{audit, words_of},
-      engine_{options, deribit_rules(start, options.btc_price), *this, audit_},
+      engine_{options, deribit_rules(start, options), *this, audit_},
       writer_{options, engine_.instruments()},
       market_feeds_{options, engine_.instruments(), writer_},
       user_feeds_{options, engine_.instruments(), engine_.accounts(), writer_},

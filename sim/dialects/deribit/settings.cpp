@@ -46,6 +46,8 @@ std::vector<setting> settings::rows() {
       {"events_before_reply_percent", &events_before_reply_percent, "how often an order's events overtake the reply", 0,
        100},
       {"stops_max", &stops_max, "waiting stops of an account; beyond: 11035; read at the start"},
+      {"extra_instruments", &extra_instruments, "a chain of so many more options, without makers; read at the start", 0,
+       20'000},
       {"funding_every_ms", &funding_every_ms, "perpetuals settle funding at multiples of this; 0: never"},
       {"testnet", &testnet, "the testnet flag of every answer"},
       {"version", &version, "version in the answers of public/test and public/hello"},

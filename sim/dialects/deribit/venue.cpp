@@ -138,7 +138,9 @@ private:
 };
 
 std::unique_ptr<dialect> make_deribit(host_services& host, exchange_options options) {
-  options.stops_max = static_cast<std::size_t>(dynamic_cast<const settings&>(host.options).stops_max);
+  const auto& given = dynamic_cast<const settings&>(host.options);
+  options.stops_max = static_cast<std::size_t>(given.stops_max);
+  options.chain_options = static_cast<std::size_t>(given.extra_instruments);
   auto owned = make_exchange(std::move(options), host.audit, host.clock.now());
   exchange& market = *owned;
   return std::make_unique<deribit_dialect>(host, market, std::move(owned));

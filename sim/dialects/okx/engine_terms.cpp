@@ -25,6 +25,7 @@ instrument instrument_of(const instrument_row& row) {
   made.quote = made.counter = row.quote;
   made.settlement = row.settle();
   made.index = index_of_coin(row.base);
+  made.has_makers = !is_extra_coin(row.base);
   made.tick = row.tick;
   made.multiplier = row.contract_value;
   made.contract = made.amount_step = row.lot;
@@ -66,6 +67,9 @@ std::vector<instrument_row> traded_instruments(const settings& options) {
       {"SPOT", "BTC-USDT", 3, "BTC", "USDT", whole(1), tenth, figure("0.00000001"), figure("0.00001")},
       {"SPOT", "ETH-USDT", 4, "ETH", "USDT", whole(1), cent, figure("0.000001"), figure("0.0001")},
       {"SWAP", "PEPE-USDT-SWAP", 10700, "PEPE", "USDT", whole(10'000'000), figure("0.000000000001"), tenth, tenth}};
+  for (std::int64_t number = 0; number < options.extra_instruments; ++number)
+    all.push_back({"SWAP", extra_coin(number) + "-USDT-SWAP", 300'000 + number, extra_coin(number), "USDT", tenth, cent,
+                   cent, cent});
   for (std::size_t i = 0; i < all.size(); ++i) {
     all[i].number = i;
     all[i].buyer_pays_in_base = options.spot_fee_in_base && all[i].is_spot();
