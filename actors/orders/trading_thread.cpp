@@ -23,6 +23,7 @@ struct process_binding {
 
 constinit process_binding binding;
 constinit thread_local work_queue* own_queue = nullptr;
+constinit thread_local int private_scopes = 0;
 
 std::function<void()> take_posted_work(bool unbinds_if_empty) {
   const std::lock_guard guard{binding.mutex};
@@ -72,7 +73,15 @@ void run_posted_work() {
 }
 
 bool is_trading_thread() noexcept {
-  return own_queue != nullptr || binding.queue == nullptr;
+  return own_queue != nullptr || binding.queue == nullptr || private_scopes != 0;
+}
+
+private_state_scope::private_state_scope() noexcept {
+  ++private_scopes;
+}
+
+private_state_scope::~private_state_scope() {
+  --private_scopes;
 }
 
 void post_to_trading_thread(std::function<void()> work) {

@@ -19,6 +19,16 @@ void run_posted_work();
 
 [[nodiscard]] bool is_trading_thread() noexcept;
 
+/// While it stands, this thread counts as the trading thread. It may then touch only trading state that it has made
+/// itself, and that no other thread can reach.
+class private_state_scope {
+public:
+  private_state_scope() noexcept;
+  ~private_state_scope();
+  private_state_scope(const private_state_scope&) = delete;
+  private_state_scope& operator=(const private_state_scope&) = delete;
+};
+
 inline void expect_trading_thread() noexcept {
   CAFNODE_INVARIANT(is_trading_thread(), "only the trading thread may touch the trading state");
 }

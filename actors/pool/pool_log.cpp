@@ -143,12 +143,8 @@ bool pool_log::is_enrolled() const {
 }
 
 bool pool_log::take_entry(const consensus::value& one) {
-  auto entry = one.bytes == "" ? batch{} : read_batch(one.bytes.value_or("")); // an abandoned piece is emptied
-  if (!entry)
-    entry.emplace().is_unreadable = true;
-  entry->revision = one.revision;
   at_.is_queue_full = false;
-  return take(consensus::number_in(pool_queue, one.key), std::move(*entry));
+  return take(consensus::number_in(pool_queue, one.key), entry_in(one));
 }
 
 /// A copy stands for the entries that were trimmed after it was written. False: as with `take`.

@@ -1,6 +1,7 @@
 #include "actors/pool/pool_master.hpp"
 
 #include "actors/pool/cancel_quota.hpp"
+#include "actors/pool/checkpoint_builder.hpp"
 #include "actors/pool/order_quota.hpp"
 #include "actors/pool/state/queue_reader.hpp"
 #include "runtime/base/points.hpp"
@@ -15,6 +16,7 @@ namespace {
 const observe::channel rescue_log{"pool"};
 
 constexpr std::chrono::seconds trimmed_after{5}; // who has not read it by then has lost its lease anyway
+constexpr std::chrono::seconds build_patience{30};
 constexpr std::uint64_t commands_of_entry = 5;
 constexpr int emptied_at_once = 256;
 constexpr std::size_t pieces_at_once = 8; // orders wait behind them
@@ -137,12 +139,30 @@ void pool_master::go_on_with_checkpoint() {
     return;
   const auto& whole = checkpoint_.bytes;
   if (whole.empty() ? is_due : CAFNODE_MAYBE("pool.checkpoint_begins_anew"))
-    checkpoint_ = {applied, 0, 0, at_.picture.state.checkpoint()};
+    begin_checkpoint();
   for (auto offset = at_.queue.written_of(checkpoint_.base); offset < whole.size() && unseen_ < pieces_at_once;
        offset += at_.inputs.piece_bytes)
     if (!CAFNODE_MAYBE("pool.piece_refused"))
       decree(
           {command::checkpoint{checkpoint_.base, offset, whole.size(), whole.substr(offset, at_.inputs.piece_bytes)}});
+}
+
+/// If the queue cannot be read anew, only the state in memory can save it. That is worth a pause of the trading thread.
+void pool_master::begin_checkpoint() {
+  if (at_.now() < built_by_)
+    return;
+  built_by_ = at_.now() + build_patience;
+  build_checkpoint(at_.self.system(), *at_.inputs.log,
+                   [this, post = controller_.post, epoch = epoch_](std::optional<command::checkpoint> made) {
+                     post([this, epoch, built = std::make_shared<decltype(made)>(std::move(made))] {
+                       built_by_ = {};
+                       if (epoch != epoch_ || (*built && (*built)->base <= base_))
+                         return;
+                       checkpoint_ =
+                           *built ? std::move(**built)
+                                  : command::checkpoint{at_.tables().applied, 0, 0, at_.picture.state.checkpoint()};
+                     });
+                   });
 }
 
 } // namespace cafnode::pool

@@ -22,6 +22,7 @@ private:
   void write(consensus::command what);
   [[nodiscard]] bool make_room(bool is_due);
   void go_on_with_checkpoint();
+  void begin_checkpoint();
 
   const controller_context& controller_;
   const keeper_context& at_;
@@ -33,6 +34,7 @@ private:
   std::size_t unseen_ = 0;         // of those
 
   command::checkpoint checkpoint_; // that is being written, all of it
+  base::time_point built_by_{};    // the next one; if that is over, none is being built
   std::uint64_t base_ = 0;         // of the last whole one that it has heard of
   std::uint64_t pieces_ = 0;       // of the last checkpoint, if this master wrote it
   std::uint64_t trimmed_ = 0;

@@ -1,9 +1,7 @@
 #include "apps/ctl/backup_views.hpp"
 
-#include "actors/pool/state/queue_copies.hpp"
-#include "actors/pool/state/queue_reader.hpp"
+#include "actors/pool/state/queue_replay.hpp"
 #include "apps/ctl/views.hpp"
-#include "runtime/consensus/log/queue_key.hpp"
 #include "runtime/identity/certificate.hpp"
 
 #include <fmt/format.h>
@@ -21,47 +19,15 @@ boost::json::object count_values(const std::vector<consensus::shared_value>& val
   return {{"pools", count("queue")}, {"config", count("config/")}, {"user", count("user/")}};
 }
 
-/// Reads the pools' queue as a node does when it starts. None: it has a gap, or a later release wrote it.
-std::optional<pool::pool_state> pools_in(std::vector<consensus::shared_value> values) {
-  // The copies then come before the entries, and the entries by their numbers.
-  std::ranges::sort(values, [](const auto& one, const auto& other) { return one->key < other->key; });
-  pool::pool_state state;
-  pool::queue_copies copies;
-  pool::queue_reader reader;
-  std::uint64_t last = 0;
-  for (const auto& each : values) {
-    std::optional<pool::pool_state> recalled;
-    if (each->key.starts_with(pool::queue_copies::prefix)) {
-      if (const auto whole = copies.take(*each); whole && whole->base > state.tables().applied)
-        recalled = reader.take(*whole);
-    } else if (const auto number = consensus::number_in(pool::pool_queue, each->key); number > state.tables().applied) {
-      auto entry = each->bytes == "" ? pool::batch{} : pool::read_batch(each->bytes.value_or(""));
-      if (!entry)
-        return std::nullopt;
-      entry->revision = each->revision;
-      last = number;
-      if (number == state.tables().applied + 1)
-        state.apply(*entry);
-      else
-        recalled = reader.take(number, std::move(*entry));
-    }
-    if (recalled)
-      state = std::move(*recalled);
-  }
-  if (state.tables().applied < last || state.tables().agreed_level > orders::newest_level)
-    return std::nullopt;
-  return state;
-}
-
 boost::json::value count_pools(const std::vector<consensus::shared_value>& values) {
-  const auto state = pools_in(values);
-  if (!state)
+  const auto replayed = pool::replay_queue(values);
+  if (!replayed || replayed->has_unreadable_entry)
     return nullptr;
-  const auto& tables = state->tables();
+  const auto& tables = replayed->state.tables();
   const auto is_used = [](const auto& each) { return each.second.spec.count != 0; };
   const auto is_valid = [](const auto& each) { return !each.second.is_revoked; };
   return boost::json::object{{"count", std::ranges::count_if(tables.pools, is_used)},
-                             {"orders_live", state->live_orders()},
+                             {"orders_live", replayed->state.live_orders()},
                              {"keys", std::ranges::count_if(tables.rules.keys(), is_valid)},
                              {"halts", tables.rules.halts().size()}};
 }

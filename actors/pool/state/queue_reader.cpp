@@ -2,6 +2,14 @@
 
 namespace cafnode::pool {
 
+batch entry_in(const consensus::value& value) {
+  auto entry = value.bytes == "" ? batch{} : read_batch(value.bytes.value_or(""));
+  if (!entry)
+    entry.emplace().is_unreadable = true;
+  entry->revision = value.revision;
+  return std::move(*entry);
+}
+
 const command::checkpoint* piece_in(const batch& entry) noexcept {
   return entry.commands.empty() ? nullptr : std::get_if<command::checkpoint>(&entry.commands.front());
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/pool/state/pool_state.hpp"
+#include "runtime/consensus/log/value_table.hpp"
 
 namespace cafnode::pool {
 
@@ -19,6 +20,9 @@ private:
   std::uint64_t first_ = 0;
   std::vector<batch> entries_;
 };
+
+/// What a value of the queue says. An abandoned piece of a checkpoint is emptied, and says nothing.
+[[nodiscard]] batch entry_in(const consensus::value& value);
 
 /// Null: this entry is something else.
 [[nodiscard]] const command::checkpoint* piece_in(const batch& entry) noexcept;
