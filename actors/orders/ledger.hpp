@@ -15,6 +15,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -104,6 +105,9 @@ public:
 
   /// Those that are not settled, by number.
   [[nodiscard]] const std::map<std::uint64_t, intent>& live() const noexcept { return live_; }
+
+  /// The numbers of those among them that are not wanted.
+  [[nodiscard]] const std::set<std::uint64_t>& unwanted() const noexcept { return unwanted_; }
 
   [[nodiscard]] const ended_shelf& ended() const noexcept { return ended_; }
 
@@ -223,6 +227,7 @@ private:
   ledger_limits limits_;
   std::uint64_t last_ = 0;
   std::map<std::uint64_t, intent> live_;
+  std::set<std::uint64_t> unwanted_;
   ended_shelf ended_;
   edit_history edits_;
   leg_book legs_;

@@ -49,6 +49,8 @@ std::vector<std::string> ledger::verify() const {
   compare_open_amounts(exposures_, recounted.exposures_, findings);
   if (recounted.open_ != open_ || recounted.in_doubt_ != in_doubt_)
     findings.emplace_back("the counts of orders that are open and in doubt");
+  if (recounted.unwanted_ != unwanted_)
+    findings.emplace_back("the index of unwanted orders");
   if (!std::ranges::equal(recounted.ids_, ids_, {}, &decltype(ids_)::value_type::first,
                           &decltype(ids_)::value_type::first))
     findings.emplace_back("the index of users' IDs");
@@ -68,6 +70,10 @@ std::vector<std::string> ledger::verify() const {
 void ledger::count(const intent& one, bool adds) {
   if (adds || one.fills.empty() || !CAFNODE_MUTANT(open_amount_left_counted))
     exposures_.count(one, adds);
+  if (!one.is_wanted && adds)
+    unwanted_.insert(one.number);
+  else if (!one.is_wanted)
+    unwanted_.erase(one.number);
   for (const auto& each : one.attempts) {
     if (each.is_over() || (!adds && each.standing == standing::in_doubt && CAFNODE_MUTANT(doubt_left_counted)))
       continue;
@@ -89,6 +95,7 @@ void ledger::remember_ids(const intent& one) {
 void ledger::shelve(std::uint64_t number) {
   const auto found = live_.find(number);
   const auto& one = found->second;
+  unwanted_.erase(number);
   for (const auto& each : one.attempts)
     for (auto [at, end] = order_ids_.equal_range(each.report.order_id); at != end;)
       at = at->second.intent == number ? order_ids_.erase(at) : std::next(at);

@@ -11,18 +11,19 @@ public:
   /// that out takes several cancels by label.
   static constexpr std::chrono::seconds unconfirmed_grace{15};
 
-  cancel_monitor(keeper_context& context, const cancel_relay& relay) : at_{context}, relay_{relay} {}
+  cancel_monitor(keeper_context& context, cancel_relay& relay) : at_{context}, relay_{relay} {}
 
   void on_applied(const pool_news& news);
   /// After the relay's.
   void tick();
 
 private:
-  [[nodiscard]] std::vector<cancel_times::waiting_order> waiting_in(const pool_spec& pool) const;
+  void follow(const cancel_times::order_key& order);
   void raise_alarm(const std::string& pool, const cancel_times::overdue_order& late) const;
 
   keeper_context& at_;
-  const cancel_relay& relay_;
+  cancel_relay& relay_;
+  std::vector<cancel_times::order_key> begun_; // since the last tick; the relay may never see them
 };
 
 } // namespace cafnode::pool

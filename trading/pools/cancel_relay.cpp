@@ -29,7 +29,9 @@ bool cancel_relay::withdraw(const std::string& connection, std::uint64_t intent,
     return false;
   if (const auto* here = own_session(connection))
     cancel_at(*here, logged->latest().report.label, note);
-  watched_[connection].orders.insert_or_assign(intent, unwanted_order{at_.now(), std::move(note)});
+  auto& order = watched_[connection].orders[intent];
+  show(connection, intent, order, false);
+  order = {at_.now(), std::move(note)};
   return true;
 }
 
@@ -136,17 +138,19 @@ bool cancel_relay::is_owner_able(const std::string& connection) const {
          row.heir.empty();
 }
 
-/// A session on this node knows more than the log, above all while there is no master.
-orders::attempt cancel_relay::latest_of(const std::string& connection, const orders::intent& logged) const {
+/// A session on this node knows more than the log, above all while there is no master. Valid until a ledger changes.
+std::shared_ptr<const orders::attempt> cancel_relay::latest_of(const std::string& connection,
+                                                               const orders::intent& logged) const {
   const auto* here = own_session(connection);
   const auto ledger = here != nullptr ? here->record->orders() : nullptr;
-  const auto known = ledger ? ledger->find(logged.latest().report.label) : std::nullopt;
-  return known ? known->latest() : logged.latest();
+  const auto known = ledger ? ledger->book().peek(ledger->book().number_of(logged.latest().report.label)) : nullptr;
+  return {known, known ? &known->latest() : &logged.latest()};
 }
 
 /// A witness saves the credits of a cancel that another node has sent.
 bool cancel_relay::is_over(const std::string& connection, const orders::intent& logged) const {
-  const auto latest = latest_of(connection, logged);
+  const auto kept = latest_of(connection, logged);
+  const auto& latest = *kept;
   const auto* witness = at_.witness_of(at_.tables().connections.at(connection).pool);
   const auto* heard = witness != nullptr && !latest.report.trigger ? witness->find(latest.report.label) : nullptr;
   return latest.is_over() || (heard != nullptr && heard->report && heard->report->order_id == latest.report.order_id &&
@@ -159,13 +163,14 @@ bool cancel_relay::is_over(const std::string& connection, const orders::intent& 
 void cancel_relay::tick() {
   if (!at_.picture.has_caught_up)
     return;
+  ++ticks_;
   for (const auto& [name, row] : at_.tables().connections)
-    for (const auto& [number, one] : at_.picture.state.ledger(name)->book().live())
-      if (!one.is_wanted && orders::may_live(one))
-        watched_[name].orders.try_emplace(number, unwanted_order{at_.now()});
+    adopt(name, at_.picture.state.ledger(name)->book());
   for (auto& [name, watched] : watched_) {
     follow(name, watched);
     relay(name, watched);
+    for (auto& [number, order] : watched.orders)
+      show(name, number, order, !order.is_over && !order.retry.is_final);
   }
   std::erase_if(watched_, [](const auto& each) { return each.second.orders.empty(); });
   std::erase_if(unlogged_, [this](const auto& each) {
@@ -174,33 +179,60 @@ void cancel_relay::tick() {
     const auto known = ledger ? ledger->find(each.first) : std::nullopt;
     return !known || !known->is_wanted;
   });
-  show();
 }
 
-void cancel_relay::show() {
-  decltype(pool_picture::unwanted) left;
-  for (const auto& [name, watched] : watched_)
-    for (const auto& [number, one] : watched.orders)
-      if (!is_gone(name, number))
-        left.emplace(std::pair{name, number}, one.since);
-  at_.picture.unwanted.swap(left);
+/// Both are sorted by number, so only a new order is looked up.
+void cancel_relay::adopt(const std::string& connection, const orders::ledger& book) {
+  if (book.unwanted().empty())
+    return;
+  auto& watched = watched_[connection].orders;
+  auto known = watched.begin();
+  for (const auto number : book.unwanted()) {
+    while (known != watched.end() && known->first < number)
+      ++known;
+    if (known == watched.end() || known->first != number) {
+      if (!orders::may_live(book.live().at(number)))
+        continue;
+      known = watched.emplace_hint(known, number, unwanted_order{at_.now()});
+    }
+    known->second.logged_at_tick = ticks_;
+  }
+}
+
+void cancel_relay::show(const std::string& connection, std::uint64_t intent, unwanted_order& order, bool is_waiting) {
+  if (std::exchange(order.is_shown, is_waiting) == is_waiting)
+    return;
+  const auto& key = changes_.emplace_back(connection, intent);
+  if (is_waiting)
+    at_.picture.unwanted.emplace(key, order.since);
+  else
+    at_.picture.unwanted.erase(key);
 }
 
 /// Only the end of one of its oldest cancels shows that an owner gets on: a stream of new ones may pass a stuck one.
 void cancel_relay::follow(const std::string& connection, watched_connection& watched) {
   const auto& live = at_.picture.state.ledger(connection)->book().live();
   auto oldest_ended = base::time_point::max(), oldest_left = base::time_point::max();
+  std::size_t followed = 0;
   for (auto at = watched.orders.begin(); at != watched.orders.end();) {
     auto& one = at->second;
-    const auto* logged = row_of(live, at->first);
-    const bool was_over = std::exchange(one.is_over, logged == nullptr || is_over(connection, *logged));
+    const bool was_over = one.is_over;
+    bool is_settled = false;
+    if (was_over || one.logged_at_tick != ticks_ || followed < followed_max) {
+      const auto* logged = row_of(live, at->first);
+      is_settled = logged == nullptr;
+      one.is_over = is_settled || is_over(connection, *logged);
+      followed += one.is_over ? 0 : 1;
+    }
     if (!one.is_over)
       oldest_left = std::min(oldest_left, one.since);
     else if (!was_over)
       oldest_ended = std::min(oldest_ended, one.since);
     if (one.is_over)
       one.handed = nullptr;
-    at = logged == nullptr ? watched.orders.erase(at) : std::next(at);
+    if (is_settled)
+      show(connection, at->first, one, false);
+    at = is_settled ? watched.orders.erase(at) : std::next(at);
   }
   if (oldest_ended <= oldest_left)
     watched.progress_at = at_.now();
@@ -230,20 +262,23 @@ void cancel_relay::relay(const std::string& connection, watched_connection& watc
   }
   std::optional<std::vector<caf::actor>> gates;
   for (auto& [number, one] : watched.orders) {
-    const auto& logged = live.at(number);
     // The log has it before a new owner could restore the order. The owner may be heard while no master is.
-    const bool is_unlogged = logged.is_wanted && (!is_able || now - one.since >= log_patience);
+    const bool is_unlogged = one.logged_at_tick != ticks_ && (!is_able || now - one.since >= log_patience);
     if (is_unlogged) {
       if (!std::exchange(one.is_owner_told, true))
         at_.out.push(command::unwanted{connection, number, one.note.value_or("")});
-      tell_owner_(connection, logged.latest().report.label); // again, if it found no room or has run out of time
+      tell_owner_(connection,
+                  live.at(number).latest().report.label); // again, if it found no room or has run out of time
     }
     // An owner that the log has not told may be cut off, although it still counts as heard.
     const bool is_left_to_owner =
         is_able && !(is_unlogged && is_remote) && now - std::max(one.since, watched.progress_at) < owner_patience;
     if (one.is_over || one.handed || handed >= handed_max || is_left_to_owner || CAFNODE_MUTANT(cancel_needs_owner))
       continue;
-    const auto order = latest_of(connection, logged).report;
+    const auto& logged = live.at(number);
+    if (is_over(connection, logged)) // it may lie beyond those that are followed
+      continue;
+    const auto order = latest_of(connection, logged)->report;
     if (auto target = order.label + ' ' + order.order_id; std::exchange(one.target, target) != target)
       one.retry = {};
     if (!one.retry.is_due(now))

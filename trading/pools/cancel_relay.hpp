@@ -21,6 +21,12 @@ public:
   /// Cancels that the sessions of this node hold for one connection at a time.
   static constexpr std::size_t handed_max = 64;
 
+  /// Of a connection's unwanted orders that the log shows as open, a tick asks the sessions about so many of the
+  /// oldest.
+  static constexpr std::size_t followed_max = 256;
+
+  using order_key = std::pair<std::string, std::uint64_t>; // connection and intent
+
   /// The note of an order that is to be cancelled, perhaps empty; none: the order stays.
   using reason_of = std::function<std::optional<std::string>(const std::string& pool, const orders::intent&)>;
   /// Takes a cancel to whoever owns the connection, now or later.
@@ -47,13 +53,18 @@ public:
   /// Hands the cancels that are due to the sessions.
   void tick();
 
+  /// The orders that have entered or left `pool_picture::unwanted` since the last call.
+  [[nodiscard]] std::vector<order_key> take_changes() { return std::exchange(changes_, {}); }
+
 private:
   struct unwanted_order {
     base::time_point since{};
     std::optional<std::string> note{}; // none: it was not withdrawn here
     bool is_owner_told = false;
-    bool is_over = false; // its latest attempt
-    std::string target{}; // the label and the ID that `retry` speaks of
+    bool is_over = false;             // its latest attempt
+    bool is_shown = false;            // in the picture
+    std::uint64_t logged_at_tick = 0; // the last at which the log had it as unwanted
+    std::string target{};             // the label and the ID that `retry` speaks of
     session::cancel_retry retry{};
     bool may_have_fired = false; // the exchange has no such stop, so the next try is for the order that it has made
     std::shared_ptr<session::relayed_cancel> handed{};
@@ -71,18 +82,22 @@ private:
   [[nodiscard]] const berth* own_session(const std::string& connection) const;
   [[nodiscard]] std::vector<caf::actor> gates_for(const std::string& connection) const;
   [[nodiscard]] bool is_over(const std::string& connection, const orders::intent& logged) const;
-  [[nodiscard]] orders::attempt latest_of(const std::string& connection, const orders::intent& logged) const;
+  [[nodiscard]] std::shared_ptr<const orders::attempt> latest_of(const std::string& connection,
+                                                                 const orders::intent& logged) const;
   void cancel_at(const berth& here, const std::string& label, const std::string& note) const;
   std::size_t withdraw_unlogged(const std::string& connection, const reason_of& why);
+  void adopt(const std::string& connection, const orders::ledger& book);
   void follow(const std::string& connection, watched_connection& watched);
   void relay(const std::string& connection, watched_connection& watched);
   void collect_result(unwanted_order& one) const;
-  void show();
+  void show(const std::string& connection, std::uint64_t intent, unwanted_order& order, bool is_waiting);
 
   keeper_context& at_;
   tenancy& sessions_;
   owner_route tell_owner_;
   by_name<watched_connection> watched_;
+  std::vector<order_key> changes_;
+  std::uint64_t ticks_ = 0;
   by_name<std::string> unlogged_; // by label, the connection: withdrawn orders that only a session here knows
 };
 

@@ -7,9 +7,9 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
-#include <vector>
 
 namespace cafnode::pool {
 
@@ -20,26 +20,25 @@ public:
   static constexpr std::array<std::int64_t, 12> edges_ms{50,    100,    250,    500,    1'000,   2'500,
                                                          5'000, 10'000, 20'000, 60'000, 120'000, 300'000};
 
-  /// An order that is unwanted, and not known to be gone.
-  struct waiting_order {
-    std::string connection;
-    std::uint64_t intent = 0;
-    base::duration bound{}; // as of now; the highest during its wait counts
-  };
+  using order_key = std::pair<std::string, std::uint64_t>; // connection and intent
 
   struct overdue_order {
-    waiting_order order;
+    order_key order;
+    base::duration bound{};
     base::duration waited{};
   };
 
-  /// An order has become unwanted, and may be gone before the next look.
-  void begin(const std::string& connection, std::uint64_t intent, base::time_point now) {
-    waits_.try_emplace({connection, intent}, wait{now});
-  }
+  /// An order has become unwanted. Of several calls, the first gives its time, and the longest `grace` is added to its
+  /// bound.
+  void begin(const order_key& order, base::time_point now, base::duration grace = {});
+  /// It is gone. Nothing happens if it was not waiting.
+  void end(const order_key& order, base::time_point now);
 
-  /// `waiting` are all there are now: an order that is missing is gone. Returns an order that has passed its bound, if
-  /// none had at the last look.
-  std::optional<overdue_order> look(const std::vector<waiting_order>& waiting, base::time_point now);
+  [[nodiscard]] bool is_empty() const noexcept { return waits_.empty(); }
+
+  /// `bound` is the pool's as of now; the highest during an order's wait counts. Returns an order that has passed it,
+  /// if none had at the last look.
+  std::optional<overdue_order> look(base::duration bound, base::time_point now);
 
   /// How many of the waiting orders have passed their bound.
   [[nodiscard]] std::size_t overdue() const noexcept { return overdue_; }
@@ -52,10 +51,13 @@ public:
 private:
   struct wait {
     base::time_point since{};
-    base::duration bound{};
+    base::duration grace{};
   };
 
-  std::map<std::pair<std::string, std::uint64_t>, wait> waits_; // bounded by the live orders
+  std::map<order_key, wait> waits_; // bounded by the live orders
+  std::set<std::pair<base::time_point, order_key>> by_age_;
+  /// When each bound was last seen that no later one has reached. So they fall.
+  std::map<base::time_point, base::duration> bounds_;
   std::array<std::uint64_t, edges_ms.size() + 1> counts_{};
   base::duration sum_{};
   std::size_t overdue_ = 0;

@@ -176,12 +176,16 @@ bool cancel_queue::has_room() const noexcept {
   return in_flight_.cancel_count() < cancels_max(core_.context.config);
 }
 
+/// A cancel far behind would not leave in the same batch.
 bool cancel_queue::has_due_behind(std::size_t place, std::string_view instrument) const {
-  return std::any_of(queue_.begin() + static_cast<std::ptrdiff_t>(place) + 1, queue_.end(), [&](std::uint64_t intent) {
-    const auto* one = core_.find_live(intent);
-    return one != nullptr && one->asked.instrument == instrument && !one->latest().is_over() &&
-           !in_flight_.has(in_flight_table::kind::cancel, intent);
-  });
+  const auto first = queue_.begin() + static_cast<std::ptrdiff_t>(place) + 1;
+  const auto near = std::min(queue_.end() - first, static_cast<std::ptrdiff_t>(cancels_max(core_.context.config)));
+  return core_.context.config.traits.cancel_batch_min > 1 &&
+         std::any_of(first, first + near, [&](std::uint64_t intent) {
+           const auto* one = core_.find_live(intent);
+           return one != nullptr && one->asked.instrument == instrument && !one->latest().is_over() &&
+                  !in_flight_.has(in_flight_table::kind::cancel, intent);
+         });
 }
 
 /// An exchange may count a batch of one order as a single cancel, so no batch is begun that would stay so small.

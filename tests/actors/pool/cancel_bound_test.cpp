@@ -29,15 +29,17 @@ TEST_CASE("where a rule counts cancels, the bound counts its windows and no othe
   CHECK(cancel_bound(limits, {20, 20, 2}) == 10500ms); // a node has one slot at least
 }
 
-TEST_CASE("an order is timed once, from its first sight until it is missing") {
+TEST_CASE("an order is timed once, from its first sight until it is gone") {
   cancel_times times;
   const base::time_point start{};
-  times.begin("q-1", 1, start);
-  times.begin("q-1", 2, start);
-  CHECK_FALSE(times.look({{"q-1", 2, 8s}}, start + 30ms));
-  times.begin("q-1", 2, start + 500ms);
-  CHECK_FALSE(times.look({}, start + 700ms));
-  CHECK_FALSE(times.look({}, start + 1h));
+  times.begin({"q-1", 1}, start);
+  times.begin({"q-1", 2}, start);
+  times.end({"q-1", 1}, start + 30ms);
+  CHECK_FALSE(times.look(8s, start + 30ms));
+  times.begin({"q-1", 2}, start + 500ms);
+  times.end({"q-1", 2}, start + 700ms);
+  times.end({"q-1", 2}, start + 1h);
+  CHECK_FALSE(times.look(8s, start + 1h));
   CHECK(times.counts().at(0) == 1);
   CHECK(times.counts().at(4) == 1);
   CHECK(std::accumulate(times.counts().begin(), times.counts().end(), std::uint64_t{0}) == 2);
@@ -47,16 +49,22 @@ TEST_CASE("an order is timed once, from its first sight until it is missing") {
 TEST_CASE("orders that pass their highest bound raise one alarm, and the next only after all of them are gone") {
   cancel_times times;
   const base::time_point start{};
-  CHECK_FALSE(times.look({{"q-1", 1, 20s}}, start));
-  CHECK_FALSE(times.look({{"q-1", 1, 9s}, {"q-2", 1, 9s}}, start + 20s));
-  const auto late = times.look({{"q-1", 1, 9s}, {"q-2", 1, 9s}}, start + 21s);
+  times.begin({"q-1", 1}, start);
+  CHECK_FALSE(times.look(20s, start));
+  times.begin({"q-2", 1}, start + 20s);
+  CHECK_FALSE(times.look(9s, start + 20s));
+  const auto late = times.look(9s, start + 21s);
   REQUIRE(late);
-  CHECK((late->order.connection == "q-1" && late->order.bound == 20s && late->waited == 21s));
-  CHECK_FALSE(times.look({{"q-1", 1, 9s}, {"q-2", 1, 9s}}, start + 40s));
+  CHECK((late->order.first == "q-1" && late->bound == 20s && late->waited == 21s));
+  CHECK_FALSE(times.look(9s, start + 30s));
   CHECK(times.overdue() == 2);
-  CHECK_FALSE(times.look({{"q-1", 2, 9s}}, start + 41s));
+  times.end({"q-1", 1}, start + 41s);
+  times.end({"q-2", 1}, start + 41s);
+  times.begin({"q-1", 2}, start + 41s, 5s);
+  CHECK_FALSE(times.look(9s, start + 41s));
   CHECK(times.overdue() == 0);
-  CHECK(times.look({{"q-1", 2, 9s}}, start + 51s));
+  CHECK_FALSE(times.look(9s, start + 55s));
+  CHECK(times.look(9s, start + 56s));
 }
 
 TEST_CASE("the metric has the buckets that are counted") {
