@@ -31,8 +31,12 @@ void early_orders::refresh(base::time_point now) {
 void early_orders::take(const orders::order_view& order, base::time_point now) {
   forget_old(now);
   auto& known = entries_.try_emplace(order.order_id, entry{order}).first->second;
-  if (is_no_older(order, known.order))
+  if (is_no_older(order, known.order)) {
+    labelled_.remove(known.order);
     known.order = order;
+  }
+  if (!known.order.is_over())
+    labelled_.add(known.order);
   ++known.states;
   order_ids_[orders::keyed_id(known.order.id, known.order.key)] = order.order_id;
   taken_.emplace_back(now, order.order_id);
@@ -43,6 +47,7 @@ void early_orders::forget_old(base::time_point now) {
   for (; !taken_.empty() && (taken_.size() >= kept_max || taken_.front().first + kept_for < now); taken_.pop_front())
     if (const auto oldest = entries_.find(taken_.front().second); --oldest->second.states == 0) {
       order_ids_.erase(orders::keyed_id(oldest->second.order.id, oldest->second.order.key));
+      labelled_.remove(oldest->second.order);
       entries_.erase(oldest);
     }
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/early_stream.hpp"
+#include "actors/orders/label_index.hpp"
 #include "runtime/base/time.hpp"
 
 #include <deque>
@@ -33,6 +34,11 @@ public:
   /// Empty: no early state has this ID.
   [[nodiscard]] std::string order_id_of(std::string_view keyed_id) const;
   [[nodiscard]] std::vector<std::string> order_ids_of(std::string_view key) const;
+
+  [[nodiscard]] std::vector<std::string> order_ids_of(const std::string& key, const std::string& label) const {
+    return labelled_.order_ids_of(key, label);
+  }
+
   /// The key's orders that have had news since then, ended ones too. Each comes once for each state.
   [[nodiscard]] std::vector<const orders::order_view*> changed_since(std::string_view key,
                                                                      base::time_point since) const;
@@ -53,6 +59,7 @@ private:
   std::optional<orders::early_stream::cursor> cursor_;
   std::map<std::string, entry, std::less<>> entries_;         // by order_id
   std::map<std::string, std::string, std::less<>> order_ids_; // by keyed ID
+  orders::label_index labelled_;                              // of the entries that are not over
   std::deque<std::pair<base::time_point, std::string>> taken_;
 };
 

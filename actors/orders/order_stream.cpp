@@ -174,10 +174,16 @@ bool order_stream::publish(const intent& one, order_view view, std::optional<str
     return false;
   if (fill)
     fill->position = position_after_fill(view);
-  if (!view.is_over())
-    live_.insert_or_assign(view.order_id, view);
-  else if (!is_new)
+  if (!view.is_over() && is_new) {
+    labelled_.add(view);
+    live_.emplace(view.order_id, view);
+  } else if (!view.is_over()) {
+    labelled_.replace(known->second, view);
+    known->second = view;
+  } else if (!is_new) {
+    labelled_.remove(known->second);
     live_.erase(known);
+  }
   auto& own = histories_[view.key];
   auto& all = histories_[{}];
   ++counts_.by_pool[pool_of(view.connection)];
@@ -252,6 +258,13 @@ stream_snapshot order_stream::snapshot(const stream_scope& scope) const {
   });
 }
 
+std::vector<order_view> order_stream::labelled(const std::string& key, const std::string& label) const {
+  std::vector<order_view> orders;
+  for (const auto& order_id : labelled_.order_ids_of(key, label))
+    orders.push_back(live_.at(order_id));
+  return orders;
+}
+
 std::optional<std::vector<shared_event>> order_stream::after(const stream_scope& scope, std::uint64_t number,
                                                              std::size_t limit) const {
   const auto& events = history_of(scope.key).events;
@@ -303,7 +316,8 @@ saved_stream order_stream::saved() const {
 void order_stream::restore(saved_stream saved) {
   id_ = saved.id;
   for (const auto& view : saved.live)
-    live_.emplace(view.order_id, view);
+    if (live_.emplace(view.order_id, view).second)
+      labelled_.add(view);
   histories_ = std::move(saved.histories);
   has_all_orders_ = saved.counts.has_value();
   counts_ = saved.counts.value_or(pool_counts{history_of({}).last});

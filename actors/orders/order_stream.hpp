@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/command.hpp"
+#include "actors/orders/label_index.hpp"
 #include "actors/orders/order_view.hpp"
 #include "actors/orders/position_table.hpp"
 #include "runtime/base/unknown_fields.hpp"
@@ -129,6 +130,8 @@ public:
   /// The same ID means the same numbers.
   [[nodiscard]] std::uint64_t id(const stream_scope& scope = {}) const;
   [[nodiscard]] stream_snapshot snapshot(const stream_scope& scope) const;
+  /// The orders of a key that have this label and are not over.
+  [[nodiscard]] std::vector<order_view> labelled(const std::string& key, const std::string& label) const;
   /// At most `limit` events after that number. None: some of them are not kept, or the number is in the future.
   [[nodiscard]] std::optional<std::vector<shared_event>> after(const stream_scope& scope, std::uint64_t number,
                                                                std::size_t limit) const;
@@ -157,6 +160,7 @@ private:
   order_version version_;
   std::map<std::string, key_history, std::less<>> histories_; // by key
   std::map<std::string, order_view> live_;                    // by order_id
+  label_index labelled_;                                      // of `live_`
   bool has_all_orders_ = false;
   pool_counts counts_; // without all orders they are this node's own: an older node's checkpoint has none
   std::function<void()> wake_;

@@ -192,16 +192,21 @@ std::optional<orders::order_view> newest_order(gateway_context& context, std::st
   return context.early.newest(order_id, context.names.find_by_order_id(order_id));
 }
 
-std::vector<orders::order_view> newest_live_orders(gateway_context& context, const orders::stream_scope& scope) {
+std::vector<orders::order_view> newest_live_orders(gateway_context& context, const orders::stream_scope& scope,
+                                                   const std::optional<std::string>& label) {
   const auto stream = context.stream();
-  auto found = stream ? stream->snapshot(scope).orders : std::vector<orders::order_view>{};
+  const bool is_indexed = label && !label->empty() && !scope.key.empty();
+  std::vector<orders::order_view> found;
+  if (stream)
+    found = is_indexed ? stream->labelled(scope.key, *label) : stream->snapshot(scope).orders;
   context.early.refresh(context.loop.now());
   std::set<std::string> logged;
   for (auto& each : found) {
     logged.insert(each.order_id);
     each = context.early.newest(each.order_id, each).value_or(each);
   }
-  for (const auto& order_id : context.early.order_ids_of(scope.key))
+  for (const auto& order_id :
+       is_indexed ? context.early.order_ids_of(scope.key, *label) : context.early.order_ids_of(scope.key))
     if (auto order = logged.contains(order_id) ? std::nullopt : newest_order(context, order_id))
       found.push_back(std::move(*order));
   std::erase_if(found, [](const auto& each) { return each.is_over(); });

@@ -83,9 +83,10 @@ void touch_socket(gateway_context& context, const risk::strategy_key& key, const
 [[nodiscard]] bool tells_early(gateway_context& context, const std::string& pool);
 /// The order as a bot may have been told of it, which can be ahead of the log.
 [[nodiscard]] std::optional<orders::order_view> newest_order(gateway_context& context, std::string_view order_id);
-/// Likewise the orders of a scope that are not over.
+/// Likewise the orders of a scope that are not over. With a label it may leave out those that have another.
 [[nodiscard]] std::vector<orders::order_view> newest_live_orders(gateway_context& context,
-                                                                 const orders::stream_scope& scope);
+                                                                 const orders::stream_scope& scope,
+                                                                 const std::optional<std::string>& label);
 
 /// "future", "option" and so on.
 [[nodiscard]] std::string_view kind_of_name(std::string_view instrument);

@@ -16,7 +16,7 @@ constexpr std::size_t order_id_max = 96;
 // -- edit and cancel --------------------------------------------------------------------------------------------------
 
 std::vector<order_view> live_orders(const shadow_call& call, const order_selection& chosen) {
-  auto found = newest_live_orders(call.context, call.key->name);
+  auto found = newest_live_orders(call.context, call.key->name, chosen.label);
   std::erase_if(found, [&chosen](const order_view& each) { return !chosen.matches(each); });
   return found;
 }

@@ -35,7 +35,7 @@ void respond_with(const shadow_call& call, const std::vector<order_view>& orders
 }
 
 std::vector<order_view> open_of(const shadow_call& call, const order_selection& chosen) {
-  auto found = newest_live_orders(call.context, scope_of(*call.key));
+  auto found = newest_live_orders(call.context, scope_of(*call.key), chosen.label);
   std::erase_if(found, [&chosen](const order_view& each) { return !is_shown(each) || !chosen.matches(each); });
   std::ranges::stable_sort(found, std::greater{}, &order_view::created_ms);
   return found;

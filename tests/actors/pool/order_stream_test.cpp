@@ -27,6 +27,19 @@ TEST_CASE_FIXTURE(strategy_rig, "the stream numbers the events of each key and o
   CHECK(stream->snapshot({}).orders.size() == 2);
 }
 
+TEST_CASE_FIXTURE(strategy_rig, "a key's open orders are found by their label, also after a checkpoint") {
+  rest("q-1", "bid");
+  rest("q-2", "second");
+  restart_from_checkpoint();
+  CHECK(state.stream()->labelled("maker", "text").size() == 2);
+  CHECK(state.stream()->labelled("maker", "tex").empty());
+  CHECK(state.stream()->labelled("other", "text").empty());
+  fill("q-1", "bid@maker", 100);
+  const auto left = state.stream()->labelled("maker", "text");
+  REQUIRE(left.size() == 1);
+  CHECK(left.front().id == "second");
+}
+
 TEST_CASE_FIXTURE(strategy_rig,
                   "with a read-only key the stream has users' orders too, once all nodes can count them") {
   write("q-1", order("of a user"));
