@@ -4,8 +4,6 @@
 #include "actors/risk/reserve_rules.hpp"
 #include "runtime/base/points.hpp"
 
-#include <set>
-
 namespace cafnode::pool {
 
 namespace {
@@ -50,16 +48,22 @@ void add_unlogged_room(const keeper_context& at, const std::string& connection, 
 
 /// A successor tells an order's key by a short code in its label, so two keys of a block must not share that.
 bool block_holder::has_room_for(const use& one) const {
-  std::set<std::string_view> keys{one.key};
-  std::set<std::string_view> instruments{one.instrument};
+  if (uses_.size() >= uses_max || (instruments_.size() >= instruments_max && !instruments_.contains(one.instrument)))
+    return false;
+  if (keys_.contains(one.key))
+    return true;
   const auto mark = orders::direct_mark_of(orders::keyed_id({}, one.key));
+  return keys_.size() < keys_max &&
+         std::ranges::none_of(keys_, [&mark](const std::string& key) { return orders::is_mark_of_key(mark, key); });
+}
+
+void block_holder::index_uses() {
+  keys_.clear();
+  instruments_.clear();
   for (const auto& each : uses_) {
-    if (each.key != one.key && orders::is_mark_of_key(mark, each.key))
-      return false;
-    keys.insert(each.key);
-    instruments.insert(each.instrument);
+    keys_.insert(each.key);
+    instruments_.insert(each.instrument);
   }
-  return uses_.size() < uses_max && keys.size() <= keys_max && instruments.size() <= instruments_max;
 }
 
 void block_holder::want(const std::string& key, const std::string& instrument) {
@@ -71,11 +75,18 @@ void block_holder::want(const std::string& key, const std::string& instrument) {
     return;
   }
   const use one{key, instrument, now};
+  const auto is_idle = [now](const use& each) { return now - each.last >= unused_for_now; };
+  if (!has_room_for(one) && std::ranges::none_of(uses_, is_idle))
+    return;
   std::ranges::stable_sort(uses_, std::greater{}, &use::last);
-  while (!has_room_for(one) && now - uses_.back().last >= unused_for_now)
+  while (!has_room_for(one) && is_idle(uses_.back())) {
     uses_.pop_back();
+    index_uses();
+  }
   if (has_room_for(one)) {
     uses_.insert(uses_.begin(), one);
+    keys_.insert(key);
+    instruments_.insert(instrument);
     has_new_use_ = true;
   }
 }
@@ -104,6 +115,7 @@ const session::label_block& block_holder::next(bool is_due, bool is_usable) {
   std::erase_if(uses_, [this](const use& each) {
     return at_.now() - each.last > unused_for_long || (!each.key.empty() && !at_.tables().rules.find_key(each.key));
   });
+  index_uses();
   if (!is_usable || uses_.empty())
     return asked_;
   for (const auto& each : uses_) {

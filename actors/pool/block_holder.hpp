@@ -4,6 +4,7 @@
 #include "actors/session/tenure.hpp"
 
 #include <deque>
+#include <set>
 
 namespace cafnode::pool {
 
@@ -48,12 +49,15 @@ private:
   };
 
   [[nodiscard]] bool has_room_for(const use& one) const;
+  void index_uses();
   void ask_for_reserves();
 
   keeper_context& at_;
   std::string connection_;
   session::tenure& tenure_;
   std::vector<use> uses_;
+  std::set<std::string> keys_;        // of those
+  std::set<std::string> instruments_; // likewise
   bool has_new_use_ = false;
   std::size_t entered_ = 0;                                              // orders that the gate may yet send ahead
   session::label_block asked_;                                           // by the latest report, or the next

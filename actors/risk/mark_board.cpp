@@ -12,6 +12,8 @@ mark_board::reading mark_board::ask(const instrument& which, base::time_point no
     if (rows_.size() >= marks_max)
       rows_.erase(std::ranges::min_element(rows_, {}, [](const auto& each) { return each.second.last_asked; }));
     found = rows_.emplace(which, row{now}).first;
+    if (added_.size() < marks_max)
+      added_.push_back(which);
     if (wake_)
       wake_();
   }

@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace cafnode::risk {
@@ -35,6 +36,10 @@ public:
   void set(const instrument& which, base::numeric mark, base::time_point now);
   /// Forgets those that nobody has asked for lately.
   [[nodiscard]] std::vector<instrument> wanted(base::time_point now);
+
+  /// Those that have become wanted since the last call.
+  [[nodiscard]] std::vector<instrument> take_added() { return std::exchange(added_, {}); }
+
   /// `wake` is called when another instrument is wanted. It must return at once. Any thread.
   void on_demand(std::function<void()> wake);
 
@@ -50,6 +55,7 @@ private:
   };
 
   std::map<instrument, row> rows_;
+  std::vector<instrument> added_; // at most `marks_max`; `wanted` has the rest
   std::function<void()> wake_;
 };
 

@@ -324,7 +324,12 @@ void market_service::follow_configuration() {
 void market_service::tick() {
   is_tick_posted_ = false;
   const auto now = loop_.now();
-  for (const auto& [exchange, instrument] : marks_.wanted(now))
+  auto wanted = marks_.take_added();
+  if (now >= marks_renewed_ + topic_table::tend_gap) {
+    marks_renewed_ = now;
+    wanted = marks_.wanted(now);
+  }
+  for (const auto& [exchange, instrument] : wanted)
     if (const auto market = market_of(exchange)) // its ticker may have come for a reader, before the mark was wanted
       if (const auto ticker = market.value()->topics().want({topic_kind::ticker, instrument}, now, true))
         take_mark(*ticker, now);

@@ -109,6 +109,7 @@ private:
   base::token_bucket hints_;                                     // for the search of similar names, which takes long
   std::map<std::string, std::shared_ptr<polled_topics>> polled_; // by exchange
   std::uint64_t settings_sent_ = 0;
+  base::time_point marks_renewed_{};
   bool is_tick_posted_ = false;
 };
 

@@ -7,7 +7,7 @@ namespace cafnode::gateway {
 
 namespace {
 
-constexpr std::chrono::seconds essential_for{1}; // the node asks again at each of its ticks
+constexpr std::chrono::seconds essential_for{1}; // the node asks again after each `tend_gap`
 constexpr std::chrono::seconds trial_span{2};    // a name that the exchange has not refused by then exists
 constexpr std::chrono::milliseconds admit_gap{200};
 constexpr std::chrono::milliseconds batch_span{100};
@@ -219,6 +219,9 @@ void topic_table::for_each(const std::function<void(topic&)>& visit) const {
 }
 
 void topic_table::tend(base::moment now) {
+  if (now.steady < tend_from_)
+    return;
+  tend_from_ = now.steady + tend_gap;
   for (auto& [name, each] : rows_) {
     if (each.kept->has_readers())
       each.wanted_at = now.steady;

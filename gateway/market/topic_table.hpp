@@ -19,6 +19,7 @@ class topic_table {
 public:
   static constexpr std::size_t topics_max = 4'000;
   static constexpr std::chrono::seconds linger{30};
+  static constexpr std::chrono::milliseconds tend_gap{250}; // between two walks through all topics
   /// After this long without a source a book is emptied.
   static constexpr std::chrono::seconds stale_book_max{2};
   /// A reader may hold so many times what it leaves free.
@@ -95,6 +96,7 @@ private:
   load taken_{};                              // by all rows
   std::map<std::string, request_debt> debts_; // of readers that have any
   std::uint64_t version_ = 0;
+  base::time_point tend_from_{};
   base::time_point admit_from_{};
 };
 
