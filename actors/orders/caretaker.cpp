@@ -288,7 +288,8 @@ void caretaker::plan_all(const ledger& book, base::moment now) {
 
 void caretaker::plan_doubts(const std::string& instrument, const ledger& book, base::moment now) {
   for (const auto& [number, one] : book.live())
-    if (one.asked.instrument == instrument && (is_in_doubt(one) || courses_.contains(number)))
+    if (limits_.wide_lists.includes(instrument, one.asked.instrument) &&
+        (is_in_doubt(one) || courses_.contains(number)))
       plan(one, now);
 }
 
@@ -309,6 +310,27 @@ void caretaker::review(const ledger& book, const std::vector<std::uint64_t>& cha
 
 // -- errands ----------------------------------------------------------------------------------------------------------
 
+/// A chain of options has few orders in each of many instruments. A wide list counts only for the orders that it shows,
+/// and proves the absence of none.
+void caretaker::consider_wide_scan(const ledger& book, question page, base::time_point now) {
+  constexpr std::size_t looked_at_max = 1'000;
+  page.instrument = limits_.wide_lists.of(page.instrument);
+  if (!scans_.may_begin(page.instrument, now) || refusals_.wait(page, now) != base::duration{})
+    return;
+  std::set<std::string_view> instruments;
+  std::size_t looked_at = 0;
+  for (const auto& [due, number] : agendas_[static_cast<std::size_t>(lane::questions)]) {
+    if (due > now || instruments.size() > venues::wide_lists::singly_max || ++looked_at > looked_at_max)
+      break;
+    if (const auto order = book.live().find(number);
+        order != book.live().end() && courses_.at(number).known.looked_up_ms == 0 && is_in_doubt(order->second) &&
+        limits_.wide_lists.includes(page.instrument, order->second.asked.instrument))
+      instruments.insert(order->second.asked.instrument);
+  }
+  if (instruments.size() > venues::wide_lists::singly_max || CAFNODE_MAYBE("caretaker.scans_wide_list"))
+    scans_.begin(page.instrument, now);
+}
+
 /// Where many orders of an instrument are in doubt, a scan of its closed orders tells of all of them. Only those that
 /// it does not settle are looked up one by one, when it is over.
 bool caretaker::waits_for_scan(const ledger& book, const step& what, const course& of, base::time_point now) {
@@ -316,6 +338,11 @@ bool caretaker::waits_for_scan(const ledger& book, const step& what, const cours
     return false;
   auto page = what.ask;
   page.kind = question_kind::closed_orders;
+  if (const std::string wide{limits_.wide_lists.of(page.instrument)}; !wide.empty() && of.known.looked_up_ms == 0) {
+    consider_wide_scan(book, page, now);
+    if (scans_.is_running(wide))
+      return true;
+  }
   if (scans_.may_begin(page.instrument, now) && refusals_.wait(page, now) == base::duration{}) {
     std::size_t alike = 1;
     for (const auto& [due, number] : agendas_[static_cast<std::size_t>(lane::questions)]) {
@@ -500,8 +527,8 @@ void caretaker::on_closed_orders(const errand& which, const answer_worth& worth,
   const auto& instrument = which.what.ask.instrument;
   const auto waits = [&](const auto& each) {
     const auto of = courses_.find(each.first);
-    return each.second.asked.instrument == instrument && is_in_doubt(each.second) && of != courses_.end() &&
-           of->second.known.looked_up_ms == 0;
+    return limits_.wide_lists.includes(instrument, each.second.asked.instrument) && is_in_doubt(each.second) &&
+           of != courses_.end() && of->second.known.looked_up_ms == 0;
   };
   if (is_scan(which) && worth.full_page != 0 &&
       std::cmp_greater_equal(std::ranges::count_if(book.live(), waits), limits_.many))

@@ -5,6 +5,7 @@
 #include "actors/orders/exchange_clock.hpp"
 #include "actors/orders/ledger.hpp"
 #include "actors/orders/refused_questions.hpp"
+#include "actors/venues/wide_lists.hpp"
 #include "runtime/base/backoff.hpp"
 #include "runtime/base/time.hpp"
 
@@ -31,6 +32,7 @@ struct care_limits {
   std::chrono::minutes day_ends_at{0};
   /// At least, from one list of the open orders to the next that an order in doubt asks for.
   std::chrono::milliseconds list_gap{0};
+  venues::wide_lists wide_lists{};
 };
 
 /// What kind of budget an errand needs, and whom it waits behind.
@@ -126,6 +128,7 @@ private:
   void go_on(const errand& after, const ledger& book, base::moment now);
   void on_closed_orders(const errand& which, const answer_worth& worth, const ledger& book, base::moment now);
   [[nodiscard]] bool waits_for_scan(const ledger& book, const step& what, const course& of, base::time_point now);
+  void consider_wide_scan(const ledger& book, question page, base::time_point now);
   [[nodiscard]] std::optional<errand> take(lane from, std::uint64_t number, const ledger& book, base::moment now);
   [[nodiscard]] std::optional<base::duration> refusal_wait(const step& what, base::time_point now) const;
   [[nodiscard]] base::duration until(std::int64_t exchange_ms, base::moment now) const;

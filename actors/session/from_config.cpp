@@ -47,6 +47,7 @@ session_config session_config_of(const wanted_connection& wanted) {
   session.query_credits = venue.query_credits;
   session.care.day_ends_at = venue.day_ends_at;
   session.care.list_gap = venue.orders.list_gap;
+  session.care.wide_lists = venue.orders.wide_lists;
   session.care.proof = proof_rules_of(exchange);
   session.gate.in_flight_max = exchange.orders.in_flight_max;
   session.gate.valid_for = exchange.orders.valid_for;

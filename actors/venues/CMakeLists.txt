@@ -1,7 +1,7 @@
 cafnode_module(venues
   HEADERS
     deaf_meter.hpp disposition.hpp event.hpp fault_meter.hpp http.hpp instrument.hpp label_rules.hpp lane.hpp
-    machine.hpp cancel_cause.hpp combination_name.hpp market_price.hpp proof_rules.hpp rate_rule.hpp
+    machine.hpp cancel_cause.hpp combination_name.hpp market_price.hpp proof_rules.hpp wide_lists.hpp rate_rule.hpp
     forced_trade.hpp market_data.hpp order.hpp pending_requests.hpp refusal_reason.hpp
     deribit/refusal_reasons.hpp registry.hpp request_ledger.hpp settings.hpp
     deribit/auth.hpp deribit/decode.hpp deribit/encode.hpp deribit/errors.hpp deribit/make_machine.hpp

@@ -3,6 +3,7 @@
 #include "actors/venues/label_rules.hpp"
 #include "actors/venues/machine.hpp"
 #include "actors/venues/proof_rules.hpp"
+#include "actors/venues/wide_lists.hpp"
 
 #include <array>
 #include <chrono>
@@ -58,6 +59,7 @@ struct order_traits {
   std::uint8_t cancel_batch_min = 0;     // so many cancels count against a limit of batches; 0: there is no such limit
   /// The trades of a whole account are listed under these names, in place of an instrument. None: under the empty name.
   std::span<const std::string_view> account_lists{};
+  venues::wide_lists wide_lists{};
   bool streams_requests = false; // the stream also tells what the connection's own requests have done
   bool clamps_edits = false;     // an edit may take effect with a price short of the one asked for, and nothing says so
   int edits_spent_code = 0; // refuses the edit of an order that has been edited too often; 0: there is no such limit

@@ -85,8 +85,10 @@ void block_sweeper::sweep() {
     return;
   }
   const auto& block = tenure->unswept;
-  const bool lacks_trades = trades_.instruments < block.instruments.size();
-  const bool lacks_closed = closed_.instruments < block.instruments.size() && reads_closed(block);
+  if (names_.empty())
+    choose_lists(block);
+  const bool lacks_trades = trades_.instruments < names_.size();
+  const bool lacks_closed = closed_.instruments < names_.size() && reads_closed(block);
   if (!lacks_trades && !lacks_closed && waits_ < terms_waits_max && lacks_terms(core_.book())) {
     ++waits_;
     timer_ = core_.self.after(terms_wait, [this] { sweep(); });
@@ -95,7 +97,7 @@ void block_sweeper::sweep() {
   if ((!lacks_trades && !lacks_closed) || CAFNODE_MUTANT(block_unswept)) {
     const bool is_unproven = !lacks_trades && !lacks_closed && core_.context.config.care.proof.sends_markers &&
                              core_.context.outside.instruments &&
-                             lists_.advance(block.instruments, block.until_ms) == list_barrier::state::unmarked;
+                             lists_.advance(names_, block.until_ms) == list_barrier::state::unmarked;
     if (!is_unproven || !is_worth_repeating(core_, block)) {
       tenure->is_swept = true;
       tenure->awaits_marker = is_unproven;
@@ -108,7 +110,28 @@ void block_sweeper::sweep() {
     return;
   if (listed_ms_ == 0)
     return ask(trades_, {}, is_hasty ? 0 : block.until_ms + core_.context.config.care.proof.lag_max_ms);
-  read_lists(block, is_hasty ? 0 : second_reading_ms(block));
+  read_lists(block, is_hasty ? 0 : second_reading_ms());
+}
+
+void block_sweeper::choose_lists(const label_block& block) {
+  names_ = core_.context.config.care.wide_lists.covering(
+      block.instruments, CAFNODE_MAYBE("sweep.reads_wide_list") ? 0 : venues::wide_lists::singly_max);
+  lists_.allow_wide_lists(block.instruments);
+  later_lists_.allow_wide_lists(block.instruments);
+}
+
+/// A refusal for one instrument says that it has no list. That of a wide list says nothing of its instruments, so the
+/// sweep begins again with their own lists. True: it does.
+bool block_sweeper::falls_back(bool was_refused) {
+  const auto& instruments = core_.context.outside.tenure->unswept.instruments;
+  if (!was_refused || names_ == instruments)
+    return false;
+  names_ = instruments;
+  forget_question();
+  trades_.from_ms = 0;
+  closed_.offset = closed_.pages = 0;
+  begin_again();
+  return true;
 }
 
 void block_sweeper::begin_again() {
@@ -121,7 +144,7 @@ void block_sweeper::begin_again() {
 
 /// An order that ended just before the open orders were listed may be missing in the other lists for one more lag. A
 /// marker from after that listing ends the wait sooner.
-std::int64_t block_sweeper::second_reading_ms(const label_block& block) {
+std::int64_t block_sweeper::second_reading_ms() {
   const auto& proof = core_.context.config.care.proof;
   const auto by_time_ms = listed_ms_ + proof.lag_max_ms;
   if (CAFNODE_MUTANT(sweep_with_one_lag))
@@ -129,22 +152,22 @@ std::int64_t block_sweeper::second_reading_ms(const label_block& block) {
   if (!trusts_marker_ || !proof.needs_marker || proof.lag_max_ms <= marker_worth_ms ||
       core_.context.exchange.ms(core_.now()) >= by_time_ms)
     return by_time_ms;
-  return later_lists_.advance(block.instruments, listed_ms_, 0) == list_barrier::state::passed ? 0 : by_time_ms;
+  return later_lists_.advance(names_, listed_ms_, 0) == list_barrier::state::passed ? 0 : by_time_ms;
 }
 
 void block_sweeper::read_lists(const label_block& block, std::int64_t due_ms) {
-  const bool lacks_closed = closed_.instruments < block.instruments.size() && reads_closed(block);
-  if (trades_.instruments < block.instruments.size()) {
+  const bool lacks_closed = closed_.instruments < names_.size() && reads_closed(block);
+  if (trades_.instruments < names_.size()) {
     orders::question next;
     next.kind = orders::question_kind::fills_since;
-    next.instrument = block.instruments[trades_.instruments];
+    next.instrument = names_[trades_.instruments];
     next.since_ms = std::max(block.from_ms - set_back_max_ms, trades_.from_ms);
     ask(trades_, std::move(next), due_ms);
   }
   if (lacks_closed) {
     orders::question next;
     next.kind = orders::question_kind::closed_orders;
-    next.instrument = block.instruments[closed_.instruments];
+    next.instrument = names_[closed_.instruments];
     next.offset = closed_.offset;
     ask(closed_, std::move(next), due_ms);
   }
@@ -154,7 +177,7 @@ void block_sweeper::read_lists(const label_block& block, std::int64_t due_ms) {
 bool block_sweeper::have_lists_passed(const label_block& block) {
   if (CAFNODE_MUTANT(swept_by_time))
     return true;
-  const auto state = lists_.advance(block.instruments, block.until_ms);
+  const auto state = lists_.advance(names_, block.until_ms);
   if (state == list_barrier::state::timed_out && !std::exchange(has_warned_, true))
     core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
                          "the exchange lists no marker, so orders that the last owner left no record of may be missed");
@@ -179,12 +202,17 @@ void block_sweeper::ask(reading& by, orders::question question, std::int64_t due
 }
 
 bool block_sweeper::take(const order_news& news) {
-  if (lists_.take(news) || later_lists_.take(news))
+  if (lists_.take(news) || later_lists_.take(news)) {
+    static_cast<void>(falls_back(lists_.was_refused() || later_lists_.was_refused()));
     return true;
+  }
   if (news.token != trades_.token && news.token != closed_.token)
     return false;
   auto& by = news.token == trades_.token ? trades_ : closed_;
   by.token = 0;
+  if (const auto* failed = std::get_if<venues::request_failed>(&news.what);
+      falls_back(failed != nullptr && listed_ms_ != 0 && orders::is_final_refusal(failed->disposition)))
+    return true;
   const auto progress = [&] { return std::tuple{listed_ms_, by.instruments, by.from_ms, by.offset}; };
   const auto before = progress();
   if (&by == &trades_)

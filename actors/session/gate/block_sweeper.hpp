@@ -45,11 +45,13 @@ private:
     process::timer timer;
   };
 
+  void choose_lists(const label_block& block);
   void begin_again();
+  [[nodiscard]] bool falls_back(bool was_refused);
   /// False: the lists may still show a time before the block's end.
   bool have_lists_passed(const label_block& block);
   /// From when the trades and the closed orders may be read, by the exchange's clock.
-  [[nodiscard]] std::int64_t second_reading_ms(const label_block& block);
+  [[nodiscard]] std::int64_t second_reading_ms();
   void read_lists(const label_block& block, std::int64_t due_ms);
   void ask(reading& by, orders::question question, std::int64_t due_ms);
   void take_open_or_trades(const order_news& news);
@@ -57,12 +59,13 @@ private:
 
   gate_core& core_;
   ledger_writer& writer_;
-  list_barrier lists_;         // past the block's end
-  list_barrier later_lists_;   // past the listing of the open orders
-  bool trusts_marker_ = true;  // no page of closed orders has been older than that listing
-  bool has_warned_ = false;    // that the lists show no marker
-  std::int64_t listed_ms_ = 0; // when the open orders were listed
-  reading trades_;             // it lists the open orders first
+  std::vector<std::string> names_; // of the lists that cover the block's instruments
+  list_barrier lists_;             // past the block's end
+  list_barrier later_lists_;       // past the listing of the open orders
+  bool trusts_marker_ = true;      // no page of closed orders has been older than that listing
+  bool has_warned_ = false;        // that the lists show no marker
+  std::int64_t listed_ms_ = 0;     // when the open orders were listed
+  reading trades_;                 // it lists the open orders first
   reading closed_;
   orders::refused_questions refusals_;
   std::uint64_t unproven_after_ = 0; // the ledger's last order when a sweep had ended without a marker

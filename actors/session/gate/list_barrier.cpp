@@ -80,15 +80,31 @@ void list_barrier::send_markers(std::span<const std::string> instruments, std::i
         outcome_ = state::unmarked;
       continue;
     }
-    orders::errand task;
-    task.what.ask.instrument = instrument;
-    const auto how = markers_.try_to_send(task);
+    const auto how = send_marker(instrument);
     if (how && *how != orders::marking::withheld)
       marked_ms_[instrument] = *how == orders::marking::sent ? now_ms : 0;
     else // the instrument's rules or its price may come yet
       marker_timer_ =
           core_.self.after(std::chrono::milliseconds{look_pause_min_ms * (how ? 5 : 1)}, [this] { wake_(); });
   }
+}
+
+/// A wide list needs no marker only if all its instruments have ended.
+std::optional<orders::marking> list_barrier::send_marker(const std::string& list) {
+  std::vector<std::string> instruments;
+  std::ranges::copy_if(members_, std::back_inserter(instruments), [&](const std::string& instrument) {
+    return core_.context.config.care.wide_lists.includes(list, instrument);
+  });
+  if (instruments.empty())
+    instruments.push_back(list);
+  std::optional<orders::marking> how = orders::marking::needless;
+  for (std::size_t tried = 0; tried < instruments.size() && how == orders::marking::needless; ++tried) {
+    orders::errand task;
+    task.what.ask.instrument = instruments[turn_ % instruments.size()];
+    how = markers_.try_to_send(task);
+    turn_ += how ? 1 : 0;
+  }
+  return how;
 }
 
 void list_barrier::look(const std::string& instrument, std::int64_t due_ms) {
@@ -117,6 +133,7 @@ bool list_barrier::take(const order_news& news) {
                                           : failed != nullptr && orders::is_final_refusal(failed->disposition);
   const auto now_ms = core_.context.exchange.ms(core_.now());
   next_look_ms_ = is_through ? 0 : now_ms + look_pause_ms(core_.context.config.care, now_ms - began_ms_);
+  was_refused_ |= is_through && page == nullptr;
   done_ += is_through ? 1 : 0;
   look_timer_ = core_.self.after({}, [this] { wake_(); });
   return true;

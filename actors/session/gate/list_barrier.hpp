@@ -30,6 +30,13 @@ public:
   /// The first look comes `look_after_ms` later; by default, after half the lag.
   [[nodiscard]] state advance(std::span<const std::string> instruments, std::int64_t until_ms,
                               std::optional<std::int64_t> look_after_ms = {});
+
+  /// `advance` may be given the wide lists of these instruments. One marker, in any of them, serves such a list.
+  void allow_wide_lists(std::vector<std::string> instruments) { members_ = std::move(instruments); }
+
+  /// Whether the exchange has refused a list for good. `advance` has gone on without it.
+  [[nodiscard]] bool was_refused() const noexcept { return was_refused_; }
+
   /// False: this is not the answer to its question.
   bool take(const order_news& news);
 
@@ -41,11 +48,13 @@ public:
     outcome_ = state::passed;
     began_ms_ = next_look_ms_ = 0;
     done_ = 0;
+    was_refused_ = false;
     marked_ms_.clear();
   }
 
 private:
   void send_markers(std::span<const std::string> instruments, std::int64_t now_ms);
+  [[nodiscard]] std::optional<orders::marking> send_marker(const std::string& list);
   void look(const std::string& instrument, std::int64_t due_ms);
 
   gate_core& core_;
@@ -57,6 +66,9 @@ private:
   std::int64_t next_look_ms_ = 0;
   std::size_t done_ = 0;                          // instruments
   std::map<std::string, std::int64_t> marked_ms_; // by instrument; 0: no marker can be sent there
+  std::vector<std::string> members_;              // of wide lists
+  std::size_t turn_ = 0;                          // among them: the exchange may refuse markers in some
+  bool was_refused_ = false;
   orders::question asked_;
   std::uint64_t token_ = 0; // of the question under way; 0: none
   process::timer marker_timer_;

@@ -260,8 +260,9 @@ std::string_view write_trades_between(frame_writer& to, venues::request_id id, s
 
 std::string_view write_closed_orders(frame_writer& to, venues::request_id id, std::string_view instrument, bool is_old,
                                      std::size_t offset) {
-  to.begin(id, request_kind::closed_orders);
-  to.text("instrument_name", instrument);
+  const bool is_currency = std::ranges::count(trade_currencies, instrument) != 0;
+  to.begin(id, is_currency ? request_kind::closed_orders_of_currency : request_kind::closed_orders);
+  to.text(is_currency ? "currency" : "instrument_name", instrument);
   to.whole("count", rows_per_page_max);
   if (offset != 0)
     to.whole("offset", static_cast<std::int64_t>(offset));

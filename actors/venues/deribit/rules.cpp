@@ -1,5 +1,6 @@
 #include "actors/venues/deribit/rules.hpp"
 
+#include <algorithm>
 #include <array>
 
 namespace cafnode::deribit {
@@ -44,6 +45,7 @@ constexpr std::array<rule, request_kind_count> rules{{
      false},
     {request_kind::trades_of_currency, "private/get_user_trades_by_currency_and_time", cost_class::other, 500, false},
     {request_kind::closed_orders, "private/get_order_history_by_instrument", cost_class::other, 500, false},
+    {request_kind::closed_orders_of_currency, "private/get_order_history_by_currency", cost_class::other, 500, false},
     {request_kind::positions, "private/get_positions", cost_class::other, 500, false},
     {request_kind::instruments, "public/get_instruments", cost_class::other, 0, false},
     {request_kind::log_out, "private/logout", cost_class::other, 500, false},
@@ -82,6 +84,11 @@ std::string_view currency_of(std::string_view instrument) noexcept {
   const auto pair = instrument.substr(0, instrument.find('-'));
   const auto underscore = pair.find('_');
   return underscore == std::string_view::npos ? pair : pair.substr(underscore + 1);
+}
+
+std::string_view widest_list_of(std::string_view instrument) noexcept {
+  const auto* currency = std::ranges::find(trade_currencies, currency_of(instrument));
+  return currency != trade_currencies.end() ? *currency : std::string_view{};
 }
 
 bool is_linear(std::string_view instrument) noexcept {

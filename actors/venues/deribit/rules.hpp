@@ -79,6 +79,7 @@ enum class request_kind : std::uint8_t {
   old_trades_of_instrument,
   trades_of_currency,
   closed_orders,
+  closed_orders_of_currency,
   positions,
   instruments,
   log_out,
@@ -87,6 +88,9 @@ enum class request_kind : std::uint8_t {
 };
 
 inline constexpr std::size_t request_kind_count = static_cast<std::size_t>(request_kind::any_read) + 1;
+
+/// The currency whose lists of trades and closed orders include this instrument; empty: none is known to.
+[[nodiscard]] std::string_view widest_list_of(std::string_view instrument) noexcept;
 
 /// The method's name on the wire, for example "private/buy".
 [[nodiscard]] std::string_view method_of(request_kind kind) noexcept;

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <set>
 
 namespace cafnode::exchange_check {
 
@@ -96,6 +97,32 @@ assessment assess_order_of(check_session& session, const venues::orders_listed& 
                  "could be placed twice: give orders after_loss: leave");
 }
 
+/// Only an account that has orders in other instruments too can show that their order is kept.
+assessment assess_currency_list(check_session& session, const std::string& currency, const std::string& marker) {
+  for (const auto end = session.settings().clock.now().steady + session.lag();; session.connection().pause(500ms)) {
+    const auto answer = session.ask(&venues::machine::list_closed_orders, currency, false);
+    const auto* listed = answer.as<venues::orders_listed>();
+    if (listed == nullptr)
+      return assess_list(answer, &venues::orders_listed::orders);
+    const auto& orders = listed->orders;
+    if (std::ranges::count(orders, marker, &venues::order_report::label) == 0) {
+      if (session.settings().clock.now().steady >= end)
+        return {verdict::failed, "the closed orders of " + currency + " lack the marker that its instrument lists"};
+      continue;
+    }
+    if (std::ranges::count(orders, session.orders()[0].order_id, &venues::order_report::order_id) == 0)
+      return {verdict::failed, "the closed orders of " + currency + " list the marker, and lack an earlier order"};
+    if (auto order = assess_list_order(orders); order.verdict == verdict::failed)
+      return order;
+    std::set<std::string_view> instruments;
+    for (const auto& order : orders)
+      instruments.insert(order.instrument);
+    return {verdict::held,
+            fmt::format("the closed orders of {} had both orders, and were in order; instruments in them: {}", currency,
+                        instruments.size())};
+  }
+}
+
 class procedure {
 public:
   explicit procedure(check_settings settings)
@@ -106,6 +133,8 @@ public:
       report_.findings.push_back({name, {verdict::not_checked, "the check ended before"}});
     if (venue_.orders.has_cancel_timer)
       report_.findings.push_back({"timer_spares_others", {verdict::not_checked, "the check ended before"}});
+    if (venue_.orders.wide_lists.name_of != nullptr)
+      report_.findings.push_back({"currency_in_order", {verdict::not_checked, "it takes a marker that is listed"}});
     for (const std::string_view name : {"stop", "stop_after_loss", "timer_spares_stops"})
       if (venue_.orders.has_cancel_timer || name != "timer_spares_stops")
         report_.findings.push_back({name, {verdict::not_checked, "the check ended before"}});
@@ -379,6 +408,8 @@ private:
       if (found != listed->orders.end()) {
         note("closed_in_order", assess_order_of(session_, *listed, marker.label));
         note("list_order", assess_list_order(listed->orders));
+        if (const std::string currency{venue_.orders.wide_lists.of(instrument())}; !currency.empty())
+          note("currency_in_order", assess_currency_list(session_, currency, marker.label));
         if (!found->filled.is_zero())
           return {verdict::failed, "it has traded: set orders.markers to false", {{"orders.markers", "false"}}};
         return {verdict::held, fmt::format("a buy of {} at {} ended unfilled, and the closed orders list it",
