@@ -19,6 +19,7 @@ cafnode_module(session
     order_owner.hpp phase.hpp rate_budget.hpp reconcile_summary.hpp round_trips.hpp session_context.hpp
     setup_queue.hpp spender.hpp spent_note.hpp stream_watch.hpp wanted.hpp write_permit.hpp
           instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp gate/list_barrier.hpp
+          request_way.hpp
     endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp gate/order_restorer.hpp
     account_request.hpp
     account_stops.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp

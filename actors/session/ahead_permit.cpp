@@ -17,15 +17,16 @@ bool ahead_permit::covers(std::string_view key, std::string_view instrument, std
   return exchange_ms < terms_.block.until_ms && terms_.block.covers(key, instrument);
 }
 
-std::int64_t ahead_permit::deadline_ms(std::string_view key, std::string_view instrument, const risk::reserves& needs,
-                                       std::uint64_t record) const {
+request_way ahead_permit::way_of(std::string_view key, std::string_view instrument, const risk::reserves& needs,
+                                 std::uint64_t record) const {
   const auto is_there = [this](const risk::reserve& need) {
     return risk::amount_in(drawn_, need) + need.amount <= risk::amount_in(terms_.reserves, need);
   };
-  return terms_.block.covers(key, instrument) && record < terms_.logged + unlogged_max &&
-                 std::ranges::all_of(needs, is_there)
-             ? terms_.block.until_ms
-             : 0;
+  if (!terms_.block.covers(key, instrument))
+    return terms_.block.names(key) ? request_way::instrument : request_way::key;
+  if (record >= terms_.logged + unlogged_max)
+    return request_way::backlog;
+  return std::ranges::all_of(needs, is_there) ? request_way::ahead : request_way::reserve;
 }
 
 void ahead_permit::count(std::uint64_t record, risk::reserves draws) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/session/label_block.hpp"
+#include "actors/session/request_way.hpp"
 
 #include <deque>
 
@@ -30,9 +31,13 @@ public:
   /// Whether a successor would look at this key's orders in this instrument as they are at that time.
   [[nodiscard]] bool covers(std::string_view key, std::string_view instrument, std::int64_t exchange_ms) const;
 
-  /// The deadline of a request that follows `record`, by the exchange's clock; 0: it has to wait for the log.
-  [[nodiscard]] std::int64_t deadline_ms(std::string_view key, std::string_view instrument, const risk::reserves& needs,
-                                         std::uint64_t record) const;
+  /// For a request that follows `record`.
+  [[nodiscard]] request_way way_of(std::string_view key, std::string_view instrument, const risk::reserves& needs,
+                                   std::uint64_t record) const;
+
+  /// Of a request that goes ahead, by the exchange's clock.
+  [[nodiscard]] std::int64_t deadline_ms() const noexcept { return terms_.block.until_ms; }
+
   /// The request with this record takes so much. What goes through the log may take more than is there.
   void count(std::uint64_t record, risk::reserves draws);
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/session/phase.hpp"
+#include "actors/session/request_way.hpp"
 #include "actors/venues/event.hpp"
 #include "runtime/base/time.hpp"
 
@@ -68,6 +69,7 @@ struct connection_counters {
   std::atomic<std::uint64_t> holds_seen{0}; // of hold_orders: the gate had come as far when it began none after it
   std::atomic<std::uint64_t> lives{0};      // times `live` was reached
   std::atomic<std::uint64_t> orders_sent{0};
+  std::array<std::atomic<std::uint64_t>, request_way_names.size()> requests_by_way{};
   std::atomic<std::uint32_t> orders_open{0};
   std::atomic<std::uint32_t> orders_in_doubt{0};
   std::atomic<std::uint32_t> restore_ms{0};   // after a loss all its orders are there again by then: rate_budget

@@ -114,6 +114,9 @@ void node_sight::look_at(host::io_engine& engine) {
   };
   add("under_way", &net::gate_figures::under_way);
   add("waiting", &net::gate_figures::waiting);
+  metrics.add_reading(observe::metric::longest_step, {}, [meter = engine.trading_thread().measure_cycles()] {
+    return std::chrono::duration<double>{meter->longest(base::clock::now())}.count();
+  });
 }
 
 void node_sight::look_at(const process::services& services) {

@@ -131,6 +131,13 @@ void add_sums(observe::registry& to, const std::shared_ptr<session::board>& boar
                           const auto& count = record.counters.faults_by_kind.at(kind);
                           return static_cast<double>(count.load(std::memory_order_relaxed));
                         }});
+  for (std::size_t way = 0; way < session::request_way_names.size(); ++way)
+    readings.push_back({metric::direct_requests,
+                        {std::string{session::request_way_names.at(way)}},
+                        [way](const connection_record& record) {
+                          const auto& count = record.counters.requests_by_way.at(way);
+                          return static_cast<double>(count.load(std::memory_order_relaxed));
+                        }});
   for (const auto& exchange : exchanges)
     for (const auto& one : readings) {
       observe::label_values labels{exchange};
@@ -181,7 +188,7 @@ void renew_board_metrics(observe::registry& to, const std::shared_ptr<session::b
                       &metric::connection_opens, &metric::frames, &metric::frame_bytes, &metric::heartbeat_answers,
                       &metric::heartbeats_missed, &metric::probes_sent, &metric::orders, &metric::connections,
                       &metric::frame_faults, &metric::heartbeat_answer, &metric::exchange_rtt, &metric::order_latency,
-                      &metric::rate_budget_used});
+                      &metric::rate_budget_used, &metric::direct_requests});
   add_board_metrics(to, board, clock, config);
 }
 

@@ -58,6 +58,7 @@ struct io_unit::machinery {
   void poll_some();
   void drain(io_unit& self) noexcept;
   void take_inbox();
+  void measure_cycle();
 
   std::string name;
   std::deque<caf::resumable*> ready; // the thread's own
@@ -73,6 +74,10 @@ struct io_unit::machinery {
   escape_function on_escape;
   std::chrono::microseconds spin_for{0};
   std::optional<unsigned> core;
+  std::shared_ptr<step_meter> meter = std::make_shared<step_meter>();
+  std::atomic<bool> is_measured{false};
+  std::optional<base::duration> processor_time; // at the end of the last cycle
+  base::time_point spun_until{};
   std::thread thread;
 };
 
@@ -94,6 +99,11 @@ void io_unit::use_escape_hook(escape_function hook) {
 void io_unit::use_spinning(std::chrono::microseconds spin_for, std::optional<unsigned> core) {
   machinery_->spin_for = spin_for;
   machinery_->core = core;
+}
+
+std::shared_ptr<const step_meter> io_unit::measure_cycles() {
+  machinery_->is_measured = true;
+  return machinery_->meter;
 }
 
 void io_unit::start() {
@@ -157,10 +167,21 @@ void io_unit::machinery::run(io_unit& self) {
     guarded([&] { run_some_events(idle); });
     drain(self);
   };
-  while (!context.stopped())
+  while (!context.stopped()) {
     for (bool is_done = guarded([&] { deferred.around(cycle); }); !is_done;) // nothing deferred waits for an event
       is_done = guarded([this] { deferred.around([] {}); });
+    if (is_measured.load(std::memory_order_relaxed))
+      measure_cycle();
+  }
   runs_on.store(std::thread::id{}, std::memory_order_relaxed);
+}
+
+/// A wait costs processor time only if it spins, and that part is left out.
+void io_unit::machinery::measure_cycle() {
+  const auto used = processor_time_of_thread();
+  const auto now = base::clock::now();
+  if (const auto before = std::exchange(processor_time, used))
+    meter->add(std::min<base::duration>(used - *before, now - spun_until), now);
 }
 
 /// False: it has thrown.
@@ -194,7 +215,7 @@ void io_unit::machinery::run_some_events(base::idle_work& idle) {
 
 /// False: nothing has happened for `spin_for`.
 bool io_unit::machinery::spin() {
-  for (const auto until = base::clock::now() + spin_for; base::clock::now() < until;)
+  for (const auto until = base::clock::now() + spin_for; (spun_until = base::clock::now()) < until;)
     if (context.poll_one() > 0 || context.stopped())
       return true;
   return false;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "runtime/base/time.hpp"
+#include "runtime/host/step_meter.hpp"
 #include "runtime/process/home.hpp"
 
 #include <atomic>
@@ -50,6 +51,9 @@ public:
   /// Before `start`. After each event the thread polls its sockets for `spin_for` before it sleeps, which saves the
   /// wake-up and takes a whole core. `core` is the kernel's number of the one that it stays on.
   void use_spinning(std::chrono::microseconds spin_for, std::optional<unsigned> core);
+
+  /// From now on each cycle's processor time is measured, which costs a system call at its end. Any thread.
+  [[nodiscard]] std::shared_ptr<const step_meter> measure_cycles();
 
   void start();
 

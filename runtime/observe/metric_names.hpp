@@ -76,6 +76,17 @@ inline const metric_spec exchange_rtt{metric_kind::histogram,
                                       powers_of_two_us(25)};
 inline const metric_spec orders{
     metric_kind::gauge, "caf_node_orders", "Orders by state, those in doubt among them.", {"exchange", "state"}, {}};
+inline const metric_spec direct_requests{
+    metric_kind::counter,
+    "caf_node_direct_requests_total",
+    "Orders and edits at the home of a direct pool: `ahead` of the log, or why they waited for it.",
+    {"exchange", "way"},
+    {}};
+inline const metric_spec longest_step{metric_kind::gauge,
+                                      "caf_node_trading_longest_step_seconds",
+                                      "Processor time of the trading thread's longest cycle in the last 30 to 60 s.",
+                                      {},
+                                      {}};
 inline const metric_spec order_requests{metric_kind::counter,
                                         "caf_node_order_requests_total",
                                         "Order requests by kind and outcome.",

@@ -120,17 +120,26 @@ risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead
     request.growth = {};
   if (may_go_ahead || counts)
     made.draws = risk::draws_of(request, request.growth);
+  auto way = request_way::kind;
   // Nobody checks it after this, and the rules may have changed since the first look.
   if (may_go_ahead && !is_position_in_question(context, request) &&
       (key.empty() ||
        (counts && (has_passed || (!risk::check_rules(*rules, request) && !risk::check_prices(*rules, request)))))) {
-    const auto until_ms = permit.deadline_ms(key, request.terms.instrument, risk::needs_of(*rules, request, made.draws),
-                                             context.orders->latest_record());
-    if (until_ms >= context.exchange.ms(core_.now() + context.outside.master.way))
-      made.ahead_until_ms = until_ms;
+    way = permit.way_of(key, request.terms.instrument, risk::needs_of(*rules, request, made.draws),
+                        context.orders->latest_record());
+    if (way == request_way::ahead &&
+        permit.deadline_ms() < context.exchange.ms(core_.now() + context.outside.master.way))
+      way = request_way::expired;
+    made.ahead_until_ms = way == request_way::ahead ? permit.deadline_ms() : 0;
+  } else if (counts && !key.empty()) { // the order desk holds back what no block covers
+    if (const auto covered = permit.way_of(key, request.terms.instrument, {}, 0); covered != request_way::ahead)
+      way = covered;
   }
-  if (counts)
+  if (counts) {
     made.block = {made.ahead_until_ms != 0, request.growth};
+    context.outside.record->counters.requests_by_way[static_cast<std::size_t>(way)].fetch_add(
+        1, std::memory_order_relaxed);
+  }
   return made;
 }
 

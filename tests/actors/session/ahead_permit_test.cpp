@@ -18,11 +18,12 @@ ahead_permit::terms granted(std::int64_t amount, std::uint64_t logged) {
 
 TEST_CASE("a request goes ahead only for a key and an instrument of the block, and until its end") {
   ahead_permit permit;
-  CHECK(permit.deadline_ms("maker", "BTC", {}, 0) == 0);
+  CHECK(permit.way_of("maker", "BTC", {}, 0) == request_way::key);
   permit.set(granted(100, 0));
-  CHECK(permit.deadline_ms("maker", "BTC", {}, 0) == 2'000);
-  CHECK(permit.deadline_ms("taker", "BTC", {}, 0) == 0);
-  CHECK(permit.deadline_ms("maker", "ETH", {}, 0) == 0);
+  CHECK(permit.way_of("maker", "BTC", {}, 0) == request_way::ahead);
+  CHECK(permit.way_of("taker", "BTC", {}, 0) == request_way::key);
+  CHECK(permit.way_of("maker", "ETH", {}, 0) == request_way::instrument);
+  CHECK(permit.deadline_ms() == 2'000);
   CHECK(permit.covers("maker", "BTC", 1'999));
   CHECK_FALSE(permit.covers("maker", "BTC", 2'000));
 }
@@ -31,19 +32,19 @@ TEST_CASE("what the log lacks counts against the reserve until the log has it") 
   ahead_permit permit;
   permit.set(granted(100, 0));
   permit.count(1, buys_of(60));
-  CHECK(permit.deadline_ms("maker", "BTC", buys_of(40), 1) != 0);
-  CHECK(permit.deadline_ms("maker", "BTC", buys_of(41), 1) == 0);
+  CHECK(permit.way_of("maker", "BTC", buys_of(40), 1) == request_way::ahead);
+  CHECK(permit.way_of("maker", "BTC", buys_of(41), 1) == request_way::reserve);
   permit.set(granted(100, 0));
-  CHECK(permit.deadline_ms("maker", "BTC", buys_of(41), 1) == 0);
+  CHECK(permit.way_of("maker", "BTC", buys_of(41), 1) == request_way::reserve);
   permit.set(granted(70, 1));
-  CHECK(permit.deadline_ms("maker", "BTC", buys_of(70), 1) != 0);
+  CHECK(permit.way_of("maker", "BTC", buys_of(70), 1) == request_way::ahead);
 }
 
 TEST_CASE("a home is ahead of the log by a bounded number of records") {
   ahead_permit permit;
   permit.set(granted(100, 5));
-  CHECK(permit.deadline_ms("maker", "BTC", {}, 4 + ahead_permit::unlogged_max) != 0);
-  CHECK(permit.deadline_ms("maker", "BTC", {}, 5 + ahead_permit::unlogged_max) == 0);
+  CHECK(permit.way_of("maker", "BTC", {}, 4 + ahead_permit::unlogged_max) == request_way::ahead);
+  CHECK(permit.way_of("maker", "BTC", {}, 5 + ahead_permit::unlogged_max) == request_way::backlog);
 }
 
 } // namespace cafnode::session

@@ -39,6 +39,20 @@ std::pair<long, int> wait_on_spinning_thread(std::chrono::milliseconds spin_for)
 
 } // namespace
 
+TEST_CASE("the longest step counts for one window at least, and for two at most") {
+  using namespace std::chrono_literals;
+  const base::time_point start{100 * step_meter::window};
+  step_meter meter;
+  meter.add(7ms, start + 29s);
+  meter.add(2ms, start + 29s);
+  meter.add(3ms, start + 31s);
+  CHECK(meter.longest(start + 59s) == 7ms);
+  CHECK(meter.longest(start + 61s) == 3ms);
+  meter.add(1ms, start + 91s);
+  CHECK(meter.longest(start + 91s) == 1ms);
+  CHECK(meter.longest(start + 1h) == 0ms);
+}
+
 TEST_CASE("a spinning I/O thread stays on its core, and sleeps only after its time") {
   CHECK(wait_on_spinning_thread(std::chrono::minutes{1}) == std::pair{0L, 1});
   CHECK(wait_on_spinning_thread(std::chrono::milliseconds{1}).first > 0);

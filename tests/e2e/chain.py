@@ -1,0 +1,108 @@
+#!/usr/bin/env python3
+"""A chain of options on real nodes: a takeover reads the currency's lists, and the metrics say what waits."""
+import asyncio
+import contextlib
+import itertools
+import json
+import time
+import urllib.request
+
+from gateway_rig import Nodes, Socket, check_async, eventually
+from real_cluster import ALL
+from real_processes import exchange, expect
+
+import cafnode
+
+OPTIONS = 150
+# Only the rate for orders is raised. The credits for queries, which a takeover needs, are Deribit's usual ones.
+SIMULATOR = (f"extra_instruments={OPTIONS}", "matching_per_second=1000", "matching_burst=1000",
+             "matching_queue_max=1000")
+CONFIGURATION = [("durability: quorum ", "durability: direct "),
+                 ("    connections:", "    rate: {matching: {per_second: 1000, burst: 1000}}\n    connections:")]
+
+
+@contextlib.contextmanager
+def nodes_with_chain(binaries):
+    flags = itertools.chain.from_iterable(("--set", setting) for setting in SIMULATOR)
+    with exchange(binaries, *flags) as market, Nodes(binaries, market, False) as nodes:
+        for name in ALL:
+            nodes.start(name, changes=CONFIGURATION)
+        nodes.wait_until_ready()
+        yield nodes
+
+
+def chain_of(market):
+    url = f"http://127.0.0.1:{market.port}/api/v2/public/get_instruments?currency=BTC&kind=option"
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=5) as response:
+        return [row["instrument_name"] for row in json.load(response)["result"]][-OPTIONS:]
+
+
+def markers_of(market):
+    pages = [market.ask("/audit?after=0")]
+    while pages[-1]["next"] < pages[-1]["end"]:
+        pages.append(market.ask(f"/audit?after={pages[-1]['next']}"))
+    lines = "".join(page["text"] for page in pages).splitlines()
+    return [line for line in lines if '"cafmark' in line and '"order_placed"' in line]
+
+
+def metric_of(nodes, name, series):
+    lines = nodes.call(name, "GET", "/metrics")[1].splitlines()
+    return next(float(line.split()[-1]) for line in lines if line.startswith(series + " "))
+
+
+async def quote(nodes, bot, instruments):
+    for number, instrument in enumerate(instruments):
+        await bot.call("order.place", id=f"q{number}", instrument=instrument, side="buy", amount="0.1", price="0.001",
+                       first=True)
+        if number % 50 == 0:
+            await bot.call("lease.renew")
+    expect(len(nodes.book()) == len(instruments), f"{len(nodes.book())} quotes rest")
+
+
+async def a_chain_is_restored_and_swept_by_its_currency(binaries):
+    with nodes_with_chain(binaries) as nodes:
+        home, secret, chain = nodes.ctl("pool show quotes")["home"], nodes.key("bot"), chain_of(nodes.market)
+        survivor = next(name for name in ALL if name != home)
+        bot = await Socket.open(nodes.url(home), "bot", secret, lease_ms=30_000, early=True, session="one")
+        await quote(nodes, bot, 2 * chain)
+        await eventually("the log has the quotes",
+                         lambda: len(nodes.ctl("order ls", survivor)["orders"]) == 2 * OPTIONS)
+        quoted, markers = {order["order_id"] for order in nodes.book()}, len(markers_of(nodes.market))
+        nodes.kill(home)
+        began = time.monotonic()
+        async with cafnode.Client([nodes.url(survivor)], "bot", secret, lease=30, session="one", timeout=30) as client:
+            # One look-up for each quote would take 37 s.
+            await eventually("all quotes are placed again", lambda: len(
+                {order["order_id"] for order in nodes.book()} - quoted) == 2 * OPTIONS, 25)
+            # An ID that may have been used waits for the sweep. A marker in each instrument would take minutes.
+            await client.place(chain[0], "buy", "0.1", "0.001", id="next")
+        expect(time.monotonic() - began < 40, f"the takeover took {time.monotonic() - began:.0f} s")
+        expect(1 <= len(markers_of(nodes.market)) - markers <= 6, f"markers: {markers_of(nodes.market)}")
+        expect(not nodes.market.ask("/labels_used_twice"), "an attempt was sent twice")
+
+
+async def the_metrics_say_why_requests_wait(binaries):
+    with nodes_with_chain(binaries) as nodes:
+        home, chain = nodes.ctl("pool show quotes")["home"], chain_of(nodes.market)
+        bot = await Socket.open(nodes.url(home), "bot", nodes.key("bot"), lease_ms=30_000, early=True)
+
+        def count_of(way):
+            return metric_of(nodes, home, f'caf_node_direct_requests_total{{exchange="deribit",way="{way}"}}')
+
+        await quote(nodes, bot, chain[:2])
+        expect(count_of("key") >= 1 and count_of("ahead") == 0, "a key's first orders are in no block")
+        for number in itertools.count(2):
+            await bot.call("order.edit", id="q0", amount=str(number))
+            if count_of("ahead") >= 1:
+                break
+            expect(number < 100, "no edit goes ahead")
+            await asyncio.sleep(0.1)
+        before = count_of("instrument")
+        await bot.call("order.place", id="new", instrument=chain[2], side="buy", amount="0.1", price="0.001",
+                       first=True)
+        expect(count_of("instrument") == before + 1, "the first order in another instrument waits for the log")
+        expect(0 < metric_of(nodes, home, "caf_node_trading_longest_step_seconds") < 1, "the longest step")
+
+
+if __name__ == "__main__":
+    check_async("chain", [a_chain_is_restored_and_swept_by_its_currency, the_metrics_say_why_requests_wait])
