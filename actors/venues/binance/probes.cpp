@@ -31,7 +31,9 @@ void probes::ask(venues::lane on, bool at_once) {
     lane.owed = *lane.sent + gap;
     return;
   }
-  lane = {std::max(lane.last_id + 1, first_probe_id), now};
+  if (!is_trade && lane.unanswered >= unanswered_max)
+    return lane.owed.reset();
+  lane = {std::max(lane.last_id + 1, first_probe_id), now, {}, lane.unanswered + 1};
   watch_.pinged(on, now, std::max<base::duration>(link_.config().query_deadline, patience_min));
   // Not LIST_SUBSCRIPTIONS: its answer has the listen key.
   const std::array<std::string, 1> property{"combined"};
@@ -43,6 +45,7 @@ std::optional<base::time_point> probes::on_answer(venues::lane from, venues::req
   if (const auto took = watch_.ponged(from, link_.now().steady))
     link_.out().emit(venues::heartbeat_acknowledged{
         *took, link_.has_login() && from != trade_lane && !is_trade_lane_spared(), from != private_lane});
+  lanes_.at(from).unanswered = 0;
   return id == lanes_.at(from).last_id ? lanes_.at(from).sent : std::nullopt;
 }
 

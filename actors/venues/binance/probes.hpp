@@ -14,6 +14,8 @@ class probes {
 public:
   static constexpr std::chrono::milliseconds stream_gap{300};
   static constexpr std::chrono::milliseconds trade_gap{900};
+  /// On a socket of streams. A stalled link delivers them at once, and Binance closes it beyond ten in a second.
+  static constexpr std::size_t unanswered_max = 4;
   static constexpr std::chrono::seconds patience_min{5};
 
   explicit probes(connection& link) : link_{link} {}
@@ -44,6 +46,7 @@ private:
     venues::request_id last_id = 0;
     std::optional<base::time_point> sent{};
     std::optional<base::time_point> owed{}; // one is to be sent then
+    std::size_t unanswered = 0;
   };
 
   void ask(venues::lane on, bool at_once);

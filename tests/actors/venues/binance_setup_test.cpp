@@ -183,6 +183,17 @@ TEST_CASE("binance: each lane is asked for a sign of life, and one that gives no
   CHECK((one.ended == give_up::unavailable && has(one.end_text, "private lane")));
 }
 
+TEST_CASE("binance: probes do not pile up on a stalled socket of streams") {
+  rig one;
+  one.go_live();
+  const auto before = one.sent[1].size();
+  for (int turn = 0; turn < 12; ++turn) {
+    one.venue->answer_heartbeat(one.now, one);
+    one.pass(400ms);
+  }
+  CHECK(one.sent[1].size() == before + 4);
+}
+
 TEST_CASE("binance: further probes cost no weight, and stay below ten messages a second") {
   rig one;
   one.go_live();
