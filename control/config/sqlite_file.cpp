@@ -17,10 +17,14 @@ constexpr std::uint64_t page_bytes = 4096;
 
 /// Exclusive: nobody comes between two calls, and there is no file of shared memory. Extra: a commit returns when the
 /// folder is on the disk, too.
-constexpr std::string_view settings = "pragma locking_mode = exclusive;"
-                                      "pragma journal_mode = delete;"
-                                      "pragma synchronous = extra;"
-                                      "pragma trusted_schema = off;"
+constexpr std::string_view exclusive_settings = "pragma locking_mode = exclusive;"
+                                                "pragma journal_mode = delete;"
+                                                "pragma synchronous = extra;";
+/// A commit does not sync, so it does not compete with the journal's.
+constexpr std::string_view shared_settings = "pragma journal_mode = wal;"
+                                             "pragma synchronous = normal;"
+                                             "pragma journal_size_limit = 16777216;";
+constexpr std::string_view settings = "pragma trusted_schema = off;"
                                       "pragma cell_size_check = on;"
                                       "pragma temp_store = memory;";
 
@@ -46,6 +50,26 @@ sqlite_statement& sqlite_statement::bind(std::string_view bytes) {
   const char* from = bytes.data() == nullptr ? "" : bytes.data();
   if (failed_ == SQLITE_OK)
     failed_ = sqlite3_bind_blob64(statement_.get(), ++bound_, from, bytes.size(), SQLITE_STATIC);
+  return *this;
+}
+
+sqlite_statement& sqlite_statement::bind_text(std::string_view text) {
+  const char* from = text.data() == nullptr ? "" : text.data();
+  if (failed_ == SQLITE_OK)
+    failed_ = sqlite3_bind_text64(statement_.get(), ++bound_, from, text.size(), SQLITE_STATIC, SQLITE_UTF8);
+  return *this;
+}
+
+sqlite_statement& sqlite_statement::bind_null() {
+  if (failed_ == SQLITE_OK)
+    failed_ = sqlite3_bind_null(statement_.get(), ++bound_);
+  return *this;
+}
+
+sqlite_statement& sqlite_statement::reset() {
+  if (failed_ == SQLITE_OK)
+    failed_ = sqlite3_reset(statement_.get());
+  bound_ = 0;
   return *this;
 }
 
@@ -79,18 +103,25 @@ std::string sqlite_statement::bytes(int column) const {
   return from == nullptr ? std::string{} : std::string{from, size};
 }
 
+bool sqlite_statement::is_null(int column) const {
+  return sqlite3_column_type(statement_.get(), column) == SQLITE_NULL;
+}
+
 void sqlite_file::closer::operator()(sqlite3* database) const noexcept {
   sqlite3_close_v2(database);
 }
 
-store_result<sqlite_file> sqlite_file::open(const std::string& path, std::uint64_t bytes_max, const char* way) {
+store_result<sqlite_file> sqlite_file::open(const std::string& path, std::uint64_t bytes_max, const char* way,
+                                            sqlite_mode mode) {
   sqlite3* opened = nullptr;
   constexpr int how = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE;
   const int code = sqlite3_open_v2(path.c_str(), &opened, how, way);
   sqlite_file out{path, opened};
   if (code != SQLITE_OK)
     return base::failure{out.fault_of(code)};
-  const auto set = out.run(fmt::format("{}pragma max_page_count = {};", settings, bytes_max / page_bytes));
+  const auto set = out.run(fmt::format("{}{}pragma max_page_count = {};",
+                                       mode == sqlite_mode::shared ? shared_settings : exclusive_settings, settings,
+                                       bytes_max / page_bytes));
   if (!set)
     return base::failure{set.fault()};
   return out;

@@ -17,7 +17,12 @@ namespace cafnode::control {
 class sqlite_statement {
 public:
   [[nodiscard]] sqlite_statement& bind(std::int64_t number);
-  [[nodiscard]] sqlite_statement& bind(std::string_view bytes); // must outlive the steps
+  [[nodiscard]] sqlite_statement& bind(std::string_view bytes);     // must outlive the steps
+  [[nodiscard]] sqlite_statement& bind_text(std::string_view text); // likewise
+  [[nodiscard]] sqlite_statement& bind_null();
+
+  /// Makes it ready for other values.
+  [[nodiscard]] sqlite_statement& reset();
 
   /// True while there is a row.
   [[nodiscard]] store_result<bool> step();
@@ -28,6 +33,7 @@ public:
   /// Of the row that step found; columns from 0.
   [[nodiscard]] std::int64_t number(int column) const;
   [[nodiscard]] std::string bytes(int column) const;
+  [[nodiscard]] bool is_null(int column) const;
 
 private:
   friend class sqlite_file;
@@ -42,13 +48,18 @@ private:
   int bound_ = 0;
 };
 
-/// An SQLite file that this process has for itself. Every transaction is on the disk when its end returns. One thread
-/// at a time.
+enum class sqlite_mode : std::uint8_t {
+  exclusive, // this process has the file for itself, and a transaction is on the disk when its end returns
+  shared,    // other programs may read meanwhile, and a loss of power may undo the latest transactions
+};
+
+/// An SQLite file. One thread at a time.
 class sqlite_file {
 public:
   /// Opens a file that is there, be it empty. `bytes_max` bounds its size; `way` is as store_files::sqlite_way.
   [[nodiscard]] static store_result<sqlite_file> open(const std::string& path, std::uint64_t bytes_max,
-                                                      const char* way = nullptr);
+                                                      const char* way = nullptr,
+                                                      sqlite_mode mode = sqlite_mode::exclusive);
 
   /// Runs statements that give no rows, all of them or up to the first that fails.
   [[nodiscard]] store_result<stored> run(const std::string& sql);
