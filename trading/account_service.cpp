@@ -152,6 +152,15 @@ private:
   std::set<risk::mark_board::instrument> asked_;
 };
 
+/// The fresh mark prices that the node has anyway. It subscribes to none, so the pools' stored prices fill in.
+risk::heard_marks marks_at_hand(risk::risk_board& board, base::moment now) {
+  const auto copy = std::make_shared<risk::mark_board>(board.marks().copy());
+  return {[copy, now](const std::string& exchange, const std::string& instrument) {
+            return copy->ask({exchange, instrument}, now.steady).mark;
+          },
+          [](const std::string&, const std::string&) { return std::optional<risk::dated_price>{}; }};
+}
+
 } // namespace
 
 risk::holdings account_service::read(risk::which_orders which) {
@@ -438,6 +447,11 @@ void account_service::keep_books() {
     if (inputs_.pools)
       keep_marks_ready(held, prices.fresh);
     read_wallets(held, prices, now);
+    if (auto& board = inputs_.risk->accounts(); board.is_valuation_wanted()) {
+      const auto now_ms = base::to_unix_ms(now.wall);
+      board.set_valuation(
+          {now_ms, risk::value_holdings(held, {}, *rates_of(held), marks_at_hand(*inputs_.risk, now), now_ms)});
+    }
     if (held.stores_values)
       for (auto& replaced : risk::find_replaced_pools(held, base::to_unix_ms(now.wall)))
         inputs_.strategies->change(std::move(replaced), books_every, [](const session::order_outcome&) {});

@@ -12,6 +12,27 @@ account_view account_board::view(const account_query& query) const {
   return source ? source(query) : account_view{};
 }
 
+void account_board::want_valuation() {
+  const std::lock_guard guard{mutex_};
+  is_valuation_wanted_ = true;
+}
+
+bool account_board::is_valuation_wanted() const {
+  const std::lock_guard guard{mutex_};
+  return is_valuation_wanted_;
+}
+
+void account_board::set_valuation(dated_valuation made) {
+  const std::lock_guard guard{mutex_};
+  is_valuation_wanted_ = false;
+  valuation_ = std::move(made);
+}
+
+std::optional<dated_valuation> account_board::take_valuation() {
+  const std::lock_guard guard{mutex_};
+  return std::exchange(valuation_, std::nullopt);
+}
+
 void account_board::show(viewer source) {
   const std::lock_guard guard{mutex_};
   source_ = std::move(source);

@@ -10,6 +10,11 @@
 
 namespace cafnode::risk {
 
+struct dated_valuation {
+  std::int64_t at_ms = 0;
+  account_view view{}; // without what the exchanges say of the accounts
+};
+
 /// Where a node's view of its accounts is asked for, and where the gateway leaves what exchanges say of them. An
 /// exchange is asked only while somebody needs the answer. Any thread.
 class account_board {
@@ -58,6 +63,13 @@ public:
   void add_delivery(const std::string& account, const venues::delivery& delivered);
   [[nodiscard]] std::optional<dated_price> delivery_of(const std::string& account, const std::string& instrument) const;
 
+  /// Has the guard value all holdings at its next bookkeeping. That asks no exchange for anything.
+  void want_valuation();
+  [[nodiscard]] bool is_valuation_wanted() const;
+  void set_valuation(dated_valuation made);
+  /// Gives each once.
+  [[nodiscard]] std::optional<dated_valuation> take_valuation();
+
   // For the gateway.
   /// `wake` is called by `hurry`, and must return at once. An empty one ends that.
   void on_hurry(std::function<void()> wake);
@@ -97,6 +109,8 @@ private:
   mutable std::mutex mutex_;
   viewer source_;
   std::function<void()> wake_;
+  bool is_valuation_wanted_ = false;
+  std::optional<dated_valuation> valuation_;
   std::map<std::string, row> rows_; // by account; bounded by the configuration
 };
 
