@@ -24,7 +24,7 @@ set(cafnode_folders
   runtime/net
   runtime/host
   runtime/consensus runtime/cluster
-  actors/egress actors/session actors/pool trading
+  actors/egress actors/session actors/pool trading history
   control gateway web
   apps sim chaos bench
   tests)

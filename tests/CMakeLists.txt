@@ -31,7 +31,7 @@ include(programs.cmake)
 foreach(folder IN ITEMS
     runtime/base runtime/terminal runtime/observe runtime/store conf actors/venues actors/orders runtime/process
     runtime/virtual supervisors runtime/faults runtime/identity runtime/cluster runtime/net runtime/host actors/session
-    runtime/consensus actors/egress actors/risk actors/pool trading control control/config control/rollout
+    runtime/consensus actors/egress actors/risk actors/pool trading history control control/config control/rollout
     apps sim chaos bench e2e package
     compat gateway api)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")

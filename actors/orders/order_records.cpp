@@ -236,4 +236,8 @@ std::pair<std::uint64_t, std::uint64_t> order_records::fill_numbers() const {
   return on_trading_thread([&] { return std::pair{found_->fills().first(), found_->fills().last()}; });
 }
 
+std::size_t order_records::fill_count() const {
+  return on_trading_thread([&] { return found_->fills().all().size(); });
+}
+
 } // namespace cafnode::orders

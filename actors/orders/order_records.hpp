@@ -152,6 +152,9 @@ public:
   /// The numbers of the oldest and of the latest fill that can be read.
   [[nodiscard]] std::pair<std::uint64_t, std::uint64_t> fill_numbers() const;
 
+  /// How many fills can be read. Their numbers do not tell, since those may jump.
+  [[nodiscard]] std::size_t fill_count() const;
+
 private:
   ledger_limits limits_;
   std::atomic<std::uint32_t> level_{newest_level};

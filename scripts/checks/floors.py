@@ -32,6 +32,7 @@ EGRESS = "actors/egress"
 SESSION = "actors/session"
 POOL = "actors/pool"
 TRADING = "trading"
+HISTORY = "history"
 CONTROL = "control"
 WEB = "web"
 GATEWAY = "gateway"
@@ -79,17 +80,18 @@ EDGES = {
            EGRESS},
     TRADING: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION, POOL,
               EGRESS},
+    HISTORY: {BASE, CONFIG_STORE, ORDERS, RISK},
     CONTROL: {BASE, OBSERVE, CONF, VENUES, ORDERS, PROCESS, SUPERVISORS, FAULTS, NET, HOST, SESSION, CONFIG_STORE,
-              CONSENSUS, CLUSTER, POOL, RISK, EGRESS, TRADING},
+              CONSENSUS, CLUSTER, POOL, RISK, EGRESS, TRADING, HISTORY},
     GATEWAY: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, NET, SESSION, POOL, CLUSTER, CONTROL, EGRESS, TRADING,
-              PROCESS, SUPERVISORS},
+              PROCESS, SUPERVISORS, HISTORY},
     WEB: {CONTROL},
     # No host: sockets, threads, disks and clocks are given to it, so that it runs in virtual time as well.
     ASSEMBLY: {BASE, OBSERVE, CONF, ORDERS, PROCESS, SUPERVISORS, CLUSTER, EGRESS, SESSION, POOL, TRADING, CONTROL,
                GATEWAY},
     "apps": {BASE, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS, IDENTITY, NET,
              CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY, EGRESS, ASSEMBLY,
-             TRADING},
+             TRADING, HISTORY},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
     # The simulator writes its own encoders: it would prove nothing if it shared the node's. What an exchange does and

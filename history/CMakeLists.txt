@@ -1,0 +1,12 @@
+# The file and its rows, without the trading state: cafctl restores backups with it.
+cafnode_module(history_store COLD
+  HEADERS backup_pages.hpp batch.hpp gaps.hpp page_json.hpp rows.hpp store.hpp
+  SOURCES backup_pages.cpp batch.cpp gaps.cpp page_json.cpp store.cpp
+  DEPS cafnode::base cafnode::config_store
+  PRIVATE_DEPS fmt::fmt)
+
+cafnode_module(history COLD
+  HEADERS collector.hpp day_profits.hpp gap_filler.hpp recorder.hpp service.hpp
+  SOURCES collector.cpp day_profits.cpp gap_filler.cpp recorder.cpp service.cpp
+  DEPS cafnode::history_store cafnode::orders cafnode::risk
+  PRIVATE_DEPS fmt::fmt)

@@ -1,0 +1,225 @@
+#include "history/recorder.hpp"
+
+#include "actors/orders/trading_thread.hpp"
+#include "actors/risk/account_board.hpp"
+#include "history/day_profits.hpp"
+#include "history/gaps.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdio>
+
+namespace cafnode::history {
+
+namespace {
+
+std::string sentence_of(const store_fault& fault) {
+  return fault.hint.empty() ? fault.message : fault.message + "; " + fault.hint;
+}
+
+} // namespace
+
+recorder::recorder(recorder_inputs inputs) : inputs_{std::move(inputs)}, filler_{inputs_.seed}, chance_{inputs_.seed} {
+  sources_.push_back({own_source, inputs_.own});
+  if (inputs_.pools)
+    sources_.push_back({pools_source, inputs_.pools});
+}
+
+void recorder::keep_days(std::uint32_t days) {
+  if (std::exchange(keep_days_, days) != days)
+    expiry_due_ = {};
+}
+
+bool recorder::step(base::moment now) {
+  if (now.steady < retry_due_)
+    return false;
+  const auto has_more = try_step(now);
+  if (!has_more) {
+    fail(has_more.fault(), now);
+    return false;
+  }
+  summary_.missed_gaps = static_cast<std::size_t>(std::ranges::count(store_->gaps(), gap_reason::missed, &gap::reason));
+  return has_more.value();
+}
+
+store_result<bool> recorder::try_step(base::moment now) {
+  if (!store_) {
+    auto opened = store::open(inputs_.folder);
+    if (!opened)
+      return base::failure{opened.fault()};
+    store_.emplace(std::move(opened).value());
+    if (const auto done = summarize(true); !done)
+      return base::failure{done.fault()};
+  }
+  const auto now_ms = base::to_unix_ms(now.wall);
+  bool has_more = false;
+  // First, since it is what makes room on a full disk.
+  if (keep_days_ != 0 && now.steady >= expiry_due_) {
+    const auto expired = store_->expire((now_ms / day_ms - keep_days_) * day_ms);
+    if (const auto done = expired ? summarize(false) : base::failure{expired.fault()}; !done)
+      return base::failure{done.fault()};
+    has_more = expired.value();
+    expiry_due_ = has_more ? now.steady : now.steady + expire_every;
+  }
+  for (auto& source : sources_) {
+    const auto collected = collect(source);
+    if (!collected)
+      return collected;
+    has_more = has_more || collected.value();
+  }
+  // Without new rows, only a write shows that the trouble is over.
+  if (const auto done = trouble_.empty() ? record_profit(now_ms) : write({.cursors = store_->cursors()}); !done)
+    return base::failure{done.fault()};
+  return has_more;
+}
+
+store_result<bool> recorder::collect(followed_source& source) {
+  batch rows;
+  const bool has_more = orders::on_trading_thread([&] {
+    const auto view = source.look();
+    const bool is_behind = source.rows.collect(view, store_->cursors(), rows);
+    source.is_written = view.is_current && !is_behind;
+    return is_behind;
+  });
+  if (const auto done = rows.cursors.empty() ? stored{} : write(rows); !done)
+    return base::failure{done.fault()};
+  return has_more;
+}
+
+store_result<stored> recorder::record_profit(std::int64_t now_ms) {
+  const auto& source = sources_.back();
+  const auto* written = find_cursor(store_->cursors(), row_kind::days, source.name);
+  if (inputs_.accounts == nullptr || (written == nullptr && !source.is_written))
+    return stored{};
+  const auto valued = inputs_.accounts->take_valuation();
+  if (is_valuation_due(valued ? valued->at_ms : written != nullptr ? written->at_ms : 0, now_ms))
+    inputs_.accounts->want_valuation();
+  if (!valued)
+    return stored{};
+  bool has_earlier_fills = false;
+  if (written == nullptr) {
+    const auto earlier =
+        store_->read({.to_ms = valued->at_ms / day_ms * day_ms, .source = std::string{source.name}, .limit = 1});
+    if (!earlier)
+      return base::failure{earlier.fault()};
+    has_earlier_fills = !earlier.value().fills.empty() || !earlier.value().gaps.empty();
+  }
+  return write(rows_of_valuation(valued->view, valued->at_ms, source.name, written, has_earlier_fills));
+}
+
+store_result<stored> recorder::write(const batch& rows) {
+  if (const auto free = inputs_.free_bytes ? inputs_.free_bytes() : disk_reserve_bytes; free < disk_reserve_bytes) {
+    const auto unused = store_->unused_bytes();
+    if (!unused)
+      return base::failure{unused.fault()};
+    if (free + static_cast<std::uint64_t>(unused.value()) < disk_reserve_bytes)
+      return base::failure{store_fault{control::store_errc::full,
+                                       fmt::format("the disk of {} has less than {} MiB free, which are left to orders",
+                                                   inputs_.folder, disk_reserve_bytes >> 20U),
+                                       "make room, or lower history.keep_days"}};
+  }
+  auto done = store_->write(rows);
+  if (!done)
+    return done;
+  backoff_.reset();
+  set_trouble({});
+  return summarize(!rows.points.empty());
+}
+
+store_result<stored> recorder::summarize(bool with_points) {
+  const auto own = store_->first_number(own_source);
+  const auto pooled = own ? store_->first_number(pools_source) : own;
+  if (!pooled)
+    return base::failure{pooled.fault()};
+  summary_.first_own_fill = own.value();
+  summary_.first_pool_fill = pooled.value();
+  if (!with_points)
+    return stored{};
+  auto points = store_->points();
+  if (!points)
+    return base::failure{points.fault()};
+  summary_.points = std::move(points).value();
+  return stored{};
+}
+
+void recorder::fail(store_fault fault, base::moment now) {
+  retry_due_ = now.steady + backoff_.next(chance_);
+  for (auto& source : sources_) {
+    source.rows = collector{source.name};
+    source.is_written = false;
+  }
+  // After these two, the file can still be read.
+  if (fault.code != control::store_errc::full && fault.code != control::store_errc::held) {
+    store_.reset();
+    summary_.first_own_fill = summary_.first_pool_fill = 0;
+  }
+  if (fault.code == control::store_errc::damaged) {
+    // A rename replaces no folder that holds anything, so an earlier damaged file is never lost.
+    const auto aside = inputs_.folder + ".damaged";
+    fault.hint = std::rename(inputs_.folder.c_str(), aside.c_str()) == 0
+                     ? "it was moved to " + aside + ", and a new file is begun"
+                     : "remove " + aside + ", so that it can be moved there";
+  }
+  set_trouble(sentence_of(fault));
+}
+
+void recorder::set_trouble(const std::string& trouble) {
+  summary_.is_failing = !trouble.empty();
+  if (std::exchange(trouble_, trouble) != trouble && inputs_.on_trouble)
+    inputs_.on_trouble(trouble);
+}
+
+page_result recorder::read(const query& wanted, base::moment now) {
+  for (int steps = 0; steps < steps_before_read_max && step(now);)
+    ++steps;
+  if (!store_)
+    return base::failure{trouble_};
+  auto page = store_->read(wanted);
+  if (!page) {
+    fail(page.fault(), now);
+    return base::failure{trouble_};
+  }
+  add_pending_gaps(wanted, base::to_unix_ms(now.wall), page.value());
+  if (wanted.is_copy && wanted.after.empty() && wanted.source.empty())
+    page.value().cursors = store_->cursors();
+  return std::move(page).value();
+}
+
+void recorder::add_pending_gaps(const query& wanted, std::int64_t now_ms, batch& page) const {
+  for (const auto& source : sources_) {
+    const cursor* latest = nullptr;
+    for (const auto& written : store_->cursors())
+      if (written.kind == wanted.kind && written.source == source.name &&
+          (latest == nullptr || written.at_ms > latest->at_ms))
+        latest = &written;
+    const bool is_late = latest != nullptr && now_ms - latest->at_ms > valuation_every_ms + gap_margin_ms;
+    if (wanted.kind == row_kind::days ? !is_late && (source.is_written || &source != &sources_.back())
+                                      : source.is_written)
+      continue;
+    auto missing = gap_between(wanted.kind, source.name, latest != nullptr ? latest->at_ms : 0, now_ms);
+    missing.reason = gap_reason::pending;
+    missing.first_number = latest != nullptr ? latest->number + 1 : 1;
+    missing.last_number = no_end;
+    if (wanted.kind == row_kind::days)
+      missing.from_ms -= missing.from_ms % day_ms;
+    // A node that is behind may yet find a gap anywhere, so another node must not rely on its pages.
+    if (concerns(missing, wanted) || (wanted.is_copy && wanted.source == source.name))
+      page.gaps.push_back(std::move(missing));
+  }
+}
+
+std::optional<gap_filler::request> recorder::next_request(const std::vector<std::string>& nodes, base::moment now) {
+  return store_ && trouble_.empty() ? filler_.next_request(store_->gaps(), nodes, now.steady) : std::nullopt;
+}
+
+void recorder::on_answer(const std::optional<batch>& page, base::moment now) {
+  const bool is_usable = page && store_;
+  auto done = is_usable ? write({.fills = page->fills, .orders = page->orders, .days = page->days}) : stored{};
+  if (const auto finished = filler_.on_answer(is_usable && done ? &*page : nullptr, now.steady))
+    done = store_->replace_gap(finished->asked, finished->remainder);
+  if (!done)
+    fail(done.fault(), now);
+}
+
+} // namespace cafnode::history

@@ -1,0 +1,2 @@
+cafnode_test(history_tests SOURCES day_profits_test.cpp gaps_test.cpp recorder_test.cpp store_test.cpp
+  DEPS cafnode::history LABELS unit)
