@@ -1,4 +1,4 @@
-foreach(part IN ITEMS backup pools chaos egress telemetry)
+foreach(part IN ITEMS backup history pools chaos egress telemetry)
   include(${part}.cmake OPTIONAL)
 endforeach()
 
@@ -61,7 +61,7 @@ cafnode_module(control COLD PRECOMPILED node
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process cafnode::stream
        cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
-    cafnode::pool_plan cafnode::pool_topology cafnode::pool cafnode::egress_core cafnode::trading
+    cafnode::pool_plan cafnode::pool_topology cafnode::pool cafnode::egress_core cafnode::trading cafnode::history
   PRIVATE_DEPS cafnode::api_structs fmt::fmt)
 
 add_subdirectory(rollout)

@@ -37,6 +37,10 @@ class fault_desk;
 
 } // namespace cafnode::faults
 
+namespace cafnode::history {
+class service;
+} // namespace cafnode::history
+
 namespace cafnode::orders {
 
 class instrument_book;
@@ -102,6 +106,8 @@ struct node_views {
 
   /// Set by the gateway while it has no room for another socket.
   std::shared_ptr<std::atomic<bool>> is_gateway_full = std::make_shared<std::atomic<bool>>(false);
+
+  std::shared_ptr<history::service> history = {}; // null: the node has no state folder
 };
 
 } // namespace cafnode::control

@@ -34,7 +34,7 @@ cafnode_module(gateway PRECOMPILED node
     market/exchange_connection.cpp market/exchange_dialer.cpp market/feed_item.cpp market/feed_publisher.cpp
     market/handover.cpp market/overlap_filter.cpp market/read_queue.cpp market/exchange_route.cpp
     market/feed_clock.cpp market/polled_topics.cpp native/rpc_responder.cpp rpc/plain_request.cpp account_reads.cpp
-    account_views.cpp native/account_methods.cpp native/api_version.cpp
+    account_views.cpp native/account_methods.cpp native/api_version.cpp native/history_methods.cpp
     backlog_table.cpp early_orders.cpp refused_logins.cpp status_board.cpp wait_table.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"
     gateway_service.cpp market/connection_registry.cpp market/supervised_relay.cpp market/supervised_source.cpp

@@ -20,6 +20,10 @@
 #include <string>
 #include <vector>
 
+namespace cafnode::history {
+class service;
+} // namespace cafnode::history
+
 namespace cafnode::gateway {
 
 class client_socket;
@@ -44,6 +48,7 @@ struct gateway_inputs {
   std::function<void(observe::event)> publish{}; // of refused logins and of leverage; may be empty
   /// Shared by all incarnations, or a restart would end these sessions and cancel their orders.
   std::shared_ptr<sessions_by_key> kept_sessions = std::make_shared<sessions_by_key>();
+  std::shared_ptr<history::service> history{}; // null: the node keeps none
 };
 
 /// An order, an edit or a cancel of the native API, until its response.

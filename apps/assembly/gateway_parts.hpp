@@ -5,6 +5,10 @@
 #include "runtime/observe/event.hpp"
 #include "runtime/process/home.hpp"
 
+namespace cafnode::history {
+class service;
+} // namespace cafnode::history
+
 namespace cafnode::node {
 
 /// What a node's gateway gets from the machine.
@@ -17,6 +21,7 @@ struct gateway_parts {
   std::function<bool(std::string_view pool)> is_node_ready{}; // as in gateway_inputs
   std::shared_ptr<std::atomic<bool>> is_full{};               // likewise
   std::function<void(observe::event)> publish{};              // likewise
+  std::shared_ptr<history::service> history{};                // likewise
 };
 
 } // namespace cafnode::node

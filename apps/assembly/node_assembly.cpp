@@ -191,6 +191,7 @@ gateway::gateway_service& assembled_node::open_gateway(gateway_parts parts) {
   inputs.is_node_ready = std::move(parts.is_node_ready);
   inputs.is_full = std::move(parts.is_full);
   inputs.publish = std::move(parts.publish);
+  inputs.history = std::move(parts.history);
   if (boards_.nodes)
     inputs.other_nodes = [nodes = boards_.nodes] { return others_heard(*nodes); };
   run_on_gateway_ = std::move(parts.run_and_wait);

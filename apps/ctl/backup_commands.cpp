@@ -1,6 +1,7 @@
 #include "apps/ctl/backup_commands.hpp"
 
 #include "apps/ctl/backup_download.hpp"
+#include "apps/ctl/backup_history.hpp"
 #include "apps/ctl/backup_views.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
@@ -46,7 +47,7 @@ void print_summary(const options& chosen, const boost::json::value& summary, con
 base::result<backup_state, ctl_fault> save_through(const options& chosen, const backup_request& request,
                                                    const std::string& draft, int descriptor) {
   const auto& file = request.file;
-  if (auto wrong = download_backup(chosen, descriptor, file))
+  if (auto wrong = download_backup(chosen, descriptor, file, !request.omits_history))
     return base::failure{std::move(*wrong)};
   auto saved = load_backup(draft, "what the node sent");
   if (!saved)
@@ -118,6 +119,8 @@ base::result<restore_target, ctl_fault> target_of(const backup_request& request,
                         own.region, header.log && !request.is_orders_only};
   target.has_orders = header.has_orders && target.node == header.node;
   target.is_halted = request.is_halted;
+  std::error_code ignored;
+  target.has_history = header.has_history && !std::filesystem::exists(history_folder(target.folder), ignored);
   if (!target.has_log && !target.has_orders)
     return base::failure{wrong_backup(request.file + " holds no orders of " + target.node,
                                       "a node's own orders are only in the backups that were saved on it")};
@@ -177,15 +180,13 @@ exit_code restore_backup(const options& chosen, const backup_request& request) {
   if (const auto wrong = restore_state(std::move(saved).value(), target, now_ms))
     return fail(chosen, {exit_code::failed, "failed", wrong->message, wrong->hint});
   const auto steps = next_steps(target);
-  summary["restored"] = {{"node", target.node},
-                         {"state", target.folder},
-                         {"log", target.has_log},
-                         {"orders", target.has_orders},
-                         {"halted", target.is_halted}};
+  summary["restored"] = {{"node", target.node},         {"state", target.folder},        {"log", target.has_log},
+                         {"orders", target.has_orders}, {"history", target.has_history}, {"halted", target.is_halted}};
   summary["next_steps"] = steps;
-  auto text = fmt::format("\nRestored {}{}{} for {}. Next:\n", target.has_log ? "the cluster's log" : "",
-                          target.has_log && target.has_orders ? " and " : "",
-                          target.has_orders ? "the order journal" : "", printable(target.node));
+  auto text =
+      fmt::format("\nRestored {}{}{} for {}{}. Next:\n", target.has_log ? "the cluster's log" : "",
+                  target.has_log && target.has_orders ? " and " : "", target.has_orders ? "the order journal" : "",
+                  printable(target.node), target.has_history ? ", with the history" : "");
   for (std::size_t i = 0; i < steps.size(); ++i)
     text += fmt::format("{}. {}\n", i + 1, printable(steps[i].as_string()));
   print_summary(chosen, summary, text);

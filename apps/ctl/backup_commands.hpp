@@ -16,6 +16,7 @@ struct backup_request {
   std::string node;        // that is restored; by default the one that saved it
   bool is_orders_only = false;
   bool is_halted = false;
+  bool omits_history = false;
 };
 
 [[nodiscard]] exit_code save_backup(const options& chosen, const backup_request& request);

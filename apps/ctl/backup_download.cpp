@@ -30,14 +30,18 @@ ctl_fault cannot_write(const std::string& name) {
 
 } // namespace
 
-std::optional<ctl_fault> download_backup(const options& chosen, int descriptor, const std::string& name) {
+std::optional<ctl_fault> download_backup(const options& chosen, int descriptor, const std::string& name,
+                                         bool with_history) {
   const auto& where = chosen.where;
   if (!where.guessed && (where.socket.empty() || !where.relay.empty()))
     return ctl_fault{
         exit_code::not_allowed, "forbidden",
         "a backup holds the secrets of strategy keys, so a node gives it only over its own unix socket",
         "run this on the node's machine, as its user or root, without --node; --addr takes the socket's path"};
-  const auto taken = client{where, std::max(chosen.timeout, taking_max)}.change("POST", "/api/v1/backup");
+  const client node{where, std::max(chosen.timeout, taking_max)};
+  auto taken = node.change("POST", with_history ? "/api/v1/backup?history=1" : "/api/v1/backup");
+  if (!taken && with_history && taken.fault().word == "bad_request") // a release without a history
+    taken = node.change("POST", "/api/v1/backup");
   if (!taken)
     return taken.fault();
   net::http_call call;

@@ -7,6 +7,7 @@
 namespace cafnode::ctl {
 
 /// Has the node take a backup, and writes it to the open file `descriptor`, which faults call `name`.
-[[nodiscard]] std::optional<ctl_fault> download_backup(const options& chosen, int descriptor, const std::string& name);
+[[nodiscard]] std::optional<ctl_fault> download_backup(const options& chosen, int descriptor, const std::string& name,
+                                                       bool with_history);
 
 } // namespace cafnode::ctl

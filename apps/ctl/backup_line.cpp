@@ -8,7 +8,7 @@
 namespace cafnode::ctl {
 
 void add_backup(CLI::App& app, line& said) {
-  CLI::App* backup = add_group(app, "backup", "The cluster's log and a node's own orders, in one file");
+  CLI::App* backup = add_group(app, "backup", "The cluster's log, a node's own orders and its history, in one file");
   const auto request = std::make_shared<backup_request>();
   const auto add_command = [&](const char* name, const char* what, auto* run) {
     CLI::App* command = add(
@@ -16,8 +16,10 @@ void add_backup(CLI::App& app, line& said) {
     command->add_option("FILE", request->file, "The backup")->required()->check(check_text);
     return command;
   };
-  add_command("save", "Save a backup while the node trades; only over its unix socket", save_backup)
-      ->add_flag("--force", request->overwrites, "Replace the file if it exists");
+  CLI::App* save = add_command("save", "Save a backup while the node trades; only over its unix socket", save_backup);
+  save->add_flag("--force", request->overwrites, "Replace the file if it exists");
+  save->add_flag("--no-history", request->omits_history,
+                 "Leave out the history: the file is small, and older releases read it");
   add_offline(*add_command("inspect", "Check a backup, and say what it holds; no node is asked", inspect_backup), said);
   CLI::App* restore =
       add_command("restore", "Make a node's state folder from a backup; no node is asked", restore_backup);

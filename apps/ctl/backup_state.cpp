@@ -3,6 +3,7 @@
 #include "actors/orders/rollback_mark.hpp"
 #include "actors/pool/state/queue_reader.hpp"
 #include "actors/risk/rule_codec.hpp"
+#include "apps/ctl/backup_history.hpp"
 #include "runtime/consensus/log/bytes.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
 #include "runtime/consensus/log/restored_log.hpp"
@@ -103,10 +104,13 @@ store::result<backup_state> load_backup(const std::string& path, const std::stri
   if (!file)
     return base::failure{store::fault{"cannot open " + name + ": " + std::generic_category().message(errno), {}}};
   backup_state saved;
+  saved.path = path;
   bool is_readable = true;
   auto header = store::read_backup(file, name, [&](store::backup_frame kind, std::string_view item) {
     if (kind == store::backup_frame::orders_item)
       saved.orders->recall(item);
+    else if (kind == store::backup_frame::history_rows)
+      is_readable = count_history(item, saved.history) && is_readable;
     else if (auto value = consensus::read_as<consensus::value>(item))
       saved.log_values.push_back(std::make_shared<const consensus::value>(std::move(*value)));
     else
@@ -153,6 +157,11 @@ maybe_fault restore_state(backup_state saved, const restore_target& target, std:
   }
   if (target.has_log && !wrong)
     wrong = write_journal(folder, paths.emplace_back(folder + "/log"), log_of(saved, target, now_ms));
+  if (target.has_history && !wrong) {
+    const auto draft = paths.emplace_back(history_folder(folder)) + std::string{unfinished};
+    wrong = restore_history(saved, draft, target.node == saved.header.node);
+    wrong = wrong ? wrong : give_owner_of(folder, draft);
+  }
   std::size_t published = 0;
   while (!wrong && published < paths.size())
     published += (wrong = publish(paths[published])) ? 0 : 1;

@@ -37,7 +37,7 @@ boost::json::value count_pools(const std::vector<consensus::shared_value>& value
 boost::json::object backup_summary(const backup_state& saved, const std::string& file) {
   const auto& header = saved.header;
   boost::json::object all{{"file", file},
-                          {"format", store::backup_format},
+                          {"format", header.format()},
                           {"version", header.version},
                           {"node", header.node},
                           {"region", header.region},
@@ -64,6 +64,10 @@ boost::json::object backup_summary(const backup_state& saved, const std::string&
     all["orders_live"] = live;
     all["orders_ended"] = ended;
   }
+  all["history"] = nullptr;
+  if (const auto& counts = saved.history; header.has_history)
+    all["history"] = {
+        {"fills", counts.fills}, {"orders", counts.orders}, {"days", counts.days}, {"is_whole", counts.is_whole}};
   return all;
 }
 
@@ -86,6 +90,11 @@ std::string backup_text(const boost::json::value& summary) {
   out += summary.at("orders_live").is_null()
              ? "own orders  none: the node had no state folder\n"
              : fmt::format("own orders  {} live, {} finished\n", at("orders_live"), at("orders_ended"));
+  out += summary.at("history").is_null() ? "history     none\n"
+                                         : fmt::format("history     {} fills, {} finished orders, {} rows of profit\n",
+                                                       at("history/fills"), at("history/orders"), at("history/days"));
+  if (at("history/is_whole") == "no")
+    out += "warning     the node could not read all of its history: its log says why\n";
   if (summary.at("is_current") == false)
     out += "warning     no master confirmed it: the other nodes may have had a newer log\n";
   return out;

@@ -64,6 +64,8 @@ private:
       base::write_error(fmt::format("cafctl: there is no fill with number {}: the latest has number {}; a node without "
                                     "--state counts from 1 each time that it is started\n",
                                     after_, text_at(page, "/last")));
+    else if (text_at(page, "/missed") == "yes" && count_at(page, "/first") <= number_of(after_))
+      base::write_error(fmt::format("cafctl: some fills behind number {} are missing at this node\n", after_));
     else if (text_at(page, "/missed") == "yes")
       base::write_error(
           fmt::format("cafctl: not all fills behind number {} are there any more: the node has {} to {}\n", after_,

@@ -66,6 +66,7 @@ void add_chaos(CLI::App& app, line& said);
 /// The commands about orders.
 void add_orders(CLI::App& app, line& said);
 void add_fills(CLI::App& app, line& said);
+void add_history(CLI::App& app, line& said);
 void add_positions(CLI::App& app, line& said);
 
 /// The commands about strategies, risk and market data.

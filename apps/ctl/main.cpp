@@ -302,6 +302,7 @@ int run(int count, char** words) {
   add_events(app, said);
   add_orders(app, said);
   add_fills(app, said);
+  add_history(app, said);
   add_positions(app, said);
   add_alarms(app, said);
   add_strategies(app, said);

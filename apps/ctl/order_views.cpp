@@ -224,6 +224,10 @@ std::string fill_line(const value& fill, const look& how) {
                             tint::dim, how));
 }
 
+std::string csv_cell(const std::string& text) {
+  return quoted(without_formula(text));
+}
+
 std::string order_csv_head() {
   std::string out;
   for (const auto& each : csv_columns)
@@ -235,7 +239,7 @@ std::string order_csv_line(const value& order) {
   std::string out;
   for (const auto& each : csv_columns) {
     const std::string text = each.is_time ? moment_text(count_at(order, each.pointer)) : text_at(order, each.pointer);
-    out += (&each == &csv_columns.front() ? "" : ",") + (text == "-" ? std::string{} : quoted(without_formula(text)));
+    out += (&each == &csv_columns.front() ? "" : ",") + (text == "-" ? std::string{} : csv_cell(text));
   }
   return out + "\r\n";
 }

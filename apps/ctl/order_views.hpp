@@ -31,6 +31,9 @@ namespace cafnode::ctl {
 [[nodiscard]] std::string order_csv_head();
 [[nodiscard]] std::string order_csv_line(const value& order);
 
+/// One such value. A spreadsheet takes it for a number or a text, never for a formula.
+[[nodiscard]] std::string csv_cell(const std::string& text);
+
 /// "2026-12-25 08:00:01.250", in UTC; "-" for none.
 [[nodiscard]] std::string moment_text(std::int64_t unix_ms);
 

@@ -1,7 +1,6 @@
 #include "apps/node/app.hpp"
 
 #include "actors/session/io_seats.hpp"
-#include "apps/assembly/node_assembly.hpp"
 #include "apps/node/actions.hpp"
 #include "apps/node/backup_service.hpp"
 #include "apps/node/cluster_part.hpp"
@@ -9,6 +8,7 @@
 #include "apps/node/egress_events.hpp"
 #include "apps/node/end_limit.hpp"
 #include "apps/node/gateway_part.hpp"
+#include "apps/node/history_part.hpp"
 #include "apps/node/order_archive.hpp"
 #include "apps/node/own_machine.hpp"
 #include "apps/node/service_loop.hpp"
@@ -87,6 +87,7 @@ private:
   std::shared_ptr<orders::order_records> records_;
   std::optional<assembled_node> core_;    // goes before the host: its seats are of the engine
   std::unique_ptr<gateway_part> gateway_; // null: it is turned off
+  std::optional<history_part> history_;   // none: the node has no state folder
   caf::actor root_;
 };
 
@@ -146,6 +147,8 @@ std::optional<exit_code> running_node::open_records() {
   }
   records_ = std::move(opened).value();
   sight_->look_at(records_);
+  if (records_->is_durable())
+    history_.emplace(*sight_, config_, options_.state_folder);
   return std::nullopt;
 }
 
@@ -233,9 +236,11 @@ std::optional<exit_code> running_node::listen_for_control() {
     add_cluster(actions, host_->system(), cluster_); // it answers only once the node has joined
     add_pools(actions, host_->system(), sight_->views);
   }
+  if (history_)
+    history_->use_cluster(actions.ask_node);
   if (const auto refused = listen_for_strategies(actions))
     return refused;
-  backup_source saved{config_.name, config_.region, CAFNODE_VERSION, &clock_, records_, {}};
+  backup_source saved{config_.name, config_.region, CAFNODE_VERSION, &clock_, records_, {}, sight_->views.history};
   if (is_clustered())
     saved.log = [this]() -> cluster::cluster_log& { return cluster_->cluster_log(); };
   actions.backup = make_backup_service(std::move(saved));
@@ -335,6 +340,8 @@ exit_code running_node::serve() {
     return *refused;
   if (!start_tree())
     return exit_code::bad_config;
+  if (history_)
+    history_->start(records_, seed_of(config_, clock_));
   control_->serve();
   if (gateway_)
     gateway_->serve();
@@ -363,7 +370,8 @@ exit_code running_node::end(news why) {
     log.error("is stuck in a handler", {observe::kv("actor", label)});
   // It asks processes and reads what the host counts: it ends before the host, and answers until then.
   control_.reset();
-  if (report.stuck.empty()) { // both wait for the trading thread
+  if (report.stuck.empty()) { // all three wait for the trading thread
+    history_.reset();
     gateway_.reset();
     cluster_.reset();
   }

@@ -6,6 +6,10 @@
 #include "runtime/consensus/log/value_table.hpp"
 #include "runtime/store/backup_file.hpp"
 
+namespace cafnode::history {
+class service;
+} // namespace cafnode::history
+
 namespace cafnode::node {
 
 /// What a node's backups are taken from.
@@ -15,7 +19,8 @@ struct backup_source {
   std::string version;
   const base::clock_source* clock = nullptr;
   std::shared_ptr<const orders::order_records> records;
-  std::function<cluster::cluster_log&()> log; // empty: the node is in no cluster
+  std::function<cluster::cluster_log&()> log;  // empty: the node is in no cluster
+  std::shared_ptr<history::service> history{}; // null: it keeps none
 };
 
 /// The state of a node at one moment. It shares the values with the log.

@@ -10,6 +10,7 @@
 #include "control/config/sqlite_config_store.hpp"
 #include "control/dashboard/dashboard_inputs.hpp"
 #include "control/telemetry/board_metrics.hpp"
+#include "history/service.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/observe/metric_names.hpp"
 #include "runtime/process/tell.hpp"
@@ -17,7 +18,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
-#include <utility>
 
 namespace cafnode::node {
 
@@ -198,6 +198,8 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
     observe::set_log_level(static_cast<observe::level>(wanted.log_level));
     sight->views.dashboard->sites.use(wanted);
     set_drain(wanted.drain_timeout);
+    if (sight->views.history)
+      sight->views.history->keep_days(wanted.history_keep_days);
     if (const auto sink = alerts.lock())
       sink->use(wanted.alerts);
   };

@@ -63,13 +63,14 @@ public:
       : config_{*inputs.config},
         unit_{inputs.host->engine().trading_thread()},
         core_{*inputs.core},
-        gateway_{&core_.open_gateway({CAFNODE_VERSION, event_loop_of(*inputs.host), &unit_,
-                                      std::bind_front(&gateway_thread::run_and_wait, this), inputs.ask_node,
-                                      [views = inputs.sight->views](std::string_view pool) {
-                                        return control::readiness_of(views, pool).is_ready();
-                                      },
-                                      inputs.sight->views.is_gateway_full,
-                                      std::bind_front(publish_warning, inputs.sight->told)})} {}
+        gateway_{
+            &core_.open_gateway({CAFNODE_VERSION, event_loop_of(*inputs.host), &unit_,
+                                 std::bind_front(&gateway_thread::run_and_wait, this), inputs.ask_node,
+                                 [views = inputs.sight->views](std::string_view pool) {
+                                   return control::readiness_of(views, pool).is_ready();
+                                 },
+                                 inputs.sight->views.is_gateway_full,
+                                 std::bind_front(publish_warning, inputs.sight->told), inputs.sight->views.history})} {}
 
   gateway_thread(const gateway_thread&) = delete;
   gateway_thread& operator=(const gateway_thread&) = delete;

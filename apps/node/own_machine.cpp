@@ -50,7 +50,7 @@ std::vector<unsigned> spin_cores_of(const conf::node_config& config) {
 
 bool has_threads(const conf::node_config& config, bool is_clustered) {
   constexpr std::size_t others =
-      10; // the one aside, CAF's own, the log, control, the gateway, and what libraries may start
+      11; // the one aside, CAF's own, the log, control, the gateway, the history, and what libraries may start
   const auto rehearsed = host::rehearse_threads(io_threads_of(config) + others + (is_clustered ? 8 : 0));
   if (!rehearsed)
     std::fprintf(stderr,

@@ -1,14 +1,14 @@
 """All tables, and the objects that they use."""
 from typing import Iterable, Iterator
 
-from .areas import (accounts, backup, chaos, cluster, config, connections, dashboard, egress, events, instruments,
-                    node, orders, pools, strategies, tree)
+from .areas import (accounts, backup, chaos, cluster, config, connections, dashboard, egress, events, history,
+                    instruments, node, orders, pools, strategies, tree)
 from .common import ERROR
 from .event_kinds import EVENT_GROUPS
 from .model import Area, Body, Either, Field, ListOf, MapOf, Object, OrNull
 
-MODULES = (node, connections, tree, orders, instruments, strategies, accounts, pools, cluster, config, egress, events,
-           backup, chaos, dashboard)
+MODULES = (node, connections, tree, orders, history, instruments, strategies, accounts, pools, cluster, config, egress,
+           events, backup, chaos, dashboard)
 AREAS: tuple[Area, ...] = tuple(each.AREA for each in MODULES)
 ROUTES = tuple(route for area in AREAS for route in area.routes)
 EVENTS = tuple(event for group in EVENT_GROUPS.values() for event in group)

@@ -11,6 +11,7 @@
 #include "control/pools/pool_orders.hpp"
 #include "control/telemetry/board_metrics.hpp"
 #include "control/view_json.hpp"
+#include "history/service.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 
 #include <algorithm>
@@ -28,6 +29,18 @@ cluster::health own_health(const node_views& views, const dashboard_inputs& inpu
   const auto members = views.cluster->latest();
   const auto* own = members->find(views.facts.name);
   return own != nullptr ? own->about.health : cluster::health{};
+}
+
+std::vector<profit_curve::point> recorded_profit(const node_views& views) {
+  std::vector<profit_curve::point> points;
+  if (!views.history)
+    return points;
+  const auto summary = views.history->summarized();
+  for (const auto& point : summary->points) {
+    const auto profit = base::numeric::parse(point.profit.value_or(""));
+    points.push_back({point.at_ms, profit ? std::optional{profit.value()} : std::nullopt, point.currency});
+  }
+  return points;
 }
 
 /// Of the fills after `last`, those since the node's start.
@@ -188,6 +201,7 @@ std::string node_meter::history_json() const {
     for (const auto& [reason, count] : each.refusals)
       refusals.add(api::refusal_sample{.at_ms = each.at_ms, .reason = reason, .count = count});
   const auto exchange = [this](const auto& site) { return history_of(site.name); };
+  const auto day_profit = inputs_.day_profit.joined_with(recorded_profit(views_));
   const auto point = [](const auto& each) {
     return api::profit_sample{.at_ms = each.at_ms, .profit = each.profit, .currency = each.currency};
   };
@@ -199,7 +213,7 @@ std::string node_meter::history_json() const {
                                    .orders_sent = column(&sample::orders_sent),
                                    .exchanges = api::list_of(inputs_.sites.current().exchanges, exchange),
                                    .refusals = refusals,
-                                   .day_profit = api::list_of(inputs_.day_profit.points(), point)});
+                                   .day_profit = api::list_of(day_profit.points(), point)});
 }
 
 } // namespace cafnode::control

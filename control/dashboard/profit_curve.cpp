@@ -1,5 +1,6 @@
 #include "control/dashboard/profit_curve.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <utility>
 
@@ -25,6 +26,18 @@ void profit_curve::add(point latest) {
     step_ms_ *= 2;
   }
   points_.push_back(std::move(latest));
+}
+
+profit_curve profit_curve::joined_with(std::vector<point> recorded) const {
+  if (recorded.empty())
+    return *this;
+  recorded.insert(recorded.end(), points_.begin(), points_.end());
+  std::ranges::sort(recorded, {}, &point::at_ms);
+  profit_curve joined;
+  for (auto& next : recorded)
+    if (joined.is_due(next.at_ms))
+      joined.add(std::move(next));
+  return joined;
 }
 
 } // namespace cafnode::control

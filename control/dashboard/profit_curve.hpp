@@ -28,6 +28,9 @@ public:
   /// A new day in UTC begins a new curve. A clock that was set back drops the points that lie ahead of it.
   void add(point latest);
 
+  /// A curve of its points and of `recorded`, which may be in any order.
+  [[nodiscard]] profit_curve joined_with(std::vector<point> recorded) const;
+
   /// Oldest first.
   [[nodiscard]] const std::vector<point>& points() const noexcept { return points_; }
 

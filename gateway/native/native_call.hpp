@@ -80,6 +80,7 @@ struct native_method {
 [[nodiscard]] std::span<const native_method> order_methods();
 [[nodiscard]] std::span<const native_method> data_methods();
 [[nodiscard]] std::span<const native_method> account_methods();
+[[nodiscard]] std::span<const native_method> history_methods();
 
 /// The API's description.
 [[nodiscard]] std::string_view openrpc_document() noexcept;

@@ -16,7 +16,7 @@ constexpr std::size_t held_max = 256; // messages, after a pause of this node
 constexpr std::chrono::milliseconds held_for{5};
 
 const native_method* find_method(std::string_view name) {
-  for (const auto methods : {order_methods, session_methods, data_methods, account_methods}) {
+  for (const auto methods : {order_methods, session_methods, data_methods, account_methods, history_methods}) {
     const auto some = methods();
     if (const auto found = std::ranges::find(some, name, &native_method::name); found != some.end())
       return &*found;
@@ -133,7 +133,7 @@ private:
       return;
     respond.id = request.id;
     respond.open = method->is_cancel ? nullptr : open_request(request.params);
-    respond.is_long_list = method->name == "instruments";
+    respond.is_long_list = method->name == "instruments" || method->name.starts_with("history.");
     if (const auto denied = why_denied(*method))
       return respond(base::failure{*denied});
     if (!respond.open && !method->is_cancel)

@@ -132,6 +132,10 @@ inline const metric_spec day_profit{metric_kind::gauge,
                                     "The profit of a key or a pool since midnight UTC.",
                                     {"scope", "currency"},
                                     {}};
+inline const metric_spec history_failing{
+    metric_kind::gauge, "caf_node_history_failing", "1 while the history cannot be written.", {}, {}};
+inline const metric_spec history_gaps{
+    metric_kind::gauge, "caf_node_history_gaps", "Spans of time for which the history lacks rows.", {}, {}};
 inline const metric_spec limit_used{metric_kind::gauge,
                                     "caf_node_limit_used_ratio",
                                     "Of a limit of a key or a pool: loss, position.",

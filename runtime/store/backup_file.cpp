@@ -54,7 +54,7 @@ class backup_reader {
 public:
   backup_reader(std::istream& from, std::string name) : from_{from}, name_{std::move(name)} {}
 
-  [[nodiscard]] std::optional<fault> read_format() {
+  [[nodiscard]] std::optional<fault> read_format(backup_header& into) {
     std::string start;
     const bool is_whole = read(start, magic.size() + number_bytes);
     if (!magic.starts_with(std::string_view{start}.substr(0, magic.size())))
@@ -66,6 +66,7 @@ public:
       return fault{name_ + " has backup format " + std::to_string(format) + ", and this version reads up to " +
                        std::to_string(backup_format),
                    "use the cafctl of the release that saved it, or a newer one", true};
+    into.has_history = format == backup_format;
     return format == 0 ? std::optional{damaged()} : std::nullopt;
   }
 
@@ -117,7 +118,7 @@ private:
 
 } // namespace
 
-backup_writer::backup_writer(const backup_header& header) : bytes_{std::string{magic} + bytes_of(backup_format)} {
+backup_writer::backup_writer(const backup_header& header) : bytes_{std::string{magic} + bytes_of(header.format())} {
   add(backup_frame::header, written(header));
 }
 
@@ -139,15 +140,16 @@ std::string backup_writer::take() {
 
 result<backup_header> read_backup(std::istream& from, const std::string& name, const backup_taker& take) {
   backup_reader reader{from, name};
-  if (auto wrong = reader.read_format())
-    return base::failure{std::move(*wrong)};
   backup_header header;
+  if (auto wrong = reader.read_format(header))
+    return base::failure{std::move(*wrong)};
+  const auto last_kind = header.has_history ? backup_frame::history_rows : backup_frame::end;
   std::string item;
   for (std::uint64_t frames = 0;; ++frames) {
     const auto kind = reader.next(item);
     if (!kind)
       return base::failure{kind.fault()};
-    if ((kind.value() == backup_frame::header) != (frames == 0) || kind.value() > backup_frame::end)
+    if ((kind.value() == backup_frame::header) != (frames == 0) || kind.value() > last_kind)
       break;
     if (kind.value() == backup_frame::end) {
       if (item == written(frames) && reader.is_at_end())

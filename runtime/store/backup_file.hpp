@@ -15,7 +15,8 @@ namespace cafnode::store {
 // A backup is one file: 16 bytes of magic, the format's version, and frames. The first frame is the header and the last
 // one says how many came before it. Each has a CRC-32C that also covers the sum of the frame before it.
 
-inline constexpr std::uint32_t backup_format = 1;
+/// A backup without a history has format 1, which older releases read.
+inline constexpr std::uint32_t backup_format = 2;
 
 struct backup_member {
   std::string node;
@@ -41,6 +42,9 @@ struct backup_header {
   std::int64_t taken_ms = 0;       // Unix time
   bool has_orders = false;         // false: the node had no state folder
   std::optional<backup_log> log{}; // none: the node was in no cluster
+  bool has_history = false;        // the file's format says so
+
+  [[nodiscard]] std::uint32_t format() const noexcept { return has_history ? backup_format : 1; }
 };
 
 /// Append, never renumber.
@@ -49,6 +53,7 @@ enum class backup_frame : std::uint8_t {
   log_value = 1,   // a consensus::value
   orders_item = 2, // an item of the snapshot of the node's order journal
   end = 3,
+  history_rows = 4, // a history::batch; in format 2
 };
 
 /// Makes the bytes of a backup, front to back.

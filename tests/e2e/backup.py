@@ -167,7 +167,7 @@ def bad_input(binaries, market):
         middle = len(whole) // 2
         for content, words in ((b"", "cut short"), (whole[:middle], "cut short"), (whole[:-1], "cut short"),
                                (whole[:middle] + bytes([whole[middle] ^ 1]) + whole[middle + 1:], "damaged"),
-                               (whole + b"\n", "damaged"), (whole[:16] + b"\2" + whole[17:], "backup format 2"),
+                               (whole + b"\n", "damaged"), (whole[:16] + b"\3" + whole[17:], "backup format 3"),
                                (b"apiVersion: caf-node/v1\n", "not a backup")):
             (folder / "bad").write_bytes(content)
             ends_with(one, TOKYO, f"backup inspect {folder}/bad", 1, words)

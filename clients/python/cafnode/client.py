@@ -12,6 +12,7 @@ from typing import Any, AsyncIterator, Callable, Iterator, Literal, Mapping, Seq
 
 from .connection import Fields
 from .errors import Error, Refused, Unknown
+from .history import DayProfit, Gap, HistoryPage, PastFill, PastOrder, Row
 from .order_watch import OrderWatch
 from .records import (Account, Balance, Budget, Candle, Event, Exits, Fill, Halt, Instrument, Number, Order, PoolState,
                       Side, Stats, read)
@@ -273,6 +274,32 @@ class Client:
     async def fills(self) -> list[Fill]:
         """The key's last 1,000."""
         return [self._session.inbox.named(read(Fill, each)) for each in (await self.call("fills"))["fills"]]
+
+    async def history_fills(self, *, from_ms: int | None = None, to_ms: int | None = None, key: str | None = None,
+                            instrument: str | None = None, limit: int | None = None,
+                            after: str | None = None) -> HistoryPage[PastFill]:
+        """One page of the key's fills. A read-only key gets those of its pools, and may name a `key`."""
+        return await self._history("fills", PastFill, from_ms=from_ms, to_ms=to_ms, key=key, instrument=instrument,
+                                   limit=limit, after=after)
+
+    async def history_orders(self, *, from_ms: int | None = None, to_ms: int | None = None, key: str | None = None,
+                             instrument: str | None = None, limit: int | None = None,
+                             after: str | None = None) -> HistoryPage[PastOrder]:
+        """The same for finished orders."""
+        return await self._history("orders", PastOrder, from_ms=from_ms, to_ms=to_ms, key=key, instrument=instrument,
+                                   limit=limit, after=after)
+
+    async def history_days(self, *, from_ms: int | None = None, to_ms: int | None = None, key: str | None = None,
+                           instrument: str | None = None, limit: int | None = None,
+                           after: str | None = None) -> HistoryPage[DayProfit]:
+        """The same for each day's profit: the sums, or the rows of one `instrument`."""
+        return await self._history("days", DayProfit, from_ms=from_ms, to_ms=to_ms, key=key, instrument=instrument,
+                                   limit=limit, after=after)
+
+    async def _history(self, name: str, kind: type[Row], **params: Any) -> HistoryPage[Row]:
+        page = await self.call(f"history.{name}", **params)
+        return HistoryPage(tuple(read(kind, row) for row in page[name]), tuple(read(Gap, gap) for gap in page["gaps"]),
+                           page["next"])
 
     async def instruments(self, kind: str | None = None, exchange: str | None = None) -> list[Instrument]:
         listed = await self.call("instruments", kind=kind, exchange=exchange)

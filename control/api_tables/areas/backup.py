@@ -1,6 +1,6 @@
 """Taking a backup, and reading it."""
 from ..common import IGNORED_TIMEOUT
-from ..model import INTEGER, Area, Field, Media, Object, Route
+from ..model import BOOLEAN, INTEGER, Area, Field, Media, Object, Route, optional
 
 BACKUP_TAKEN = Object(
     "backup_taken", "A backup that the node holds for reading.",
@@ -9,7 +9,8 @@ BACKUP_TAKEN = Object(
 AREA = Area("Backups", (
     Route("POST /api/v1/backup", "operate", "post_backup",
           "Takes a [backup](../guides/upgrading.md#backup-and-restore).", {200: BACKUP_TAKEN},
-          query=(IGNORED_TIMEOUT,),
+          query=(IGNORED_TIMEOUT,
+                 optional("history", BOOLEAN, "includes the history; the file then has format 2 instead of 1")),
           notes="A backup holds the secrets of strategy keys, so over TCP the route returns 403 `socket_only`. The "
                 "node holds one backup, for at least a minute after the last read. A new backup replaces it. 409 "
                 "`busy` means that another backup is being taken. 409 `no_backup` says why none can be taken."),

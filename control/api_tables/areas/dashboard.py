@@ -92,7 +92,8 @@ HISTORY = Object(
     Field("orders_sent", SERIES, "orders sent since the node's start"),
     Field("exchanges", ListOf(EXCHANGE_HISTORY)),
     Field("refusals", ListOf(REFUSAL_SAMPLE)),
-    Field("day_profit", ListOf(PROFIT_SAMPLE), "up to 300 points of one day, from `sample_profit` and `/metrics`"))
+    Field("day_profit", ListOf(PROFIT_SAMPLE),
+          "up to 300 points of one day, from the history, `sample_profit` and `/metrics`"))
 
 # The snapshot
 

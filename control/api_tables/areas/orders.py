@@ -338,7 +338,8 @@ AREA = Area("Orders", (
                           "numbers of their own")),
           notes="Pass the last `number` as `after` to get each fill once. After a power loss a fill may reappear "
                 "under a new number, with the same `trade_id` and `order_id`. The status is 503 `unavailable` while "
-                "this node's copy of the pools is not current."),
+                "this node's copy of the pools is not current. Fills that the node no longer has in memory come from "
+                "its [history](../guides/history.md); 503 `busy` means that too many queries wait for that."),
     Route("GET /api/v1/positions", "read", "get_positions", "Lists the positions of the accounts.",
           {200: Object("position_list", "The positions of the accounts.", Field("positions", ListOf(POSITION)))},
           notes="These are the rows of `cafctl position ls`. The exchange is not asked: its numbers are from the last "

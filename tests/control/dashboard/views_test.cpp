@@ -203,6 +203,15 @@ TEST_CASE("each answer and each refusal is in one sample, also after its connect
   CHECK(history.at_pointer("/refusals/0/count") == 2);
 }
 
+TEST_CASE("the curve of profit reaches back to the points that were recorded before anybody looked") {
+  control::profit_curve curve;
+  curve.add({600'000, base::numeric::whole(3)});
+  const auto joined = curve.joined_with({{60'000, base::numeric::whole(1)}, {660'000, base::numeric::whole(4)}});
+  REQUIRE(joined.points().size() == 3);
+  CHECK(joined.points()[0].at_ms == 60'000);
+  CHECK(joined.points()[1].profit == base::numeric::whole(3));
+}
+
 TEST_CASE("the curve of profit spans the whole day with a bounded number of points, and begins anew at midnight") {
   constexpr std::int64_t midnight = 86'400'000;
   control::profit_curve curve;

@@ -68,8 +68,8 @@ SCENARIO("a backup whose frames are swapped is refused") {
 
 SCENARIO("a backup of a newer format is refused by its version") {
   auto bytes = sample();
-  bytes[16] = 2;
-  CHECK(refusal_of(bytes) == "FILE has backup format 2, and this version reads up to 1");
+  bytes[16] = 3;
+  CHECK(refusal_of(bytes) == "FILE has backup format 3, and this version reads up to 2");
 }
 
 SCENARIO("a backup of format 1 is read") {

@@ -768,6 +768,87 @@ export interface History {
   day_profit: ProfitSample[];
 }
 
+export interface HistoryDay {
+  at_ms: number;
+  source: "own" | "pools";
+  key: string;
+  pool: string;
+  instrument: string;
+  profit: string | null;
+  currency: string;
+  as_of_ms: number;
+}
+
+export interface HistoryDayPage {
+  days: HistoryDay[];
+  gaps: HistoryGap[];
+  next: string | null;
+}
+
+export interface HistoryFill {
+  at_ms: number;
+  source: "own" | "pools";
+  number: number;
+  key: string;
+  pool: string;
+  connection: string;
+  instrument: string;
+  side: "buy" | "sell";
+  amount: string;
+  price: string;
+  fee: string;
+  fee_currency: string;
+  maker: boolean;
+  id: string;
+  label: string;
+  order_id: string;
+  exchange_label: string;
+  exchange_order_id: string;
+  trade_id: string;
+}
+
+export interface HistoryFillPage {
+  fills: HistoryFill[];
+  gaps: HistoryGap[];
+  next: string | null;
+}
+
+export interface HistoryGap {
+  from_ms: number;
+  to_ms: number;
+  source: "own" | "pools";
+  reason: "missed" | "expired" | "pending";
+}
+
+export interface HistoryOrder {
+  at_ms: number;
+  source: "own" | "pools";
+  placed_ms: number;
+  key: string;
+  pool: string;
+  connection: string;
+  instrument: string;
+  side: "buy" | "sell";
+  type: "limit" | "market";
+  amount: string;
+  price: string | null;
+  trigger_price: string | null;
+  filled: string;
+  average_price: string | null;
+  status: "filled" | "cancelled" | "rejected";
+  reason: string;
+  id: string;
+  label: string;
+  order_id: string;
+  exchange_order_id: string;
+}
+
+export interface HistoryOrderPage {
+  orders: HistoryOrder[];
+  gaps: HistoryGap[];
+  next: string | null;
+}
+
 export interface Holder {
   name: string;
   positions: Holding[];

@@ -1,0 +1,82 @@
+#include "apps/ctl/history_commands.hpp"
+
+#include "apps/ctl/history_views.hpp"
+#include "apps/ctl/output.hpp"
+#include "apps/ctl/show.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <set>
+
+namespace cafnode::ctl {
+
+namespace {
+
+ctl_fault unreadable_time(std::string_view flag, const std::string& text) {
+  return {exit_code::usage, "usage", fmt::format("{}: '{}' is no day or time", flag, printable(text)),
+          "write it in UTC, as in 2027-01-04, 2027-01-04T09:30, today or yesterday"};
+}
+
+base::result<std::string, ctl_fault> history_target(const std::string& kind, const history_request& request) {
+  const auto now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
+  const bool is_today = request.from.empty() && request.to.empty() && kind != "days";
+  const auto from = parse_day_or_moment(is_today ? "today" : request.from, now_ms);
+  const auto to = parse_day_or_moment(request.to, now_ms);
+  if (!from && !request.from.empty())
+    return base::failure{unreadable_time("--from", request.from)};
+  if (!to && !request.to.empty())
+    return base::failure{unreadable_time("--to", request.to)};
+  if (from && to && to->end_ms <= from->start_ms)
+    return base::failure{ctl_fault{exit_code::usage, "usage", "--to is not after --from", {}}};
+  // The node ignores a parameter that is empty.
+  return fmt::format("/api/v1/history/{}?from_ms={}&to_ms={}&key={}&pool={}&instrument={}", kind,
+                     from ? from->start_ms : 0, to ? std::to_string(to->end_ms) : "", percent_encoded(request.key),
+                     percent_encoded(request.pool), percent_encoded(request.instrument));
+}
+
+std::string history_page_text(const options& chosen, const std::string& kind, bool as_csv,
+                              const boost::json::array& rows) {
+  if (!as_csv && !chosen.as_json)
+    return rows.empty() ? "" : history_table(kind, rows, chosen.how);
+  std::string lines;
+  for (const auto& row : rows)
+    lines += as_csv ? history_csv_line(kind, row) : json_line(row);
+  return lines;
+}
+
+} // namespace
+
+exit_code list_history(const options& chosen, const std::string& kind, const history_request& request) {
+  const auto target = history_target(kind, request);
+  if (!target)
+    return fail(chosen, target.fault());
+  const client node{chosen.where, chosen.timeout};
+  std::set<std::string> gaps; // of all pages: a gap may be filled behind the page that is read
+  bool has_rows = false;
+  for (std::string after; after != "-";) {
+    const auto page = node.get(target.value() + "&after=" + percent_encoded(after));
+    if (!page)
+      return fail(chosen, page.fault());
+    if (request.as_csv && after.empty())
+      put(history_csv_head(kind));
+    const auto& rows = list_at(page.value(), "/" + kind);
+    put(history_page_text(chosen, kind, request.as_csv, rows));
+    has_rows = has_rows || !rows.empty();
+    for (const auto& gap : list_at(page.value(), "/gaps")) {
+      const auto reason = text_at(gap, "/reason");
+      // Who names no start wants all that is kept. A pending gap grows with each page, so it is told once.
+      if (reason == "expired" ? !request.from.empty() : reason != "pending" || after.empty())
+        gaps.insert(history_gap_text(kind, gap));
+    }
+    after = text_at(page.value(), "/next");
+  }
+  if (!has_rows && !request.as_csv && !chosen.as_json)
+    put(fmt::format("no {}{}\n", kind, request.from.empty() && request.to.empty() && kind != "days" ? " today" : ""));
+  if (gaps.empty())
+    return exit_code::ok;
+  return fail(chosen, {exit_code::failed, "history_gap", fmt::format("the list has a gap: {}", fmt::join(gaps, "; ")),
+                       "in a cluster, try another node with --node"});
+}
+
+} // namespace cafnode::ctl

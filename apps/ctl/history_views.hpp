@@ -1,0 +1,29 @@
+#pragma once
+
+#include "apps/ctl/views.hpp"
+
+#include <optional>
+
+// The history's pages as text, and times as people type them. `kind` is "fills", "orders" or "days". Pure.
+namespace cafnode::ctl {
+
+/// In Unix ms. A moment has no length, and a day ends where the next begins.
+struct time_span {
+  std::int64_t start_ms = 0;
+  std::int64_t end_ms = 0;
+};
+
+/// Reads "today", "yesterday", "2027-01-04" and "2027-01-04T09:30", in UTC. A space may stand for the T, and seconds,
+/// milliseconds and a Z may follow.
+[[nodiscard]] std::optional<time_span> parse_day_or_moment(std::string_view text, std::int64_t now_ms);
+
+[[nodiscard]] std::string history_table(std::string_view kind, const boost::json::array& rows, const look& how);
+
+/// Lines of comma-separated values (RFC 4180).
+[[nodiscard]] std::string history_csv_head(std::string_view kind);
+[[nodiscard]] std::string history_csv_line(std::string_view kind, const value& row);
+
+/// A sentence, without its end.
+[[nodiscard]] std::string history_gap_text(std::string_view kind, const value& gap);
+
+} // namespace cafnode::ctl

@@ -1,0 +1,26 @@
+#include "apps/ctl/history_views.hpp"
+
+#include <doctest/doctest.h>
+
+using namespace cafnode;
+
+TEST_CASE("a day spans until the next, a moment has no length, and what is neither is refused") {
+  constexpr std::int64_t midnight_ms = 1'799'020'800'000; // 2027-01-04
+  const auto span_of = [](std::string_view text) {
+    const auto span = ctl::parse_day_or_moment(text, midnight_ms + 5).value();
+    return std::pair{static_cast<int>(span.start_ms - midnight_ms), static_cast<int>(span.end_ms - midnight_ms)};
+  };
+  CHECK(span_of("2027-01-04") == std::pair{0, 86'400'000});
+  CHECK(span_of("Yesterday") == std::pair{-86'400'000, 0});
+  CHECK(span_of("2027-01-04 00:01") == std::pair{60'000, 60'000});
+  CHECK(span_of("2027-01-04T01:00:02.003Z") == std::pair{3'602'003, 3'602'003});
+  for (const auto* text : {"", "2027-1-4", "2027-02-29", "2027-01-04T24:00", "1969-12-31", "2027-01-04T09:30+02:00"})
+    CHECK_FALSE(ctl::parse_day_or_moment(text, midnight_ms));
+}
+
+TEST_CASE("in the history's CSV a loss stays a number, and a user's text is never a formula") {
+  const boost::json::object day{{"at_ms", 1'799'020'800'000},   {"key", "-a+b"},    {"pool", ""},
+                                {"instrument", "=1;2"},         {"profit", "-1.5"}, {"currency", nullptr},
+                                {"as_of_ms", 1'799'020'800'001}};
+  CHECK(ctl::history_csv_line("days", day) == "2027-01-04,'-a+b,,\"'=1;2\",-1.5,,2027-01-04 00:00:00.001\r\n");
+}
