@@ -181,6 +181,11 @@ groups:
         expr: sum by (job, instance) (increase(caf_node_log_lines_dropped_total[10m])) > 0
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} drops lines of its log."}
+      - alert: CafNodeHistoryFailing
+        expr: caf_node_history_failing == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} cannot write its history. Its log says why."}
       - alert: CafNodeChaosActive
         expr: caf_node_chaos_active_faults > 0
         for: 15m

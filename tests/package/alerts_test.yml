@@ -276,6 +276,17 @@ tests:
             exp_annotations: {summary: "a drops lines of its log."}
   - interval: 1m
     input_series:
+      - series: caf_node_history_failing{job="caf-node",instance="a"}
+        values: 0 1x10
+    alert_rule_test:
+      - {eval_time: 5m, alertname: CafNodeHistoryFailing}
+      - eval_time: 6m
+        alertname: CafNodeHistoryFailing
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "a cannot write its history. Its log says why."}
+  - interval: 1m
+    input_series:
       - series: caf_node_chaos_active_faults{job="caf-node",instance="a"}
         values: 0 1x20
     alert_rule_test:

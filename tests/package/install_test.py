@@ -78,7 +78,7 @@ def check_completion(prefix):
 def check_backup_service(prefix, work):
     """Runs the unit's commands as systemd would, beside a node."""
     unit = (prefix / "lib/systemd/system/caf-node-backup.service").read_text().replace("$$", "$").replace("%%", "%")
-    save, prune = map(shlex.split, re.findall(r"^ExecStart=(.*)", unit, re.M))
+    save, prune, save_history = map(shlex.split, re.findall(r"^ExecStart=(.*)", unit, re.M))
     backups = work / "backups"
     backups.mkdir()
     for name, days in (("auto-old.backup", 8), ("auto-recent.backup", 6), ("mine.backup", 8)):
@@ -92,11 +92,16 @@ def check_backup_service(prefix, work):
         try:
             wait_for("the unit saves a backup",
                      lambda: subprocess.run(save, env=environment, capture_output=True, check=False).returncode == 0)
+            run(*save_history, env=environment)
+            first = (backups / "history.backup").stat().st_ino
+            run(*save_history, env=environment)
+            expect((backups / "history.backup").stat().st_ino == first, "the history is saved twice in a day")
         finally:
             node.terminate()
     run(*prune, env=environment)
     saved, *others = sorted(os.listdir(backups))
-    expect(others == ["auto-recent.backup", "mine.backup"], f"the unit has kept {saved} and {others}")
+    expect(others == ["auto-recent.backup", "history.backup", "mine.backup"],
+           f"the unit has kept {saved} and {others}")
     run(prefix / "bin/cafctl", "backup", "inspect", backups / saved)
 
 
