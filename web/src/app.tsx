@@ -10,6 +10,7 @@ import {ConfigPage} from "./pages/config";
 import {EventsPage} from "./pages/events";
 import {FailoversPage} from "./pages/failovers";
 import {FillsPage} from "./pages/fills";
+import {HistoryPage} from "./pages/history";
 import {OrdersPage} from "./pages/orders";
 import {PoolsPage} from "./pages/pools";
 import {Access, LoginForm} from "./parts/access";
@@ -30,6 +31,7 @@ const PAGES: {name: string; label: string; View: (props: {dashboard: Dashboard})
   {name: "strategies", label: "Strategies", View: StrategiesPage},
   {name: "orders", label: "Orders", View: OrdersPage},
   {name: "fills", label: "Fills", View: FillsPage},
+  {name: "history", label: "History", View: HistoryPage},
   {name: "events", label: "Events", View: EventsPage},
   {name: "failovers", label: "Failovers", View: FailoversPage},
   {name: "chaos", label: "Chaos", View: ChaosPage},

@@ -31,6 +31,7 @@ const views = () => [
   ["strategies", "strategies", /At most 25 orders/],
   ["orders", `orders?order=${restoredOrder}`, /placed again as/],
   ["fills", "fills", /taker/],
+  ["history", "history", /taker/],
   ["events", "events", /connection lost/],
   ["failovers", "failovers", /restore \d+ orders?/],
   ["chaos", "chaos", /<img src=x>/],

@@ -19,6 +19,7 @@ const {flatLens, globeLens} = await load("map/projection");
 const {labelledArcs} = await load("map/scene");
 const {activeText, describeProxies, toneOfProxies} = await load("map/proxy_text");
 const {causeOf, subjectOf, toneOfEvent} = await load("pages/event_text");
+const {gapSentence, historyPath} = await load("pages/history_query");
 const {haltsAround, keyState, toneOfUse, widestFirst} = await load("strategies/rules");
 const {failoversOf} = await load("pages/failover_steps");
 const {latestRuns, RUNS_SHOWN, stepState} = await load("pages/chaos_runs");
@@ -420,4 +421,13 @@ test("a restart plays step by step and fades, and an old one plays only on reque
     [0, 60_000].map((now) => shown(late, now, restarts[0])),
     ["failed", "up,up"],
   );
+});
+
+test("the history is asked for today unless times are given, and a day as an end includes itself", () => {
+  const path = (given) => historyPath("fills", (name) => given[name] ?? "", Date.UTC(2027, 0, 4, 9));
+  assert.match(path({}), new RegExp(`from_ms=${Date.UTC(2027, 0, 4)}&to_ms=&`));
+  assert.match(path({to: "2027-01-02"}), new RegExp(`from_ms=0&to_ms=${Date.UTC(2027, 0, 3)}&`));
+  assert.match(path({from: "2027-01-02 09:30", key: "a&b"}), new RegExp(`=${Date.UTC(2027, 0, 2, 9, 30)}&.*key=a%26b`));
+  assert.equal(path({from: "2027-02-30"}), undefined);
+  assert.match(gapSentence({from_ms: 0, to_ms: Date.UTC(2027, 0, 2), reason: "expired"}), /before 2027-01-02 00:00:00/);
 });

@@ -78,7 +78,7 @@ function ProfitPlot({accounts, samples}: {accounts: Accounts; samples: History[]
       lines={[{name: "all pools", values: points.map(([, profit]) => profit)}]}
       format={(value) => money(value, accounts.currency)}
       topMin={0.05}
-      empty="The curve is recorded while this view is open, or while Prometheus scrapes the master."
+      empty="The curve begins with the first trade. A node without a state folder records it only while it is watched."
     />
   );
 }

@@ -1,0 +1,39 @@
+// What the History view asks a node, and what it says of a gap.
+import type {HistoryGap} from "../api/types";
+import {time} from "../format";
+
+export type Kind = "fills" | "orders" | "days";
+
+const DAY_MS = 86_400_000;
+const ROWS_SHOWN = 200;
+
+const CAUSES: Record<HistoryGap["reason"], string> = {
+  missed: "this node has not recorded them",
+  expired: "they are older than `history.keep_days`",
+  pending: "this node is behind, or cannot write its history",
+};
+
+/** A day or a moment in UTC, as Unix ms. As an end, a day includes itself. NaN: it is neither. */
+function parseTime(text: string, isEnd: boolean): number {
+  const [, day = "", clock] = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d)?))?Z?$/i.exec(text) ?? [];
+  const at = Date.parse(`${day}T${clock ?? "00:00"}Z`);
+  // Browsers read 30 February as a day of March.
+  if (!day || !(at >= 0) || !new Date(at).toISOString().startsWith(day)) return NaN;
+  return isEnd && !clock ? at + DAY_MS : at;
+}
+
+/** `given` has the address's parameters. Undefined: a time cannot be read. */
+export function historyPath(kind: Kind, given: (name: string) => string, now: number): string | undefined {
+  const usualStart = kind === "days" || given("to") ? 0 : now - (now % DAY_MS);
+  const from = given("from") ? parseTime(given("from"), false) : usualStart;
+  const to = given("to") ? parseTime(given("to"), true) : "";
+  if (Number.isNaN(from) || Number.isNaN(to)) return undefined;
+  const query = new URLSearchParams({from_ms: String(from), to_ms: String(to), limit: String(ROWS_SHOWN)});
+  for (const name of ["key", "instrument", "after"]) query.set(name, given(name));
+  return `/api/v1/history/${kind}?${query.toString()}`;
+}
+
+export function gapSentence({from_ms: from, to_ms: to, reason}: HistoryGap): string {
+  const span = from === 0 ? "before" : `from ${time(from, 0, "s")} to`;
+  return `Rows may be missing ${span} ${time(to, 0, "s")} UTC: ${CAUSES[reason]}.`;
+}
