@@ -58,6 +58,7 @@ ON_THE_DEMO = {
         after={"apply cluster.yaml": ["cafctl --node frankfurt-1 config show | grep 'level: error'"],
                "rollback 41 --cluster": ["cafctl --node frankfurt-1 config show | grep 'level: warn'"]}),
     "dashboard": Guide(),
+    "history": Guide(after={"history days": ["cafctl history fills --from yesterday"]}),
     "losses": Guide(
         after={"--max-loss": ["cafctl account show | grep '^key maker .* 500 USDT'"],
                "cafctl flatten": ["cafctl key ls | grep -E '^maker +halted +quotes +0 '"]}),
