@@ -225,6 +225,7 @@ void account_service::read_pools(risk::holdings& to, risk::which_orders which) c
       made.is_retired = row.spec.count == 0;
       made.is_read = made.is_retired;
       made.is_witnessed = true;
+      auto& unswept_keys = made.unswept_keys.emplace();
       for (const auto& [connection, each] : tables.connections_like(name))
         if (each.pool == name) {
           const auto ledger = picture.state.ledger(connection);
@@ -235,6 +236,7 @@ void account_service::read_pools(risk::holdings& to, risk::which_orders which) c
               owner != nullptr && !each.said.block.instruments.empty())
             made.entry_read = std::min(made.entry_read, owner->seen);
           made.is_complete = made.is_complete && (each.unswept.instruments.empty() || row.spec.count == 0);
+          unswept_keys.insert(each.unswept.keys.begin(), each.unswept.keys.end());
           made.is_witnessed = made.is_witnessed && (each.unswept.instruments.empty() || each.said.is_witnessed);
         }
       to.pools.push_back(std::move(made));

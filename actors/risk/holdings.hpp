@@ -69,6 +69,13 @@ struct pool_holdings {
   std::vector<failed_stop> failed_stops{};
   /// It is complete by the account's stream, although no list has proven that yet.
   bool is_witnessed = false;
+  /// In a cluster: the only keys whose orders may be missing. Orders without a key may be missing too.
+  std::optional<std::set<std::string, std::less<>>> unswept_keys{};
+
+  /// Whether all orders and fills of this key are here; of the whole pool, if `key` is empty.
+  [[nodiscard]] bool is_complete_for(std::string_view key) const {
+    return is_complete || (!key.empty() && unswept_keys && !unswept_keys->contains(key));
+  }
 
   [[nodiscard]] base::numeric size_of(const std::string& instrument, std::string_view key = {}) const;
   [[nodiscard]] base::numeric outside_size(std::string_view instrument) const;

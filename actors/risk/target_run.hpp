@@ -79,8 +79,8 @@ private:
   struct turn;
   struct leg;
 
-  [[nodiscard]] bool knows_all_of(const pool_holdings& pool) const noexcept {
-    return pool.is_complete && pool.entry_read >= halt_entry_;
+  [[nodiscard]] bool knows_all_of(const pool_holdings& pool) const {
+    return pool.is_complete_for(key_in(scope_)) && pool.entry_read >= halt_entry_;
   }
 
   /// Null: there is no recent one, or a position has changed since.
