@@ -62,7 +62,9 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
 std::vector<std::string_view> undrawn_in_home_runs(conf::venue venue) {
   std::vector<std::string_view> names{"held_to_bound", "halted_alone", "lease_ended_alone", "no_instrument_data",
                                       "ban_knocked",   "ban_earned",   "cancel_overruled"};
-  if (venue != conf::venue::deribit)
+  if (venue == conf::venue::deribit) // nearly all runs end before its first heartbeat
+    names.emplace_back("heartbeat_missed");
+  else
     names.insert(names.end(), {"placed_again", "strategy_restored", "not_restored"});
   return names;
 }

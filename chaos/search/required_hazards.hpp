@@ -12,8 +12,8 @@ struct required_hazard {
 
 [[nodiscard]] std::vector<required_hazard> hazards_of(const run_choice& choice);
 
-/// The hazards and rules that runs about the home cannot meet. They draw no ban, no cancel by a person, no late list
-/// of instruments and no long outage. So only Deribit, which cancels on disconnect, has orders to restore.
+/// The hazards and rules that runs about the home meet seldom or never. They draw no ban, no cancel by a person, no
+/// late list of instruments and no long outage. So only Deribit, which cancels on disconnect, often restores orders.
 [[nodiscard]] std::vector<std::string_view> undrawn_in_home_runs(conf::venue venue);
 
 /// For a sweep that has only such runs.
