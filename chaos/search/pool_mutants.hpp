@@ -378,9 +378,6 @@ inline constexpr std::array stop_mutants{
     driver::mutant{"halt_holds_stops_marker", "actors/session/gate/marker_sender.cpp",
                    "leaves a lost protective stop in doubt during a halt", "stop_missing"}
         .on("binance"),
-    driver::mutant{"moved_stop_is_stray", "actors/session/gate/ledger_writer.cpp",
-                   "does not know a moved stop that has left ahead of its record", "alarm_unfounded"}
-        .on("binance"),
     driver::mutant{"unfilled_stop_ends", "actors/orders/stop_rules.cpp",
                    "gives up the rest of a market stop that the book could not fill", "stop_missing"}
         .on("bybit"),

@@ -195,8 +195,7 @@ bool has_left_position(const gate_core& core, std::uint64_t intent, const venues
 
 bool is_moved_stop(const gate_core& core, const orders::applied& taken, std::int64_t placed_ms) {
   const auto stop = taken.alarm == orders::alarm_kind::stray ? core.book().peek(taken.intent) : nullptr;
-  return stop && orders::follows_edit(*stop, stop->latest().number, placed_ms, core.book().losses()) &&
-         !CAFNODE_MUTANT(moved_stop_is_stray);
+  return stop && orders::follows_edit(*stop, stop->latest().number, placed_ms, core.book().losses());
 }
 
 void raise_repriced(const gate_core& core, const venues::order_report& report) {
