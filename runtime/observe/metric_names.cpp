@@ -110,9 +110,8 @@ std::vector<const metric_spec*> all() {
                {&process_cpu, &process_resident, &process_threads, &process_files, &process_files_max, &process_start});
   specs.insert(specs.end(), {&order_latency, &order_refusals, &fills, &rate_budget_used, &exposure, &position_value,
                              &position_unprotected, &day_profit, &limit_used, &margin_used, &liquidation_distance});
-  specs.insert(specs.end(), {&history_failing, &history_gaps});
+  specs.insert(specs.end(), {&history_failing, &history_gaps, &direct_requests, &longest_step});
   specs.insert(specs.end(), of_cluster.begin(), of_cluster.end());
-  specs.insert(specs.end(), {&direct_requests, &longest_step});
   const auto egress = of_egress();
   specs.insert(specs.end(), egress.begin(), egress.end());
   return specs;
