@@ -70,7 +70,10 @@ void exchange_market::ask(exchange_read wanted, on_read done) {
 }
 
 void exchange_market::tick(const std::function<listing_verdict(const std::string&)>& verdict_on) {
-  topics_.tend(loop_.clock->now());
+  if (loop_.now() >= tend_from_) {
+    tend_from_ = loop_.now() + topic_table::tend_gap;
+    topics_.tend(loop_.clock->now());
+  }
   topics_.admit(verdict_on, direct_.is_live(), loop_.now());
   direct_.tick();
   reader_.tick();

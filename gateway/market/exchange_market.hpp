@@ -55,6 +55,7 @@ private:
   std::string relay_trouble_;
   std::size_t relay_turn_ = 0;
   bool is_searching_ = false;
+  base::time_point tend_from_{};
   base::time_point search_from_{};
 };
 

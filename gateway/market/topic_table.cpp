@@ -219,9 +219,6 @@ void topic_table::for_each(const std::function<void(topic&)>& visit) const {
 }
 
 void topic_table::tend(base::moment now) {
-  if (now.steady < tend_from_)
-    return;
-  tend_from_ = now.steady + tend_gap;
   for (auto& [name, each] : rows_) {
     if (each.kept->has_readers())
       each.wanted_at = now.steady;

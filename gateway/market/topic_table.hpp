@@ -96,7 +96,6 @@ private:
   load taken_{};                              // by all rows
   std::map<std::string, request_debt> debts_; // of readers that have any
   std::uint64_t version_ = 0;
-  base::time_point tend_from_{};
   base::time_point admit_from_{};
 };
 
