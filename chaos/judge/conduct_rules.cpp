@@ -38,10 +38,11 @@ bool labels_are_freed(const case_file& all) {
 /// Another node repeats the exit of a silent connection. `placed_twice` still allows one order for both.
 bool is_repeated_exit(const case_file& all, const logged_request& second) {
   const auto* order = all.exchange().find(second.label);
-  return order != nullptr && order->steps.front().reduce_only &&
-         std::ranges::count_if(all.exchange().requests, [&second](const logged_request& each) {
-           return is_new_order(each) && each.label == second.label && each.connection == second.connection;
-         }) == 1;
+  const bool is_exit = order != nullptr ? order->steps.front().reduce_only
+                                        : std::ranges::count(all.exchange().rejected_exits, second.label) != 0;
+  return is_exit && std::ranges::count_if(all.exchange().requests, [&second](const logged_request& each) {
+                      return is_new_order(each) && each.label == second.label && each.connection == second.connection;
+                    }) == 1;
 }
 
 void find_repeated_labels(const case_file& all, findings& out) {

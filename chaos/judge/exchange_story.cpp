@@ -218,6 +218,8 @@ void take_lag(exchange_story& story, const json::object& line, bool is_of_order)
 void take_refusal(exchange_story& story, const json::object& line) {
   ++story.refusals[code_of(line)];
   story.rejected.emplace_back(text_of(line, "label"), time_of(line));
+  if (text_of(line, "reason") == "nothing_to_reduce")
+    story.rejected_exits.push_back(story.rejected.back().first);
   if (const auto reason = text_of(line, "reason"); reason == "timed_out" || reason == "nothing_to_reduce")
     story.expired.emplace(text_of(line, "label"), amount_of(line, "price"));
   if (is_node_label(text_of(line, "label")))

@@ -132,6 +132,7 @@ struct exchange_story {
   std::vector<std::string> too_many_methods{};                  // or paths, of each of `too_many_us`
   std::map<std::string, base::numeric, std::less<>> expired{};  // by label: prices of orders that the engine dropped
   std::vector<std::pair<std::string, std::int64_t>> rejected{}; // labels, and when
+  std::vector<std::string> rejected_exits{};                    // labels of those that had nothing to reduce
   std::vector<logged_liquidation> liquidations{};
   std::map<std::int64_t, std::string> too_many_addresses{};   // by time: of refusals that were for the whole address
   std::map<std::string, logged_order, std::less<>> markers{}; // by label; they are in neither `orders` nor `requests`
