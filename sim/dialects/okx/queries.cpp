@@ -4,6 +4,8 @@
 #include "sim/dialects/okx/encode_market.hpp"
 #include "sim/dialects/okx/json_text.hpp"
 
+#include <fmt/format.h>
+
 namespace cafnode::sim::okx {
 
 namespace {
