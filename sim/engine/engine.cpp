@@ -12,7 +12,9 @@ engine::engine(exchange_options options, venue_rules rules, matching_listener& l
       ledger_{options_, listings_},
       matching_{options_, rules_, listings_, orders_, ledger_, listener, recorder},
       entry_{options_, rules_, listings_, orders_, ledger_, matching_, recorder},
-      flow_{options_, listings_, matching_} {}
+      flow_{options_, listings_, matching_},
+      listener_{listener},
+      fill_chance_{options_.seed} {}
 
 void engine::step(base::moment now) {
   deliver_expired(now);
@@ -21,15 +23,58 @@ void engine::step(base::moment now) {
 }
 
 void engine::deliver_expired(base::moment now) {
-  for (const auto& at : listings_.all()) {
-    if (!rules_.delivers || at->is_delivered || base::to_unix_ms(now.wall) < at->what.expires_ms)
-      continue;
-    at->is_delivered = true;
-    for (const auto& open : open_orders())
-      if (open.instrument == at->what.name)
-        cancel_order(open.order_id, "settlement", now);
+  if (!rules_.delivers)
+    return;
+  const auto now_ms = base::to_unix_ms(now.wall);
+  std::vector<listing*> expired;
+  for (const auto& at : listings_.all())
+    if (!at->is_delivered && at->what.expires_ms <= now_ms) {
+      at->is_delivered = true;
+      expired.push_back(at.get());
+    }
+  if (expired.empty())
+    return;
+  for (order* open : orders_.all_live())
+    if (listings_.at(open->on).is_delivered) {
+      open->cancel_note = "settlement";
+      matching_.cancel(*open, cancel_reason::by_exchange, now);
+    }
+  for (listing* at : expired) {
+    if (at->what.is_replaced)
+      flow_.settle(*at);
     ledger_.deliver(*at, now);
+    listener_.on_delivered(*at, now);
   }
+  list_successors(expired, now);
+}
+
+/// New instruments take the numbers of forgotten instruments, so that a chain that is renewed for ever does not grow.
+void engine::list_successors(const std::vector<listing*>& expired, base::moment now) {
+  std::vector<instrument> successors;
+  for (const listing* at : expired)
+    if (at->what.is_replaced) {
+      successors.push_back(rules_.successor(listings_.instruments()[at->number], base::to_unix_ms(now.wall)));
+      replaced_.push_back(at->number);
+    }
+  auto unused = forget_oldest_expired();
+  for (auto& each : successors) {
+    const auto number = unused.empty() ? listings_.all().size() : unused.extract(unused.begin()).value();
+    listing& added = listings_.put(number, std::move(each));
+    flow_.open(added);
+    listener_.on_listed(added, now);
+  }
+}
+
+std::set<std::size_t> engine::forget_oldest_expired() {
+  std::set<std::size_t> numbers;
+  for (; replaced_.size() > options_.expired_chains_max * options_.chain_options; replaced_.pop_front())
+    numbers.insert(replaced_.front());
+  if (numbers.empty())
+    return numbers;
+  orders_.forget_instruments(numbers);
+  matching_.forget_instruments(numbers);
+  ledger_.forget_instruments(numbers);
+  return numbers;
 }
 
 check_result engine::check(const order_request& asked, base::moment now) {
@@ -106,6 +151,25 @@ bool engine::cancel_order(const std::string& order_id, std::string_view reason, 
   found->cancel_note = reason;
   matching_.cancel(*found, cancel_reason::by_exchange, now);
   return true;
+}
+
+std::vector<std::string> engine::fill_partly(std::size_t count, numeric amount, base::moment now) {
+  std::vector<std::string> trade_ids;
+  auto resting = orders_.all_live();
+  while (trade_ids.size() < count && !resting.empty()) {
+    auto& drawn = resting[static_cast<std::size_t>(fill_chance_.between(0, std::ssize(resting) - 1))];
+    const auto& what = listings_.at(drawn->on).what;
+    // A reduce-only order may be cancelled in place of its trade.
+    if (drawn->state == order_state::open && !drawn->reduce_only && drawn->left() > amount &&
+        amount.is_multiple_of(what.amount_step)) {
+      matching_.fill_resting(*drawn, amount, now);
+      trade_ids.push_back(matching_.user_trades(drawn->account).back().what.id);
+    } else {
+      drawn = resting.back();
+      resting.pop_back();
+    }
+  }
+  return trade_ids;
 }
 
 bool engine::move_price(const price_move& move, base::moment now) {

@@ -41,6 +41,7 @@ public:
   [[nodiscard]] std::vector<label_report> labels_used_twice() override;
   bool fill_order(const std::string& order_id, numeric amount, base::moment now) override;
   bool cancel_order(const std::string& order_id, std::string_view reason, base::moment now) override;
+  std::vector<std::string> fill_partly(std::size_t count, numeric amount, base::moment now) override;
   bool move_price(const price_move& move, base::moment now) override;
   bool set_balance(const std::string& account, const std::string& currency, numeric amount) override;
   [[nodiscard]] std::vector<position_report> positions() override;
@@ -59,6 +60,8 @@ public:
 
 private:
   void deliver_expired(base::moment now);
+  void list_successors(const std::vector<listing*>& expired, base::moment now);
+  [[nodiscard]] std::set<std::size_t> forget_oldest_expired();
   [[nodiscard]] order* find_controlled(const std::string& order_id);
 
   exchange_options options_;
@@ -69,6 +72,9 @@ private:
   matching matching_;
   order_entry entry_;
   market_flow flow_;
+  matching_listener& listener_;
+  base::rng fill_chance_;
+  std::deque<std::size_t> replaced_; // delivered instruments that have a successor, oldest first
 };
 
 } // namespace cafnode::sim

@@ -59,6 +59,7 @@ struct instrument {
   int leverage = 1;                                 // of an account that has set none
   numeric maintenance_rate = numeric::scaled(4, 3); // of a future: the share of its value that must stay covered
   bool has_makers = true;                           // false: only accounts quote it, so that thousands cost little
+  bool is_replaced = false;                         // at its delivery, `venue_rules::successor` is listed
   std::int64_t created_ms = 0;
   std::int64_t expires_ms = 0;
   numeric strike;               // options

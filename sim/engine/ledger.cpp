@@ -131,7 +131,7 @@ numeric ledger::margin_of(const account& who, std::size_t on, const position& he
 numeric ledger::unrealized(const account& who, const std::string& currency, const mark_prices& marks) const {
   numeric sum;
   for (const auto& [on, held] : who.positions)
-    if (instruments_[on].settlement == currency && instruments_[on].kind != instrument_kind::option)
+    if (instruments_[on].kind != instrument_kind::option && instruments_[on].settlement == currency)
       add_to(sum, profit_of(on, held, marks[on]));
   return sum;
 }
@@ -139,7 +139,7 @@ numeric ledger::unrealized(const account& who, const std::string& currency, cons
 numeric ledger::positions_margin(const account& who, const std::string& currency, const mark_prices& marks) const {
   numeric sum;
   for (const auto& [on, held] : who.positions)
-    if (instruments_[on].settlement == currency)
+    if (!held.size.is_zero() && instruments_[on].settlement == currency)
       add_to(sum, margin_of(who, on, held, marks[on]));
   return sum;
 }
@@ -171,6 +171,15 @@ void ledger::deliver(const listing& expired, base::moment now) {
            expired.what.kind == instrument_kind::option ? multiply(size, expired.mark) : profit);
     deliveries_.push_back({++last_payment_, name, expired.number, size, expired.mark, profit, now});
   }
+}
+
+void ledger::forget_instruments(const std::set<std::size_t>& numbers) {
+  for (auto& [name, who] : accounts_)
+    for (const auto on : numbers) {
+      who.positions.erase(on);
+      who.leverages.erase(on);
+    }
+  std::erase_if(deliveries_, [&](const delivered_position& each) { return numbers.contains(each.on); });
 }
 
 funding_payment ledger::pay_funding(account& who, std::size_t on, numeric size, numeric mark, base::moment now) {

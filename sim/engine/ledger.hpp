@@ -7,6 +7,7 @@
 
 #include <deque>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -92,6 +93,9 @@ public:
 
   /// Closes all positions in the instrument at its mark price, without a fee.
   void deliver(const listing& expired, base::moment now);
+
+  /// Drops the closed positions and the deliveries of these instruments. The wallets keep what they brought.
+  void forget_instruments(const std::set<std::size_t>& numbers);
 
   /// Oldest first; at most one for each account and instrument.
   [[nodiscard]] const std::vector<delivered_position>& deliveries() const noexcept { return deliveries_; }

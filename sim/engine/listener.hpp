@@ -8,6 +8,7 @@
 
 namespace cafnode::sim {
 
+struct listing;
 struct order_request;
 
 /// What a dialect hears of the engine, while the engine works: it must not call back into it. Changes of a book are
@@ -20,6 +21,11 @@ public:
   virtual void on_order(const order& changed) = 0;
   virtual void on_trade(const trade& made) = 0;
   virtual void on_user_trade(const user_trade& made) = 0;
+
+  /// An instrument is new. It may have the number of a forgotten instrument.
+  virtual void on_listed(listing& /*added*/, base::moment /*now*/) {}
+
+  virtual void on_delivered(const listing& /*expired*/, base::moment /*now*/) {}
 };
 
 enum class order_event : std::uint8_t { placed, triggered, edited, cancelled, failed };

@@ -81,13 +81,25 @@ void listing::record(const trade& made) {
 }
 
 listings::listings(std::vector<instrument> instruments, const exchange_options& options)
-    : instruments_{std::move(instruments)} {
-  for (std::size_t i = 0; i < instruments_.size(); ++i) {
-    all_.push_back(std::make_unique<listing>(instruments_[i], i, options.tape_max));
-    by_name_.emplace(instruments_[i].name, i);
-    if (instruments_[i].style != pay_style::spot && !instruments_[i].is_spread())
-      all_.back()->open_interest = instruments_[i].max_amount; // what the others hold
+    : tape_max_{options.tape_max}, chain_tape_max_{options.chain_tape_max} {
+  for (auto& each : instruments)
+    put(all_.size(), std::move(each));
+}
+
+listing& listings::put(std::size_t number, instrument listed) {
+  if (number == all_.size()) {
+    all_.emplace_back();
+    instruments_.emplace_back();
+  } else {
+    by_name_.erase(instruments_[number].name);
   }
+  const bool is_of_chain = listed.kind == instrument_kind::option && !listed.has_makers;
+  all_[number] = std::make_unique<listing>(listed, number, is_of_chain ? chain_tape_max_ : tape_max_);
+  by_name_.emplace(listed.name, number);
+  if (listed.style != pay_style::spot && !listed.is_spread())
+    all_[number]->open_interest = listed.max_amount; // what the others hold
+  instruments_[number] = std::move(listed);
+  return *all_[number];
 }
 
 const listing* listings::find(std::string_view name) const {

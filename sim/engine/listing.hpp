@@ -68,18 +68,24 @@ public:
   [[nodiscard]] listing* find(std::string_view name);
   [[nodiscard]] const listing* find(std::string_view name) const;
 
+  /// With the number of an instrument, that instrument is forgotten. With `all().size()`, the list grows.
+  listing& put(std::size_t number, instrument listed);
+
   [[nodiscard]] listing& at(std::size_t number) { return *all_[number]; }
 
   [[nodiscard]] std::vector<std::unique_ptr<listing>>& all() { return all_; }
 
   [[nodiscard]] const std::vector<std::unique_ptr<listing>>& all() const { return all_; }
 
+  /// As they were listed: an expiry that was moved later is not shown here.
   [[nodiscard]] const std::vector<instrument>& instruments() const { return instruments_; }
 
   /// What each is valued at.
   [[nodiscard]] std::vector<numeric> marks() const;
 
 private:
+  std::size_t tape_max_;
+  std::size_t chain_tape_max_;
   std::vector<instrument> instruments_;
   std::vector<std::unique_ptr<listing>> all_;
   std::map<std::string, std::size_t, std::less<>> by_name_;

@@ -84,6 +84,10 @@ public:
   virtual bool fill_order(const std::string& order_id, numeric amount, base::moment now) = 0;
   virtual bool cancel_order(const std::string& order_id, std::string_view reason, base::moment now) = 0;
 
+  /// Makes up to `count` trades of `amount`, each with a resting order that is drawn by chance. Only orders that have
+  /// more left than that are drawn, so none ends. Gives the ids of the trades.
+  virtual std::vector<std::string> fill_partly(std::size_t count, numeric amount, base::moment now) = 0;
+
   /// Fires the stops that the move reaches. False: there is no such instrument, or it cannot expire.
   virtual bool move_price(const price_move& move, base::moment now) = 0;
 

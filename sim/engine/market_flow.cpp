@@ -19,6 +19,12 @@ numeric walked(numeric now, numeric home, std::int64_t chance, std::int64_t vola
   return std::max(floor_to(moved, cent), cent);
 }
 
+/// What an option is worth at its expiry, in the base coin.
+numeric payout_of(const listing& option) {
+  const auto inside = option.what.call ? option.index - option.what.strike : option.what.strike - option.index;
+  return std::max(numeric{}, divide(inside, option.index));
+}
+
 } // namespace
 
 market_flow::market_flow(const exchange_options& options, listings& floor, matching& engine)
@@ -94,16 +100,42 @@ void market_flow::add_liquidity(listing& at, side of, numeric price, numeric amo
 
 void market_flow::tick(base::moment now) {
   walk();
+  ++ticks_;
   for (auto& each : floor_.all()) {
     if (each->is_delivered)
       continue;
-    price(*each);
-    if (!each->what.has_makers)
+    if (!each->what.has_makers) {
+      price_in_turn(*each);
       continue;
+    }
+    price(*each);
     requote(*each, now);
     if (chance_of(*each).chance(options_.taker_percent, 100) && !each->has_gap)
       send_taker(*each, now);
   }
+}
+
+/// Each tick prices a share of a chain, so that its tickers come evenly. A ticker is due also if the mark is the same.
+void market_flow::price_in_turn(listing& at) const {
+  const auto turns = static_cast<std::size_t>(options_.chain_tick_ms / options_.market_tick_ms);
+  if (turns == 0)
+    return price(at);
+  if ((ticks_ + at.number) % turns != 0)
+    return;
+  price(at);
+  ++at.changes;
+}
+
+void market_flow::open(listing& added) {
+  quotes_.resize(floor_.all().size());
+  quotes_[added.number] = {};
+  price(added);
+  ++added.changes;
+}
+
+void market_flow::settle(listing& expiring) const {
+  price(expiring);
+  expiring.mark = quotes_[expiring.number].mark.value_or(payout_of(expiring));
 }
 
 void market_flow::walk() {
@@ -120,10 +152,9 @@ void market_flow::price(listing& at) const {
   at.index = quotes_[at.number].index.value_or(at.index);
   at.mark = scale(at.index, (at.what.is_spread() ? 0 : 1'000'000) + at.what.basis_ppm, 1'000'000);
   if (at.what.kind == instrument_kind::option) {
-    const auto inside = at.what.call ? at.index - at.what.strike : at.what.strike - at.index;
     const auto distance = divide(absolute(at.index - at.what.strike), at.index);
     const auto time_value = std::max(numeric::scaled(2, 3), numeric::scaled(3, 2) - scale(distance, 1, 4));
-    at.mark = std::max(numeric{}, divide(inside, at.index)) + time_value;
+    at.mark = payout_of(at) + time_value;
   }
   at.mark = quotes_[at.number].mark.value_or(at.mark);
   if (at.first_mark.is_zero())

@@ -23,6 +23,12 @@ public:
   /// Draws no chance in a still market.
   void move(listing& at, const price_move& asked, base::moment now);
 
+  /// Gives a new instrument its prices.
+  void open(listing& added);
+
+  /// Sets the mark of an expiring option to what it pays out, unless `move` holds the mark.
+  void settle(listing& expiring) const;
+
 private:
   struct quotes {
     std::map<numeric, std::unique_ptr<order>> bids;
@@ -35,6 +41,7 @@ private:
   void tick(base::moment now);
   void walk();
   void price(listing& at) const;
+  void price_in_turn(listing& at) const;
   /// How much further from the mark others quote.
   [[nodiscard]] numeric gap_of(const listing& at) const;
   void requote(listing& at, base::moment now);
@@ -53,6 +60,7 @@ private:
   base::rng cheap_coin_chance_; // apart, so that a seed gives the other markets the same with and without that coin
   base::time_point next_{};
   bool started_ = false;
+  std::size_t ticks_ = 0;
   numeric btc_;
   numeric eth_;
   std::vector<quotes> quotes_;

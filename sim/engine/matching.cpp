@@ -135,6 +135,11 @@ std::uint64_t matching::user_trades_made(const std::string& account) const {
   return found == user_trades_.end() ? 0 : found->second.made;
 }
 
+void matching::forget_instruments(const std::set<std::size_t>& numbers) {
+  for (auto& [account, trades] : user_trades_)
+    std::erase_if(trades.kept, [&](const user_trade& each) { return numbers.contains(each.what.on); });
+}
+
 std::string matching::next_order_id(const instrument& on) {
   return id_of(rules_.order_id, on, ++order_numbers_[counter_of(rules_.ids, on)]);
 }

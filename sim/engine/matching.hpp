@@ -48,6 +48,9 @@ public:
   [[nodiscard]] const std::deque<user_trade>& user_trades(const std::string& account);
   [[nodiscard]] std::uint64_t user_trades_made(const std::string& account) const;
 
+  /// Drops the accounts' trades in these instruments.
+  void forget_instruments(const std::set<std::size_t>& numbers);
+
   [[nodiscard]] std::string next_order_id(const instrument& on);
   [[nodiscard]] std::string next_trigger_id(const instrument& on, const order& waiting);
 

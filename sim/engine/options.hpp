@@ -24,10 +24,12 @@ struct exchange_options {
 
   // The market. A tick moves the indexes, the makers and the takers; 0 ms means a still market without makers.
   std::int64_t market_tick_ms = 100;
-  int levels = 20;               // a maker's levels on each side
-  int taker_percent = 30;        // chance of a taker an instrument and tick
-  std::int64_t volatility = 3;   // largest move of an index in one tick, in 1/100000
-  std::size_t chain_options = 0; // Deribit lists so many more options
+  int levels = 20;                // a maker's levels on each side
+  int taker_percent = 30;         // chance of a taker an instrument and tick
+  std::int64_t volatility = 3;    // largest move of an index in one tick, in 1/100000
+  std::size_t chain_options = 0;  // Deribit lists so many more options
+  std::int64_t chain_days = 0;    // they expire on so many mornings in turn, and are replaced; 0: on one distant day
+  std::int64_t chain_tick_ms = 0; // instruments without makers get a new mark this often; 0: with every tick
   numeric btc_price = whole(60'000);
   numeric eth_price = whole(3'000);
 
@@ -48,6 +50,8 @@ struct exchange_options {
   std::size_t trades_max = 20'000;        // an account
   std::size_t labels_max = 1'000'000;     // an account; the uses of later ones are not counted
   std::size_t tape_max = 1'000;           // an instrument's public trades
+  std::size_t chain_tape_max = 20;        // those of an option without makers
+  std::size_t expired_chains_max = 2;     // so many times `chain_options` stay known after their delivery
   std::size_t accounts_max = 4'096;
 
   // Answers of open-order and state queries are this old.

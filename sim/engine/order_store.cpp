@@ -1,6 +1,7 @@
 #include "sim/engine/order_store.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace cafnode::sim {
 
@@ -48,7 +49,16 @@ order* order_store::find(const std::string& id, std::size_t on) {
 void order_store::forget_closed(const std::string& account) {
   for (auto& [name, mine] : accounts_)
     while ((account.empty() || name == account) && !mine.closed.empty())
-      forget(mine, *mine.closed.front());
+      forget_oldest(mine);
+}
+
+void order_store::forget_instruments(const std::set<std::size_t>& numbers) {
+  for (auto& [name, mine] : accounts_)
+    for (order* each : std::exchange(mine.closed, {}))
+      if (numbers.contains(each->on))
+        release(mine, *each);
+      else
+        mine.closed.push_back(each);
 }
 
 std::vector<order*> order_store::live(const std::string& account) {
@@ -126,7 +136,7 @@ void order_store::retire(order& closed, base::moment now) {
   mine.with_past.push_back(key_of(closed.id, closed.on));
   drop_old_past(mine, now);
   while (mine.closed.size() > std::max(options_.closed_orders_max, closed_min))
-    forget(mine, *mine.closed.front());
+    forget_oldest(mine);
 }
 
 /// What orders once were is of no use when no lagging query can look back so far.
@@ -137,12 +147,16 @@ void order_store::drop_old_past(drawer& of, base::moment now) {
       continue;
     if (now.steady - found->second->now.closed_at <= lag_max)
       return;
-    found->second->past = {};
+    found->second->past = std::vector<past_state>{}; // `= {}` would keep its memory
   }
 }
 
-void order_store::forget(drawer& of, order& closed) {
+void order_store::forget_oldest(drawer& of) {
+  release(of, *of.closed.front());
   of.closed.pop_front();
+}
+
+void order_store::release(drawer& of, order& closed) {
   const auto used = of.labels.find(closed.label);
   if (used != of.labels.end()) {
     std::erase(used->second, &closed);

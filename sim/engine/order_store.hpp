@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <unordered_map>
 #include <vector>
 
@@ -29,6 +30,8 @@ public:
 
   /// Drops the closed orders of one account, or of all if it is empty; their labels are free again.
   void forget_closed(const std::string& account);
+  /// Drops the closed orders in these instruments.
+  void forget_instruments(const std::set<std::size_t>& numbers);
   /// The account's live orders, oldest first.
   [[nodiscard]] std::vector<order*> live(const std::string& account);
   [[nodiscard]] std::vector<order*> live_of_connection(std::uint64_t connection);
@@ -84,7 +87,8 @@ private:
   }
 
   void drop_old_past(drawer& of, base::moment now);
-  void forget(drawer& of, order& closed);
+  void forget_oldest(drawer& of);
+  void release(drawer& of, order& closed);
 
   static constexpr std::size_t closed_min = 16; // so that what one call closed is still there for its answer
   static constexpr std::chrono::milliseconds lag_max{30'000};

@@ -39,6 +39,8 @@ struct venue_rules {
   id_format order_id{}; // empty: the number
   id_format trade_id{};
   std::function<std::string(const instrument&, const order&, std::uint64_t)> trigger_id{}; // empty: as `order_id`
+  /// What is listed when an instrument with `is_replaced` is delivered at that time. Its name must be new.
+  std::function<instrument(const instrument& as_listed, std::int64_t now_ms)> successor{};
   label_reuse labels = label_reuse::always;
   bool stops_keep_id = false;              // the order that a stop makes has the id of the stop
   bool edits_lose_place = false;           // also an edit to less at the same price

@@ -39,6 +39,7 @@ json::value index() {
       {"DELETE /faults, /faults?run=RUN, /faults/ID", "ends all, those of a run, or one"},
       {"POST /kill", "{target, how: rst|fin|code, code, reason}"},
       {"POST /market", "{action: fill|cancel, order_id, amount, reason}: as others on the market would; "
+                       "{action: fill_partly, count, amount}: so many trades with resting orders; "
                        "{action: price|release, instrument, price, mark, index, last, liquidity, funding_rate}; "
                        "{action: balance, account, currency, amount}"},
       {"GET /books?account=NAME&instrument=NAME", "positions with entry price, profit, fees, funding and margin"},
@@ -334,10 +335,12 @@ control_answer control_api::move_market(const json::object& body) {
     return move_price(body, action == "release");
   if (action == "balance")
     return set_balance(body);
+  if (action == "fill_partly")
+    return fill_partly(body);
   const auto id = text_param(body, "order_id");
   if ((action != "fill" && action != "cancel") || !id)
-    return wrong(400,
-                 "'action' must be fill or cancel, and 'order_id' names an open order; or price, release or balance");
+    return wrong(400, "'action' must be fill or cancel, and 'order_id' names an open order; or price, release, "
+                      "balance or fill_partly");
   const auto* given = body.if_contains("amount");
   const auto amount = given == nullptr ? numeric{} : decimal_of(*given).value_or(numeric::scaled(-1, 8));
   if (amount < numeric{})
@@ -348,6 +351,19 @@ control_answer control_api::move_market(const json::object& body) {
           : dialect_.market()->cancel_order(*id, text_param(body, "reason").value_or("risk_mitigation"), host_.now());
   dialect_.publish();
   return done ? control_answer{200, json::object{{"done", true}}} : wrong(404, "no such open order");
+}
+
+control_answer control_api::fill_partly(const json::object& body) {
+  constexpr std::int64_t count_max = 10'000;
+  const auto count = number_param(body, "count").value_or(numeric{});
+  if (count < whole(1) || count > whole(count_max) || !count.is_multiple_of(whole(1)))
+    return wrong(400, fmt::format("'count' must be a whole number from 1 to {}", count_max));
+  const auto amount = number_param(body, "amount").value_or(numeric{});
+  if (amount <= numeric{})
+    return wrong(400, "'amount' must be a number above 0");
+  const auto made = dialect_.market()->fill_partly(static_cast<std::size_t>(count.whole_part()), amount, host_.now());
+  dialect_.publish();
+  return {200, json::object{{"trade_ids", json::array(made.begin(), made.end())}}};
 }
 
 control_answer control_api::move_price(const json::object& body, bool releases) {

@@ -40,6 +40,7 @@ private:
   control_answer kill(boost::json::object body);
   control_answer move_market(const boost::json::object& body);
   control_answer move_price(const boost::json::object& body, bool releases);
+  control_answer fill_partly(const boost::json::object& body);
   control_answer set_balance(const boost::json::object& body);
   control_answer list_books(const boost::json::object& query);
   control_answer change_settings(const boost::json::object& body);

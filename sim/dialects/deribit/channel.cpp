@@ -161,9 +161,18 @@ bool channel::needs_account() const {
 }
 
 bool channel::covers(const listing& at) const {
+  if (family == channel_family::ended)
+    return false;
   if (on.has_value())
     return *on == at.number;
   return (kind == "any" || kind == name_of(at.what.kind)) && listed_under(at.what, currency);
+}
+
+void channel::end_if_replaced_by(const listing& added) {
+  if (on != added.number)
+    return;
+  on.reset();
+  family = channel_family::ended;
 }
 
 std::optional<channel> parse_channel(std::string_view name, const listings& floor) {

@@ -25,6 +25,7 @@ enum class channel_family : std::uint8_t {
   instrument_state,
   price_index,
   chart,
+  ended, // its instrument is forgotten
 };
 
 enum class feed_interval : std::uint8_t { raw, ms100, agg2 };
@@ -45,6 +46,9 @@ struct channel {
   [[nodiscard]] bool needs_account() const;
   [[nodiscard]] bool is_user() const;
   [[nodiscard]] bool covers(const listing& at) const;
+
+  /// Ends the channel if it is of an instrument whose number `added` has taken.
+  void end_if_replaced_by(const listing& added);
 };
 
 /// Nothing when there is no such channel.

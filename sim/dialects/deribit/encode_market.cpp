@@ -121,7 +121,7 @@ json::object encoder::instrument_object(const instrument& what) {
 
 json::object encoder::ticker_object(const listing& at, std::int64_t now_ms) {
   json::object made{{"timestamp", now_ms},
-                    {"state", "open"},
+                    {"state", at.is_delivered ? "delivered" : "open"},
                     {"instrument_name", at.what.name},
                     {"open_interest", number(at.open_interest)},
                     {"index_price", number(at.index)},

@@ -11,6 +11,10 @@ using namespace std::chrono;
 
 constexpr std::int64_t perpetual_end_ms = 32'503'708'800'000;
 
+constexpr std::int64_t first_id = 124'972;
+constexpr hours expiry_time{8};
+constexpr days far_ahead{60};
+
 numeric number(std::string_view text) {
   return numeric::parse(text).value();
 }
@@ -35,7 +39,7 @@ std::string date_name(sys_days day) {
 }
 
 std::int64_t end_ms(sys_days day) {
-  return duration_cast<milliseconds>((day + hours{8}).time_since_epoch()).count();
+  return duration_cast<milliseconds>((day + expiry_time).time_since_epoch()).count();
 }
 
 instrument inverse_future(const std::string& coin) {
@@ -134,6 +138,47 @@ instrument spot(const std::string& coin) {
   return made;
 }
 
+instrument as_listed(instrument made, std::int64_t id, std::int64_t created_ms) {
+  made.id = id;
+  made.maintenance_rate = number("0.01");
+  made.created_ms = created_ms;
+  return made;
+}
+
+instrument daily_option(sys_days day, std::int64_t strike, bool call) {
+  auto made = option(day, strike, call);
+  made.period = "day";
+  made.has_makers = false;
+  made.is_replaced = true;
+  return made;
+}
+
+/// A call and a put at each strike. Daily strikes lie between the round ones, so that no name is that of a monthly.
+std::vector<instrument> with_chain(std::vector<instrument> all, base::moment start, const exchange_options& options) {
+  const auto first_morning = floor<days>(start.wall - expiry_time) + days{1};
+  for (std::size_t place = 0; place < options.chain_options; ++place) {
+    const auto pair = static_cast<std::int64_t>(place / 2);
+    const auto strike = 40'000 + 100 * pair;
+    const bool call = place % 2 == 0;
+    auto made = options.chain_days == 0
+                    ? option(last_friday(start, far_ahead), strike, call)
+                    : daily_option(first_morning + days{pair % options.chain_days}, strike + 50, call);
+    made.has_makers = false;
+    all.push_back(as_listed(std::move(made), first_id + std::ssize(all), base::to_unix_ms(start.wall - days{1})));
+  }
+  return all;
+}
+
+/// The same strike, `chain_days` later. Mornings that the clock has jumped over are left out.
+instrument successor_of(const instrument& expired, std::int64_t now_ms, const exchange_options& options) {
+  auto day = floor<days>(sys_time<milliseconds>{milliseconds{expired.expires_ms}});
+  do
+    day += days{options.chain_days};
+  while (end_ms(day) <= now_ms);
+  return as_listed(daily_option(day, expired.strike.whole_part(), expired.call),
+                   expired.id + static_cast<std::int64_t>(options.chain_options), now_ms);
+}
+
 } // namespace
 
 bool listed_under(const instrument& what, std::string_view currency) {
@@ -141,9 +186,9 @@ bool listed_under(const instrument& what, std::string_view currency) {
          (what.kind == instrument_kind::spot && what.base == currency);
 }
 
-std::vector<instrument> default_instruments(base::moment start, numeric btc_price, std::size_t chain_options) {
+std::vector<instrument> default_instruments(base::moment start, numeric btc_price) {
   const auto near = last_friday(start, days{7});
-  const auto far = last_friday(start, days{60});
+  const auto far = last_friday(start, far_ahead);
   std::vector<instrument> all{inverse_perpetual("BTC"),
                               inverse_perpetual("ETH"),
                               dated_future("BTC", near, 2'000),
@@ -159,16 +204,9 @@ std::vector<instrument> default_instruments(base::moment start, numeric btc_pric
       for (const bool call : {true, false})
         all.push_back(option(near, strike, call));
   all.push_back(future_spread("BTC", near, 2'000));
-  for (std::size_t number = 0; number < chain_options; ++number) {
-    const auto strike = 40'000 + 100 * static_cast<std::int64_t>(number / 2);
-    all.emplace_back(option(far, strike, number % 2 == 0)).has_makers = false;
-  }
-  std::int64_t id = 124'972;
-  for (auto& each : all) {
-    each.id = id++;
-    each.maintenance_rate = number("0.01");
-    each.created_ms = base::to_unix_ms(start.wall) - 86'400'000;
-  }
+  std::int64_t id = first_id;
+  for (auto& each : all)
+    each = as_listed(std::move(each), id++, base::to_unix_ms(start.wall - days{1}));
   return all;
 }
 
@@ -187,11 +225,13 @@ venue_rules deribit_rules(base::moment start, const exchange_options& options) {
     const char direction = waiting.direction == side::buy ? 'B' : 'S';
     return on.settlement + (stop ? "-SL" : "-TP") + watched + direction + "-" + std::to_string(count);
   };
-  return {.instruments = default_instruments(start, options.btc_price, options.chain_options),
+  return {.instruments = with_chain(default_instruments(start, options.btc_price), start, options),
           .ids = id_scope::currency,
           .order_id = counted_from(1'000'000),
           .trade_id = counted_from(200'000),
           .trigger_id = trigger_id,
+          .successor = [options](const instrument& expired,
+                                 std::int64_t now_ms) { return successor_of(expired, now_ms, options); },
           .delivers = true,
           .at_band = band_rule::rests};
 }

@@ -14,10 +14,9 @@ namespace cafnode::sim {
 
 /// Two and more of each style, with expiries counted from `start`: perpetuals, dated futures, options, spot; and one
 /// future spread, in which nobody but accounts trades.
-[[nodiscard]] std::vector<instrument> default_instruments(base::moment start, numeric btc_price,
-                                                          std::size_t chain_options = 0);
+[[nodiscard]] std::vector<instrument> default_instruments(base::moment start, numeric btc_price);
 
-/// Those instruments, and how Deribit makes its ids.
+/// Those instruments, the chain that the options ask for, and how Deribit makes its ids.
 [[nodiscard]] venue_rules deribit_rules(base::moment start, const exchange_options& options);
 
 } // namespace cafnode::sim

@@ -178,6 +178,30 @@ bool local_exchange::cancel_order(const std::string& order_id, std::string_view 
   return true;
 }
 
+std::vector<std::string> local_exchange::fill_partly(std::size_t count, numeric amount, base::moment now) {
+  now_ = now;
+  is_each_trade_a_step_ = true; // they stand for as many takers, so each has its own messages
+  auto trade_ids = engine_.fill_partly(count, amount, now);
+  is_each_trade_a_step_ = false;
+  return trade_ids;
+}
+
+void local_exchange::on_user_trade(const user_trade& made) {
+  user_feeds_.on_user_trade(made);
+  if (is_each_trade_a_step_)
+    user_feeds_.end_step(out_);
+}
+
+void local_exchange::on_listed(listing& added, base::moment now) {
+  user_feeds_.on_listed(added);
+  market_feeds_.on_listed(added);
+  market_feeds_.announce_state(added, now, out_);
+}
+
+void local_exchange::on_delivered(const listing& expired, base::moment now) {
+  market_feeds_.announce_state(expired, now, out_);
+}
+
 bool local_exchange::move_price(const price_move& move, base::moment now) {
   now_ = now;
   const bool is_known = engine_.move_price(move, now);

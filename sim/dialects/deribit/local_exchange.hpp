@@ -36,6 +36,7 @@ public:
   [[nodiscard]] std::map<std::uint64_t, std::size_t> open_orders_by_connection() override;
   bool fill_order(const std::string& order_id, numeric amount, base::moment now) override;
   bool cancel_order(const std::string& order_id, std::string_view reason, base::moment now) override;
+  std::vector<std::string> fill_partly(std::size_t count, numeric amount, base::moment now) override;
   bool move_price(const price_move& move, base::moment now) override;
 
   bool set_balance(const std::string& account, const std::string& currency, numeric amount) override {
@@ -67,7 +68,9 @@ private:
 
   void on_trade(const trade& made) override { market_feeds_.on_trade(made); }
 
-  void on_user_trade(const user_trade& made) override { user_feeds_.on_user_trade(made); }
+  void on_user_trade(const user_trade& made) override;
+  void on_listed(listing& added, base::moment now) override;
+  void on_delivered(const listing& expired, base::moment now) override;
 
   rpc_error barrier(const caller& who, const method_entry& what);
   rpc_answer run(const caller& who, const method_entry& what, const boost::json::object& given, base::moment now);
@@ -86,6 +89,7 @@ private:
   std::deque<late_call> late_;
   std::vector<notification> out_;
   base::moment now_;
+  bool is_each_trade_a_step_ = false;
   bool settling_ = false;
   bool maintenance_ = false;
 };

@@ -41,8 +41,26 @@ std::map<numeric, numeric> totals_of(const order_book& book, side of) {
 market_feeds::market_feeds(const exchange_options& options, listings& floor, encoder& writer)
     : floor_{floor}, writer_{writer}, agg2_{std::chrono::milliseconds{options.agg2_ms}} {
   for (const auto& each : floor_.all())
-    each->book.listen(
-        [this, at = each.get()](side of, numeric price, numeric before, numeric) { on_level(*at, of, price, before); });
+    on_listed(*each);
+}
+
+void market_feeds::on_listed(listing& added) {
+  added.book.listen(
+      [this, &added](side of, numeric price, numeric before, numeric) { on_level(added, of, price, before); });
+  books_.erase(added.number);
+  for (auto& [name, each] : feeds_)
+    each.what.end_if_replaced_by(added);
+}
+
+void market_feeds::announce_state(const listing& at, base::moment now, std::vector<notification>& out) {
+  constexpr std::string_view prefix = "instrument.state.";
+  const json::object data{{"timestamp", base::to_unix_ms(now.wall)},
+                          {"state", at.is_delivered ? "delivered" : "open"},
+                          {"instrument_name", at.what.name}};
+  for (auto each = feeds_.lower_bound(std::string{prefix}); each != feeds_.end() && each->first.starts_with(prefix);
+       ++each)
+    if (each->second.what.covers(at))
+      out.push_back({each->first, {}, write_exact(data)});
 }
 
 void market_feeds::subscribed(const std::string& name, const channel& what) {
@@ -75,8 +93,11 @@ void market_feeds::on_level(listing& at, side of, numeric price, numeric before)
 
 void market_feeds::on_trade(const trade& made) {
   json::value shown;
-  for (auto& [name, each] : feeds_) {
-    if (each.what.family != channel_family::trades || !each.what.covers(floor_.at(made.on)))
+  constexpr std::string_view prefix = "trades."; // a chain's tickers are not looked at
+  for (auto found = feeds_.lower_bound(std::string{prefix}); found != feeds_.end() && found->first.starts_with(prefix);
+       ++found) {
+    feed& each = found->second;
+    if (!each.what.covers(floor_.at(made.on)))
       continue;
     if (shown.is_null())
       shown = writer_.trade_object(made);

@@ -25,7 +25,10 @@ public:
   /// The first message of a channel that starts with one; empty when it does not.
   [[nodiscard]] std::string snapshot(const std::string& name, const channel& what, base::moment now);
 
+  void on_listed(listing& added);
   void on_trade(const trade& made);
+  /// Says on the channels `instrument.state` that an instrument is open or delivered.
+  void announce_state(const listing& at, base::moment now, std::vector<notification>& out);
   /// Sends `data` on a channel when somebody listens.
   void announce(const std::string& name, const boost::json::value& data, std::vector<notification>& out);
 

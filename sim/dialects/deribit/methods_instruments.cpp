@@ -2,8 +2,11 @@
 #include "sim/dialects/deribit/instruments.hpp"
 #include "sim/dialects/deribit/methods.hpp"
 
+#include <fmt/chrono.h>
+
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 
 namespace cafnode::sim {
@@ -122,6 +125,27 @@ rpc_answer get_index_price(trading_rooms& rooms, request& asked) {
   return failed(bad_parameter("index_name", "invalid value"));
 }
 
+/// The index on each day on which a known instrument was delivered, newest first.
+rpc_answer get_delivery_prices(trading_rooms& rooms, request& asked) {
+  const auto name = asked.in.text("index_name");
+  const auto offset = asked.in.whole("offset", 0, 0, 1'000'000);
+  const auto count = asked.in.whole("count", 10, 1, 1'000);
+  if (asked.in.failed())
+    return failed(asked.in.why());
+  if (std::ranges::count(rooms.floor.instruments(), name, &instrument::index) == 0)
+    return failed(bad_parameter("index_name", "invalid value"));
+  std::map<std::string, numeric, std::greater<>> prices;
+  for (const auto& each : rooms.floor.all())
+    if (each->is_delivered && each->what.index == name)
+      prices.emplace(fmt::format("{:%Y-%m-%d}", fmt::gmtime(std::time_t{each->what.expires_ms / 1'000})), each->index);
+  json::array rows;
+  std::int64_t place = 0;
+  for (const auto& [date, price] : prices)
+    if (place++ >= offset && std::ssize(rows) < count)
+      rows.push_back(json::object{{"date", date}, {"delivery_price", rooms.writer.number(price)}});
+  return answered(json::object{{"data", std::move(rows)}, {"records_total", prices.size()}});
+}
+
 rpc_answer get_index_price_names(trading_rooms& rooms, request&) {
   std::set<std::string> names;
   for (const auto& each : rooms.floor.all())
@@ -146,6 +170,7 @@ constexpr method_entry entries[] = {
     {"public/get_book_summary_by_instrument", get_summary_by_instrument},
     {"public/get_book_summary_by_currency", get_summary_by_currency},
     {"public/get_index_price", get_index_price},
+    {"public/get_delivery_prices", get_delivery_prices},
     {"public/get_index_price_names", get_index_price_names},
     {"public/get_supported_index_names", get_index_price_names},
     {"public/status", status},

@@ -57,6 +57,8 @@ struct settings : host_settings {
 
   // The rest.
   std::int64_t stops_max = 100;
+  std::int64_t chain_days = 0;
+  std::int64_t chain_tick_ms = 0;
   std::int64_t funding_every_ms = 28'800'000;
   bool testnet = true;
   std::string version = "1.2.26";

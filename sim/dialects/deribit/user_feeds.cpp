@@ -42,6 +42,11 @@ void user_feeds::unsubscribed(const std::string& name) {
     feeds_.erase(found);
 }
 
+void user_feeds::on_listed(const listing& added) {
+  for (auto& [name, each] : feeds_)
+    each.what.end_if_replaced_by(added);
+}
+
 void user_feeds::on_order(const order& changed) {
   if (!feeds_.empty())
     put(step_[changed.account][changed.on].orders, changed.key,

@@ -21,6 +21,7 @@ public:
   void subscribed(const std::string& name, const channel& what);
   void unsubscribed(const std::string& name);
 
+  void on_listed(const listing& added);
   void on_order(const order& changed);
   void on_user_trade(const user_trade& made);
 

@@ -141,6 +141,8 @@ std::unique_ptr<dialect> make_deribit(host_services& host, exchange_options opti
   const auto& given = dynamic_cast<const settings&>(host.options);
   options.stops_max = static_cast<std::size_t>(given.stops_max);
   options.chain_options = static_cast<std::size_t>(given.extra_instruments);
+  options.chain_days = given.chain_days;
+  options.chain_tick_ms = given.chain_tick_ms;
   auto owned = make_exchange(std::move(options), host.audit, host.clock.now());
   exchange& market = *owned;
   return std::make_unique<deribit_dialect>(host, market, std::move(owned));

@@ -171,6 +171,20 @@ TEST_CASE("an expired future is delivered at its mark, and is no longer listed")
   CHECK(text_at(b.send("public/get_instruments", {{"expired", true}}), "/result/0/instrument_name") == future);
 }
 
+TEST_CASE("the control API fills resting orders partly, and refuses a bad count or amount") {
+  deribit_bench b;
+  b.send("private/buy", {{"amount", 1'000}, {"price", 50'000}});
+  const auto fill = [&b](const json& count, const json& amount) {
+    return b.try_control("/market", {{"action", "fill_partly"}, {"count", count}, {"amount", amount}});
+  };
+  CHECK(fill(0, 10).status == 400);
+  CHECK(fill(10'001, 10).status == 400);
+  CHECK(fill("1.5", 10).status == 400);
+  CHECK(fill(1, 0).status == 400);
+  CHECK(fill(3, 10).body.at("trade_ids").as_array().size() == 3);
+  CHECK(b.booked("BTC-PERPETUAL", "size") == "30");
+}
+
 TEST_CASE("a price that was set holds until it is released, and a bad one is refused") {
   deribit_bench b{{}, 100};
   const auto status = [&b](object body) {
