@@ -48,7 +48,7 @@ struct exchange_options {
   std::chrono::seconds history_lag{60};   // what is younger is not in the history yet
   std::size_t closed_orders_max = 20'000; // an account; older ones are forgotten for good
   std::size_t trades_max = 20'000;        // an account
-  std::size_t labels_max = 1'000'000;     // an account; the uses of later ones are not counted
+  std::size_t labels_max = 100'000;       // an account; a second use of an older one is not noticed
   std::size_t tape_max = 1'000;           // an instrument's public trades
   std::size_t chain_tape_max = 20;        // those of an option without makers
   std::size_t expired_chains_max = 2;     // so many times `chain_options` stay known after their delivery

@@ -30,10 +30,21 @@ order& order_store::add(order created) {
     waiting_.emplace(placed.key, &placed);
   if (!placed.label.empty()) {
     mine.labels[placed.label].push_back(&placed);
-    if (placed.stop_id.empty() && mine.label_uses.size() < options_.labels_max)
-      ++mine.label_uses[placed.label];
+    if (placed.stop_id.empty())
+      count_use(mine, placed.label);
   }
   return placed;
+}
+
+void order_store::count_use(drawer& of, const std::string& label) const {
+  if (++of.label_uses[label] == 1)
+    of.latest_labels.push_back(label);
+  if (of.latest_labels.size() <= options_.labels_max)
+    return;
+  const auto oldest = of.label_uses.find(of.latest_labels.front());
+  of.latest_labels.pop_front();
+  if (oldest->second == 1 || of.label_uses.size() > 2 * options_.labels_max)
+    of.label_uses.erase(oldest);
 }
 
 order* order_store::find(const std::string& id) {

@@ -79,13 +79,15 @@ private:
     std::deque<order*> closed;
     std::deque<std::string> with_past; // ids of the latest closed ones: what they were is still kept
     std::map<std::string, std::vector<order*>> labels;
-    std::map<std::string, std::size_t> label_uses; // every label ever, up to a bound
+    std::map<std::string, std::size_t> label_uses; // the latest labels, and as many older ones that were used twice
+    std::deque<std::string> latest_labels;         // oldest first
   };
 
   [[nodiscard]] std::string key_of(const std::string& id, std::size_t on) const {
     return ids_per_instrument_ ? id + "@" + std::to_string(on) : id;
   }
 
+  void count_use(drawer& of, const std::string& label) const;
   void drop_old_past(drawer& of, base::moment now);
   void forget_oldest(drawer& of);
   void release(drawer& of, order& closed);

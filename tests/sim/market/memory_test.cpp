@@ -55,6 +55,17 @@ SCENARIO("a label does not make an order unique, and the exchange tells who used
   CHECK(world.good("private/cancel_by_label", R"({"label":"twin"})").as_int64() == 0);
 }
 
+SCENARIO("a label that is used twice is noticed however many came before, and is not forgotten") {
+  auto options = still_market();
+  options.labels_max = 4;
+  exchange_world world{options};
+  for (const std::string label : {"a", "b", "c", "d", "e", "twin", "twin", "a", "f", "g", "h", "i"})
+    world.order("buy", "50000", "10", R"(,"label":")" + label + "\"");
+  const auto twice = sim::inspect(*world.venue).labels_used_twice();
+  REQUIRE(twice.size() == 1);
+  CHECK(twice[0].label == "twin");
+}
+
 SCENARIO("a closed order is forgotten after its retention, for good if it never traded") {
   exchange_world world;
   const auto id = id_of(world.order("buy", "50000", "10", R"(,"label":"old")"));
