@@ -3,6 +3,7 @@
 #include "bench/heartbeat_bench.hpp"
 #include "bench/report.hpp"
 #include "bench/run_sizes.hpp"
+#include "bench/scale_bench.hpp"
 #include "runtime/base/standard_output.hpp"
 
 #include <CLI/CLI.hpp>
@@ -170,6 +171,33 @@ void add_gateway(CLI::App& app, gateway_options* options, std::function<report()
   gateway->callback([options, &bench] { bench = [options] { return run_gateway(*options); }; });
 }
 
+void add_scale(CLI::App& app, std::function<report()>& bench) {
+  const auto options = std::make_shared<scale_options>();
+  auto* scale = app.add_subcommand("scale", "A market maker's chain of options on three nodes, beside a tenth of it");
+  scale->add_option("--case", options->cases, "All unless said")
+      ->delimiter(',')
+      ->check(CLI::IsMember(scale_options{}.cases));
+  scale->add_option("--part", options->parts, "All unless said; only chain has a takeover")
+      ->delimiter(',')
+      ->check(CLI::IsMember(scale_options{}.parts));
+  scale->add_option("--instruments", options->instruments, "Of chain; each has two quotes, and every 25 have a key")
+      ->check(CLI::Range(10, 1'500)) // each key has two of a gateway's 128 sockets
+      ->capture_default_str();
+  scale->add_option("--rounds", options->rounds, "Of chain; tenth has ten times as many")
+      ->check(CLI::Range(1, 100))
+      ->capture_default_str();
+  scale->add_option("--idle", options->idle_seconds, "Seconds of each measurement at rest")
+      ->check(CLI::Range(1, 25)) // the longest step is read afterwards, and covers 30 s
+      ->capture_default_str();
+  scale->add_option("--rate", options->takeover_rate, "Orders per second that the account may send in the takeover")
+      ->check(CLI::Range(5, 100'000))
+      ->capture_default_str();
+  scale->add_option("--folder", options->folder, "On the disk of the logs")
+      ->check(CLI::ExistingDirectory)
+      ->capture_default_str();
+  scale->callback([options, &bench] { bench = [options] { return run_scale(*options); }; });
+}
+
 void add_counts(CLI::App& app, std::function<report()>& bench) {
   const auto options = std::make_shared<counts_options>();
   auto* counts =
@@ -277,6 +305,7 @@ int run(int argc, char** argv) {
   add_pools(app, &sizes.pools, bench);
   add_dashboard(app, &sizes.dashboard, bench);
   add_gateway(app, &sizes.gateway, bench);
+  add_scale(app, bench);
   add_counts(app, bench);
   add_egress(app, &sizes.egress, bench);
   add_foresight(app, &sizes.foresight, bench);

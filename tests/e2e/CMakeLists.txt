@@ -115,8 +115,9 @@ add_test(NAME pool_keys COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DI
 set_tests_properties(pools_in_trouble pool_keys PROPERTIES LABELS "e2e;full" TIMEOUT 400)
 add_test(NAME pools_bench COMMAND caf-bench pools --rounds 1
                                   --case master_killed,move,placement,big_takeover,cancel_all,edits,idle_node)
-set_tests_properties(run_smoke cluster_bench failover_bench pools_bench PROPERTIES LABELS "e2e;full" TIMEOUT 300
-                     ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")
+add_test(NAME scale_bench COMMAND caf-bench scale --instruments 200 --rounds 1 --idle 1)
+set_tests_properties(run_smoke cluster_bench failover_bench pools_bench scale_bench
+                     PROPERTIES LABELS "e2e;full" TIMEOUT 300 ENVIRONMENT "CAFNODE_BIN=${CMAKE_BINARY_DIR}/bin")
 
 # All 20 weeks: the recall of two, with their 80 faults, scatters by 0.03.
 add_test(NAME foresight_bench COMMAND caf-bench foresight)
