@@ -1,0 +1,1 @@
+"""The parts of scripts/soak.py. See docs/guides/soak.md."""
