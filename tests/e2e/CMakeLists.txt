@@ -64,6 +64,10 @@ cafnode_script_test(strategy_failover ${CAFNODE_CLIENT_PYTHON}
   EXTENDED two_nodes_share_the_last_room a_lease_ends_with_its_node a_halt_outlives_the_cluster
            the_client_leaves_a_frozen_node the_client_renews_only_for_a_live_loop
            the_client_is_current_and_cancels_without_a_majority)
+cafnode_check(tree.soak_can_fail ${Python3_EXECUTABLE} scripts/soak_test.py)
+add_test(NAME soak_trial
+  COMMAND ${CAFNODE_CLIENT_PYTHON} "${PROJECT_SOURCE_DIR}/scripts/soak.py" --trial --bin $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(soak_trial PROPERTIES LABELS "e2e;full" TIMEOUT 600)
 add_test(NAME python_client COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/python_client.py")
 add_test(NAME client_rules COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/client_rules.py")
 set_tests_properties(python_client client_rules PROPERTIES LABELS unit TIMEOUT 60)
