@@ -45,7 +45,7 @@ class Conductor:
             async with self._flow.paused():
                 self._say("comparing the positions")
                 await self._audit.attempts()
-                await self._audit.positions()
+                await self._audit.positions(self._desk.instruments() if self._plan.trial else None)
         self._say("reading the histories")
         await self._audit.fills(self._flow.trade_ids)
         await self._audit.days()
@@ -74,7 +74,7 @@ class Conductor:
         await self._cluster.assign(home=self._cluster.lasting, master=self._cluster.lasting)
         await require("the book is whole", self._faults.missing_quotes)
         await self._audit.attempts()
-        await self._audit.positions({each.instrument for each in self._desk.quotes})
+        await self._audit.positions(self._desk.instruments())
         await self._probes.measure_edits()
 
     async def _trade_until(self, day: float) -> None:

@@ -62,10 +62,13 @@ class Desk:
             self.clients.append(client)
             stack.callback(tasks.create_task(self._read_events(client)).cancel)
 
+    def instruments(self) -> set[str]:
+        return {each.instrument for each in self.quotes}
+
     def follow_chain(self, marks: Mapping[str, str]) -> None:
         """Drops the quotes of expired options, and adds those of new options. `mend` places them."""
         self.quotes = [each for each in self.quotes if each.instrument in marks]
-        quoted = {each.instrument for each in self.quotes}
+        quoted = self.instruments()
         for place, (name, mark) in enumerate(marks.items()):
             client = self.clients[place * len(self.clients) // len(marks)]
             for side, sign in zip(SIDES, (-1, 1)) if name not in quoted else ():

@@ -34,7 +34,7 @@ class Faults:
         at = clock.next_time_of_day(clock.EXPIRY_SECONDS)
         async with self._flow.paused():
             wall.jump_to(at - LEAD_SECONDS)
-        old = {each.instrument for each in self._desk.quotes}
+        old = self._desk.instruments()
         await clock.sleep_until(at - LEAD_SECONDS / 2)
         self._flow.replaces = False  # to a replacement, an expired quote would look lost
         await clock.sleep_until(at - KILL_BEFORE_EXPIRY_SECONDS)
@@ -65,7 +65,7 @@ class Faults:
             return (f"of {wanted} quotes, {pool['open']} are open and {pool['in_doubt']} in doubt; {pool['troubles']}; "
                     f"the last refusal was {self._desk.last_refusal or 'none'}")
         counts = collections.Counter(each["instrument_name"] for each in await self._cluster.exchange.get("/orders"))
-        if wrong := {each.instrument for each in self._desk.quotes if counts[each.instrument] != 2}:
+        if wrong := {name for name in self._desk.instruments() if counts[name] != 2}:
             return f"{len(wrong)} options have not two orders at the exchange, such as {min(wrong)}"
         if not await self._desk.edit(self._desk.draw(1)):
             return f"an edit fails: {self._desk.last_refusal}"
