@@ -46,7 +46,7 @@ def read_arguments() -> argparse.Namespace:
                                 help=f"{HELP[each.name]} ({each.default})")
     parser.add_argument("--busy-host", action="store_true", default=None,
                         help="longer times before a node counts as lost, for a machine that is short of cores")
-    parser.add_argument("--trial", action="store_true", help="a small run, in which flatness and deliveries are not judged")
+    parser.add_argument("--trial", action="store_true", help="a small run; flatness and deliveries are not judged")
     return parser.parse_args()
 
 
