@@ -39,6 +39,15 @@ bool needs_storing(const risk::command::any& what, const risk::rule_book& rules)
   });
 }
 
+/// A single node stores all its rules as one record of its journal, which has 1 MiB at most. Only keys and limits,
+/// which come one at a time, may go beyond the usual bounds.
+bool has_room_in_note(const risk::command::any& what, const risk::rule_book& rules) {
+  constexpr std::size_t bytes_max = 300'000;
+  return (std::holds_alternative<risk::command::create_key>(what) ||
+          std::holds_alternative<risk::command::set_limits>(what)) &&
+         risk::written(rules).size() < bytes_max;
+}
+
 /// For rules that cannot be read. No order may pass limits that nobody knows, but the node has to run for its cancels.
 risk::rule_book halted_without_rules(const own_rules_inputs& inputs, const std::string& unreadable) {
   const auto level = inputs.records->note(orders::ledger_archive::level_note);
@@ -155,6 +164,7 @@ void own_rules::book(const std::string& connection, const std::vector<risk::comm
 
 risk::rule_result own_rules::apply(const risk::command::any& what) {
   const auto last_position = rules_.positions().last();
+  rules_.use_large_room(has_room_in_note(what, rules_));
   auto result = state().apply(what, inputs_.node);
   if (!result.refusal.empty())
     return result;

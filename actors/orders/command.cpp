@@ -13,7 +13,7 @@ void fields(Archive& all, risk_evidence& of) {
 
 template<class Archive>
 void fields(Archive& all, block_use& of) {
-  all(of.is_ahead, of.growth, of.shows_label);
+  all(of.is_ahead, of.growth, of.shows_label, of.spare_code);
 }
 
 template<class Archive>

@@ -24,9 +24,10 @@ struct risk_evidence {
 
 /// What a request at the home of a direct pool takes from its block. Needs features::direct_pools.
 struct block_use {
-  bool is_ahead = false;    // it is sent before the log has it, so the log cannot refuse it
-  numeric growth{};         // of the order's open amount; it comes out of the reserves
-  bool shows_label = false; // the strategy's own label follows the direct one at the exchange
+  bool is_ahead = false;                     // it is sent before the log has it, so the log cannot refuse it
+  numeric growth{};                          // of the order's open amount; it comes out of the reserves
+  bool shows_label = false;                  // the strategy's own label follows the direct one at the exchange
+  std::optional<std::uint32_t> spare_code{}; // of the key, in that direct label; needs features::block_rules
 };
 
 /// A user wants an order. Its number is the ledger's next.

@@ -45,6 +45,9 @@ inline constexpr feature standing_targets{9,
                                           "flattens that go on, stops that follow a position, or bounds of leverage"};
 inline constexpr feature outside_positions{9, "positions outside the pools, or prices of positions that are set"};
 inline constexpr feature kept_credits{9, "saved credits that stay with a node beside a direct pool's home"};
+inline constexpr feature block_rules{9,
+                                     "blocks for families of instruments, standing reserves, or spare codes of keys"};
+inline constexpr feature large_books{9, "higher bounds of keys, limits and corrected positions"};
 } // namespace features
 
 } // namespace cafnode::orders

@@ -137,13 +137,21 @@ std::size_t length_max(std::size_t name) {
 
 } // namespace
 
+std::uint32_t usual_code_of(std::string_view key) noexcept {
+  static_assert(key_codes == values_of(direct::key));
+  return static_cast<std::uint32_t>(mixed_hash_of(key) % key_codes);
+}
+
 std::uint64_t direct_mark_of(std::string_view keyed_id) noexcept {
-  return mixed_hash_of(key_of_id(keyed_id)) % values_of(direct::key) * values_of(direct::id) + 1 +
-         mixed_hash_of(keyed_id) % (values_of(direct::id) - 1);
+  return with_key_code(1 + mixed_hash_of(keyed_id) % (values_of(direct::id) - 1), usual_code_of(key_of_id(keyed_id)));
+}
+
+std::uint64_t with_key_code(std::uint64_t direct_mark, std::uint32_t code) noexcept {
+  return code % key_codes * values_of(direct::id) + direct_mark % values_of(direct::id);
 }
 
 bool is_mark_of_key(std::uint64_t direct_mark, std::string_view key) noexcept {
-  return direct_mark != 0 && direct_mark / values_of(direct::id) == mixed_hash_of(key) % values_of(direct::key);
+  return direct_mark != 0 && direct_mark / values_of(direct::id) == usual_code_of(key);
 }
 
 label_shape::label_shape(std::string_view connection, std::string_view system, const venues::label_rules& rules)

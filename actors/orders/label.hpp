@@ -21,9 +21,15 @@ struct label_parts {
   friend bool operator==(const label_parts&, const label_parts&) = default;
 };
 
-/// A code of the key and 45 bits of its id, as in `bid-1@maker`; never 0.
+inline constexpr std::uint32_t key_codes = 1'024;
+
+/// One pair of keys in `key_codes` has the same. A block then gives one of them a spare code.
+[[nodiscard]] std::uint32_t usual_code_of(std::string_view key) noexcept;
+/// The usual code of the key and 45 bits of its id, as in `bid-1@maker`; never 0.
 [[nodiscard]] std::uint64_t direct_mark_of(std::string_view keyed_id) noexcept;
-/// Whether that mark may be of this key. One pair of keys in 1,024 has the same code.
+/// The mark of the same id, with that code for its key.
+[[nodiscard]] std::uint64_t with_key_code(std::uint64_t direct_mark, std::uint32_t code) noexcept;
+/// Whether that mark has the usual code of this key.
 [[nodiscard]] bool is_mark_of_key(std::uint64_t direct_mark, std::string_view key) noexcept;
 
 /// Writes and reads the labels of one connection: `<connection>.<birth>.<intent>.<epoch>.<attempt>.<check>`, numbers in

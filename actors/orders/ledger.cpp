@@ -98,8 +98,11 @@ applied ledger::apply(const command::place& what) {
 
 applied ledger::apply(const command::place_ahead& ahead) {
   const auto& id = ahead.what.id;
-  return take_in(ahead.what, ahead.what.block ? label_parts{birth_ms_, last_ + 1, 1, 1, direct_mark_of(id)}
-                                              : label_parts{birth_ms_, last_ + 1, labels_.mark_of(id), 1});
+  const auto& block = ahead.what.block;
+  if (!block)
+    return take_in(ahead.what, {birth_ms_, last_ + 1, labels_.mark_of(id), 1});
+  const auto mark = block->spare_code ? with_key_code(direct_mark_of(id), *block->spare_code) : direct_mark_of(id);
+  return take_in(ahead.what, {birth_ms_, last_ + 1, 1, 1, mark});
 }
 
 applied ledger::take_in(const command::place& what, const label_parts& first) {
@@ -215,15 +218,26 @@ applied ledger::apply(const command::lost&) {
   for (auto& [number, one] : live_) {
     if (!may_live(one))
       continue;
-    count(one, false);
-    for (auto& each : one.attempts)
-      if (!each.is_over() && !CAFNODE_MUTANT(old_word_trusted))
-        doubt(each, limits_.lag_max_ms);
-    if (CAFNODE_MUTANT(loss_is_release))
+    // An order in doubt keeps its exposure. `count` would look that up twice for each order, which doubles the time.
+    for (auto& each : one.attempts) {
+      if (each.is_over() || CAFNODE_MUTANT(old_word_trusted))
+        continue;
+      if (each.standing != standing::in_doubt) {
+        --open_;
+        ++in_doubt_;
+      }
+      doubt(each, limits_.lag_max_ms);
+    }
+    if (one.is_wanted && one.asked.after_loss == after_loss::cancel) {
+      one.is_wanted = false;
+      unwanted_.insert(number);
+    }
+    if (CAFNODE_MUTANT(loss_is_release)) {
+      count(one, false);
       for (auto& each : one.attempts)
         end_unplaced(each, ending::forgotten);
-    one.is_wanted = one.is_wanted && one.asked.after_loss != after_loss::cancel;
-    count(one, true);
+      count(one, true);
+    }
     touched_.push_back(number);
     done.changed = true;
   }

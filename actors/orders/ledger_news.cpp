@@ -271,7 +271,8 @@ applied ledger::take_stray(const venues::order_report& report, const std::string
     one->note = "placed by an earlier run that left no record of it";
     const auto parts = labels_.read(label).value_or(label_parts{});
     if (parts.direct_mark != 0) {
-      one->id = key.empty() ? unnamed_id(parts.direct_mark) : keyed_id(unnamed_id(parts.direct_mark), key);
+      one->id = key.empty() ? unnamed_id(parts.direct_mark)
+                            : keyed_id(unnamed_id(with_key_code(parts.direct_mark, usual_code_of(key))), key);
       one->note = std::string{lost_note} + "its node was lost before the log had it";
       one->origin.label = label_shape::appended_to(label);
     } else if (parts.epoch != 0) {

@@ -39,7 +39,7 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
       pool_{context.tables().pools.at(offer.spec.name).spec},
       lease_{std::make_shared<base::lease_cell>(*context.inputs.lease_clock)},
       journal_{std::make_shared<tenure_journal>(std::move(wake))},
-      block_{context, name, *tenure_} {
+      block_{context, name, *tenure_, session::venue_of(*offer.each.exchange).orders.wide_lists} {
   const auto& row = at_.tables().connections.at(name);
   had_other_ids_ = row.has_other_ids;
   auto archive = std::make_unique<orders::ledger_archive>();
@@ -266,8 +266,8 @@ void berth::report(bool is_due) {
     return;
   const auto& block = block_.next(is_due, said_.is_swept && ((said_.is_live && !said_.is_silent) || !is_home()));
   const auto& told = said_.block;
-  if (gist() == before &&
-      std::tie(block.from_ms, block.instruments, block.keys) == std::tie(told.from_ms, told.instruments, told.keys))
+  if (gist() == before && std::tie(block.from_ms, block.instruments, block.keys, block.families) ==
+                              std::tie(told.from_ms, told.instruments, told.keys, told.families))
     return;
   said_.block = block;
   exchange_records(); // it speaks of all before it

@@ -51,14 +51,14 @@ bool position_book::remember(const command::position_moved& what) {
   if (knows(what))
     return false;
   moves_.push_back({what.account, what.instrument, what.id, what.change, what.at_ms});
-  if (moves_.size() > moves_kept)
+  if (moves_.size() > bound(moves_kept))
     moves_.pop_front();
   return true;
 }
 
 position_entry* position_book::touch(const position_holder& holder, const std::string& instrument) {
   auto name = row_name(holder.scope, holder.pool, instrument);
-  if (rows_.size() >= rows_max && !rows_.contains(name))
+  if (rows_.size() >= bound(rows_max) && !rows_.contains(name))
     return nullptr;
   auto& row = rows_.try_emplace(std::move(name), position_entry{holder.scope, holder.pool, instrument}).first->second;
   row.number = ++last_;
@@ -168,7 +168,7 @@ outside_entry* position_book::open_outside(const account_instrument& place) {
     outside_.erase(std::ranges::min_element(outside_, {}, [&is_empty](const auto& each) {
       return std::pair{!is_empty(each), std::max(each.second.read_ms, each.second.traded_ms)};
     }));
-  return outside_.size() < rows_max ? &outside_[place] : nullptr;
+  return outside_.size() < bound(rows_max) ? &outside_[place] : nullptr;
 }
 
 base::numeric position_book::outside_size(const account_instrument& place, std::vector<std::string> pools) const {

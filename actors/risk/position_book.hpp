@@ -97,7 +97,14 @@ public:
   /// The pool that has last taken over from this one; empty: none has.
   [[nodiscard]] std::string_view successor_of(std::string_view pool) const;
 
-  [[nodiscard]] bool has_room_for(std::size_t more_rows) const noexcept { return rows_.size() + more_rows <= rows_max; }
+  [[nodiscard]] bool has_room_for(std::size_t more_rows) const noexcept {
+    return rows_.size() + more_rows <= bound(rows_max);
+  }
+
+  /// See rule_book::large_room.
+  void use_room(std::size_t factor) noexcept { room_ = factor; }
+
+  [[nodiscard]] std::size_t bound(std::size_t usual) const noexcept { return usual * room_; }
 
   /// Null: there is no room.
   outside_entry* open_outside(const account_instrument& place);
@@ -132,6 +139,7 @@ private:
   void drop_plain_rows();
 
   std::map<std::string, position_entry, std::less<>> rows_;
+  std::size_t room_ = 1;
   std::deque<move> moves_;
   std::uint64_t last_ = 0;
   std::map<account_instrument, outside_entry> outside_;

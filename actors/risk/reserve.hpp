@@ -11,12 +11,19 @@
 namespace cafnode::risk {
 
 /// Append only.
-enum class reserve_kind : std::uint8_t { buy, sell, requests };
+enum class reserve_kind : std::uint8_t {
+  buy,
+  sell,
+  requests,
+  /// So much on each side of each instrument that has no position limit of its own. No request uses it up. It needs
+  /// features::block_rules.
+  standing,
+};
 
 /// Room within one limit that the log keeps for the home of a direct pool, and counts as used.
 struct reserve {
   std::string scope;
-  std::string instrument; // empty for requests
+  std::string instrument; // empty for requests, and for a standing one
   reserve_kind kind = reserve_kind::buy;
   base::numeric amount{};
   base::unknown_fields unknown{};

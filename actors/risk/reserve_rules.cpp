@@ -4,8 +4,6 @@
 
 namespace cafnode::risk {
 
-namespace {
-
 using base::numeric;
 
 std::optional<numeric> limit_of(const rule_book& rules, const reserve& limit) {
@@ -17,7 +15,20 @@ std::optional<numeric> limit_of(const rule_book& rules, const reserve& limit) {
   return found->second.rate != 0 ? std::optional{numeric::whole(found->second.rate)} : std::nullopt;
 }
 
-} // namespace
+bool has_own_position_limit(const rule_book& rules, std::string_view scope, std::string_view instrument) {
+  const auto limits = rules.limits().find(scope);
+  if (limits == rules.limits().end())
+    return false;
+  const auto own = limits->second.instruments.find(instrument);
+  return own != limits->second.instruments.end() && own->second.position;
+}
+
+std::optional<reserve> standing_for(const rule_book& rules, const reserve& limit) {
+  const bool is_side = limit.kind == reserve_kind::buy || limit.kind == reserve_kind::sell;
+  if (!is_side || has_own_position_limit(rules, limit.scope, limit.instrument))
+    return std::nullopt;
+  return reserve{limit.scope, {}, reserve_kind::standing};
+}
 
 reserves draws_of(const checked_request& request, numeric growth) {
   const auto side = request.terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell;
@@ -59,15 +70,17 @@ std::optional<numeric> room_in(const rule_book& rules, std::string_view pool, co
     return std::nullopt;
   if (limit.kind == reserve_kind::requests)
     return numeric::whole(rates.left(limit.scope, rules.limits().find(limit.scope)->second.rate, at_ms));
+  if (limit.kind == reserve_kind::standing)
+    return most;
   auto held = exposure(key_in(limit.scope), limit.instrument);
   held.position +=
       rules.positions().doubt_at_worst(limit.scope, pool, limit.instrument, limit.kind == reserve_kind::buy);
   return *most - held.at_worst(limit.kind == reserve_kind::buy ? venues::side::buy : venues::side::sell);
 }
 
-numeric half_of(numeric room, reserve_kind kind) {
-  const auto half = numeric::from_units(std::max(room, numeric{}).units() / 2);
-  return kind == reserve_kind::requests ? numeric::whole(static_cast<std::int64_t>(half.whole_part())) : half;
+numeric share_of(numeric room, reserve_kind kind) {
+  const auto share = numeric::from_units(std::max(room, numeric{}).units() / (kind == reserve_kind::standing ? 4 : 2));
+  return kind == reserve_kind::requests ? numeric::whole(static_cast<std::int64_t>(share.whole_part())) : share;
 }
 
 } // namespace cafnode::risk

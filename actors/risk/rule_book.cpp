@@ -219,7 +219,7 @@ rule_result rule_book::apply(const command::any& what, const std::string& sender
 
 void rule_book::note_change(const std::string& scope, std::uint64_t version) {
   changed_[scope] = version;
-  if (changed_.size() <= scopes_max)
+  if (changed_.size() <= bound(scopes_max))
     return;
   const auto oldest = std::ranges::min_element(changed_, {}, [](const auto& each) { return each.second; });
   others_changed_ = oldest->second;
@@ -269,7 +269,8 @@ rule_result rule_book::editor::take(const command::set_limits& what) {
     rows += scope == what.scope ? 0 : each.instruments.size();
   if (next.instruments.empty() && next.rate == 0 && !next.loss)
     book_.limits_.erase(what.scope);
-  else if (rows > limit_rows_max || (known == book_.limits_.end() && book_.limits_.size() >= scopes_max))
+  else if (rows > book_.bound(limit_rows_max) ||
+           (known == book_.limits_.end() && book_.limits_.size() >= book_.bound(scopes_max)))
     return {"there are as many limits as there may be: clear some first"};
   else
     book_.limits_[what.scope] = std::move(next);
@@ -278,7 +279,7 @@ rule_result rule_book::editor::take(const command::set_limits& what) {
 
 /// Forgets the oldest revoked key if it has to.
 bool rule_book::editor::make_room_for_key() {
-  if (book_.keys_.size() < keys_max)
+  if (book_.keys_.size() < book_.bound(keys_max))
     return true;
   const auto oldest = std::ranges::min_element(book_.keys_, {}, [](const auto& each) {
     return std::pair{!each.second.is_revoked, each.second.created_ms};
@@ -297,7 +298,7 @@ rule_result rule_book::editor::take(const command::create_key& what) {
   if (book_.find_key(name) != nullptr)
     return {fmt::format("there is a key {} already: revoke it first to get a new secret", name)};
   if (!book_.keys_.contains(name) && !make_room_for_key())
-    return {fmt::format("there are {} keys already: revoke one first", keys_max)};
+    return {fmt::format("there are {} keys already: revoke one first", book_.bound(keys_max))};
   auto& key = book_.keys_[name] = what.key;
   auto limits = what.limits;
   limits.scope = key_scope(name);
@@ -326,7 +327,7 @@ rule_result rule_book::editor::take(const command::revoke_key& what) {
 rule_result rule_book::editor::take(const command::halt& what) {
   if (auto why = why_unknown(what.scope); !why.empty())
     return {std::move(why)};
-  if (book_.halts_.size() >= scopes_max && !book_.halts_.contains(what.scope) && what.scope != all_scope)
+  if (book_.halts_.size() >= book_.bound(scopes_max) && !book_.halts_.contains(what.scope) && what.scope != all_scope)
     return {"there are as many halts as there may be: halt all instead"};
   const auto flatten = book_.flattens_.find(what.scope);
   const bool is_closing = flatten != book_.flattens_.end() && !flatten->second.is_over;
@@ -453,8 +454,8 @@ rule_result rule_book::editor::take(const command::set_position& what) {
     return {fmt::format("the position of {} is {} by now, not {}: nothing was changed; look at it again", name,
                         counted.to_string(), what.was.to_string())};
   if (!book_.positions_.correct(what, what.size - counted))
-    return {
-        fmt::format("{} positions are corrected or uncertain, and there is no room for more", position_book::rows_max)};
+    return {fmt::format("{} positions are corrected or uncertain, and there is no room for more",
+                        book_.bound(position_book::rows_max))};
   return {{},
           {{happened::position_set, what.scope,
             fmt::format("{} is set from {} to {} by {}: {}", name, counted.to_string(), what.size.to_string(), what.by,
@@ -469,8 +470,8 @@ rule_result rule_book::editor::take(const command::pool_replaced& what) {
   // The old name keeps its limits and its halt, since it may come back.
   const auto from = pool_scope(what.from);
   const auto to = pool_scope(what.to);
-  const bool takes_limits =
-      is_first && book_.limits_.contains(from) && !book_.limits_.contains(to) && book_.limits_.size() < scopes_max;
+  const bool takes_limits = is_first && book_.limits_.contains(from) && !book_.limits_.contains(to) &&
+                            book_.limits_.size() < book_.bound(scopes_max);
   if (takes_limits) // so a loss halts the new name too
     book_.limits_.emplace(to, book_.limits_.at(from)).first->second.is_loss_reached = false;
   rule_result result;
@@ -515,12 +516,12 @@ rule_result rule_book::editor::take(const command::close_for_stop& what) {
     known->second.stop->kept = rest.kept;
     return {};
   }
-  if (targets.size() >= stop_targets_max) {
+  if (targets.size() >= book_.bound(stop_targets_max)) {
     const auto oldest = std::ranges::min_element(targets, {}, [](const auto& each) {
       return std::pair{!each.second.is_over, each.second.number};
     });
     if (!oldest->second.is_over)
-      return {fmt::format("the rests of {} stops are being closed already", stop_targets_max)};
+      return {fmt::format("the rests of {} stops are being closed already", book_.bound(stop_targets_max))};
     targets.erase(oldest);
   }
   targets[rest.name()] = {

@@ -139,6 +139,9 @@ void set_read_version(command::any& what, std::uint64_t version);
 /// Keys, limits, halts, leases and corrections of positions. The same commands make the same book on every node. Pure.
 class rule_book {
 public:
+  /// From features::large_books on, each bound but that of leases is so many times higher. So are those of the
+  /// positions.
+  static constexpr std::size_t large_room = 16;
   static constexpr std::size_t keys_max = 256;
   static constexpr std::size_t scopes_max = 512;       // with limits, with halts, and with a known change
   static constexpr std::size_t limit_rows_max = 4'096; // of all scopes
@@ -147,6 +150,9 @@ public:
 
   template<class Row>
   using by_name = std::map<std::string, Row, std::less<>>;
+
+  /// For the commands from now on. It is not stored.
+  void use_large_room(bool is_large) noexcept { positions_.use_room(is_large ? large_room : 1); }
 
   /// Without `has_conditions` it does what a node of an older version does: it ignores what the command's node had
   /// read.
@@ -203,6 +209,8 @@ public:
 
 private:
   class editor;
+
+  [[nodiscard]] std::size_t bound(std::size_t usual) const noexcept { return positions_.bound(usual); }
 
   void note_change(const std::string& scope, std::uint64_t version);
 

@@ -1,10 +1,13 @@
 #pragma once
 
+#include "actors/orders/label.hpp"
 #include "actors/risk/reserve.hpp"
 #include "runtime/base/unknown_fields.hpp"
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,10 +27,29 @@ struct label_block {
   std::int64_t at_ms = 0;          // when it was made, by the exchange's clock
   std::uint64_t last_logged = 0;   // of a lost home's: the orders that the log lacks have higher numbers
 
+  // These need features::block_rules.
+  std::vector<std::string> families{}; // it covers all instruments whose names begin so; `instruments` has one of each
+  std::map<std::string, std::uint32_t, std::less<>> spare_codes{}; // in the labels of keys whose usual one is another's
+
   [[nodiscard]] bool names(std::string_view key) const noexcept { return std::ranges::count(keys, key) != 0; }
 
   [[nodiscard]] bool covers(std::string_view key, std::string_view instrument) const noexcept {
-    return (key.empty() ? keys.empty() : names(key)) && std::ranges::count(instruments, instrument) != 0;
+    return (key.empty() ? keys.empty() : names(key)) &&
+           (is_in_family(instrument) || std::ranges::count(instruments, instrument) != 0);
+  }
+
+  [[nodiscard]] bool is_in_family(std::string_view instrument) const noexcept {
+    return std::ranges::any_of(families, [instrument](const auto& family) { return instrument.starts_with(family); });
+  }
+
+  [[nodiscard]] std::optional<std::uint32_t> spare_code_of(std::string_view key) const {
+    const auto found = spare_codes.find(key);
+    return found != spare_codes.end() ? std::optional{found->second} : std::nullopt;
+  }
+
+  /// In the labels of that key's orders.
+  [[nodiscard]] std::uint32_t code_of(std::string_view key) const {
+    return spare_code_of(key).value_or(orders::usual_code_of(key));
   }
 };
 

@@ -22,6 +22,13 @@ struct wide_lists {
     return name_of != nullptr ? name_of(instrument) : std::string_view{};
   }
 
+  /// The start that its name shares with other instruments of its wide list, as `BTC-`. Empty: there is none.
+  [[nodiscard]] std::string_view family_of(std::string_view instrument) const {
+    const auto dash = instrument.find('-');
+    return dash == std::string_view::npos || of(instrument).empty() ? std::string_view{}
+                                                                    : instrument.substr(0, dash + 1);
+  }
+
   /// `list` is an instrument, or the name of a wide list.
   [[nodiscard]] bool includes(std::string_view list, std::string_view instrument) const {
     return list == instrument || list == of(instrument);

@@ -160,7 +160,8 @@ void share_last_room(aimed_script& script) {
   script.limit_position(200);
   script.fault_of_ms(-100ms, "exchange_query_lag", 1'900ms, 3s);
   script.lose_home(2'500ms);
-  script.at_home(20ms, place, 80);
+  script.at_home(20ms, place, 40); // this one fits a standing reserve too
+  script.at_home(25ms, place, 40);
   for (auto at = 300ms; at < 2s; at += 400ms)
     script.elsewhere(at, place, 150);
 }

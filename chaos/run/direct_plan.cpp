@@ -1,5 +1,6 @@
 #include "chaos/run/direct_plan.hpp"
 
+#include "actors/orders/label.hpp"
 #include "chaos/plan/chance.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run/aimed_plan.hpp"
@@ -101,6 +102,28 @@ void trouble_exchange(base::rng& chance, run_plan& plan, std::chrono::millisecon
     plan.faults.push_back({at - 500ms, {"exchange_query_lag", "", {{"ms", "1900"}}, 8s}});
 }
 
+/// Only a limit for any instrument has a standing reserve. Users may trade other instruments, so pools keep their
+/// names.
+void limit_any_instrument(strategy_plan& trading) {
+  for (auto* changes : {&trading.setup, &trading.changes})
+    for (auto& change : *changes)
+      change.is_for_any = change.scope.starts_with("key:");
+}
+
+/// Gives the second key a name whose code in labels is that of the first.
+void share_key_code(strategy_plan& trading) {
+  const auto first = trading.strategies.at(0).key;
+  const auto second = trading.strategies.at(1).key;
+  auto name = second;
+  for (int number = 1; orders::usual_code_of(name) != orders::usual_code_of(first); ++number)
+    name = second + std::to_string(number);
+  for (auto& strategy : trading.strategies)
+    strategy.key = strategy.key == second ? name : strategy.key;
+  for (auto* changes : {&trading.setup, &trading.changes})
+    for (auto& change : *changes)
+      change.scope = change.scope == "key:" + second ? "key:" + name : change.scope;
+}
+
 } // namespace
 
 void draw_early_clients(run_plan& plan) {
@@ -145,6 +168,9 @@ void make_direct_run(run_plan& plan) {
   make_direct(plan);
   std::erase_if(plan.faults, [](const planned_fault& each) { return each.what.type != "others_fill"; });
   plan.world.orders_per_second = plan.world.orders_burst = ample_rate;
+  auto rules = stream(plan.seed, "block rules");
+  if (rules.chance(1, 2))
+    limit_any_instrument(plan.trading);
   if (plan.seed >= aimed_seeds_from)
     return make_aimed_run(plan, plan.seed);
   // Among ordinary seeds, the remainder has already chosen the runs that have strategies.
@@ -154,6 +180,8 @@ void make_direct_run(run_plan& plan) {
   if (kind == 0)
     return make_timed_run(chance, plan);
   plan.mood = pool_mood::storm;
+  if (rules.chance(1, 3))
+    share_key_code(plan.trading);
   if (stream(plan.seed, "direct rate").chance(3, 4))
     use_default_rate(plan.world);
   if (chance.chance(1, 2))

@@ -217,6 +217,18 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"unlogged_release_reused", "actors/pool/block_holder.cpp",
                 "uses the room of a cancel that the log does not have"}
         .from_seed(direct_seeds_from),
+    pool_mutant{"standing_reserve_unchecked", "actors/pool/block_holder.cpp",
+                "uses a standing reserve in an instrument whose limit has no room", "risk_position"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"standing_reserve_not_counted", "actors/pool/state/pool_tables.cpp",
+                "lets other orders use the home's standing reserve", "risk_position"}
+        .from_seed(aimed_seeds_from),
+    pool_mutant{"family_swept_by_name", "actors/session/gate/block_sweeper.cpp",
+                "reads only the lists of the instruments that a block names, and not those of its families"}
+        .from_seed(direct_seeds_from),
+    pool_mutant{"spare_code_ignored", "actors/session/gate/ledger_writer.cpp",
+                "takes a lost home's order for nobody's if its key had a spare code"}
+        .from_seed(direct_seeds_from),
     pool_mutant{"edit_growth_free", "actors/session/gate/risk_check.cpp",
                 "lets an edit grow an order without a reserve"}
         .from_seed(direct_seeds_from),

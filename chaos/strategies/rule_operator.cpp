@@ -26,7 +26,7 @@ risk::command::any command_of(const rule_change& what, std::string_view instrume
     return risk::command::revoke_key{key};
   case change_kind::set_limits:
     return risk::command::set_limits{what.scope,
-                                     std::string{instrument},
+                                     std::string{what.is_for_any ? std::string_view{} : instrument},
                                      {limits.amount, limits.value, limits.collar, limits.position},
                                      limits.rate};
   case change_kind::halt:

@@ -35,6 +35,7 @@ struct rule_change {
   std::optional<std::size_t> node{}; // that is asked first; none: the next in turn
   std::string reads_pool{};          // of a new key: it may only look, at this pool
   base::numeric size{};              // of a position that is set
+  bool is_for_any = false;           // its limits name no instrument
 };
 
 enum class strategy_act : std::uint8_t {

@@ -48,12 +48,14 @@ std::optional<unlogged_request> request_in(std::string_view frame, const orders:
 /// It counts only new orders beside this request, which is the least that the home has drawn.
 bool is_beyond(const risk::reserve& reserve, const unlogged_request& request, const orders::ledger& own,
                const orders::ledger& logged) {
-  const auto draws_on_it = [&reserve](const orders::intent& one) {
+  const auto draws_on_it = [&](const orders::intent& one) {
     const auto side = one.asked.side == venues::side::buy ? risk::reserve_kind::buy : risk::reserve_kind::sell;
     return (!one.asked.reduce_only || reserve.kind != risk::reserve_kind::requests) &&
            (risk::key_in(reserve.scope).empty() || risk::key_in(reserve.scope) == one.origin.key) &&
            (reserve.kind == risk::reserve_kind::requests ||
-            (reserve.kind == side && reserve.instrument == one.asked.instrument));
+            (reserve.kind == side && reserve.instrument == one.asked.instrument) ||
+            (reserve.kind == risk::reserve_kind::standing && one.asked.side == request.order->asked.side &&
+             one.asked.instrument == request.order->asked.instrument));
   };
   const bool counts = reserve.kind == risk::reserve_kind::requests;
   auto drawn = counts ? numeric{} : request.growth;

@@ -70,8 +70,9 @@ bool needs_no_sweep(const keeper_context& at, const pool_spec& pool, const sessi
   const auto& labels = book.labels();
   const auto terms = session::terms_of(order);
   bool was_heard = false;
+  const auto mark = orders::with_key_code(orders::direct_mark_of(order.id), home->unswept.code_of(order.origin.key));
   if (const auto* witness = at.witness_of(pool.name))
-    witness->for_each([&, mark = orders::direct_mark_of(order.id)](const std::string& label, const auto&) {
+    witness->for_each([&](const std::string& label, const auto&) {
       const auto parts = was_heard ? std::nullopt : labels.read(label);
       was_heard = was_heard || (parts && parts->direct_mark == mark);
     });

@@ -20,7 +20,8 @@ namespace cafnode::session {
 
 template<class Archive>
 void fields(Archive& all, label_block& of) {
-  all(of.unknown, of.from_ms, of.until_ms, of.instruments, of.keys, of.asked, of.at_ms, of.last_logged);
+  all(of.unknown, of.from_ms, of.until_ms, of.instruments, of.keys, of.asked, of.at_ms, of.last_logged, of.families,
+      of.spare_codes);
 }
 
 } // namespace cafnode::session

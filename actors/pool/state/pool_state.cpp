@@ -30,6 +30,10 @@ void widen(session::label_block& block, const session::label_block& by) {
   for (const auto& each : by.keys)
     if (!block.names(each))
       block.keys.push_back(each);
+  for (const auto& family : by.families)
+    if (!block.is_in_family(family))
+      block.families.push_back(family);
+  block.spare_codes.insert(by.spare_codes.begin(), by.spare_codes.end());
 }
 
 bool is_about_orders(const command::any& what) {
@@ -48,6 +52,7 @@ pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
 
 pool_news pool_state::apply(const batch& what) {
   ++is_.applied;
+  is_.rules.use_large_room(is_.agreed_level >= orders::features::large_books.level);
   sender_ = what.node;
   news_.has_only_orders = what.number > 1 && std::ranges::all_of(what.commands, is_about_orders);
   if (const auto before = std::exchange(is_.revision, what.revision);

@@ -210,7 +210,11 @@ void pool_state::take_request(connection_row& row, const command::record& from, 
   const auto* again = std::get_if<orders::command::place_again>(&wanted);
   // What a restoration takes was counted before the reserves were granted.
   if (request && (again == nullptr || has_grown(row_of(book.live(), again->intent))))
-    request->reserved = [this, &row](const risk::reserve& limit) { return is_.reserved(row.pool, limit); };
+    request->reserved = [this, &row, block](const risk::reserve& limit) {
+      // The home counts this request against its standing reserve, so that one does not stand in its way.
+      const auto own = block != nullptr ? risk::standing_for(is_.rules, limit) : std::nullopt;
+      return is_.reserved(row.pool, limit) - (own ? risk::amount_in(row.reserves, *own) : base::numeric{});
+    };
   const auto over_limit = check_risk(row, request, block);
   auto done = over_limit && is_edit ? orders::applied{} : change(connection, wanted);
   if (!done.refusal.empty()) {

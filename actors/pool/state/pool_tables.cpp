@@ -1,5 +1,6 @@
 #include "actors/pool/state/pool_tables.hpp"
 
+#include "actors/risk/reserve_rules.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -181,11 +182,14 @@ bool pool_tables::has_ids_at_home(std::string_view pool, std::string_view key) c
 /// A key has a position in each pool, and one rate in all.
 base::numeric pool_tables::reserved(std::string_view pool, const risk::reserve& limit,
                                     const connection_row* besides) const {
+  const auto standing = CAFNODE_MUTANT(standing_reserve_not_counted) ? std::nullopt : risk::standing_for(rules, limit);
+  const auto counted_in = [&](const risk::reserves& all) {
+    return risk::amount_in(all, limit) + (standing ? risk::amount_in(all, *standing) : base::numeric{});
+  };
   base::numeric sum;
   for (const auto& [name, row] : pools)
     if (const auto* home = name == pool || limit.kind == risk::reserve_kind::requests ? home_of(name) : nullptr)
-      sum += risk::amount_in(home->lost_reserves, limit) +
-             (home != besides ? risk::amount_in(home->reserves, limit) : base::numeric{});
+      sum += counted_in(home->lost_reserves) + (home != besides ? counted_in(home->reserves) : base::numeric{});
   return sum;
 }
 

@@ -5,15 +5,20 @@
 
 namespace cafnode::pool {
 
-std::optional<base::numeric> reserve_due(const pool_state& state, const connection_row& home,
-                                         const risk::reserve& limit, std::int64_t at_ms) {
+std::optional<base::numeric> free_room(const pool_state& state, const connection_row& home, const risk::reserve& limit,
+                                       std::int64_t at_ms) {
   const auto& tables = state.tables();
   const auto exposure = [&](std::string_view key, std::string_view instrument) {
     return state.exposure_of(home.pool, key, instrument);
   };
   const auto room = risk::room_in(tables.rules, home.pool, limit, exposure, tables.rates, at_ms);
-  return room ? std::optional{risk::half_of(*room - tables.reserved(home.pool, limit, &home), limit.kind)}
-              : std::nullopt;
+  return room ? std::optional{*room - tables.reserved(home.pool, limit, &home)} : std::nullopt;
+}
+
+std::optional<base::numeric> reserve_due(const pool_state& state, const connection_row& home,
+                                         const risk::reserve& limit, std::int64_t at_ms) {
+  const auto room = free_room(state, home, limit, at_ms);
+  return room ? std::optional{risk::share_of(*room, limit.kind)} : std::nullopt;
 }
 
 void reserve_book::draw(const risk::reserves& draws) {

@@ -6,7 +6,8 @@ namespace cafnode::pool {
 
 /// The reserves of one home, as the log changes them. What holds:
 ///
-/// - a reserve grows only into room that orders, fills and other reserves leave;
+/// - a reserve grows only into room that orders, fills and other reserves leave. A standing one is for many
+///   instruments, so its home looks at their room itself;
 /// - it shrinks only by the home's own records and reports, which follow all that the home has sent against it;
 /// - after a loss it stays counted until the new owner knows all that the home may have sent.
 class reserve_book {
@@ -27,7 +28,11 @@ private:
   connection_row& home_;
 };
 
-/// What the home may have of that limit by the log: half of what others leave of it. None: there is no such limit.
+/// What the log's orders, its fills and the reserves of other homes leave of that limit. None: there is no such limit.
+[[nodiscard]] std::optional<base::numeric> free_room(const pool_state& state, const connection_row& home,
+                                                     const risk::reserve& limit, std::int64_t at_ms);
+
+/// What the home may have of that room.
 [[nodiscard]] std::optional<base::numeric> reserve_due(const pool_state& state, const connection_row& home,
                                                        const risk::reserve& limit, std::int64_t at_ms);
 

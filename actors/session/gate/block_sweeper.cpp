@@ -1,11 +1,13 @@
 #include "actors/session/gate/block_sweeper.hpp"
 
 #include "actors/orders/answer_worth.hpp"
+#include "actors/orders/instrument_book.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace cafnode::session::gate {
@@ -50,6 +52,23 @@ bool reads_closed(const label_block& block) {
 bool is_unrecorded(const orders::ledger& book, const std::string& label) {
   const auto parts = book.labels().read(label);
   return parts && parts->birth_ms == book.birth_ms() && parts->epoch != 0 && book.number_of(label) == 0;
+}
+
+/// Of its families, those that the exchange lists or that the ledger has orders in.
+std::vector<std::string> instruments_of(const gate_core& core, const label_block& block) {
+  auto all = block.instruments;
+  std::set<std::string_view> seen{block.instruments.begin(), block.instruments.end()};
+  const auto add = [&](const std::string& instrument) {
+    if (block.is_in_family(instrument) && seen.insert(instrument).second)
+      all.push_back(instrument);
+  };
+  for (const auto& [number, order] : core.book().live())
+    add(order.asked.instrument);
+  const auto& instruments = core.context.outside.instruments;
+  const auto table = instruments ? instruments->table() : nullptr;
+  for (const auto& listed : table ? std::span{table->all()} : std::span<const venues::instrument_rules>{})
+    add(listed.name);
+  return all;
 }
 
 /// Whether a sweep that a halt has left without a marker is made again at once. An order that the exchange has accepted
@@ -114,19 +133,22 @@ void block_sweeper::sweep() {
 }
 
 void block_sweeper::choose_lists(const label_block& block) {
-  names_ = core_.context.config.care.wide_lists.covering(
-      block.instruments, CAFNODE_MAYBE("sweep.reads_wide_list") ? 0 : venues::wide_lists::singly_max);
-  lists_.allow_wide_lists(block.instruments);
-  later_lists_.allow_wide_lists(block.instruments);
+  const auto& wide_lists = core_.context.config.care.wide_lists;
+  const bool reads_families = !block.families.empty() && !CAFNODE_MUTANT(family_swept_by_name);
+  const bool is_wide = reads_families || CAFNODE_MAYBE("sweep.reads_wide_list");
+  names_ = wide_lists.covering(block.instruments, is_wide ? 0 : venues::wide_lists::singly_max);
+  lists_.allow_wide_lists(block.instruments, block.families);
+  later_lists_.allow_wide_lists(block.instruments, block.families);
 }
 
 /// A refusal for one instrument says that it has no list. That of a wide list says nothing of its instruments, so the
 /// sweep begins again with their own lists. True: it does.
 bool block_sweeper::falls_back(bool was_refused) {
-  const auto& instruments = core_.context.outside.tenure->unswept.instruments;
-  if (!was_refused || names_ == instruments)
+  if (!was_refused || std::exchange(has_fallen_back_, true))
     return false;
-  names_ = instruments;
+  const auto before = std::exchange(names_, instruments_of(core_, core_.context.outside.tenure->unswept));
+  if (names_ == before)
+    return false;
   forget_question();
   trades_.from_ms = 0;
   closed_.offset = closed_.pages = 0;

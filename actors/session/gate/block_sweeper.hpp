@@ -64,6 +64,7 @@ private:
   list_barrier later_lists_;       // past the listing of the open orders
   bool trusts_marker_ = true;      // no page of closed orders has been older than that listing
   bool has_warned_ = false;        // that the lists show no marker
+  bool has_fallen_back_ = false;   // to the lists of single instruments
   std::int64_t listed_ms_ = 0;     // when the open orders were listed
   reading trades_;                 // it lists the open orders first
   reading closed_;

@@ -172,9 +172,11 @@ std::string key_of_stray(const gate_core& core, const std::string& label, bool f
   const auto rules = core.context.outside.risk ? core.context.outside.risk->rules() : nullptr;
   const auto parts = rules && !rules->keys().empty() ? book.labels().read(label) : std::nullopt;
   const auto& tenure = core.context.outside.tenure;
-  if (parts && parts->direct_mark != 0 && tenure) // no two keys of a block have one mark
+  if (parts && parts->direct_mark != 0 && tenure) // no two keys of a block have one code
     for (const auto& each : tenure->unswept.keys)
-      if (book.labels().is_of_key(label, each))
+      if (parts->direct_mark == orders::with_key_code(parts->direct_mark, CAFNODE_MUTANT(spare_code_ignored)
+                                                                              ? orders::usual_code_of(each)
+                                                                              : tenure->unswept.code_of(each)))
         return each;
   if (!parts || (parts->epoch != 0 && parts->direct_mark == 0 && !follows_rollback) || book.number_of(label) != 0 ||
       !core.context.can_write(orders::features::keys_in_labels))

@@ -1,6 +1,7 @@
 #include "actors/session/gate/list_barrier.hpp"
 
 #include "actors/orders/answer_worth.hpp"
+#include "actors/orders/instrument_book.hpp"
 #include "actors/risk/closing_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
@@ -29,6 +30,23 @@ bool may_send_markers(const session_context& context) {
 std::int64_t look_pause_ms(const orders::care_limits& limits, std::int64_t waited_ms) {
   return limits.list_gap.count() != 0 ? std::clamp(waited_ms, look_pause_min_ms, 2 * look_pause_max_ms)
                                       : std::clamp(waited_ms / 8, look_pause_min_ms, look_pause_max_ms);
+}
+
+/// The instrument that a block names for a family may have expired since, so this one is tried first.
+void add_latest_to_end(std::vector<std::string>& to, const session_context& context, const std::string& family) {
+  const auto table = context.outside.instruments ? context.outside.instruments->table() : nullptr;
+  if (!table)
+    return;
+  const auto end_of = [](const venues::instrument_rules& rules) {
+    return rules.expires_ms != 0 ? rules.expires_ms : INT64_MAX;
+  };
+  const venues::instrument_rules* latest = nullptr;
+  for (const auto& rules : table->all())
+    if (rules.name.starts_with(family) && !rules.is_spread && rules.unusable.empty() &&
+        rules.state != venues::instrument_state::over && (latest == nullptr || end_of(rules) > end_of(*latest)))
+      latest = &rules;
+  if (latest != nullptr)
+    to.insert(to.begin(), latest->name);
 }
 
 } // namespace
@@ -95,6 +113,9 @@ std::optional<orders::marking> list_barrier::send_marker(const std::string& list
   std::ranges::copy_if(members_, std::back_inserter(instruments), [&](const std::string& instrument) {
     return core_.context.config.care.wide_lists.includes(list, instrument);
   });
+  for (const auto& family : families_)
+    if (core_.context.config.care.wide_lists.of(family) == list)
+      add_latest_to_end(instruments, core_.context, family);
   if (instruments.empty())
     instruments.push_back(list);
   std::optional<orders::marking> how = orders::marking::needless;

@@ -31,8 +31,12 @@ public:
   [[nodiscard]] state advance(std::span<const std::string> instruments, std::int64_t until_ms,
                               std::optional<std::int64_t> look_after_ms = {});
 
-  /// `advance` may be given the wide lists of these instruments. One marker, in any of them, serves such a list.
-  void allow_wide_lists(std::vector<std::string> instruments) { members_ = std::move(instruments); }
+  /// `advance` may be given the wide lists of these instruments. One marker, in any of them, serves such a list. So
+  /// does one in any other instrument of these families.
+  void allow_wide_lists(std::vector<std::string> instruments, std::vector<std::string> families = {}) {
+    members_ = std::move(instruments);
+    families_ = std::move(families);
+  }
 
   /// Whether the exchange has refused a list for good. `advance` has gone on without it.
   [[nodiscard]] bool was_refused() const noexcept { return was_refused_; }
@@ -67,7 +71,8 @@ private:
   std::size_t done_ = 0;                          // instruments
   std::map<std::string, std::int64_t> marked_ms_; // by instrument; 0: no marker can be sent there
   std::vector<std::string> members_;              // of wide lists
-  std::size_t turn_ = 0;                          // among them: the exchange may refuse markers in some
+  std::vector<std::string> families_;
+  std::size_t turn_ = 0; // among them: the exchange may refuse markers in some
   bool was_refused_ = false;
   orders::question asked_;
   std::uint64_t token_ = 0; // of the question under way; 0: none

@@ -137,6 +137,8 @@ risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead
   }
   if (counts) {
     made.block = {made.ahead_until_ms != 0, request.growth};
+    if (made.block->is_ahead && request.kind == risk::request_kind::place)
+      made.block->spare_code = permit.spare_code_of(key);
     context.outside.record->counters.requests_by_way[static_cast<std::size_t>(way)].fetch_add(
         1, std::memory_order_relaxed);
   }

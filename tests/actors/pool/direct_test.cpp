@@ -24,6 +24,13 @@ struct home_rig : strategy_rig {
     say(row("q-1").node, report);
   }
 
+  void report_standing_reserve() {
+    command::connection_report report{"q-1", row("q-1").epoch, true, true, true};
+    const risk::reserve standing{"key:maker", {}, risk::reserve_kind::standing, whole(1'000)};
+    report.block = {0, 3'000, {"B-1"}, {}, {"maker"}, {standing}, 1'000, 0, {"B"}, {{"maker", 7}}};
+    say(row("q-1").node, report);
+  }
+
   pool_news send_ahead(std::string_view id, std::int64_t amount) {
     auto order = keyed(id, amount);
     order.block = {true, whole(amount)};
@@ -89,6 +96,46 @@ TEST_CASE_FIXTURE(home_rig, "the commit of an order that went ahead fills the re
   CHECK(reserved() == whole(300));
   restart_from_checkpoint();
   CHECK(reserved() == whole(300));
+}
+
+TEST_CASE_FIXTURE(home_rig, "a standing reserve keeps a quarter of the limit from others, in each instrument") {
+  report_standing_reserve();
+  send_ahead("bid", 100);
+  restart_from_checkpoint();
+  CHECK(reserved() == whole(250));
+  CHECK(state.tables().reserved("q", {"key:maker", "B-2", risk::reserve_kind::sell}) == whole(250));
+  CHECK_FALSE(passes_elsewhere("large", 651));
+  CHECK(passes_elsewhere("fitting", 650));
+  auto last = keyed("last", 250);
+  last.block = {false, whole(250)};
+  write("q-1", last);
+  CHECK(intent_of("last").is_wanted); // the home itself can use all of the limit
+}
+
+TEST_CASE_FIXTURE(home_rig, "an instrument with a limit of its own has no standing reserve") {
+  report_standing_reserve();
+  rule(risk::command::set_limits{"key:maker", "BTC", {.position = whole(100)}});
+  CHECK(reserved().is_zero());
+}
+
+TEST_CASE_FIXTURE(home_rig, "a lost home's families, codes and standing reserve stay until the sweep") {
+  report_standing_reserve();
+  rest("q-1", "old");
+  lose_home();
+  restart_from_checkpoint();
+  CHECK(row("q-1").unswept.covers("maker", "B-2"));
+  CHECK(row("q-1").unswept.code_of("maker") == 7);
+  CHECK(reserved() == whole(250));
+  CHECK(intent_of("old").latest().has_unknown_edit());
+}
+
+TEST_CASE_FIXTURE(home_rig, "a cluster has room for more keys than older nodes have") {
+  for (std::size_t number = 0; number < 2 * risk::rule_book::keys_max; ++number) {
+    if (number == risk::rule_book::keys_max)
+      restart_from_checkpoint();
+    rule(risk::command::create_key{{.name = "k" + std::to_string(number), .secret = base::secret{"0123456789abcdef"}}});
+  }
+  CHECK(state.tables().rules.keys().size() >= 2 * risk::rule_book::keys_max);
 }
 
 TEST_CASE_FIXTURE(home_rig, "while a block names a key, another connection takes only an ID that is vouched for") {
