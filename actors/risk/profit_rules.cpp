@@ -97,15 +97,12 @@ void store_values(profit_book& book, const market_values& values) {
   }
 }
 
-void forget_oldest(profit_book& book, const std::string& besides) {
-  const auto rank = [&besides](const auto& each) {
-    return std::pair{each.second.is_open() || !each.second.forced.share.is_zero() || each.first.first == besides,
-                     each.second.day};
-  };
-  const auto oldest = std::ranges::min_element(book.rows, {}, rank);
-  if (rank(*oldest).first)
-    return;
-  const auto instrument = book.rows.extract(oldest).key().first;
+bool can_forget(const holder_name& holder, const profit_row& row, const std::string& besides) {
+  return !row.is_open() && row.forced.share.is_zero() && holder.first != besides;
+}
+
+void forget_row(profit_book& book, const holder_name& holder) {
+  const auto instrument = book.rows.extract(holder).key().first;
   if (has_rows_of(book, instrument))
     return;
   book.funded_ms.erase(instrument);
@@ -113,11 +110,34 @@ void forget_oldest(profit_book& book, const std::string& besides) {
   book.values.prices.erase(instrument);
 }
 
+/// As nodes below features::market_values do, which store no contracts.
+void forget_oldest(profit_book& book, const std::string& besides) {
+  const auto rank = [&besides](const auto& each) {
+    return std::pair{!can_forget(each.first, each.second, besides), each.second.day};
+  };
+  if (const auto oldest = std::ranges::min_element(book.rows, {}, rank); !rank(*oldest).first)
+    forget_row(book, holder_name{oldest->first});
+}
+
+/// The day's loss needs today's rows, and a late funding payment yesterday's. Only one new row in many pays for a walk.
+void forget_past(profit_book& book, const std::string& besides, std::int64_t today) {
+  constexpr std::size_t walk_every = 64;
+  if (book.rows.size() % walk_every != 0)
+    return;
+  std::vector<std::pair<std::int64_t, holder_name>> past;
+  for (const auto& [holder, row] : book.rows)
+    if (row.day < today - 1 && can_forget(holder, row, besides))
+      past.emplace_back(row.day, holder);
+  std::sort(past.begin(), past.end());
+  for (auto oldest = past.begin(); oldest != past.end() && book.rows.size() >= profit_rows_max; ++oldest)
+    forget_row(book, oldest->second);
+}
+
 profit_row& open_row(profit_book& book, const holder_name& holder, std::int64_t at_ms) {
   if (const auto known = book.rows.find(holder); known != book.rows.end())
     return known->second;
   if (book.rows.size() >= profit_rows_max)
-    forget_oldest(book, holder.first);
+    book.values.contracts.empty() ? forget_oldest(book, holder.first) : forget_past(book, holder.first, at_ms / day_ms);
   book.funded_ms.try_emplace(holder.first, at_ms);
   return book.rows[holder];
 }

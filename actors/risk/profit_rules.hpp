@@ -11,7 +11,7 @@
 namespace cafnode::risk {
 
 inline constexpr std::int64_t day_ms = 86'400'000;
-/// Of a pool. Beyond it, the closed position that has rested longest is forgotten.
+/// Of a pool. Beyond it, the closed positions that have rested longest are forgotten, but none of today or yesterday.
 inline constexpr std::size_t profit_rows_max = 2'000;
 /// Of a pool. Beyond it, the oldest rate is forgotten.
 inline constexpr std::size_t stored_rates_max = 64;

@@ -131,6 +131,25 @@ TEST_CASE_FIXTURE(holdings_rig, "a full profit book forgets closed positions onl
   CHECK(pool().profits.rows.contains({"0", ""}));
 }
 
+TEST_CASE_FIXTURE(holdings_rig, "a full profit book with contracts keeps what was closed today or yesterday") {
+  const auto close_many = [this](const std::string& prefix, std::size_t count) {
+    for (std::size_t number = 0; number < count; ++number)
+      for (const auto* amount : {"1", "-1"})
+        trade(prefix + std::to_string(number), amount, "100", "");
+  };
+  trade("open", "1", "100", "");
+  pool().profits.values.contracts["open"] = {};
+  close_many("first", profit_rows_max);
+  now_ms += day_ms;
+  close_many("second", 200);
+  CHECK(pool().profits.rows.size() == profit_rows_max + 201);
+  now_ms += day_ms;
+  close_many("third", 200);
+  CHECK(pool().profits.rows.size() < profit_rows_max + 64);
+  for (const auto* instrument : {"open", "second0", "third0"})
+    CHECK(pool().profits.rows.contains({instrument, ""}));
+}
+
 TEST_CASE_FIXTURE(holdings_rig, "a liquidation counts at once at its own price, and setting the position keeps that") {
   trade("LINEAR", "2", "100");
   liquidate("-2", "60");
