@@ -1,15 +1,13 @@
 #include "trading/account_service.hpp"
 
-#include "actors/old_formats/forced_shares.hpp"
 #include "actors/orders/account_positions.hpp"
-#include "actors/orders/instrument_book.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/state/verify_pools.hpp"
 #include "actors/risk/closing_rules.hpp"
 #include "actors/risk/due_bookings.hpp"
 #include "actors/risk/operator_closes.hpp"
 #include "actors/risk/retired_pools.hpp"
-#include "actors/session/depot.hpp"
+#include "actors/session/board.hpp"
 #include "trading/held_orders.hpp"
 #include "trading/state_audit.hpp"
 
@@ -19,23 +17,6 @@ namespace {
 
 constexpr std::chrono::seconds books_every{1};
 constexpr std::int64_t funding_days_max = 6; // exchanges list a week at once
-
-template<class Books>
-void add_tables(risk::instrument_tables& to, const Books& books) {
-  for (const auto& [exchange, book] : books)
-    if (auto table = book->table())
-      to.emplace(exchange, std::move(table));
-}
-
-/// Only a node with a connection of an account compares its positions. Any other node's comparison grows old.
-bool compares(const pool::pool_board& pools, const std::string& node, const std::string& account) {
-  return pools.read([&](const pool::pool_picture& picture) {
-    const auto& tables = picture.tables();
-    return std::ranges::any_of(tables.connections, [&](const auto& each) {
-      return each.second.node == node && tables.spec_of(each.second).account == account;
-    });
-  });
-}
 
 bool is_of_reduce_only_order(const orders::order_records& records, const orders::told_fill& fill) {
   for (const auto* account : records.accounts())
@@ -115,84 +96,7 @@ void mark_retired(const orders::order_records& records, const risk::holdings& he
   });
 }
 
-/// A retired pool counts for as long as it has an order or a position, or something to hand over.
-bool is_forgotten(const risk::holdings& held, const risk::pool_holdings& pool) {
-  const bool has_successor = held.stores_values && std::ranges::any_of(held.pools, [&pool](const auto& other) {
-                               return other.account == pool.account && !other.is_retired;
-                             });
-  return pool.is_retired && pool.orders.empty() &&
-         (has_successor ? pool.sizes.empty() && !risk::has_rules_to_hand_over(held, pool)
-                        : std::ranges::all_of(pool.sizes, [](const auto& each) { return each.second.is_zero(); }));
-}
-
-/// A copy of the mark prices. What it was asked for is wanted from its end on.
-class mark_reader {
-public:
-  mark_reader(std::shared_ptr<risk::risk_board> board, base::time_point now)
-      : board_{std::move(board)}, copy_{board_->marks().copy()}, now_{now} {}
-
-  mark_reader(const mark_reader&) = delete;
-  mark_reader& operator=(const mark_reader&) = delete;
-
-  ~mark_reader() {
-    orders::post_to_trading_thread([board = board_, asked = std::move(asked_), now = now_] {
-      for (const auto& instrument : asked)
-        board->marks().ask(instrument, now);
-    });
-  }
-
-  risk::mark_board::reading ask(const std::string& exchange, const std::string& instrument) {
-    return copy_.ask(*asked_.emplace(exchange, instrument).first, now_);
-  }
-
-private:
-  std::shared_ptr<risk::risk_board> board_;
-  risk::mark_board copy_;
-  base::time_point now_;
-  std::set<risk::mark_board::instrument> asked_;
-};
-
-/// The fresh mark prices that the node has anyway. It subscribes to none, so the pools' stored prices fill in.
-risk::heard_marks marks_at_hand(risk::risk_board& board, base::moment now) {
-  const auto copy = std::make_shared<risk::mark_board>(board.marks().copy());
-  return {[copy, now](const std::string& exchange, const std::string& instrument) {
-            return copy->ask({exchange, instrument}, now.steady).mark;
-          },
-          [](const std::string&, const std::string&) { return std::optional<risk::dated_price>{}; }};
-}
-
 } // namespace
-
-risk::holdings account_service::read(risk::which_orders which) {
-  risk::holdings held{.rules = nullptr, .started_ms = started_ms_};
-  orders::on_trading_thread([&] {
-    held.rules = inputs_.risk->rules();
-    if (inputs_.pools)
-      read_pools(held, which);
-    else
-      read_own(held, which);
-  });
-  add_contracts(held);
-  old_formats::apply_forced_shares(held);
-  risk::add_outside(held,
-                    held.stores_values ? std::map<risk::account_instrument, base::numeric>{} : compared_positions());
-  std::set<std::string> forgotten;
-  for (const auto& pool : held.pools)
-    if (is_forgotten(held, pool))
-      forgotten.insert(pool.name);
-  std::erase_if(held.pools, [&forgotten](const risk::pool_holdings& pool) { return forgotten.contains(pool.name); });
-  return held;
-}
-
-std::map<risk::account_instrument, base::numeric> account_service::compared_positions() const {
-  std::map<risk::account_instrument, base::numeric> beside;
-  const auto all = records();
-  for (const auto* account : all->accounts())
-    for (const auto& row : account->rows())
-      if (!row.beside.is_zero() && compares(*inputs_.pools, inputs_.node, account->name()))
-        beside[{account->name(), row.instrument}] = row.beside;
-  return beside;
-}
 
 std::vector<std::string> account_service::verify() const {
   std::vector<std::string> findings;
@@ -204,108 +108,6 @@ std::vector<std::string> account_service::verify() const {
   return findings;
 }
 
-std::shared_ptr<const orders::order_records> account_service::records() const {
-  return inputs_.pools ? inputs_.pools->read([](const pool::pool_picture& picture) { return picture.state.records(); })
-                       : inputs_.records;
-}
-
-void account_service::read_pools(risk::holdings& to, risk::which_orders which) const {
-  inputs_.pools->read([&](const pool::pool_picture& picture) {
-    const auto& tables = picture.tables();
-    to.is_current = picture.has_caught_up && inputs_.clock->now().steady < picture.lease_until;
-    to.is_counted = tables.pools.empty() || tables.agreed_level >= orders::features::profits.level;
-    to.stores_values = tables.agreed_level >= orders::features::market_values.level;
-    to.entry = tables.applied;
-    add_tables(to.tables, picture.instruments);
-    for (const auto& [name, row] : tables.pools) {
-      risk::pool_holdings made{name, row.spec.exchange, row.spec.account,
-                               risk::sizes_of(picture.state.records()->positions(), name), row.profits};
-      const auto* first = tables.home_of(name);
-      made.is_here = first != nullptr && first->node == inputs_.node;
-      made.is_retired = row.spec.count == 0;
-      made.is_read = made.is_retired;
-      made.is_witnessed = true;
-      auto& unswept_keys = made.unswept_keys.emplace();
-      for (const auto& [connection, each] : tables.connections_like(name))
-        if (each.pool == name) {
-          const auto ledger = picture.state.ledger(connection);
-          risk::add_orders(made, ledger->book(), made.is_retired ? risk::which_orders::all : which);
-          // The log has no comparisons. A connection makes one as soon as it is live.
-          made.is_read = made.is_read || each.said.is_live || !ledger->book().sums().all().empty();
-          if (const auto* owner = pool::row_of(tables.nodes, each.node);
-              owner != nullptr && !each.said.block.instruments.empty())
-            made.entry_read = std::min(made.entry_read, owner->seen);
-          made.is_complete = made.is_complete && (each.unswept.instruments.empty() || row.spec.count == 0);
-          unswept_keys.insert(each.unswept.keys.begin(), each.unswept.keys.end());
-          made.is_witnessed = made.is_witnessed && (each.unswept.instruments.empty() || each.said.is_witnessed);
-        }
-      to.pools.push_back(std::move(made));
-    }
-  });
-}
-
-void account_service::read_own(risk::holdings& to, risk::which_orders which) const {
-  const auto sessions = inputs_.sessions.lock();
-  to.is_current = sessions && inputs_.records;
-  if (!to.is_current)
-    return;
-  add_tables(to.tables, sessions->instruments());
-  const auto& records = *inputs_.records;
-  std::set<std::string> added;
-  const auto add_pool = [&](const std::string& connection, const std::string& account) -> risk::pool_holdings& {
-    added.insert(connection);
-    const auto* profits = inputs_.strategies->own_profits_of(connection);
-    return to.pools.emplace_back(risk::pool_holdings{connection, account.substr(0, account.find('/')), account,
-                                                     risk::sizes_of(records.positions(), connection),
-                                                     profits != nullptr ? *profits : risk::profit_book{}});
-  };
-  for (const auto& each : inputs_.board->all()) {
-    const auto wanted = sessions->find(each->name());
-    if (!wanted || wanted->entry->auth.method == conf::auth_method::none)
-      continue;
-    auto& made = add_pool(each->name(), each->exchange() + "/" + wanted->entry->account);
-    const auto ledger = each->orders();
-    made.is_complete = ledger != nullptr;
-    if (ledger)
-      risk::add_orders(made, ledger->book(), which);
-  }
-  for (const auto* account : records.accounts()) {
-    for (auto& pool : to.pools)
-      pool.is_read = pool.is_read && (pool.account != account->name() || account->was_listed());
-    for (const auto& connection : account->connections())
-      if (!added.contains(connection) && !inputs_.board->find(connection)) {
-        auto& made = add_pool(connection, account->name());
-        made.is_retired = true;
-        for (const auto* kept : records.ledgers_of(connection))
-          risk::add_orders(made, kept->book(), risk::which_orders::all);
-      }
-  }
-}
-
-void account_service::add_contracts(risk::holdings& to) {
-  const std::lock_guard guard{mutex_};
-  auto before = std::exchange(contracts_, {});
-  for (auto& pool : to.pools) {
-    std::erase_if(pool.sizes, [](const auto& each) { return each.second.is_zero(); });
-    for (const auto& [holder, row] : pool.profits.rows)
-      pool.sizes.try_emplace(holder);
-    const auto* table = pool::row_of(to.tables, pool.exchange);
-    for (const auto& [holder, size] : pool.sizes) {
-      const auto* listed = table != nullptr ? (*table)->find(holder.first) : nullptr;
-      const auto* price = risk::entry_of(pool.profits.values.prices, holder.first);
-      const bool is_delivered = price != nullptr && price->is_final; // this node's list can be an hour old
-      if (is_delivered || (listed != nullptr ? listed->state == venues::instrument_state::over
-                                             : table != nullptr && (*table)->complete()))
-        pool.ended.insert(holder.first);
-      listed = listed != nullptr ? listed : pool::row_of(before[pool.name], holder.first);
-      if (listed != nullptr && listed->unusable.empty())
-        pool.listed.try_emplace(holder.first, *listed);
-    }
-    if (!pool.listed.empty())
-      contracts_[pool.name] = pool.listed;
-  }
-}
-
 std::shared_ptr<const risk::rate_table> account_service::rates_of(const risk::holdings& held) {
   const std::lock_guard guard{mutex_};
   if (!rates_ || rated_ != held.tables) {
@@ -315,30 +117,10 @@ std::shared_ptr<const risk::rate_table> account_service::rates_of(const risk::ho
   return rates_;
 }
 
-risk::heard_marks account_service::marks(bool* is_loading) const {
-  const auto now = inputs_.clock->now();
-  const auto reader = std::make_shared<mark_reader>(inputs_.risk, now.steady);
-  const auto fresh = [reader, is_loading](const std::string& exchange, const std::string& instrument) {
-    const auto read = reader->ask(exchange, instrument);
-    if (read.is_coming && is_loading != nullptr)
-      *is_loading = true;
-    return read.mark;
-  };
-  const auto latest = [reader, now](const std::string& exchange,
-                                    const std::string& instrument) -> std::optional<risk::dated_price> {
-    const auto read = reader->ask(exchange, instrument);
-    const auto mark = read.mark ? read.mark : read.old_mark;
-    if (!mark)
-      return std::nullopt;
-    return risk::dated_price{*mark, base::to_unix_ms(now.wall) -
-                                        std::chrono::floor<std::chrono::milliseconds>(read.age).count()};
-  };
-  return {fresh, latest};
-}
-
 risk::account_view account_service::view(const risk::account_query& query) {
   const auto now = inputs_.clock->now();
-  const auto held = read(risk::which_orders::stops);
+  const auto reading = read(risk::which_orders::stops);
+  const auto& held = *reading;
   bool is_loading = false;
   const auto prices = marks(&is_loading);
   auto made = risk::value_holdings(held, query, *rates_of(held), prices, base::to_unix_ms(now.wall));
@@ -430,7 +212,7 @@ std::vector<risk::position_left> account_service::outside_pools(const std::strin
   return left;
 }
 
-void account_service::keep_books() {
+void account_service::keep_books(const risk::holdings& held, const risk::heard_marks& prices) {
   const auto now = inputs_.clock->now();
   {
     const std::lock_guard guard{mutex_};
@@ -438,11 +220,10 @@ void account_service::keep_books() {
       return;
     books_due_ = now.steady + books_every;
   }
-  if (const auto all = records(); !all || all->accounts().empty())
+  if (const auto all = reader_.records(); !all || all->accounts().empty())
     return;
-  if (const auto held = read(risk::which_orders::none); held.is_current && held.is_counted) {
-    mark_retired(*records(), held);
-    const auto prices = marks();
+  if (held.is_current && held.is_counted) {
+    mark_retired(*reader_.records(), held);
     book_market(held, prices, now);
     book_funding(held, now);
     book_operator_closes(held, now);
@@ -451,8 +232,7 @@ void account_service::keep_books() {
     read_wallets(held, prices, now);
     if (auto& board = inputs_.risk->accounts(); board.is_valuation_wanted()) {
       const auto now_ms = base::to_unix_ms(now.wall);
-      board.set_valuation(
-          {now_ms, risk::value_holdings(held, {}, *rates_of(held), marks_at_hand(*inputs_.risk, now), now_ms)});
+      board.set_valuation({now_ms, risk::value_holdings(held, {}, *rates_of(held), reader_.marks_at_hand(), now_ms)});
     }
     if (held.stores_values)
       for (auto& replaced : risk::find_replaced_pools(held, base::to_unix_ms(now.wall)))
@@ -467,7 +247,7 @@ void account_service::book_operator_closes(const risk::holdings& held, base::mom
   for (const auto& pool : held.pools) {
     if (!held.stores_values || !pool.is_here || !risk::may_have_closed_outside(pool))
       continue;
-    const auto all = records();
+    const auto all = reader_.records();
     for (auto& close : risk::find_operator_closes(held, pool, latest_fills(fills_searched), since_ms,
                                                   std::bind_front(is_of_reduce_only_order, std::cref(*all))))
       inputs_.risk->report_position(std::move(close));
@@ -527,7 +307,7 @@ base::numeric account_service::traded_after(const std::string& pool, const risk:
 
 std::vector<risk::pool_fill> account_service::latest_fills(std::size_t count) const {
   std::vector<risk::pool_fill> fills;
-  for (auto& each : records()->latest_fills(count)) {
+  for (auto& each : reader_.records()->latest_fills(count)) {
     const std::string connection{orders::connection_of_ledger(each.ledger)};
     fills.emplace_back(inputs_.pools ? std::string{orders::pool_of_connection(connection)} : connection,
                        std::move(each));

@@ -33,8 +33,7 @@ void add_lost_nodes(std::vector<risk::alert_condition>& to, const guard_inputs& 
 
 } // namespace
 
-void alert_monitor::look_at_margins(const guard_inputs& inputs, base::time_point now) {
-  const auto held = inputs.accounts->read(risk::which_orders::none);
+void alert_monitor::look_at_margins(const guard_inputs& inputs, const risk::holdings& held, base::time_point now) {
   if (!held.is_current)
     return;
   margins_.clear();
@@ -53,11 +52,11 @@ void alert_monitor::look_at_margins(const guard_inputs& inputs, base::time_point
   }
 }
 
-void alert_monitor::look(const guard_inputs& inputs, base::moment now) {
+void alert_monitor::look(const guard_inputs& inputs, const risk::holdings& held, base::moment now) {
   if (now.steady < due_ || !inputs.tell)
     return;
   due_ = now.steady + look_every;
-  look_at_margins(inputs, now.steady);
+  look_at_margins(inputs, held, now.steady);
   auto conditions = margins_;
   add_lost_connections(conditions, *inputs.board);
   if (inputs.nodes && inputs.master)

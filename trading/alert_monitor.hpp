@@ -14,11 +14,11 @@ public:
   static constexpr std::chrono::seconds node_lost_after{60};
   static constexpr std::chrono::seconds cleared_after{3};
 
-  void look(const guard_inputs& inputs, base::moment now);
+  void look(const guard_inputs& inputs, const risk::holdings& held, base::moment now);
 
 private:
   /// Without a majority the holdings are not known, and what was found stands.
-  void look_at_margins(const guard_inputs& inputs, base::time_point now);
+  void look_at_margins(const guard_inputs& inputs, const risk::holdings& held, base::time_point now);
 
   risk::alert_states states_{cleared_after};
   std::vector<risk::alert_condition> margins_;

@@ -171,10 +171,7 @@ private:
   void look() {
     if (now().steady >= limits_due_) {
       limits_due_ = now().steady + loss_check_every;
-      inputs_.accounts->keep_books();
-      check_limits();
-      targets_.watch_exits(now());
-      targets_.memory().alerts.look(inputs_, now());
+      look_at_holdings(*inputs_.accounts->read(risk::which_orders::stops), inputs_.accounts->marks());
       audit_state();
     }
     targets_.advance(now());
@@ -189,6 +186,13 @@ private:
       timer_ = after(idle_look_every, [this] { look(); });
   }
 
+  void look_at_holdings(const risk::holdings& held, const risk::heard_marks& marks) {
+    inputs_.accounts->keep_books(held, marks);
+    check_limits(held, marks);
+    targets_.watch_exits(held, marks, now());
+    targets_.memory().alerts.look(inputs_, held, now());
+  }
+
   void audit_state() {
     const auto at = now();
     if (!audit_)
@@ -199,17 +203,15 @@ private:
       inputs_.tell({0, at, std::string{risk::happened::state_inconsistent}, inputs_.node, std::move(alert), {}, {}});
   }
 
-  void check_limits() {
+  void check_limits(const risk::holdings& held, const risk::heard_marks& marks) {
     auto& board = *inputs_.strategies->board();
-    if (!has_loss_limit(*rules())) {
+    if (!has_loss_limit(*held.rules)) {
       limits_.clear();
-      has_read_limits_ = has_read_limits_ || inputs_.accounts->read(risk::which_orders::none).is_current;
+      has_read_limits_ = has_read_limits_ || held.is_current;
       return board.publish_gaps({});
     }
-    const auto held = inputs_.accounts->read(risk::which_orders::none);
     if (!held.is_current) // what was found stands
       return;
-    const auto marks = inputs_.accounts->marks();
     const bool is_first_check = !std::exchange(has_read_limits_, true);
     auto before = std::exchange(limits_, {});
     risk::loss_gaps gaps;
@@ -237,6 +239,7 @@ private:
       if (!inputs_.is_clustered && !each.is_complete && risk::reaches(scope, each.name)) {
         lost.gap.lacks = "the fills of " + each.name;
         lost.gap.is_whole_scope = true;
+        lost.gap.sizes = risk::sizes_in(held, scope);
         lost.doubt.reset();
       }
     return lost;

@@ -69,7 +69,7 @@ bool target_runner::is_mine(const risk::flatten_rule& rule) const {
 }
 
 risk::holdings target_runner::read() const {
-  auto held = inputs_.accounts->read(risk::which_orders::all);
+  auto held = *inputs_.accounts->read(risk::which_orders::all);
   for (const auto& pool : held.pools)
     if (auto reading = inputs_.strategies->board()->accounts().latest_positions(pool.account))
       held.readings.try_emplace(pool.account, std::move(*reading));
@@ -217,13 +217,13 @@ void target_runner::send_order(const risk::closing_order& wanted, std::uint64_t 
                         }));
 }
 
-void target_runner::watch_exits(base::moment now) {
-  auto held = inputs_.accounts->read(risk::which_orders::stops);
-  if (memory_.exits.needs_all_orders(held))
-    held = inputs_.accounts->read(risk::which_orders::all);
+void target_runner::watch_exits(const risk::holdings& with_stops, const risk::heard_marks& marks, base::moment now) {
+  const auto with_all =
+      memory_.exits.needs_all_orders(with_stops) ? inputs_.accounts->read(risk::which_orders::all) : nullptr;
+  const auto& held = with_all ? *with_all : with_stops;
   if (!held.is_current) // what was found stands
     return;
-  const auto step = memory_.exits.next(held, inputs_.accounts->marks().fresh,
+  const auto step = memory_.exits.next(held, marks.fresh,
                                        std::bind_front(&account_service::traded_after, inputs_.accounts.get()), now);
   // Every node knows the state, and the one with the pool's first connection acts on it.
   const auto is_here = [&held](const std::string& name) {

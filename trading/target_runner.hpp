@@ -2,6 +2,7 @@
 
 #include "actors/risk/account_close.hpp"
 #include "actors/risk/exit_watch.hpp"
+#include "actors/risk/position_prices.hpp"
 #include "actors/risk/target_run.hpp"
 #include "trading/alert_monitor.hpp"
 #include "trading/position_guard.hpp"
@@ -52,7 +53,7 @@ public:
   void expect(const risk::command::flatten& wanted, std::uint64_t after, base::moment now);
 
   void advance(base::moment now);
-  void watch_exits(base::moment now);
+  void watch_exits(const risk::holdings& with_stops, const risk::heard_marks& marks, base::moment now);
 
   /// False: no target stands, or all are overdue.
   [[nodiscard]] bool is_hurried() const noexcept { return is_hurried_; }

@@ -23,6 +23,8 @@ struct contract_terms {
   std::string profit_currency{};
   std::int64_t expires_ms = 0; // 0: never
   base::unknown_fields unknown{};
+
+  friend bool operator==(const contract_terms&, const contract_terms&) = default;
 };
 
 struct dated_price {
@@ -30,6 +32,8 @@ struct dated_price {
   std::int64_t at_ms = 0;
   bool is_final = false; // the exchange has delivered the instrument at this price
   base::unknown_fields unknown{};
+
+  friend bool operator==(const dated_price&, const dated_price&) = default;
 };
 
 using currency_pair = std::pair<std::string, std::string>; // from and to

@@ -16,6 +16,8 @@ struct worth {
   base::numeric linear{};  // of amount * price
   base::numeric inverse{}; // of -amount / price
   base::unknown_fields unknown{};
+
+  friend bool operator==(const worth&, const worth&) = default;
 };
 
 /// By currency. The empty name is the currency in which the instrument settles.
@@ -29,6 +31,8 @@ struct profit_tally {
   money fees{};    // paid
   money funding{}; // received
   base::unknown_fields unknown{};
+
+  friend bool operator==(const profit_tally&, const profit_tally&) = default;
 };
 
 /// The trades that the exchange has forced on the account since a position was last set.
@@ -38,6 +42,8 @@ struct forced_trades {
   base::numeric price{};  // their average on that day
   std::int64_t day = 0;
   base::unknown_fields unknown{};
+
+  friend bool operator==(const forced_trades&, const forced_trades&) = default;
 };
 
 struct profit_row {
@@ -54,6 +60,8 @@ struct profit_row {
 
   /// By either of its sizes.
   [[nodiscard]] bool is_open() const noexcept { return !total.size.is_zero() || !doubted.size.is_zero(); }
+
+  friend bool operator==(const profit_row&, const profit_row&) = default;
 };
 
 /// Of one pool.

@@ -43,7 +43,8 @@ numeric amount_of(const worth& sums, const contract_terms& terms) {
 numeric open_profit(const profit_tally& tally, numeric price, const contract_terms& terms) {
   if (tally.size.is_zero())
     return {};
-  return (amount_of(worth_at(tally.size, price), terms) - amount_of(tally.cost, terms)).rounded(figure_places);
+  const auto now = terms.is_inverse ? -quotient(tally.size, price, to_nearest) : product(tally.size, price, to_nearest);
+  return (times_unit(now, terms) - amount_of(tally.cost, terms)).rounded(figure_places);
 }
 
 numeric entry_price_of(const profit_tally& tally, const contract_terms& terms) {
@@ -334,6 +335,17 @@ scope_view* scope_in(account_view& view, const holdings& held, const account_que
 
 } // namespace
 
+std::map<position_place, numeric> sizes_in(const holdings& held, const std::string& scope) {
+  const auto key = key_in(scope);
+  std::map<position_place, numeric> sizes;
+  for (const auto& pool : held.pools)
+    if (!key.empty() || scope == pool_scope(pool.name))
+      for (const auto& [holder, size] : pool.sizes)
+        if (holder.second == key && !size.is_zero())
+          sizes[{pool.name, holder.first}] = size;
+  return sizes;
+}
+
 day_loss loss_of(const holdings& held, const std::string& scope, const std::string& currency, const rate_table& rates,
                  const heard_marks& marks, std::int64_t now_ms) {
   valuer values{held, rates, marks, now_ms};
@@ -343,20 +355,20 @@ day_loss loss_of(const holdings& held, const std::string& scope, const std::stri
     if (key.empty() && scope != pool_scope(pool.name))
       continue;
     for (const auto& [holder, size] : pool.sizes) {
-      if (holder.second != key || values.is_past(pool, holder))
+      if (holder.second != key || (size.is_zero() && values.is_past(pool, holder)))
         continue;
       const auto stale_before = values.stale_uses();
       values.add_day(lost, pool, holder, currency);
       if (values.stale_uses() != stale_before)
         lost.gap.positions.emplace(pool.name, holder.first);
-      if (!size.is_zero())
-        lost.gap.sizes[{pool.name, holder.first}] = size;
     }
   }
   lost.loss += std::max(numeric{}, values.doubted_loss());
   lost.gap.is_whole_scope = !values.unvalued().empty();
   if (const auto& lacks = lost.gap.is_whole_scope ? values.unvalued() : values.stale(); !lacks.empty())
     lost.gap.lacks = *lacks.begin();
+  if (!lost.gap.lacks.empty())
+    lost.gap.sizes = sizes_in(held, scope);
   return lost;
 }
 

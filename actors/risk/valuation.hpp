@@ -21,6 +21,9 @@ struct day_loss {
   figure doubt = base::numeric{};
 };
 
+/// What a key's or a pool's scope holds, for loss_gap::sizes.
+[[nodiscard]] std::map<position_place, base::numeric> sizes_in(const holdings& held, const std::string& scope);
+
 /// Of a key's or a pool's scope. It asks only for the prices that this figure needs.
 [[nodiscard]] day_loss loss_of(const holdings& held, const std::string& scope, const std::string& currency,
                                const rate_table& rates, const heard_marks& marks, std::int64_t now_ms);

@@ -4,6 +4,7 @@
 #include "actors/session/from_config.hpp"
 #include "actors/venues/data_query.hpp"
 #include "gateway/market/polled_topics.hpp"
+#include "runtime/observe/log.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -303,6 +304,20 @@ void market_service::take_mark(const topic& ticker, base::time_point now) {
                std::min<base::time_point>(now, ticker.latest()->mark_expires - risk::mark_board::fresh_for));
 }
 
+/// Its ticker may have come for a reader, before the mark was wanted.
+void market_service::keep_mark(const std::string& exchange, const std::string& instrument, base::time_point now) {
+  const auto market = market_of(exchange);
+  if (!market)
+    return;
+  if (const auto ticker = market.value()->topics().want({topic_kind::ticker, instrument}, now, true))
+    return take_mark(*ticker, now);
+  if (now < room_warned_until_)
+    return;
+  room_warned_until_ = now + std::chrono::minutes{1};
+  observe::channel{"gateway"}.warn("the exchange's sockets have no room for more mark prices",
+                                   {observe::kv("exchange", exchange), observe::kv("instrument", instrument)});
+}
+
 void market_service::tick_soon() {
   if (!std::exchange(is_tick_posted_, true))
     loop_.post([this] { tick(); });
@@ -324,15 +339,8 @@ void market_service::follow_configuration() {
 void market_service::tick() {
   is_tick_posted_ = false;
   const auto now = loop_.now();
-  auto wanted = marks_.take_added();
-  if (now >= marks_renewed_ + topic_table::tend_gap) {
-    marks_renewed_ = now;
-    wanted = marks_.wanted(now);
-  }
-  for (const auto& [exchange, instrument] : wanted)
-    if (const auto market = market_of(exchange)) // its ticker may have come for a reader, before the mark was wanted
-      if (const auto ticker = market.value()->topics().want({topic_kind::ticker, instrument}, now, true))
-        take_mark(*ticker, now);
+  constexpr std::size_t marks_per_tick = 512;
+  marks_.renew(now, marks_per_tick, [this, now](const auto& mark) { keep_mark(mark.first, mark.second, now); });
   follow_configuration();
   for (const auto& [exchange, polled] : polled_)
     polled->tick();

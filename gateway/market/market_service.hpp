@@ -86,6 +86,7 @@ private:
   [[nodiscard]] base::result<exchange_market*, market_fault> market_of(std::string_view exchange);
   [[nodiscard]] account_session* session_of(const trading_pool& pool);
   void take_news(const topic* changed);
+  void keep_mark(const std::string& exchange, const std::string& instrument, base::time_point now);
   void take_mark(const topic& ticker, base::time_point now);
   [[nodiscard]] std::optional<market_fault> why_unlisted(const topic_table& topics, const topic_name& name);
   /// The exchange that has this instrument.
@@ -109,7 +110,7 @@ private:
   base::token_bucket hints_;                                     // for the search of similar names, which takes long
   std::map<std::string, std::shared_ptr<polled_topics>> polled_; // by exchange
   std::uint64_t settings_sent_ = 0;
-  base::time_point marks_renewed_{};
+  base::time_point room_warned_until_{};
   bool is_tick_posted_ = false;
 };
 

@@ -39,6 +39,23 @@ TEST_CASE_FIXTURE(mark_fixture, "an instrument is wanted for as long as it is as
   CHECK(marks.wanted(start + 2min + mark_board::wanted_for).empty());
 }
 
+TEST_CASE_FIXTURE(mark_fixture, "each mark is renewed once a second, a few at a time, until nobody asks for it") {
+  const auto renewed_at = [this](base::time_point now) {
+    std::size_t count = 0;
+    marks.renew(now, 2, [&count](const mark_board::instrument&) { ++count; });
+    return count;
+  };
+  for (const auto* name : {"A", "B", "C"})
+    marks.ask({"deribit", name}, start);
+  CHECK(renewed_at(start) == 2);
+  CHECK(renewed_at(start + 20ms) == 1);
+  CHECK(renewed_at(start + 999ms) == 0);
+  CHECK(renewed_at(start + 1s) == 2);
+  marks.ask({"deribit", "C"}, start + 1min);
+  CHECK(renewed_at(start + 2s + mark_board::wanted_for) == 1);
+  CHECK(marks.ask({"deribit", "A"}, start + 2s + mark_board::wanted_for).is_new);
+}
+
 TEST_CASE_FIXTURE(mark_fixture, "mark prices are bounded, and the one that was asked for least lately goes") {
   marks.ask(btc, start);
   for (std::size_t each = 0; each < mark_board::marks_max; ++each)
