@@ -19,6 +19,7 @@ cafnode_module(session
     order_owner.hpp phase.hpp rate_budget.hpp reconcile_summary.hpp round_trips.hpp session_context.hpp
     setup_queue.hpp spender.hpp spent_note.hpp stream_watch.hpp wanted.hpp write_permit.hpp
           instrument_reader.hpp mastery.hpp label_block.hpp tenure.hpp gate/rollback_checker.hpp gate/list_barrier.hpp
+    gate/trade_searches.hpp
           request_way.hpp
     endpoint_budget.hpp open_order_poll.hpp rate_slot.hpp gate/order_restorer.hpp
     account_request.hpp
@@ -37,7 +38,8 @@ cafnode_module(session
     kept_refusal.cpp path_calls.cpp renewal_turn.cpp
     instrument_reader.cpp session_context.cpp spender.cpp spent_note.cpp wanted.cpp
     gate/commit_barrier.cpp gate/edit_echoes.cpp gate/list_barrier.cpp gate/outcomes.cpp
-    gate/request_check.cpp cancel_while_down.cpp ahead_permit.cpp machine_maker.cpp
+    gate/request_check.cpp cancel_while_down.cpp ahead_permit.cpp
+    gate/trade_searches.cpp machine_maker.cpp
   POINTS
     endpoint_budget.cpp gate/order_restorer.cpp gate/cancel_explainer.cpp gate/ledger_writer.cpp obstacle_watch.cpp
     credit_pool.cpp depot.cpp dial_pace.cpp exchange_client.cpp exchange_client_orders.cpp exchange_client_setup.cpp

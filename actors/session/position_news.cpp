@@ -16,6 +16,19 @@ namespace cafnode::session {
 
 namespace {
 
+/// A code that is no key's own was a spare one, which only keys get that share their own with another.
+bool may_be_of_key(const orders::label_shape& labels, const risk::rule_book& rules, const std::string& label,
+                   const std::string& key) {
+  const auto parts = labels.read(label);
+  if (!parts || parts->direct_mark == 0 || labels.is_of_key(label, key))
+    return labels.is_of_key(label, key);
+  const auto has_code = [&](const auto& other) { return orders::is_mark_of_key(parts->direct_mark, other.first); };
+  const auto shares_code = [&, code = orders::usual_code_of(key)](const auto& other) {
+    return other.first != key && orders::usual_code_of(other.first) == code;
+  };
+  return std::ranges::any_of(rules.keys(), shares_code) && std::ranges::none_of(rules.keys(), has_code);
+}
+
 using risk::position_cause;
 using risk::command::position_moved;
 
@@ -163,7 +176,7 @@ void report_keyless_fill(const session_context& context, const venues::fill_repo
   auto what = difference_by(fill);
   for (const auto& [name, key] : rules->keys()) {
     const bool trades_here = key.may_trade && (key.pools.empty() || std::ranges::count(key.pools, pool) != 0);
-    if (has_mark ? book.labels().is_of_key(fill.label, name)
+    if (has_mark ? may_be_of_key(book.labels(), *rules, fill.label, name)
                  : trades_here && risk::has_position_limit(*rules, risk::key_scope(name), fill.instrument))
       add_holder(what, risk::key_scope(name), pool);
   }
@@ -177,7 +190,7 @@ void report_uncounted_fill(const session_context& context, const venues::fill_re
   add_holder(what, risk::pool_scope(pool), pool);
   if (const auto rules = context.outside.risk ? context.outside.risk->rules() : nullptr)
     for (const auto& [name, key] : rules->keys())
-      if (context.orders->book().labels().is_of_key(fill.label, name))
+      if (may_be_of_key(context.orders->book().labels(), *rules, fill.label, name))
         add_holder(what, risk::key_scope(name), pool);
   report(context, std::move(what));
 }
@@ -276,15 +289,20 @@ void report_difference(const session_context& context, const orders::position_fi
                    .at_ms = found.at_ms});
 }
 
-std::int64_t unwatched_since_ms(const session_context& context, std::string_view instrument, std::int64_t now_ms) {
+std::function<std::int64_t(const std::string&)> unwatched_times(const session_context& context, std::int64_t now_ms) {
   constexpr std::int64_t hour_ms = 3'600'000;
   constexpr std::int64_t week_ms = hour_ms * 24 * 7;
-  std::int64_t fill_ms = 0;
+  std::map<std::string, std::int64_t> filled_ms;
   if (const auto stream = context.outside.risk ? context.outside.risk->stream() : nullptr)
     for (const auto& each : stream->fills(std::string_view{}))
-      if (each->order.terms.instrument == instrument && each->fill->what.at_ms < now_ms - hour_ms)
-        fill_ms = std::max(fill_ms, each->fill->what.at_ms);
-  return fill_ms == 0 ? now_ms - hour_ms : std::max(fill_ms, now_ms - week_ms + hour_ms);
+      if (const auto at_ms = each->fill->what.at_ms; at_ms != 0 && at_ms < now_ms - hour_ms) {
+        auto& latest_ms = filled_ms[each->order.terms.instrument];
+        latest_ms = std::max(latest_ms, at_ms);
+      }
+  return [filled_ms = std::move(filled_ms), now_ms](const std::string& instrument) {
+    const auto filled = filled_ms.find(instrument);
+    return filled == filled_ms.end() ? now_ms - hour_ms : std::max(filled->second, now_ms - week_ms + hour_ms);
+  };
 }
 
 std::set<std::string> instruments_at_stake(const session_context& context, std::int64_t since_ms) {

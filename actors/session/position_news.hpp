@@ -37,10 +37,10 @@ void report_keyless_fill(const session_context& context, const venues::fill_repo
 /// A fill of the connection's own cannot be counted at all.
 void report_uncounted_fill(const session_context& context, const venues::fill_report& fill);
 
-/// From when on no node may have watched the instrument: an hour ago, or since our last fill before that, within a
+/// From when on no node may have watched an instrument: an hour ago, or since our last fill before that, within a
 /// week.
-[[nodiscard]] std::int64_t unwatched_since_ms(const session_context& context, std::string_view instrument,
-                                              std::int64_t now_ms);
+[[nodiscard]] std::function<std::int64_t(const std::string&)> unwatched_times(const session_context& context,
+                                                                              std::int64_t now_ms);
 
 /// The instruments in which a forced trade since that time would matter to the rules: a key holds or has traded them,
 /// or a pool holds them under a position limit.

@@ -17,8 +17,6 @@ namespace cafnode::session::gate {
 
 namespace {
 
-constexpr int search_questions_max = 30;
-
 orders::account_positions::comparer key_of(const gate_core& core) {
   return connection_key(core.context.config.path);
 }
@@ -167,13 +165,15 @@ void position_monitor::take_listing(const orders::listed_positions& all) {
   shared.listed(key_of(core_), all, core_.now().steady);
   const auto& instruments = core_.context.outside.instruments;
   const auto table = instruments ? instruments->table() : nullptr;
+  const auto unwatched_since_ms = unwatched_times(core_.context, all.at_ms);
   auto held_before = std::exchange(held_since_, {});
   for (const auto& row : shared.rows()) {
     held_since_.insert(held_before.extract(row.instrument));
     const bool is_new = !row.ours.is_zero() && held_since_.try_emplace(row.instrument, core_.now().steady).second;
-    const auto earlier = std::ranges::find(before, row.instrument, &orders::position_row::instrument);
+    auto earlier = std::ranges::lower_bound(before, row.instrument, {}, &orders::position_row::instrument);
+    earlier = earlier != before.end() && earlier->instrument == row.instrument ? earlier : before.end();
     if (row.compared_ms != 0 && !row.beside.is_zero() && earlier != before.end() && earlier->compared_ms == 0)
-      add_search(row.instrument, unwatched_since_ms(core_.context, row.instrument, all.at_ms));
+      add_search(row.instrument, unwatched_since_ms(row.instrument));
     const bool is_unlisted = is_new && table && table->complete() && table->find(row.instrument) == nullptr;
     if (instruments && (is_unlisted || has_vanished(row, earlier == before.end() ? nullptr : &*earlier)))
       instruments->doubt();
@@ -195,23 +195,15 @@ void position_monitor::search_outage(const orders::listed_positions& all) {
       [&birth_ms](const orders::ledger& book) { birth_ms = std::min(birth_ms, book.birth_ms()); });
   const auto since_ms = std::max(outage_->compared_ms, birth_ms) - margin_ms;
   outage_.reset();
+  const auto unwatched_since_ms = unwatched_times(core_.context, all.at_ms);
   for (const auto& instrument : instruments_at_stake(core_.context, since_ms))
     if (all.has_positions(instrument))
-      add_search(instrument, std::max(since_ms, unwatched_since_ms(core_.context, instrument, all.at_ms)));
+      add_search(instrument, std::max(since_ms, unwatched_since_ms(instrument)));
 }
 
 void position_monitor::add_search(const std::string& instrument, std::int64_t since_ms) {
-  if (CAFNODE_MUTANT(liquidation_in_baseline))
-    return;
-  auto one = std::ranges::find_if(searches_, [&](const search& each) { return each.next.instrument == instrument; });
-  if (one == searches_.end()) {
-    one = searches_.emplace(one);
-    one->next.kind = orders::question_kind::fills_since;
-    one->next.instrument = instrument;
-    one->next.since_ms = since_ms;
-  }
-  one->next.since_ms = std::min(one->next.since_ms, since_ms);
-  one->questions_left = search_questions_max;
+  if (!CAFNODE_MUTANT(liquidation_in_baseline))
+    searches_.add(instrument, since_ms);
 }
 
 bool position_monitor::ask_search() {
@@ -219,7 +211,7 @@ bool position_monitor::ask_search() {
   if (!is_searching_)
     return false;
   if (core_.policy.admit_query(core_.context.config.query_credits, core_.now().steady) == gate_verdict::pass) {
-    asked_ = searches_.back().next;
+    asked_ = searches_.next(core_.context.config.care.wide_lists);
     token_ = core_.ask(asked_);
   }
   return true;
@@ -227,16 +219,12 @@ bool position_monitor::ask_search() {
 
 /// `page` is null if the question has failed.
 void position_monitor::take_search(const venues::fills_listed* page) {
-  auto& one = searches_.back();
-  bool is_over = --one.questions_left == 0;
-  if (page != nullptr) {
-    for (const auto& each : page->fills)
+  if (page == nullptr)
+    return searches_.failed();
+  for (const auto& each : page->fills)
+    if (searches_.is_wanted(each.instrument, each.at_ms))
       report_forced_trade(core_.context, each, core_.now());
-    is_over = is_over || !page->has_more || page->next_ms() <= one.next.since_ms;
-    one.next.since_ms = page->next_ms();
-  }
-  if (is_over)
-    searches_.pop_back();
+  searches_.answered(page->has_more ? page->next_ms() : 0);
 }
 
 void position_monitor::publish(const orders::position_finding& found) const {

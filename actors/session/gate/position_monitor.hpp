@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/session/gate/ledger_writer.hpp"
+#include "actors/session/gate/trade_searches.hpp"
 
 namespace cafnode::orders {
 struct listed_positions;
@@ -37,12 +38,6 @@ public:
   void forget_refusals() { refusals_ = {}; }
 
 private:
-  /// A reading of an instrument's trades, for those that the exchange has forced.
-  struct search {
-    orders::question next;
-    int questions_left = 0;
-  };
-
   /// A time in which this connection has heard nothing.
   struct outage {
     std::int64_t compared_ms = 0; // the last comparison before it; 0: unknown
@@ -62,8 +57,8 @@ private:
   ledger_writer& writer_;
   std::uint64_t token_ = 0; // of the question under way; 0: none
   orders::question asked_;
-  std::vector<search> searches_; // at most one for each instrument
-  bool is_searching_ = false;    // the question under way is that of the last search
+  trade_searches searches_;
+  bool is_searching_ = false;    // the question under way is a search's
   std::optional<outage> outage_; // whose trades have not been searched yet
   orders::refused_questions refusals_;
   process::timer timer_;

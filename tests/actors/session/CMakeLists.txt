@@ -12,6 +12,7 @@ cafnode_test(session_tests
     cancel_route_test.cpp reconnect_reserve_test.cpp
     marker_sender_test.cpp reducing_orders_test.cpp
     quoting_test.cpp reconciler_test.cpp venue_rows_test.cpp wanted_test.cpp write_permit_test.cpp ahead_permit_test.cpp
+    trade_searches_test.cpp
   DEPS cafnode::session cafnode::host cafnode::virtual_time LABELS unit
   EXTENDED "*no living link is ever taken for dead*")
 

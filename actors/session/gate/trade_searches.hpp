@@ -1,0 +1,46 @@
+#pragma once
+
+#include "actors/orders/errand.hpp"
+#include "actors/venues/wide_lists.hpp"
+
+#include <map>
+#include <optional>
+
+namespace cafnode::session::gate {
+
+/// The instruments whose trades a connection still has to read, for those that the exchange has forced. Many
+/// instruments of one wide list are read together. Pure.
+class trade_searches {
+public:
+  static constexpr int questions_max = 30; // for one instrument; a wide list gets ten times as many
+
+  void add(const std::string& instrument, std::int64_t since_ms);
+
+  [[nodiscard]] bool empty() const noexcept { return waiting_.empty() && !running_; }
+
+  /// Only if it is not empty.
+  [[nodiscard]] const orders::question& next(const venues::wide_lists& lists);
+
+  /// Whether the running search is for that trade. A wide list also has those of other instruments and times.
+  [[nodiscard]] bool is_wanted(const std::string& instrument, std::int64_t at_ms) const;
+
+  /// `next_ms`: where the next page begins; 0: there is none.
+  void answered(std::int64_t next_ms);
+  /// The instruments of a wide list are then read one by one.
+  void failed();
+
+private:
+  using start_times = std::map<std::string, std::int64_t>; // by instrument
+
+  struct search {
+    orders::question next;
+    int questions_left = questions_max;
+    start_times members{}; // of a wide list
+  };
+
+  start_times waiting_;
+  std::optional<search> running_;
+  bool reads_singly_ = false; // until nothing waits
+};
+
+} // namespace cafnode::session::gate
