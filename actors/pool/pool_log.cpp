@@ -19,7 +19,8 @@ constexpr std::string_view watched_prefix = "queue";
 
 constexpr std::string_view published_note = "pool fills published";
 constexpr std::chrono::seconds published_note_every{1}; // the fills of so long may be repeated after a crash
-constexpr std::size_t late_fills_at_once = 64;          // so that orders and cancels do not wait for a backlog
+constexpr std::size_t bytes_read_at_once = 12'000;
+constexpr std::size_t late_fills_at_once = 64; // so that orders and cancels do not wait for a backlog
 
 /// The first entry after a restore gives orders up. The run that wrote it may have ended before reading it.
 void raise_missed_alarm(keeper_context& at, std::vector<observe::event> events) {
@@ -116,16 +117,21 @@ void pool_log::watch() {
   is_watching_ = true;
   at_.inputs.log->watch({cursor_, std::string{watched_prefix}, std::chrono::seconds{30},
                          [this, post = at_.post](std::optional<consensus::changes> page) {
-                           post([this, page = std::move(page)] {
-                             is_watching_ = false;
+                           post([this, page = std::move(page)]() mutable {
+                             is_watching_ = page.has_value();
                              if (page)
-                               read(*page);
+                               read(std::make_shared<const consensus::changes>(std::move(*page)), 0);
                            });
                          }});
 }
 
-void pool_log::read(const consensus::changes& page) {
-  for (const auto& each : page.values) {
+/// A full page is read in parts, so that orders need not wait for all of it.
+void pool_log::read(std::shared_ptr<const consensus::changes> page, std::size_t next) {
+  for (std::size_t bytes = 0; next < page->values.size(); ++next) {
+    const auto& each = page->values[next];
+    if (bytes >= bytes_read_at_once)
+      return at_.post([this, page, next] { read(page, next); });
+    bytes += each.weight();
     if ((each.key.starts_with(pool_queue) && !take_entry(each)) ||
         (each.key.starts_with(queue_copies::prefix) && !take_copy(each)))
       return at_.self.stop(process::make_reason(process::reason_code::peer_unavailable,
@@ -133,7 +139,7 @@ void pool_log::read(const consensus::changes& page) {
     if (at_.tables().agreed_level > orders::newest_level)
       throw std::runtime_error{"the log has entries on pools that a later version wrote: run that version here"};
   }
-  cursor_ = page.resume;
+  cursor_ = page->resume;
   watch();
 }
 

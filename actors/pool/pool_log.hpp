@@ -25,7 +25,7 @@ public:
 private:
   [[nodiscard]] bool waits_for_more();
   void watch();
-  void read(const consensus::changes& page);
+  void read(std::shared_ptr<const consensus::changes> page, std::size_t next);
   [[nodiscard]] bool take(std::uint64_t number, batch entry);
   [[nodiscard]] bool take_copy(const consensus::value& piece);
   [[nodiscard]] bool take_entry(const consensus::value& one);

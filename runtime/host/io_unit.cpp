@@ -31,11 +31,14 @@ public:
 
   [[nodiscard]] bool allows_step() {
     constexpr std::size_t untimed_steps = 6;
-    if (++steps_ <= untimed_steps)
-      return true;
+    return ++steps_ <= steps_max_ && ((steps_ <= untimed_steps && until_ == base::time_point::max()) || has_time());
+  }
+
+  /// The phase's time counts from the first call.
+  [[nodiscard]] bool has_time() {
     const auto now = base::clock::now();
     until_ = std::min(until_, now + io_unit::phase_max);
-    return steps_ <= steps_max_ && now < until_;
+    return now < until_;
   }
 
 private:
@@ -43,6 +46,16 @@ private:
   std::size_t steps_ = 0;
   base::time_point until_ = base::time_point::max();
 };
+
+/// A turn ends early when its phase has no more time.
+caf::resumable::resume_result take_turn(io_unit& unit, caf::resumable& actor, phase_limit& limit) {
+  constexpr std::size_t untimed_messages = 4;
+  for (auto taken = untimed_messages;; taken += untimed_messages) {
+    const auto result = actor.resume(&unit, untimed_messages);
+    if (result != caf::resumable::resume_later || !limit.has_time() || taken >= io_unit::messages_per_turn)
+      return result;
+  }
+}
 
 } // namespace
 
@@ -233,7 +246,7 @@ void io_unit::machinery::drain(io_unit& self) noexcept {
   for (phase_limit limit{turns_per_event}; !ready.empty() && limit.allows_step();) {
     auto* next = ready.front();
     ready.pop_front();
-    switch (next->resume(&self, messages_per_turn)) {
+    switch (take_turn(self, *next, limit)) {
     case caf::resumable::resume_later:
       ready.push_back(next);
       break;

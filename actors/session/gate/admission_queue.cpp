@@ -78,7 +78,7 @@ std::optional<order_outcome> admission_queue::why_not_taken(std::int64_t asked_m
     return std::nullopt;
   const auto is_ahead = [&](const turn& each) { return priority_of(each) <= *needs_room; };
   const auto taken = *needs_room == priority::ordinary
-                         ? core_.policy.in_flight() + line_.size()
+                         ? core_.policy.in_flight() + line_.size() + parked_.size()
                          : static_cast<std::size_t>(std::ranges::count_if(line_, is_ahead));
   const auto room =
       *needs_room == priority::ordinary ? limits.in_flight_max : std::max(limits.in_flight_max, reducing_waiting_min);
@@ -104,13 +104,40 @@ admission_queue::priority admission_queue::priority_of(const turn& one) const {
                                                                                                  : priority::ordinary;
 }
 
+/// An edit's order has to be live.
+const std::string& admission_queue::instrument_of(const turn& request) const {
+  const auto* order = std::get_if<new_order>(&request);
+  return order != nullptr ? order->wanted.instrument
+                          : core_.find_live(std::get<std::uint64_t>(request))->asked.instrument;
+}
+
 void admission_queue::join_line(turn&& one) {
   const auto own = priority_of(one);
   const auto is_behind = [&](const turn& each) { return priority_of(each) > own; };
   if (own == priority::ordinary)
-    line_.push_back(std::move(one));
-  else
-    line_.insert(std::ranges::find_if(line_, is_behind), std::move(one));
+    return line_.push_back(std::move(one));
+  unpark();
+  line_.insert(std::ranges::find_if(line_, is_behind), std::move(one));
+}
+
+/// A burst in new instruments would otherwise have each of its requests look at all before it.
+void admission_queue::park_head(const std::string& instrument, base::time_point at) {
+  if (parked_.empty())
+    parked_until_ = at + risk_check::retry_after;
+  parked_in_.insert(instrument);
+  parked_.push_back(std::move(line_.front()));
+  line_.pop_front();
+}
+
+/// They keep their places behind the requests that reduce.
+void admission_queue::unpark() {
+  if (parked_.empty())
+    return;
+  const auto is_ordinary = [this](const turn& request) { return priority_of(request) == priority::ordinary; };
+  line_.insert(std::ranges::find_if(line_, is_ordinary), std::make_move_iterator(parked_.begin()),
+               std::make_move_iterator(parked_.end()));
+  parked_.clear();
+  parked_in_.clear();
 }
 
 /// Whether this order is there by its id already; then it was answered, whatever stands against new ones now.
@@ -147,7 +174,7 @@ void admission_queue::ask(place_order&& wanted, caf::response_promise promise) {
   const auto show = [&record = *core_.context.outside.record](const std::string& id) {
     return id.empty() ? nullptr : record.show_waiting(id);
   };
-  const bool is_alone = line_.empty();
+  const bool is_alone = line_.empty() && parked_.empty();
   auto shown = is_alone ? nullptr : show(wanted.id);
   const auto make = [&] { return new_order{std::move(wanted), std::move(promise), asked, until, std::move(shown)}; };
   if (is_alone)
@@ -155,6 +182,8 @@ void admission_queue::ask(place_order&& wanted, caf::response_promise promise) {
   else
     join_line(make());
   serve();
+  if (is_alone)
+    unpark();
   for (auto at = line_.begin(); is_alone && at != line_.end(); ++at)
     if (auto* waiting = std::get_if<new_order>(&*at))
       waiting->shown = show(waiting->wanted.id);
@@ -222,6 +251,7 @@ void admission_queue::ask(const cancel_orders& wanted, caf::response_promise pro
 
 /// Orders that wait for the budget are taken back before anybody has heard of them.
 std::size_t admission_queue::take_back(const std::function<bool(const place_order&)>& is_meant) {
+  unpark();
   return std::erase_if(line_, [&is_meant](const turn& each) {
     const auto* order = std::get_if<new_order>(&each);
     if (order == nullptr || !is_meant(order->wanted))
@@ -313,6 +343,9 @@ void admission_queue::serve() {
   const auto at = core_.now().steady;
   if (expires_ < at)
     expire(at - base::duration{1});
+  if (at >= parked_until_ || !core_.is_live || is_closed_)
+    unpark();
+  bool has_unparked = parked_.empty();
   std::vector<turn> passed_over; // they wait for a mark price or their instrument's limit, and keep their places
   while (!line_.empty()) {
     const auto* intent = std::get_if<std::uint64_t>(&line_.front());
@@ -323,6 +356,15 @@ void admission_queue::serve() {
       break;
     }
     auto risk = is_due && core_.is_live ? look_at_risk(line_.front()) : risk_check::preview{};
+    if (!parked_.empty() && !risk.may_wait && is_due && parked_in_.contains(instrument_of(line_.front())) &&
+        !std::exchange(has_unparked, true)) {
+      unpark(); // earlier requests in that instrument go first
+      continue;
+    }
+    if (risk.may_wait && passed_over.empty() && priority_of(line_.front()) == priority::ordinary) {
+      park_head(instrument_of(line_.front()), at);
+      continue;
+    }
     const auto verdict = is_due && !risk.refusal && !risk.may_wait ? admit(line_.front(), at) : gate_verdict::pass;
     // Unanswered requests may hold the credits. The pool takes an exit that is turned away to another connection.
     const auto& tenure = core_.context.outside.tenure;
@@ -349,7 +391,9 @@ void admission_queue::serve() {
   }
   if (!passed_over.empty())
     line_.insert(line_.begin(), passed_over.begin(), passed_over.end());
-  if (line_.empty() && edits_.size() == 0)
+  if (!parked_.empty())
+    wake_by(parked_until_);
+  if (line_.empty() && parked_.empty() && edits_.size() == 0)
     expires_ = base::time_point::max();
   else if (expires_ <= at)
     expire(at);
@@ -382,6 +426,7 @@ void admission_queue::expire_edit(std::uint64_t intent) {
 
 /// Refuses what has waited until `at`.
 void admission_queue::expire(base::time_point at) {
+  unpark();
   for (const auto intent : edits_.due_by(at))
     expire_edit(intent);
   expires_ = edits_.next_deadline();

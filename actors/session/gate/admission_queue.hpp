@@ -51,7 +51,10 @@ private:
                                                            std::optional<priority> needs_room) const;
   [[nodiscard]] priority priority_of(const place_order& wanted) const;
   [[nodiscard]] priority priority_of(const turn& one) const;
+  [[nodiscard]] const std::string& instrument_of(const turn& request) const;
   void join_line(turn&& one);
+  void park_head(const std::string& instrument, base::time_point at);
+  void unpark();
   [[nodiscard]] bool answer_if_known(const place_order& wanted, caf::response_promise& promise) const;
   [[nodiscard]] bool is_editable(std::uint64_t intent) const;
   [[nodiscard]] base::duration budget_patience() const;
@@ -76,6 +79,10 @@ private:
   block_sweeper& sweeper_;
   risk_check risk_{core_};
   std::deque<turn> line_;
+  std::vector<turn>
+      parked_; // ordinary requests from the head of the line that wait for a price, or for the log's rules
+  std::set<std::string, std::less<>> parked_in_; // their instruments
+  base::time_point parked_until_{};
   std::set<std::uint64_t> edits_in_line_;
   base::time_point expires_ = base::time_point::max(); // no request waits for less
   base::time_point wakes_ = base::time_point::max();   // when the timer fires

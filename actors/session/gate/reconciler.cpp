@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 
 namespace cafnode::session::gate {
@@ -97,6 +98,34 @@ std::int64_t time_of_answer(const gate_core& core, const orders::step& asked, co
   const bool is_last_look = asked.label == report.label && asked.ask.kind != orders::question_kind::closed_orders &&
                             asked.from_ms >= known->clear_from_ms;
   return shows_edit || is_last_look ? asked_ms : std::min(asked_ms, known->clear_from_ms - 1);
+}
+
+/// By the exchange's ID.
+using resting_orders = std::unordered_multimap<std::string_view, const venues::order_report*>;
+
+/// Those of which nothing is in question. It holds until the ledger changes.
+resting_orders resting_by_id(const orders::ledger& book) {
+  resting_orders all(book.live().size());
+  for (const auto& [number, order] : book.live())
+    if (const auto& latest = order.latest(); latest.standing == orders::standing::open && latest.is_known() &&
+                                             !latest.edit && latest.clear_from_ms == 0 && !order.asked.trigger)
+      all.emplace(latest.report.order_id, &latest.report);
+  return all;
+}
+
+/// The rows of a list that may tell something new. Nearly all of a regular list repeat what the stream has told.
+std::vector<const venues::order_report*> possible_news(const orders::ledger& book, const venues::orders_listed& list,
+                                                       bool skips_known) {
+  const auto resting = skips_known ? resting_by_id(book) : resting_orders{};
+  const auto gist = [](const venues::order_report& of) {
+    return std::tie(of.updated_ms, of.state, of.kind, of.price, of.amount, of.filled, of.label, of.instrument);
+  };
+  std::vector<const venues::order_report*> news;
+  for (const auto& row : list.orders)
+    if (const auto known = resting.find(row.order_id);
+        known == resting.end() || row.trigger || gist(*known->second) != gist(row))
+      news.push_back(&row);
+  return news;
 }
 
 } // namespace
@@ -281,7 +310,9 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
   const bool is_list = asked.what.ask.kind == orders::question_kind::open_orders;
   foreign_ = is_list ? 0 : foreign_;
   listed_ms_ = is_list ? orders.exchange_ms : listed_ms_;
-  for (auto report : orders.orders) {
+  const bool skips_known = is_list && announced_;
+  for (const auto* row : possible_news(core_.book(), orders, skips_known)) {
+    auto report = *row;
     if ((report.lacks & venues::field_label) != 0 && !is_list &&
         asked.what.ask.kind != orders::question_kind::closed_orders)
       report.label = asked.what.label; // it is the answer to that one
@@ -309,15 +340,14 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
 void reconciler::doubt_unlisted(const venues::orders_listed& orders) {
   const auto at_ms = orders.exchange_ms != 0 ? orders.exchange_ms : base::to_unix_ms(core_.now().wall);
   const auto settled_before_ms = at_ms - core_.context.config.care.proof.lag_max_ms;
-  std::vector<std::pair<std::string_view, std::string_view>> open; // by id and instrument
-  open.reserve(orders.orders.size());
+  resting_orders open(orders.orders.size());
   for (const auto& listed : orders.orders)
-    open.emplace_back(listed.order_id, listed.instrument);
-  std::sort(open.begin(), open.end());
+    open.emplace(listed.order_id, &listed);
   const auto is_listed = [&open](const venues::order_report& known) {
-    return std::ranges::binary_search(
-               open, std::pair<std::string_view, std::string_view>{known.order_id, known.instrument}) ||
-           std::ranges::binary_search(open, std::pair<std::string_view, std::string_view>{known.order_id, {}});
+    const auto [first, last] = open.equal_range(known.order_id);
+    return std::any_of(first, last, [&known](const auto& listed) {
+      return listed.second->instrument.empty() || listed.second->instrument == known.instrument;
+    });
   };
   std::vector<std::string> missing;
   for (const auto& [number, one] : core_.book().live())
