@@ -23,11 +23,22 @@ gateway_context::gateway_context(gateway_inputs given, relay_finder find_relay)
              inputs.config.raw_market_data,
              inputs.proxies,
              std::move(find_relay),
-             [this] { hub->flush(); }},
+             [this] { serve_readers(); }},
       early{risk->early(), [this](const orders::order_view& order) { waits.note_order(order.id, order.key); }},
       orders{loop, inputs.orders, inputs.strategies, names},
       status{{loop, names, inputs.names, *risk, inputs.node, inputs.ask_node}},
       backlogs{*loop.clock} {}
+
+/// Readers get at most half of the time in which frames wait. Otherwise many of them would make the feed fall behind,
+/// and with it the mark prices of every key.
+void gateway_context::serve_readers() {
+  const auto began = loop.now();
+  if (began < readers_served_from)
+    return hub->wake();
+  hub->flush();
+  const auto ended = loop.now();
+  readers_served_from = ended + (ended - began);
+}
 
 void gateway_context::report(const login_fault& fault) {
   if (auto event = refused.add(*rules(), fault, loop.clock->now()); event && inputs.publish)

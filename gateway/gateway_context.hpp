@@ -71,6 +71,8 @@ struct gateway_context {
 
   /// The orders may have changed: the hub asks their followers at its next turn.
   void ring_order_followers();
+  /// Topics have changed.
+  void serve_readers();
 
   /// Lets the operator know of a refused login.
   void report(const login_fault& fault);
@@ -84,6 +86,7 @@ struct gateway_context {
   const std::shared_ptr<risk::risk_board> risk;
   const std::shared_ptr<control::subscription_hub> hub;
   const std::string relay_token; // with which other nodes ask for market data
+  base::time_point readers_served_from{};
   directory names;
   market_service market;
   early_orders early;

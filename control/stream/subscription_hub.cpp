@@ -1,8 +1,17 @@
 #include "control/stream/subscription_hub.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace cafnode::control {
+
+namespace {
+
+// A turn is short, so that many subscriptions do not hold up the other work of its thread.
+constexpr std::size_t messages_per_turn = 512;
+constexpr std::size_t client_messages_min = 8;
+
+} // namespace
 
 subscription_hub::client_id subscription_hub::add(std::shared_ptr<outlet> to) {
   auto& client = clients_.emplace(++last_client_, subscriber{std::move(to)}).first->second;
@@ -61,12 +70,13 @@ void subscription_hub::pump() {
 }
 
 void subscription_hub::flush(std::size_t rounds) {
+  const auto share = std::max(client_messages_min, messages_per_turn / std::max<std::size_t>(attended_.size(), 1));
   bool has_more = false;
   for (auto at = attended_.begin(); at != attended_.end();) {
     const auto [id, client] = *at;
     bool goes_on = true;
     for (auto left = rounds; goes_on && left > 0; --left)
-      goes_on = serve(*client);
+      goes_on = serve(*client, share);
     has_more = has_more || goes_on;
     const bool is_open = client->to->is_open();
     const bool is_asleep = client->awake.empty() && !client->feeds.empty();
@@ -79,17 +89,20 @@ void subscription_hub::flush(std::size_t rounds) {
 }
 
 /// True: a feed that has given a message may have another.
-bool subscription_hub::serve(subscriber& client) {
+bool subscription_hub::serve(subscriber& client, std::size_t messages) {
   bool has_more = false;
   auto& awake = client.awake;
   auto at = awake.upper_bound(client.served_last);
   for (auto left = awake.size(); left > 0 && client.to->is_open() && client.to->has_room(); --left) {
+    if (messages == 0)
+      return true;
     if (at == awake.end())
       at = awake.begin();
     auto message = at->second->next();
     if (message) {
       client.to->send(std::move(*message));
       client.served_last = at->first;
+      --messages;
     }
     const bool is_asleep = at->second->is_asleep();
     has_more = has_more || (message && !is_asleep);

@@ -81,7 +81,7 @@ private:
   };
 
   void pump();
-  static bool serve(subscriber& client);
+  static bool serve(subscriber& client, std::size_t messages);
 
   std::function<void(std::function<void()>)> post_;
   std::size_t subscriptions_max_;

@@ -15,6 +15,7 @@ namespace {
 using topic_fault = topic_health::fault;
 
 constexpr std::chrono::milliseconds look_gap{100};
+constexpr std::int64_t topics_per_look_gap = 250; // more are looked at less often
 constexpr std::chrono::seconds start_span{1}; // what begins a subscription may be as old as the market's last change
 constexpr std::chrono::seconds check_gap{1};  // checks share their requests
 constexpr std::chrono::seconds check_answer_max{3};
@@ -289,7 +290,7 @@ feed_watch::repairs feed_watch::look(base::time_point now, bool may_check) {
   repairs due;
   if (now < look_from_)
     return due;
-  look_from_ = now + look_gap;
+  look_from_ = now + look_gap * std::clamp<std::int64_t>(std::ssize(topics_) / topics_per_look_gap, 1, 4);
   const bool checks = may_check && now >= check_from_;
   topics_.for_each_admitted([&](topic& each) {
     const auto kind = each.name().kind;

@@ -7,7 +7,7 @@ namespace cafnode::gateway {
 
 namespace {
 
-constexpr std::chrono::seconds essential_for{1}; // the node asks again after each `tend_gap`
+constexpr std::chrono::seconds essential_for{3}; // the node asks again each second
 constexpr std::chrono::seconds trial_span{2};    // a name that the exchange has not refused by then exists
 constexpr std::chrono::milliseconds admit_gap{200};
 constexpr std::chrono::milliseconds batch_span{100};
@@ -52,6 +52,15 @@ bool topic_table::fits(const load& taken, const load& more) const {
 
 /// Whatever the others hold, each reader leaves a part of the rest free.
 bool topic_table::is_within_share(std::string_view reader, const load& more, base::time_point now) const {
+  const auto leaves_enough = [this](const load& held, load own) {
+    for (auto& part : own)
+      part = (part + share_per_free - 1) / share_per_free;
+    return fits(held, own);
+  };
+  load all = more;
+  add_load(all, taken_);
+  if (leaves_enough(all, all)) // even if it held everything
+    return true;
   load held = more;
   load own = more;
   for (const auto& [name, each] : rows_) {
@@ -61,9 +70,7 @@ bool topic_table::is_within_share(std::string_view reader, const load& more, bas
     if (each.reader == reader)
       add_load(own, each.takes);
   }
-  for (auto& part : own)
-    part = (part + share_per_free - 1) / share_per_free;
-  return fits(held, own);
+  return leaves_enough(held, own);
 }
 
 bool topic_table::make_room(const load& more, base::time_point now) {
@@ -134,11 +141,17 @@ void topic_table::admit(const std::function<listing_verdict(const std::string&)>
   admit_from_ = now + admit_gap;
   std::erase_if(debts_, [now](const auto& each) { return each.second.paid_off_at <= now; });
   std::map<std::string_view, std::size_t> trials; // by reader
+  bool has_work = false;
   for (auto& [name, each] : rows_) {
+    has_work = has_work || !each.is_proven || !each.is_admitted || name.kind == topic_kind::book;
     if (!each.is_proven)
       vet(each, name.kind == topic_kind::other ? listing_verdict::not_known : verdict_on(name.name), is_live, now);
     if (!each.is_proven && each.is_admitted)
       ++trials[each.reader];
+  }
+  if (!has_work) { // until a reader wants another topic
+    admit_from_ = now + linger;
+    return;
   }
   for (auto& [name, each] : rows_) {
     const bool may_go = each.is_proven || (!each.kept->is_unknown() && trials[each.reader] < trials_max);

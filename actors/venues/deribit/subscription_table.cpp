@@ -126,8 +126,13 @@ void subscription_table::wish_again(channel_entry& channel, std::vector<std::str
   set_wished(channel, true);
   if (channel.kind == channel_kind::book && (channel.doubtful || channel.state == channel_state::releasing))
     wrong.push_back(channel.instrument);
-  if (channel.state == channel_state::confirmed && channel.doubtful)
+  if (channel.state == channel_state::confirmed && channel.doubtful) {
     restore(channel);
+  } else if (channel.state == channel_state::confirmed && channel.kind == channel_kind::ticker) {
+    // The gateway leaves a quiet ticker out for a moment to hear it anew, and credits may have been short just then.
+    channel.rests_until = {};
+    set_broken(channel, true);
+  }
 }
 
 /// What came of a call for this channel is not known, or of a book not what came meanwhile: to be subscribed once more.

@@ -92,6 +92,24 @@ TEST_CASE_FIXTURE(hub_fixture, "the subscriptions of a slow client take turns") 
   CHECK(slow->messages.at(1).find(R"("id":"b")") != std::string::npos);
 }
 
+TEST_CASE_FIXTURE(hub_fixture, "many subscriptions are served in short turns, in which each client has a part") {
+  std::vector<std::string> ids;
+  for (std::size_t number = 0; number < subscription_hub::subscriptions_max; ++number)
+    ids.push_back(std::to_string(number));
+  std::vector<std::shared_ptr<recording_outlet>> clients;
+  for (int count = 0; count < 32; ++count)
+    clients.push_back(follow(ids));
+  for (const auto& client : clients)
+    client->messages.clear();
+  table->replace({{"a", R"({"n":1})"}});
+  hub->flush();
+  for (const auto& client : clients)
+    CHECK(client->messages.size() == 16);
+  settle();
+  for (const auto& client : clients)
+    CHECK(client->messages.size() == ids.size());
+}
+
 TEST_CASE_FIXTURE(hub_fixture, "subscriptions are bounded, and go with their client") {
   const auto to = std::make_shared<recording_outlet>();
   const auto client = hub->add(to);
