@@ -33,8 +33,13 @@ std::optional<std::string> instrument_book::why_not(const checked_order& order, 
   if (!known)
     return impossible(order);
   auto wrong = known->why_not(order, now);
-  const bool may_be_new =
-      now.steady - known->read_at() > instrument_table::trusted_for && known->find(order.instrument) == nullptr;
+  const bool is_trusted = now.steady - known->read_at() <= instrument_table::trusted_for;
+  const bool follows_expiry = is_trusted && !wrong && !order.stands && known->complete();
+  const bool may_be_new = (!is_trusted || follows_expiry) && known->find(order.instrument) == nullptr;
+  if (may_be_new && follows_expiry) { // typos before it must not delay the new options
+    const std::lock_guard guard{mutex_};
+    doubt_pause_ = doubted_first;
+  }
   if (may_be_new || (wrong && !impossible(order))) // the exchange may have changed the rule that refuses it
     doubt();
   return wrong;

@@ -39,6 +39,17 @@ std::optional<std::string> over(const instrument_rules& rules, base::moment now)
   return std::nullopt;
 }
 
+/// Whether a listed instrument of this family has just expired. New ones come then, however young the list is.
+bool follows_expiry(const std::vector<instrument_rules>& listed, std::string_view instrument, base::moment now) {
+  const auto family = family_of(instrument);
+  const auto now_ms = base::to_unix_ms(now.wall);
+  const auto since_ms = base::to_unix_ms(now.wall - instrument_table::trusted_for);
+  return !family.empty() && std::ranges::any_of(instrument, is_digit) &&
+         std::ranges::any_of(listed, [&](const instrument_rules& rules) {
+           return rules.expires_ms >= since_ms && rules.expires_ms <= now_ms && rules.name.starts_with(family);
+         });
+}
+
 } // namespace
 
 checked_order checked(const venues::order_request& order) {
@@ -78,7 +89,8 @@ std::optional<std::string> instrument_table::why_not(const checked_order& order,
     return wrong;
   const auto* rules = find(order.instrument);
   if (rules == nullptr)
-    return order.stands ? std::nullopt : unknown(order.instrument, now.steady);
+    return order.stands || follows_expiry(all_, order.instrument, now) ? std::nullopt
+                                                                       : unknown(order.instrument, now.steady);
   if (auto wrong = over(*rules, now))
     return wrong;
   if (!rules->unusable.empty())

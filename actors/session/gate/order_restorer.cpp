@@ -60,6 +60,13 @@ void warn_if_refused_again(const gate_core& core, const orders::intent* one) {
                             one->latest().refusal);
 }
 
+bool is_in_expired_instrument(const gate_core& core, const orders::intent& order, const base::moment& at) {
+  const auto& instruments = core.context.outside.instruments;
+  const auto table = instruments ? instruments->table() : nullptr;
+  const auto* rules = table ? table->find(order.asked.instrument) : nullptr;
+  return rules != nullptr && rules->expires_ms != 0 && rules->expires_ms <= core.context.exchange.ms(at);
+}
+
 } // namespace
 
 /// Prices move: what was to rest then may not be wanted now.
@@ -93,6 +100,8 @@ bool order_restorer::give_up_if_due(const orders::intent& one, const base::momen
   };
   if (is_past_its_day(core_, one, at))
     return end(false, "a loss took this day order, and its day is over");
+  if (is_in_expired_instrument(core_, one, at))
+    return end(false, "a loss took this order, and its instrument has expired");
   if (!one.asked.is_protective && is_lost_for_long(one)) {
     // A strategy's key has its own limit, since the strategy prefers to quote anew.
     const auto limit = risk_.restore_within(one);
