@@ -121,7 +121,8 @@ venue_terms venue_terms_of(const pool_offer& offer) {
           venue.proof.cancels_absent,
           offer.spec.limits.rules,
           1000 * (100 - exchange.rate.use_percent) / exchange.rate.use_percent,
-          venue.proof.needs_marker};
+          venue.proof.needs_marker,
+          venue.orders.wide_lists};
 }
 
 } // namespace cafnode::pool

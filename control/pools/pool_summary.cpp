@@ -21,6 +21,19 @@ std::string version_trouble(const pool::pool_tables& tables, const pool::node_ro
                          : ", once no order is live; `cafctl pool rotate` accepts a key of the same account");
 }
 
+/// Of the keys with open orders in the pool, the one that allows the least time to place them again. Null: none does.
+const risk::strategy_key* most_hurried_key(const pool::pool_picture& picture, const pool::pool_spec& pool) {
+  const auto is_open = [](const auto& row) { return !row.second.is_empty(); };
+  const risk::strategy_key* hurried = nullptr;
+  for (const auto& [connection, row] : picture.tables().connections_like(pool.name))
+    for (const auto& [name, instruments] : picture.state.ledger(connection)->book().exposures().by_key())
+      if (const auto* key = row.pool == pool.name ? picture.tables().rules.find_key(name) : nullptr;
+          key != nullptr && key->restore_within_ms != 0 && std::ranges::any_of(instruments, is_open) &&
+          (hurried == nullptr || key->restore_within_ms < hurried->restore_within_ms))
+        hurried = key;
+  return hurried;
+}
+
 } // namespace
 
 pool_health health_of(const pool::pool_picture& picture, const pool::pool_row& pool, base::time_point now) {
@@ -143,6 +156,15 @@ std::vector<std::string> warnings_of(const pool::pool_picture& picture, const po
                               slowest->of, slowest->name, seconds(slowest->bounds->at_rest.live_again),
                               seconds(slowest->bounds->at_worst.live_again), seconds(*limit)));
   const auto terms = picture.terms_of(pool.name);
+  if (const auto* key = most_hurried_key(picture, pool);
+      key != nullptr && !terms.adopts && slowest != losses.end() && slowest->bounds) {
+    const std::chrono::milliseconds allowed{key->restore_within_ms};
+    if (const auto& bound = slowest->bounds->at_rest; bound.live_again > allowed)
+      all.push_back(fmt::format("if {} {} is lost, placing its orders again takes {} s, but the key {} gives them up "
+                                "after {} s: raise the account's rate or the key's --restore-within, or keep fewer "
+                                "orders there",
+                                slowest->of, slowest->name, seconds(bound.live_again), key->name, seconds(allowed)));
+  }
   if (terms.cancel_after.count() != 0 && slowest != losses.end() && slowest->bounds &&
       slowest->bounds->at_rest.proven >= pool::timer_left_min(terms))
     all.push_back(fmt::format("if {} {} is lost, its cancel timer may fire before the new owner renews it, and its "

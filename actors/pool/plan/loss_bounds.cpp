@@ -22,24 +22,39 @@ struct proof_load {
   std::int64_t orders = 0;
   std::int64_t pages = 0;   // for instruments with many orders
   std::int64_t lookups = 0; // one for each other order
+  std::int64_t scanned = 0; // of `orders`: a wide list serves them, also at worst
 
   void add(const proof_load& more) noexcept {
     orders += more.orders;
     pages += more.pages;
     lookups += more.lookups;
+    scanned += more.scanned;
   }
 };
 
-proof_load load_of(const orders::ledger& book, std::int64_t orders_of_page) {
-  std::map<std::string_view, std::int64_t> by_instrument;
+proof_load load_of(const orders::ledger& book, const venue_terms& terms) {
+  std::map<std::string_view, std::map<std::string_view, std::int64_t>> by_list; // then by instrument
   for (const auto& [number, one] : book.live())
-    ++by_instrument[one.asked.instrument];
+    ++by_list[terms.wide_lists.of(one.asked.instrument)][one.asked.instrument];
+  const auto pages_of = [per_page = terms.costs.closed_orders_per_page](std::int64_t orders) {
+    return (orders + per_page - 1) / per_page;
+  };
   proof_load load;
-  for (const auto& [instrument, count] : by_instrument)
-    load.add(std::cmp_less(count, orders::care_limits{}.many)
-                 ? proof_load{count, 0, count}
-                 : proof_load{count, (count + orders_of_page - 1) / orders_of_page, 0});
+  for (const auto& [list, by_instrument] : by_list) {
+    proof_load singly;
+    for (const auto& [instrument, count] : by_instrument)
+      singly.add(std::cmp_less(count, orders::care_limits{}.many) ? proof_load{count, 0, count}
+                                                                  : proof_load{count, pages_of(count), 0});
+    const bool is_wide = !list.empty() && by_instrument.size() > venues::wide_lists::singly_max;
+    load.add(is_wide ? proof_load{singly.orders, pages_of(singly.orders), 0, singly.orders} : singly);
+  }
   return load;
+}
+
+/// The orders that are looked up one by one. A wide list leaves only those that were on their way.
+std::int64_t single_orders(const proof_load& load, bool is_at_rest) {
+  const auto on_their_way = static_cast<std::int64_t>(conf::order_config{}.in_flight_max);
+  return is_at_rest ? load.lookups : load.orders - load.scanned + std::min(load.scanned, on_their_way);
 }
 
 struct inheritance {
@@ -58,8 +73,9 @@ loss_bound paid(const pool_spec& pool, std::uint32_t share, session::order_share
     return microseconds{missing * 1'000'000'000 / (of.per_second * std::max(share, 1U))};
   };
   const auto of_proof = terms.needs_marker ? 5 : 3; // questions
-  const auto questions = terms.costs.setup_queries * gets.connections + gets.load.pages +
-                         (is_at_rest ? gets.load.lookups : of_proof * gets.load.orders) * terms.costs.lookup_requests;
+  const auto questions =
+      terms.costs.setup_queries * gets.connections + gets.load.pages +
+      (is_at_rest ? 1 : of_proof) * single_orders(gets.load, is_at_rest) * terms.costs.lookup_requests;
   const auto proven = wait(own.subscribe, gets.connections * pool.setup.subscribe) +
                       wait(own.other, gets.connections * pool.setup.other + questions * pool.query_credits);
   const auto later_share = std::max({gets.later_share, share, 1U});
@@ -125,8 +141,7 @@ std::optional<loss_bounds> plain_bounds(const pool_state& state, const lookout& 
   std::vector<proof_load> loads; // of the whole account: its other pools pay from the same shares
   for (const auto& [name, row] : tables.connections)
     if (tables.spec_of(row).account == pool.account && std::ranges::count(lost, row.node) != 0) {
-      loads.push_back(state.ledger(name)->read(
-          [&terms](const orders::ledger& book) { return load_of(book, terms.costs.closed_orders_per_page); }));
+      loads.push_back(state.ledger(name)->read([&terms](const orders::ledger& book) { return load_of(book, terms); }));
       nodes.add(row.node, row.pool == pool.name ? -1 : 0);
     }
   std::ranges::sort(loads, std::greater{}, &proof_load::orders);
@@ -162,7 +177,7 @@ std::optional<loss_bounds> plain_bounds(const pool_state& state, const lookout& 
     for (const bool is_at_rest : {true, false}) {
       const auto proves = terms.adopts ? adopted(gets, more_pages, is_at_rest) : gets;
       const auto& load = proves.load;
-      const auto lookups = (is_at_rest ? load.lookups : load.orders) * terms.costs.lookup_requests;
+      const auto lookups = single_orders(load, is_at_rest) * terms.costs.lookup_requests;
       const auto trips =
           waves * terms.costs.setup_trips + 1 + (terms.adopts ? more_pages : load.pages) + lookups / asked_at_once;
       const auto asking = notice + (2 * waves - 1) * commit + trips * trip + own_work + rows * work_of_row;

@@ -20,6 +20,7 @@ struct venue_terms {
   std::vector<venues::rate_rule> rate_rules{}; // of the account, as rate_limits::rules
   std::uint32_t headroom = 250;                // of the account above the nodes' limits, in thousandths of those
   bool needs_marker = false;                   // as of venues::proof_rules
+  venues::wide_lists wide_lists{};
 };
 
 } // namespace cafnode::pool

@@ -181,6 +181,8 @@ diagnosis examine_host(const doctor_request& request) {
     result.found.push_back({"status", verdict::warn, each, "`cafctl status` shows when that has ended"});
   for (const auto& each : host.node ? host.node->order_waits : std::vector<std::string>{})
     result.found.push_back({"orders", verdict::ok, each});
+  for (const auto& each : host.node ? host.node->takeover_warnings : std::vector<std::string>{})
+    result.found.push_back({"takeover", verdict::warn, each, "`cafctl pool show` has the times of each loss"});
   run_checks(plan_checks(std::make_shared<const examined_host>(std::move(host))), 2 * request.timeout, result);
   return result;
 }

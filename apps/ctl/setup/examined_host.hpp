@@ -19,6 +19,7 @@ struct running_node {
   std::vector<proxy_facts> proxies{};
   std::vector<std::string> troubles{};    // why its status is not ok
   std::vector<std::string> order_waits{}; // a sentence for each pool
+  std::vector<std::string> takeover_warnings{};
 };
 
 /// What the checks of `cafctl doctor` look at.

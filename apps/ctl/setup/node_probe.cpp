@@ -88,6 +88,20 @@ std::vector<std::string> order_waits_in(const boost::json::value& pools, const s
   return waits;
 }
 
+/// The troubles that would begin only with a loss, which `status` therefore leaves out.
+std::vector<std::string> takeover_warnings_in(const boost::json::value& pools) {
+  std::vector<std::string> warnings;
+  for (std::size_t pool = 0; !string_at(pools, fmt::format("/pools/{}/name", pool)).empty(); ++pool) {
+    const auto trouble_at = [&](std::size_t place) {
+      return string_at(pools, fmt::format("/pools/{}/troubles/{}", pool, place));
+    };
+    for (std::size_t place = 0; !trouble_at(place).empty(); ++place)
+      if (const auto text = trouble_at(place); text.starts_with("if "))
+        warnings.push_back(fmt::format("the pool {}: {}", string_at(pools, fmt::format("/pools/{}/name", pool)), text));
+  }
+  return warnings;
+}
+
 } // namespace
 
 finding probe_node(examined_host& host, const std::string& named_socket) {
@@ -135,7 +149,9 @@ finding probe_node(examined_host& host, const std::string& named_socket) {
     return {"node", string_at(master, "/master").empty() ? verdict::fail : verdict::warn,
             name + " runs, and has trouble with its log", trouble};
   host.node->troubles = troubles_in(status);
-  host.node->order_waits = order_waits_in(ask_node(host, "/api/v1/pools"), host.config.name);
+  const auto pools = ask_node(host, "/api/v1/pools");
+  host.node->order_waits = order_waits_in(pools, host.config.name);
+  host.node->takeover_warnings = takeover_warnings_in(pools);
   return {"node", verdict::ok, fmt::format("{} runs, at {}", name, host.node->socket)};
 }
 
