@@ -36,7 +36,7 @@ struct side_notices {
 /// costing others anything.
 class client_socket : public net::ws_session_handler, public std::enable_shared_from_this<client_socket> {
 public:
-  static constexpr std::size_t subscriptions_max = 500;
+  static constexpr std::size_t subscriptions_max = 12'000;
   static constexpr std::size_t open_requests_max = 1'024;                    // cancels do not count
   static constexpr base::token_bucket_config logged_in_rate{20'000, 20'000}; // of requests, by their costs
   static constexpr base::token_bucket_config anonymous_rate{2'000, 200};

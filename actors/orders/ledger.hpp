@@ -23,7 +23,7 @@
 namespace cafnode::orders {
 
 struct ledger_limits {
-  std::size_t live_max = 10'000;     // intents of which something may live; more are refused
+  std::size_t live_max = 50'000;     // intents of which something may live; more are refused
   std::size_t ended_max = 1'000'000; // ended ones that are remembered, the oldest forgotten first
   /// Queries of the exchange may lag behind its book by so much.
   std::int64_t lag_max_ms = 2000;
@@ -57,7 +57,7 @@ struct applied {
 /// - nothing is too old to be contradicted by the exchange.
 class ledger {
 public:
-  static constexpr std::size_t failed_stops_max = 1'024;
+  static constexpr std::size_t failed_stops_max = 16'384;
 
   /// `birth_ms` is when its numbers began: no other ledger of this connection has the same.
   ledger(label_shape labels, std::int64_t birth_ms, ledger_limits limits = {});

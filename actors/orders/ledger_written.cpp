@@ -104,7 +104,7 @@ void ledger::shelve(std::uint64_t number) {
   const bool may_have_left = one.remainder() > numeric{} || one.filled < one.asked.amount || one.asked.follows_position;
   if (one.asked.is_protective && one.is_wanted && may_have_left &&
       std::ranges::any_of(one.attempts, &attempt::is_known) && std::ranges::count(failed_stops_, number) == 0) {
-    if (failed_stops_.size() == failed_stops_max)
+    if (failed_stops_.size() >= failed_stops_max)
       failed_stops_.erase(failed_stops_.begin());
     failed_stops_.push_back(number);
   }

@@ -25,6 +25,15 @@ void append_event(std::deque<shared_event>& to, const shared_event& event, std::
     to.pop_front();
 }
 
+/// Many busy keys would otherwise each keep `events_kept`. It drops more than come, and never many at once.
+void drop_old_events(std::deque<shared_event>& events, std::uint64_t last_of_all) {
+  constexpr std::size_t key_events_min = 1'000;
+  constexpr std::uint64_t all_events_kept = 100'000;
+  for (int left = 2; left > 0 && events.size() > key_events_min; --left)
+    if (events.front()->number_of_all + all_events_kept < last_of_all)
+      events.pop_front();
+}
+
 /// The fills that a ledger remembers. The market's state at a fill is not kept there.
 std::vector<order_event> remembered_fills(const ledger& book, std::string_view connection, bool of_all_orders) {
   std::vector<order_event> found;
@@ -198,6 +207,7 @@ bool order_stream::publish(const intent& one, order_view view, std::optional<str
     if (each == &all)
       break;
   }
+  drop_old_events(own.events, all.last);
   return true;
 }
 

@@ -26,7 +26,7 @@ public:
   static constexpr std::chrono::seconds first_within{3};
   static constexpr std::size_t payments_max = 1'024; // of an account, that wait; the others are read again
   static constexpr std::chrono::seconds deliveries_every{10};
-  static constexpr std::size_t deliveries_max = 4'096; // of an account; the oldest is forgotten
+  static constexpr std::size_t deliveries_max = 32'768; // of an account; the oldest is forgotten
 
   using viewer = std::function<account_view(const account_query&)>;
 

@@ -9,7 +9,7 @@ namespace cafnode::risk {
 /// An ended position counts at its last price until its delivery price is read. After this time that price stays.
 inline constexpr std::chrono::minutes delivery_wait{60};
 /// Of one command, so that a chain of options does not hold up the log.
-inline constexpr std::size_t booked_values_max = 500;
+inline constexpr std::size_t booked_values_max = 300;
 
 struct market_sources {
   heard_marks marks;

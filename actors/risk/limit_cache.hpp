@@ -7,7 +7,7 @@ namespace cafnode::risk {
 /// The limits that the requests of one pool have met since the rules last changed. Pure.
 class limit_cache {
 public:
-  static constexpr std::size_t entries_max = 1'024; // then it starts empty
+  static constexpr std::size_t entries_max = 32'768; // then it starts empty
 
   [[nodiscard]] const std::shared_ptr<const resolved_limits>& of(const std::shared_ptr<const rule_book>& rules,
                                                                  const checked_request& request) {

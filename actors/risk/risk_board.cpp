@@ -102,7 +102,16 @@ std::vector<command::outside_changed> risk_board::take_outside_reports(base::tim
   if (outside_reports_.empty() || now < outside_due_)
     return {};
   outside_due_ = now + outside_reports_every;
-  return std::exchange(outside_reports_, {});
+  std::vector<command::outside_changed> all;
+  for (auto& report : std::exchange(outside_reports_, {})) {
+    if (report.trades.size() + report.readings.size() > outside_reports_max) { // too much for one entry of the log
+      all.push_back(report);
+      all.back().readings.clear();
+      report.trades.clear();
+    }
+    all.push_back(std::move(report));
+  }
+  return all;
 }
 
 std::shared_ptr<const loss_gaps> risk_board::gaps() const {

@@ -123,7 +123,7 @@ private:
 
 class delivery_reading {
 public:
-  static constexpr std::size_t pages_max = 16;
+  static constexpr std::size_t pages_max = 128;
 
   delivery_reading(const data_dialect& dialect, std::string currency, std::int64_t since_ms)
       : dialect_{&dialect}, currency_{std::move(currency)}, since_ms_{since_ms} {}

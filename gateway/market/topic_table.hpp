@@ -17,7 +17,7 @@ enum class listing_verdict : std::uint8_t { listed, unlisted, not_known };
 /// subscriptions cost credits. Pure.
 class topic_table {
 public:
-  static constexpr std::size_t topics_max = 4'000;
+  static constexpr std::size_t topics_max = 24'000;
   static constexpr std::chrono::seconds linger{30};
   static constexpr std::chrono::milliseconds tend_gap{250}; // between two walks through all topics
   /// After this long without a source a book is emptied.

@@ -13,6 +13,8 @@ namespace cafnode::gateway {
 
 namespace {
 
+constexpr std::int64_t subscribe_cost_max = 500; // in requests: more could never be paid at once
+
 using channel_parts = std::vector<std::string>;
 
 constexpr std::size_t channel_bytes_max = 128;
@@ -274,7 +276,7 @@ void change_channels(shadow_call& call) {
   call.in.require({"channels"});
   const auto channels = call.in.texts("channels");
   if (call.is_faulty() || call.lacks_exchange() ||
-      !call.socket->spend(std::min<std::int64_t>(std::ssize(channels), client_socket::subscriptions_max)))
+      !call.socket->spend(std::min<std::int64_t>(std::ssize(channels), subscribe_cost_max)))
     return;
   std::erase_if(call.state->books, [](const auto& each) { return each.expired(); });
   json_writer out;

@@ -19,7 +19,7 @@ namespace cafnode::pool {
 class order_desk {
 public:
   static constexpr std::size_t open_max = 2'048;
-  static constexpr std::size_t live_orders_max = 20'000; // of all pools: a checkpoint has to fit into the log
+  static constexpr std::size_t live_orders_max = 40'000; // of all pools: a checkpoint has to fit into the log
 
   using on_routed = std::function<void(routed_answer)>;
 

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::string_view cancel_all_path = "/v5/order/cancel-all";
 constexpr std::size_t cancelled_at_once = 500; // of derivatives; Bybit leaves the rest
-constexpr int cancel_rounds_max = 20;
+constexpr int cancel_rounds_max = 100;
 
 /// Lives as long as one of its requests does.
 class mass_cancel : public std::enable_shared_from_this<mass_cancel> {

@@ -20,7 +20,7 @@ constexpr const char* realtime_path = "/v5/order/realtime";
 constexpr const char* history_path = "/v5/order/history";
 constexpr const char* executions_path = "/v5/execution/list";
 constexpr std::size_t orders_per_page = 50;
-constexpr std::size_t open_order_pages_max = 400;
+constexpr std::size_t open_order_pages_max = 1'000;
 constexpr std::size_t default_fills_per_page = 50;
 constexpr std::int64_t span_max_ms = std::int64_t{7} * 24 * 3'600'000;
 

@@ -29,7 +29,7 @@ inline constexpr std::int64_t subscribe_pool = 30'000;
 inline constexpr std::int64_t query_credits = 500;
 
 /// Our own bound for one connection: ten calls, what the subscription budget holds without waiting.
-inline constexpr std::size_t channels_max = 10 * channels_per_call_max;
+inline constexpr std::size_t channels_max = 60'000;
 
 inline constexpr std::size_t label_bytes_max = 64;
 

@@ -19,7 +19,7 @@ struct stop_row {
 /// has no terms there, and the order that a stop makes may lack its label. What it forgets is asked for again.
 class known_stops {
 public:
-  static constexpr std::size_t stops_max = 4096; // then it begins anew
+  static constexpr std::size_t stops_max = 32'768; // then it begins anew
 
   void note(const stop_row& row);
   /// The stop with this label has made this order.

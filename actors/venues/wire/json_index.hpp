@@ -9,7 +9,7 @@
 namespace cafnode::venues::json {
 
 /// A text beyond this is not taken apart; the link refuses such a frame long before, at its own limit.
-inline constexpr std::size_t frame_bytes_max = std::size_t{16} << 20U;
+inline constexpr std::size_t frame_bytes_max = std::size_t{64} << 20U;
 
 /// Finds where the pieces of a JSON text stand: each bracket, comma and colon, and the start of each text, number and
 /// word. Says no to invalid UTF-8, to a text without an end, and to control characters in one. No public parser of
