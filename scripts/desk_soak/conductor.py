@@ -15,6 +15,7 @@ from .probes import Probes
 from .record import Record
 
 EVENING = 0.8  # the share of a day's fills that comes before its measurements
+NIGHT = 0.9  # and before its expiry
 BEFORE_MIDNIGHT_SECONDS = 3  # the nodes value their positions each second before midnight
 AFTER_MIDNIGHT_SECONDS = 1
 
@@ -57,21 +58,24 @@ class Conductor:
         kinds = self._plan.faults_of(day)
         for number, kind in enumerate(kinds):
             await self._trade_until(day + EVENING * (number + 0.5) / len(kinds))
+            self._flow.reserved_day = day + EVENING * (number + 1) / len(kinds)
             await self._faults.strike(kind)
             self._say(str(self._record.faults[-1]))
         await self._trade_until(day + EVENING)
+        await self._faults.come_home()
         async with self._flow.paused():
             await self._take_stock()
             midnight = clock.next_time_of_day(0)
             self._wall.jump_to(midnight - BEFORE_MIDNIGHT_SECONDS)
+        self._flow.allow(day + NIGHT)
         await clock.sleep_until(midnight + AFTER_MIDNIGHT_SECONDS)
+        self._flow.reserved_day = day + 1
         await self._faults.expiry(self._wall, day == self._plan.expiry_fault_day)
         await self._trade_until(day + 1)
         self._record.days += 1
         self._say(f"day {day + 1} of {self._plan.days}, {self._record.fills:,} fills; {self._record.expiries[-1]}")
 
     async def _take_stock(self) -> None:
-        await self._cluster.assign(home=self._cluster.lasting, master=self._cluster.lasting)
         await require("the book is whole", self._faults.missing_quotes)
         await self._audit.attempts()
         await self._audit.positions(self._desk.instruments())
@@ -79,6 +83,7 @@ class Conductor:
 
     async def _trade_until(self, day: float) -> None:
         """A slow run goes on. One that makes no fill, although a fill is due, has failed."""
+        self._flow.allow(day)
         wanted = int(self._plan.fills * (day / self._plan.days))
         patience = PATIENCE_SECONDS + self._plan.seconds / self._plan.fills
         made, made_at = self._record.fills, time.monotonic()

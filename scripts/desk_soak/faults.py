@@ -34,6 +34,7 @@ class Faults:
         at = clock.next_time_of_day(clock.EXPIRY_SECONDS)
         async with self._flow.paused():
             wall.jump_to(at - LEAD_SECONDS)
+        await self._flow.release_reserve()
         old = self._desk.instruments()
         await clock.sleep_until(at - LEAD_SECONDS / 2)
         self._flow.replaces = False  # to a replacement, an expired quote would look lost
@@ -71,6 +72,10 @@ class Faults:
             return f"an edit fails: {self._desk.last_refusal}"
         return ""
 
+    async def come_home(self) -> None:
+        await self._cluster.assign(home=self._cluster.lasting, master=self._cluster.lasting)
+        await self._gather_quotes()
+
     async def _kill_home(self) -> None:
         victim = await self._move_home_to_victim()
         async with self._timed("kill_home", victim, self._record.faults):
@@ -91,11 +96,11 @@ class Faults:
 
     async def _freeze_home(self) -> None:
         home = self._cluster.lasting
-        await self._cluster.assign(home=home, master=home)
+        await self.come_home()
         async with self._timed("freeze_home", home, self._record.faults):
             home.freeze(True)
             asyncio.get_running_loop().call_later(FROZEN_SECONDS, home.freeze, False)
-        await self._come_home()
+        await self.come_home()
 
     async def _drop_connections(self) -> None:
         exchange = self._cluster.exchange
@@ -107,25 +112,25 @@ class Faults:
         async with self._timed("drop_connections", None, self._record.faults):
             await exchange.post("/kill", target="all")
             await require("the exchange cancels the orders of the dropped connections", cancelled)
-        await self._come_home()
+        await self.come_home()
 
     async def _move_home_to_victim(self) -> Process:
         victim = next(self._victims)
         await self._cluster.assign(home=victim, master=self._cluster.lasting)
-        await self._replace_all()
+        await self._gather_quotes()
         await asyncio.sleep(LOGGED_SECONDS)
         return victim
 
     async def _restart(self, victim: Process) -> None:
         victim.start()
-        await self._come_home()
+        await self.come_home()
 
-    async def _come_home(self) -> None:
-        await self._cluster.assign(home=self._cluster.lasting, master=self._cluster.lasting)
-        await self._replace_all()
-
-    async def _replace_all(self) -> None:
+    async def _gather_quotes(self) -> None:
         """A moved order is not cancelled on a disconnect, and an order at another connection is not edited quickly."""
+        exchange = self._cluster.exchange
+        sockets = {each["connection"] for each in await exchange.get("/orders")}
+        if len(sockets) == 1 and sockets <= {each["id"] for each in await exchange.get("/connections")}:
+            return
         async with self._flow.edits.paused(), self._flow.replacements.paused():
             await self._desk.replace(self._desk.quotes)
             await require("the quotes are replaced", self.missing_quotes)
@@ -133,6 +138,7 @@ class Faults:
     @contextlib.asynccontextmanager
     async def _timed(self, kind: str, lost_home: Process | None, into: list[Recovery]) -> AsyncIterator[None]:
         """Fills and edits go on. No further quote is replaced, so that the book can be seen whole."""
+        await self._flow.release_reserve()
         day, began = self._flow.day, time.monotonic()
         self._flow.replaces, self._desk.fault_at = False, began
         yield

@@ -12,12 +12,13 @@ from .record import Record
 
 FILL_AMOUNT = "0.1"
 TURN_SECONDS = 0.1
+LEAD_IN_TURNS = 5
 CATCH_UP = 2  # after a pause, the load is so many times its mean
 UNLOGGED_FILLS_MAX = 2_000
 
 
 class Stream:
-    """One kind of load. It stays behind both the run's clock and the day's share of its total."""
+    """One kind of load. It stays behind both the run's clock and the day that the flow is allowed."""
 
     def __init__(self, flow: "Flow", total: int, work: Callable[[int], Awaitable[int]]) -> None:
         self._flow, self._total, self._work = flow, total, work
@@ -49,7 +50,8 @@ class Flow:
         self.replacements = Stream(self, plan.replacements, self._replace)
         self.streams = self.fills, self.edits, self.replacements
         self.replaces = True
-        self._began, self._logged = 0.0, 0
+        self.reserved_day = 0.0  # the load up to it is held back for the next fault
+        self._began, self._allowed_day, self._logged = 0.0, 0.0, 0
 
     @property
     def day(self) -> float:
@@ -61,7 +63,16 @@ class Flow:
         await asyncio.gather(*(each.run() for each in self.streams))
 
     def share_due(self) -> float:
-        return min((time.monotonic() - self._began) / self.seconds, (self._record.days + 1) / self._record.plan.days, 1)
+        return min((time.monotonic() - self._began) / self.seconds, self._allowed_day / self._record.plan.days)
+
+    def allow(self, day: float) -> None:
+        self._allowed_day = max(self._allowed_day, day)
+
+    async def release_reserve(self) -> None:
+        """So that a fault meets requests and fills under way, however long it took to prepare."""
+        if self.reserved_day > self._allowed_day:
+            self.allow(self.reserved_day)
+            await asyncio.sleep(LEAD_IN_TURNS * TURN_SECONDS)
 
     @contextlib.asynccontextmanager
     async def paused(self) -> AsyncIterator[None]:
