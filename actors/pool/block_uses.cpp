@@ -27,7 +27,8 @@ bool block_uses::add(const std::string& key, const std::string& instrument, cons
   if (!key.empty() && !keys_.contains(key))
     return false;
   const bool is_new_instrument = add_instrument(instrument, now);
-  const bool is_new_pair = !key.empty() && add_pair({key, instrument}, rules, now);
+  const bool is_covered = instruments_.contains(instrument) || families_.contains(lists_.family_of(instrument));
+  const bool is_new_pair = !key.empty() && is_covered && add_pair({key, instrument}, rules, now);
   return is_new_key || is_new_instrument || is_new_pair;
 }
 

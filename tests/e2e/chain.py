@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import itertools
 import json
+import signal
 import time
 import urllib.request
 
@@ -14,6 +15,7 @@ from real_processes import exchange, expect
 import cafnode
 
 OPTIONS = 150
+KEYS_OF_ONE_CODE = ("k85", "k105")  # in labels
 # Only the rate for orders is raised. The credits for queries, which a takeover needs, are Deribit's usual ones.
 SIMULATOR = (f"extra_instruments={OPTIONS}", "matching_per_second=1000", "matching_burst=1000",
              "matching_queue_max=1000")
@@ -104,5 +106,62 @@ async def the_metrics_say_why_requests_wait(binaries):
         expect(0 < metric_of(nodes, home, "caf_node_trading_longest_step_seconds") < 1, "the longest step")
 
 
+async def orders_in_a_family_go_ahead_and_are_found_for_their_keys(binaries):
+    """No block names their instrument, and no other node has heard of them. Counted twice, each would pass the limit."""
+    with nodes_with_chain(binaries) as nodes:
+        home, chain = nodes.ctl("pool show quotes")["home"], chain_of(nodes.market)
+        others = [name for name in ALL if name != home]
+        secrets = {key: nodes.key(key, "--max-position 100") for key in KEYS_OF_ONE_CODE}
+        bots = {key: await Socket.open(nodes.url(home), key, secret, lease_ms=30_000, early=True)
+                for key, secret in secrets.items()}
+        terms = {"instrument": chain[-1], "side": "buy", "price": "0.001"}
+        for bot in bots.values():
+            await bot.call("order.place", id="base", amount="70", first=True, **terms)
+        ahead = 'caf_node_direct_requests_total{exchange="deribit",way="ahead"}'
+        for number, instrument in enumerate(chain[:-1]):  # until the first order in an instrument goes ahead
+            before = metric_of(nodes, home, ahead)
+            await bots[KEYS_OF_ONE_CODE[0]].call("order.place", id=f"q{number}", amount="1", first=True,
+                                                 **terms | {"instrument": instrument})
+            if metric_of(nodes, home, ahead) > before:
+                break
+        else:
+            expect(False, "no block covers the family")
+        for name in others:
+            nodes.processes[name].send_signal(signal.SIGSTOP)
+        amounts = dict(zip(KEYS_OF_ONE_CODE, (20, 21)))
+        for key, bot in bots.items():
+            await bot.call("order.place", id="lost", amount=str(amounts[key]), first=True, **terms)
+        for order in nodes.book():
+            if float(order["amount"]) in amounts.values():
+                nodes.tell_exchange("/market", action="fill", order_id=order["order_id"], amount=str(order["amount"]))
+        for name in ALL:  # with what waits in their sockets
+            nodes.kill(name)
+        for name in others:
+            nodes.start(name, changes=CONFIGURATION)
+        await asyncio.to_thread(nodes.wait_until_ready, *others)
+        for key, secret in secrets.items():
+            async with cafnode.Client([nodes.url(others[0])], key, secret, lease=30, timeout=30) as client:
+                await eventually(f"{key} has its fill", lambda: client.positions.get(chain[-1]) == amounts[key], 30)
+            bot = await Socket.open(nodes.url(others[0]), key, secret, lease_ms=30_000)
+            repeated = await bot.call("order.place", id="lost", amount=str(amounts[key]), **terms)
+            expect(repeated["order"]["status"] == "filled", f"the repetition is answered with {repeated}")
+        expect(not nodes.market.ask("/labels_used_twice"), "an attempt was sent twice")
+
+
+async def doctor_warns_of_a_takeover_that_a_key_would_not_wait_for(binaries):
+    with nodes_with_chain(binaries) as nodes:
+        home, chain = nodes.ctl("pool show quotes")["home"], chain_of(nodes.market)
+        bot = await Socket.open(nodes.url(home), "bot", nodes.key("bot", "--restore-within 1s"), lease_ms=30_000)
+
+        def diagnosis():
+            return nodes.ask(home, "doctor", "--config", str(nodes.plan.folder / f"{home}.yaml"))[1]
+
+        expect("gives them up" not in diagnosis(), "a key without orders has nothing to lose")
+        await quote(nodes, bot, chain[:20])
+        await eventually("doctor warns", lambda: "the key bot gives them up after 1 s" in diagnosis())
+
+
 if __name__ == "__main__":
-    check_async("chain", [a_chain_is_restored_and_swept_by_its_currency, the_metrics_say_why_requests_wait])
+    check_async("chain", [a_chain_is_restored_and_swept_by_its_currency, the_metrics_say_why_requests_wait,
+                          orders_in_a_family_go_ahead_and_are_found_for_their_keys,
+                          doctor_warns_of_a_takeover_that_a_key_would_not_wait_for])

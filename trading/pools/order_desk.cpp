@@ -226,20 +226,20 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
     return answer(one, answer_of(request_end::unavailable, session::refusal_reason::id_taken, "its id is taken"));
   if (claim == nullptr && at_.tables().is_withdrawn(order.id))
     return answer(one, answer_of(request_end::answered, "this cover is not needed any more: nothing was sent"));
+  // An order that the sweep has found counts already, although it has no ID yet.
+  const bool is_new = claim == nullptr && (order.id.empty() || !is_found(here, order.id));
   // The way out of a position is never full.
   const bool takes_room = may_rest(order) && order.purpose != orders::purpose::hedge;
-  if (auto why = claim == nullptr && takes_room ? why_full(here) : ""; !why.empty())
+  if (auto why = is_new && takes_room ? why_full(here) : ""; !why.empty())
     return answer(one, answer_of(request_end::answered, session::refusal_reason::too_many_orders,
                                  why + ": nothing was sent; cancel some first"));
   const auto request = risk::placing(pool.name, {{}, session::terms_of(order), 0, 0, order.origin});
   // Whether it is held to reducing, its gate knows.
   const bool may_reduce = order.reduce_only && at_.tables().level() >= orders::features::reducing_orders.level;
-  if (const auto why = claim == nullptr && !may_reduce
-                           ? over_position(at_.picture.state, here, one.wanted.connection, request)
-                           : std::nullopt)
-    return answer(one, *why);
   if (const auto why =
-          claim == nullptr ? beyond_older_nodes(at_, pool.account, request.terms, order.amount) : std::nullopt)
+          is_new && !may_reduce ? over_position(at_.picture.state, here, one.wanted.connection, request) : std::nullopt)
+    return answer(one, *why);
+  if (const auto why = is_new ? beyond_older_nodes(at_, pool.account, request.terms, order.amount) : std::nullopt)
     return answer(one, *why);
   order.may_go_ahead = claim == nullptr && may_go_ahead(here, one.wanted, order);
   if (order.may_go_ahead && !order.origin.key.empty() && !CAFNODE_MUTANT(ahead_under_later_block))

@@ -223,6 +223,9 @@ void pool_state::take_request(connection_row& row, const command::record& from, 
   }
   if (placement_in(wanted) != nullptr)
     row.planned = done.intent;
+  if (const auto* expired = std::get_if<orders::command::expired>(&wanted);
+      expired != nullptr && position_of(row.pool, expired->instrument).is_zero())
+    is_.pools.at(row.pool).last_prices.erase(expired->instrument);
   if (done.changed && (is_edit || std::holds_alternative<orders::command::amended>(wanted)))
     is_.extension.edits.drop(connection, done.intent);
   kept_record kept{connection, from.epoch, from.number, {}};
@@ -353,8 +356,17 @@ void pool_state::take(const command::rule& what) {
     auto* pool = row_of(is_.pools, name);
     return pool != nullptr ? &pool->profits : nullptr;
   };
+  const auto* limits = std::get_if<risk::command::set_limits>(&*wanted);
+  const auto has_own_limit = [&] {
+    return limits != nullptr && !limits->instrument.empty() &&
+           risk::has_own_position_limit(is_.rules, limits->scope, limits->instrument);
+  };
+  const bool had_own_limit = has_own_limit();
   const auto result =
       risk::trading_state{is_.rules, *shelf_->records, profits_of}.apply(*wanted, sender_, has_conditional_rules(is_));
+  if (!had_own_limit && has_own_limit())
+    for (auto& [name, row] : is_.connections)
+      reserve_book{*this, row}.keep_standing_in(limits->scope, limits->instrument);
   if (const auto* halt = std::get_if<risk::command::halt>(&*wanted);
       halt != nullptr && result.refusal.empty() && has_conditional_rules(is_))
     halt_blocks(is_, halt->scope);

@@ -52,6 +52,13 @@ void reserve_book::follow_report(const std::string& connection) {
   refill(block.asked, block.at_ms);
 }
 
+void reserve_book::keep_standing_in(const std::string& scope, const std::string& instrument) {
+  for (auto* reserves : {&home_.reserves, &home_.lost_reserves})
+    if (const auto amount = risk::amount_in(*reserves, {scope, {}, risk::reserve_kind::standing}); !amount.is_zero())
+      for (const auto side : {risk::reserve_kind::buy, risk::reserve_kind::sell})
+        risk::add_reserve(*reserves, {scope, instrument, side, amount});
+}
+
 void reserve_book::end(bool is_released) {
   for (const auto& each : std::exchange(home_.reserves, {}))
     if (!is_released && !CAFNODE_MUTANT(reserve_dropped_at_takeover))

@@ -20,6 +20,8 @@ public:
   void refill(const risk::reserves& limits, std::int64_t at_ms);
   /// The home has sent a report, whose block the row has now.
   void follow_report(const std::string& connection);
+  /// That instrument has got a limit of its own. What may have been sent on a standing reserve stays counted there.
+  void keep_standing_in(const std::string& scope, const std::string& instrument);
   /// Its epoch ends.
   void end(bool is_released);
 

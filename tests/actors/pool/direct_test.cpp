@@ -112,10 +112,20 @@ TEST_CASE_FIXTURE(home_rig, "a standing reserve keeps a quarter of the limit fro
   CHECK(intent_of("last").is_wanted); // the home itself can use all of the limit
 }
 
-TEST_CASE_FIXTURE(home_rig, "an instrument with a limit of its own has no standing reserve") {
+TEST_CASE_FIXTURE(home_rig, "an instrument that gets a limit of its own keeps what was reserved, until a report") {
   report_standing_reserve();
+  bool is_lost = false;
+  SUBCASE("of a home") {}
+  SUBCASE("of a lost home") {
+    lose_home();
+    is_lost = true;
+  }
   rule(risk::command::set_limits{"key:maker", "BTC", {.position = whole(100)}});
-  CHECK(reserved().is_zero());
+  CHECK(reserved() == whole(250));
+  if (!is_lost) {
+    report_standing_reserve();
+    CHECK(reserved().is_zero());
+  }
 }
 
 TEST_CASE_FIXTURE(home_rig, "a lost home's families, codes and standing reserve stay until the sweep") {
