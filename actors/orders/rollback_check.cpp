@@ -96,6 +96,10 @@ rollback_check::rollback_check(const ledger& book, const rollback_facts& facts)
   reads_trades_ = facts.now_ms - since_ms_ > facts.closed_kept_ms;
   busy.merge(idle);
   for (const auto& each : busy)
+    wide_[std::string{facts.wide_lists.of(each)}].insert(each);
+  std::erase_if(wide_,
+                [&facts](const auto& list) { return list.first.empty() || list.second.size() <= facts.singly_max; });
+  for (const auto& each : busy)
     add_instrument(each);
   if (facts.is_known)
     read_all_trades();
@@ -157,7 +161,11 @@ bool rollback_check::found(const std::string& instrument) {
 
 // -- questions --------------------------------------------------------------------------------------------------------
 
-void rollback_check::add_instrument(const std::string& name) {
+void rollback_check::add_instrument(const std::string& instrument) {
+  const auto wide = wide_.find(facts_.wide_lists.of(instrument));
+  if (wide != wide_.end())
+    wide->second.insert(instrument);
+  const auto& name = wide != wide_.end() ? wide->first : instrument;
   if (name.empty() || !instruments_.try_emplace(name, false).second)
     return;
   waiting_.push_back({question_of(question_kind::closed_orders, name)});
@@ -252,6 +260,24 @@ void rollback_check::answered(query asked, const venues::fills_listed& page) {
 void rollback_check::answered(const venues::positions_listed& held) {
   for (const auto& each : held.positions)
     add_instrument(each.instrument);
+}
+
+bool rollback_check::read_singly(const std::string& list) {
+  const auto refused = wide_.extract(list);
+  if (!refused)
+    return false;
+  instruments_.erase(list);
+  std::erase_if(waiting_, [&list](const query& next) { return !next.is_of_account && next.ask.instrument == list; });
+  for (const auto& instrument : refused.mapped())
+    add_instrument(instrument);
+  return true;
+}
+
+std::vector<std::string> rollback_check::wide_members() const {
+  std::vector<std::string> all;
+  for (const auto& [list, members] : wide_)
+    all.insert(all.end(), members.begin(), members.end());
+  return all;
 }
 
 bool rollback_check::retry(query asked) {

@@ -3,6 +3,7 @@
 #include "actors/orders/errand.hpp"
 #include "actors/orders/ledger.hpp"
 #include "actors/venues/event.hpp"
+#include "actors/venues/wide_lists.hpp"
 
 #include <deque>
 #include <limits>
@@ -33,6 +34,8 @@ struct rollback_facts {
   std::int64_t closed_kept_ms = proof_rules{}.closed_kept_ms;
   std::span<const std::string_view> account_lists{}; // see venues::order_traits
   std::optional<rollback_gap> unproven{};            // an earlier search for these was never proven complete
+  venues::wide_lists wide_lists{};
+  std::size_t singly_max = venues::wide_lists::singly_max; // instruments of one wide list
 };
 
 /// Above this number the ledger has planned nothing. Only its latest orders are looked at, since this is asked for each
@@ -109,19 +112,25 @@ public:
   void read_all_again();
   /// No answer came. False: it is not asked again.
   bool retry(query asked);
+  /// The exchange has refused that list. False: it is no wide one. Otherwise its instruments are read one by one.
+  bool read_singly(const std::string& list);
+
+  /// The instruments for which it reads wide lists.
+  [[nodiscard]] std::vector<std::string> wide_members() const;
 
 private:
   [[nodiscard]] bool is_in_gap(std::uint64_t intent) const noexcept;
   void read(const intent& one);
   void note_gap(const ledger& book);
-  void add_instrument(const std::string& name);
+  void add_instrument(const std::string& instrument);
   void add_trades(const std::string& instrument);
   void add_account_trades(std::int64_t since_ms);
   void read_all_trades();
 
   rollback_facts facts_;
-  std::uint64_t highest_;     // number that the ledger has given
-  std::int64_t since_ms_ = 0; // the ledger's latest news: what it lacks is younger
+  std::map<std::string, std::set<std::string>, std::less<>> wide_; // the instruments of each wide list that is read
+  std::uint64_t highest_;                                          // number that the ledger has given
+  std::int64_t since_ms_ = 0;                                      // the ledger's latest news: what it lacks is younger
   std::optional<rollback_gap> gap_;
   bool keeps_to_gap_ = false;
   bool reads_trades_ = false;

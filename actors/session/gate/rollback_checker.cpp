@@ -59,6 +59,7 @@ orders::rollback_facts rollback_checker::facts() const {
   orders::rollback_facts known{core_.context.exchange.ms(core_.now())};
   known.closed_kept_ms = core_.context.config.care.proof.closed_kept_ms;
   known.account_lists = core_.context.config.traits.account_lists;
+  known.wide_lists = core_.context.config.care.wide_lists;
   if (const auto& tenure = core_.context.outside.tenure) {
     known.planned = tenure->planned;
     known.is_known = tenure->given_up != 0 && tenure->given_up >= tenure->planned;
@@ -110,7 +111,10 @@ void rollback_checker::start() {
     return;
   if (known.is_known && gap_at_first_)
     known.unproven = gap_at_first_;
+  if (known.wide_lists.name_of != nullptr && CAFNODE_MAYBE("rollback.reads_wide_list"))
+    known.singly_max = 0;
   const auto& gap = core_.rollback.emplace(core_.book(), known).gap();
+  lists_.allow_wide_lists(core_.rollback->wide_members());
   streamed_ms_ = known.now_ms;
   const bool needs_proof = gap && core_.context.config.care.proof.needs_marker && !CAFNODE_MUTANT(searched_by_time);
   keep_gap(needs_proof ? gap : std::nullopt);
@@ -320,6 +324,8 @@ void rollback_checker::failed(query asked, const venues::request_failed* why) {
     paused_until_ = at + retry_after;
     return;
   }
+  if (!may_pass && !is_of_account && core_.rollback->read_singly(instrument))
+    return;
   // A spent budget or an outage can outlast the tries. The list may hold a fill, so the search is not over.
   if (may_pass && core_.rollback->gap()) {
     lacks_proof_ = true;
@@ -336,8 +342,9 @@ void rollback_checker::failed(query asked, const venues::request_failed* why) {
                          fmt::format("the exchange does not list the past of the whole account, so fills since the "
                                      "copy of the state may be missing: {}; compare the positions",
                                      cause));
-  else if (std::ranges::any_of(core_.book().live(),
-                               [&](const auto& each) { return each.second.asked.instrument == instrument; }))
+  else if (std::ranges::any_of(core_.book().live(), [&](const auto& each) {
+             return core_.context.config.care.wide_lists.includes(instrument, each.second.asked.instrument);
+           }))
     core_.context.notify(
         fact::order_alarm{{}, {}}, core_.now(),
         fmt::format("the exchange does not list the past of {}, so a state that was put back from a copy "

@@ -45,6 +45,24 @@ SCENARIO("a later attempt and a higher number are labels that a ledger never gav
   CHECK_FALSE(check.is_unknown(one.book, "somebody else's", 0));
 }
 
+SCENARIO("many instruments are checked by their wide list, and one by one if the exchange refuses that") {
+  copied one;
+  for (int strike = 0; strike < 20; ++strike) {
+    command::place option;
+    option.terms.instrument = "OPT-" + std::to_string(strike);
+    option.terms.amount = base::numeric::whole(1);
+    one.book.apply(option);
+  }
+  const venues::wide_lists lists{
+      [](std::string_view name) -> std::string_view { return name.starts_with("OPT-") ? "OPT" : ""; }};
+  rollback_check check{one.book, {.now_ms = birth_ms, .wide_lists = lists}};
+  CHECK(check.wide_members().size() == 20);
+  CHECK(asked_by(check).size() == 2);
+  CHECK_FALSE(check.read_singly("OPT-1"));
+  CHECK(check.read_singly("OPT"));
+  CHECK(asked_by(check).size() == 20);
+}
+
 SCENARIO("an order that the ledger has forgotten, or that left ahead of its record in time, proves no rollback") {
   const copied one;
   rollback_check check{one.book, {.now_ms = birth_ms, .planned = 5, .ahead_until_ms = 100}};
