@@ -6,7 +6,9 @@ cafnode_module(history_store COLD
   PRIVATE_DEPS fmt::fmt)
 
 cafnode_module(history COLD
-  HEADERS collector.hpp day_profits.hpp gap_filler.hpp recorder.hpp service.hpp
-  SOURCES collector.cpp day_profits.cpp gap_filler.cpp recorder.cpp service.cpp
+  HEADERS collector.hpp day_profits.hpp gap_filler.hpp recorder.hpp
+    mapping_guard.hpp service.hpp
+  SOURCES collector.cpp day_profits.cpp gap_filler.cpp recorder.cpp
+    mapping_guard.cpp service.cpp
   DEPS cafnode::history_store cafnode::orders cafnode::risk
   PRIVATE_DEPS fmt::fmt)

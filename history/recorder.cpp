@@ -4,11 +4,13 @@
 #include "actors/risk/account_board.hpp"
 #include "history/day_profits.hpp"
 #include "history/gaps.hpp"
+#include "history/mapping_guard.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 
 namespace cafnode::history {
 
@@ -44,7 +46,11 @@ bool recorder::step(base::moment now) {
 }
 
 store_result<bool> recorder::try_step(base::moment now) {
+  std::error_code unknown;
+  if (take_cut_mapping() || !std::filesystem::exists(inputs_.folder + "/history.sqlite", unknown))
+    store_.reset(); // what it wrote to a removed file would be lost, and take up room
   if (!store_) {
+    guard_mappings_of_thread();
     auto opened = store::open(inputs_.folder);
     if (!opened)
       return base::failure{opened.fault()};

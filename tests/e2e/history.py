@@ -90,6 +90,13 @@ async def a_bad_file_stops_no_order(binaries: pathlib.Path) -> None:
             ends_with(nodes, TOKYO, "history fills", 1, "cannot write its history")
         await has_fills(nodes, 2)
 
+        history_file(nodes).with_suffix(".sqlite-shm").write_bytes(b"")  # the node has it mapped
+        await maker.place("b2", None, type="market")
+        await has_fills(nodes, 3)
+        shutil.rmtree(history_file(nodes).parent)
+        await eventually("a removed file is made anew", history_file(nodes).exists)
+        await has_fills(nodes, 3)
+
         nodes.kill(TOKYO)
         shutil.rmtree(history_file(nodes).parent)
         history_file(nodes).parent.mkdir()
@@ -97,7 +104,7 @@ async def a_bad_file_stops_no_order(binaries: pathlib.Path) -> None:
         nodes.start(TOKYO)
         nodes.wait_until_ready()
         await (await log_in(nodes, "later")).place("c", None, type="market")
-        await has_fills(nodes, 3)
+        await has_fills(nodes, 4)
         expect("history.damaged" in nodes.log(TOKYO), "the log says where the damaged file is")
 
 
