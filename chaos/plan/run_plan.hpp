@@ -118,6 +118,7 @@ struct run_plan {
   /// Without faults, at the end. The default is longer than anything may be in doubt.
   std::chrono::seconds quiet{40};
   bool takes_rare_branches = true; // those behind CAFNODE_MAYBE
+  std::string sure_branch{};       // one of them that is always taken
   bool lifts_bans = false;         // an operator does, once the exchange has ended them; else they are waited out
 
   // Only with a pool.

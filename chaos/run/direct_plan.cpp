@@ -169,8 +169,10 @@ void make_direct_run(run_plan& plan) {
   std::erase_if(plan.faults, [](const planned_fault& each) { return each.what.type != "others_fill"; });
   plan.world.orders_per_second = plan.world.orders_burst = ample_rate;
   auto rules = stream(plan.seed, "block rules");
-  if (rules.chance(1, 2))
+  if (rules.chance(1, 3)) {
     limit_any_instrument(plan.trading);
+    plan.sure_branch = "block.covers_by_rules";
+  }
   if (plan.seed >= aimed_seeds_from)
     return make_aimed_run(plan, plan.seed);
   // Among ordinary seeds, the remainder has already chosen the runs that have strategies.

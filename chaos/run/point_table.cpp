@@ -18,11 +18,11 @@ point_record& point_table::record_of(std::string_view point) {
 }
 
 bool point_table::fires(std::string_view point) {
-  if (silent_)
+  if (silent_ && point != forced_)
     return false;
   auto& one = record_of(point);
   ++one.passes;
-  const bool fires = one.is_active && one.chance.chance(1, 4);
+  const bool fires = point == forced_ || (one.is_active && one.chance.chance(1, 4));
   one.fired += fires ? 1 : 0;
   return fires;
 }

@@ -30,6 +30,9 @@ public:
   bool fires(std::string_view point) override;
   bool is_on(std::string_view mutant) override;
 
+  /// That point fires at every pass, also in silence.
+  void force(std::string point) { forced_ = std::move(point); }
+
   /// From now on no point fires, so that a life can come to rest; the mutant stays on.
   void silence() noexcept { silent_ = true; }
 
@@ -44,6 +47,7 @@ private:
 
   std::uint64_t seed_;
   std::string mutant_;
+  std::string forced_;
   bool silent_;
   std::map<std::string, point_record, std::less<>> points_;
   std::size_t reached_ = 0;

@@ -67,6 +67,7 @@ std::uint64_t fingerprint_of(world& where) {
 std::unique_ptr<world> made_with(point_table& points, const run_plan& plan) {
   if (!plan.takes_rare_branches)
     points.silence();
+  points.force(plan.sure_branch);
   const base::point_scope asked{points};
   return std::make_unique<world>(plan.world, plan.hedging ? &plan.hedging->target : nullptr);
 }
