@@ -39,6 +39,31 @@ bool is_forgotten(const risk::holdings& held, const risk::pool_holdings& pool) {
                         : std::ranges::all_of(pool.sizes, [](const auto& each) { return each.second.is_zero(); }));
 }
 
+/// Without its expiry and its strike, as `BTC---C`.
+std::string series_of(std::string_view instrument) {
+  std::string series;
+  for (std::size_t from = 0; from <= instrument.size(); series += '-') {
+    const auto part = instrument.substr(from, instrument.find('-', from) - from);
+    series += part.find_first_of("0123456789") == std::string_view::npos ? part : std::string_view{};
+    from += part.size() + 1;
+  }
+  return series;
+}
+
+/// An option can expire before any list of this node has had it. Those of one series have the same terms.
+std::optional<venues::instrument_rules> rules_of_sibling(const orders::instrument_table& table,
+                                                         const std::string& instrument) {
+  const auto sibling = std::ranges::find_if(table.all(), [series = series_of(instrument)](const auto& rules) {
+    return rules.kind == "option" && rules.unusable.empty() && series_of(rules.name) == series;
+  });
+  if (sibling == table.all().end())
+    return std::nullopt;
+  auto rules = *sibling;
+  rules.name = instrument;
+  rules.expires_ms = 0;
+  return rules;
+}
+
 /// As risk::sizes_of. True: they have changed.
 bool mirror_sizes(risk::holder_sizes& to, const orders::position_table& positions, std::string_view pool) {
   base::map_mirror mirror{to};
@@ -310,6 +335,9 @@ void holdings_reader::add_contracts(risk::pool_holdings& pool, const orders::ins
     listed = listed != nullptr ? listed : pool::row_of(before, instrument);
     if (listed != nullptr && listed->unusable.empty())
       pool.listed.try_emplace(pool.listed.end(), instrument, *listed);
+    else if (listed == nullptr && table != nullptr && !pool.profits.values.contracts.contains(instrument))
+      if (auto rules = rules_of_sibling(*table, instrument))
+        pool.listed.try_emplace(instrument, std::move(*rules));
   }
   before = pool.listed;
   if (before.empty())

@@ -174,6 +174,10 @@ void account_board::add_delivery(const std::string& account, const venues::deliv
   auto& all = rows_[account].deliveries;
   if (auto& known = all[delivered.instrument]; delivered.at_ms >= known.at_ms)
     known = {delivered.price, delivered.at_ms};
+  constexpr std::size_t walk_every = 256;
+  constexpr std::int64_t needed_ms = 7 * 24 * 3'600'000;
+  if (all.size() % walk_every == 0)
+    std::erase_if(all, [&delivered](const auto& each) { return each.second.at_ms < delivered.at_ms - needed_ms; });
   if (all.size() > deliveries_max)
     all.erase(std::ranges::min_element(all, {}, [](const auto& each) { return each.second.at_ms; }));
 }

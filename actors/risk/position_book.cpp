@@ -51,7 +51,9 @@ bool position_book::remember(const command::position_moved& what) {
   if (knows(what))
     return false;
   moves_.push_back({what.account, what.instrument, what.id, what.change, what.at_ms});
-  if (moves_.size() > bound(moves_kept))
+  // Each change of the rules copies them, so the large room serves only the latest expiry.
+  constexpr std::int64_t young_ms = 12 * 3'600'000;
+  while (moves_.size() > (moves_.front().at_ms > what.at_ms - young_ms ? bound(moves_kept) : moves_kept))
     moves_.pop_front();
   return true;
 }

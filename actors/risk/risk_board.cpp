@@ -104,7 +104,8 @@ std::vector<command::outside_changed> risk_board::take_outside_reports(base::tim
   outside_due_ = now + outside_reports_every;
   std::vector<command::outside_changed> all;
   for (auto& report : std::exchange(outside_reports_, {})) {
-    if (report.trades.size() + report.readings.size() > outside_reports_max) { // too much for one entry of the log
+    if (report.trades.size() + report.readings.size() >
+        outside_reports_max * 9 / 8) { // too much for one entry of the log
       all.push_back(report);
       all.back().readings.clear();
       report.trades.clear();

@@ -27,6 +27,15 @@ listing_verdict verdict_in(const orders::instrument_table* table, const std::str
   return table != nullptr && table->complete() ? listing_verdict::unlisted : listing_verdict::not_known;
 }
 
+/// Expired options would otherwise keep their places on the socket, which the next ones need.
+bool has_no_market(const orders::instrument_table& table, const std::string& instrument, base::moment now) {
+  constexpr std::chrono::seconds clock_margin{10};
+  const auto* rules = table.find(instrument);
+  if (rules == nullptr)
+    return table.complete() && !table.may_be_new(instrument, now.steady);
+  return rules->expires_ms != 0 && rules->expires_ms < base::to_unix_ms(now.wall - clock_margin);
+}
+
 topic_result topic_or_fault(std::shared_ptr<topic> wanted) {
   if (wanted)
     return wanted;
@@ -307,7 +316,8 @@ void market_service::take_mark(const topic& ticker, base::time_point now) {
 /// Its ticker may have come for a reader, before the mark was wanted.
 void market_service::keep_mark(const std::string& exchange, const std::string& instrument, base::time_point now) {
   const auto market = market_of(exchange);
-  if (!market)
+  const auto table = names_.instruments(exchange);
+  if (!market || (table && has_no_market(*table, instrument, loop_.clock->now())))
     return;
   if (const auto ticker = market.value()->topics().want({topic_kind::ticker, instrument}, now, true))
     return take_mark(*ticker, now);

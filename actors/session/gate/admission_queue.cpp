@@ -24,6 +24,9 @@ constexpr std::chrono::milliseconds exit_ahead_within{100};
 /// Beyond `in_flight_max`, so many requests wait at most.
 constexpr std::int64_t burst_waiting_max = 1'000;
 
+/// Fewer requests that wait for a price are looked at on every occasion.
+constexpr std::size_t parked_min = 8;
+
 /// A burst that the account could pay for now waits for its turn. Beyond that a request would only grow old here.
 /// No burst is poured into an exchange that leaves orders in doubt: each of those takes queries to settle.
 std::size_t burst_room(const gate_core& core) {
@@ -343,7 +346,7 @@ void admission_queue::serve() {
   const auto at = core_.now().steady;
   if (expires_ < at)
     expire(at - base::duration{1});
-  if (at >= parked_until_ || !core_.is_live || is_closed_)
+  if (at >= parked_until_ || parked_.size() < parked_min || !core_.is_live || is_closed_)
     unpark();
   bool has_unparked = parked_.empty();
   std::vector<turn> passed_over; // they wait for a mark price or their instrument's limit, and keep their places

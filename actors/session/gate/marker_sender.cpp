@@ -30,8 +30,7 @@ constexpr std::chrono::seconds marker_warning_every{60};
 /// An instrument that the table lacks may have been listed since it was read.
 bool takes_no_more_orders(const gate_core& core, const orders::instrument_table& table, const std::string& instrument) {
   return orders::has_ended(table, instrument, core.context.exchange.ms(core.now())) &&
-         (table.find(instrument) != nullptr ||
-          table.why_not({instrument, base::numeric::whole(1), std::nullopt}, core.now()));
+         (table.find(instrument) != nullptr || !table.may_be_new(instrument, core.now().steady));
 }
 
 std::string text_of_doubt(std::string_view instrument, std::string_view why) {

@@ -48,7 +48,7 @@ std::function<bool(std::string_view)> ended(const session_outside& outside, std:
     const auto since = held.find(name);
     return table && orders::has_ended(*table, name, at_ms) &&
            (table->find(name) != nullptr || (since != held.end() && since->second < table->read_at()) ||
-            table->why_not({name, base::numeric::whole(1), std::nullopt}, now));
+            !table->may_be_new(name, now.steady));
   };
 }
 

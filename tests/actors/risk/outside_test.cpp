@@ -324,6 +324,9 @@ TEST_CASE("trades of others wait within a bound, and go to the rules four times 
   board.report_outside({.account = "x/main", .trades = {{"LINEAR"}}});
   CHECK(board.take_outside_reports(now + 100ms).empty());
   CHECK(board.take_outside_reports(now + 250ms).size() == 1);
+  for (std::size_t count = 0; count < risk_board::outside_reports_max; ++count)
+    board.report_outside({.account = "x/main", .trades = {{"LINEAR"}}, .readings = {{std::to_string(count)}}});
+  CHECK(board.take_outside_reports(now + 500ms).size() == 2); // each has to fit into an entry of the log
 }
 
 } // namespace cafnode::risk

@@ -153,10 +153,12 @@ SCENARIO("a closed book does not cost a lost order, unless its instrument has ex
     one.reconnect();
     one.list_instrument(one.now_ms() + (has_expired ? -1 : 3'600'000));
     one.peer_says(venues::orders_listed{one.request("order o1"), {one.lost(label)}});
-    one.peer_says(venues::request_failed{one.request("place"), 10012, disposition::pause, "book_closed", true});
+    if (!has_expired)
+      one.peer_says(venues::request_failed{one.request("place"), 10012, disposition::pause, "book_closed", true});
     one.world.pass(1s);
-    CHECK(one.machine().placed.size() == (has_expired ? 1 : 2));
-    CHECK(one.alarms() == (has_expired ? 1 : 0));
+    CHECK(one.machine().placed.size() == (has_expired ? 0 : 2));
+    CHECK(one.book().live().empty() == has_expired);
+    CHECK(one.alarms() == 0);
   }
 }
 

@@ -47,7 +47,7 @@ TEST_CASE("bybit: a list that is broken fails, and is never taken for empty") {
   SUBCASE("no end") {
     for (int i = 0; !one.asked.empty(); ++i)
       one.answer(page(order_rows(i, 1, "New"), std::to_string(i)));
-    cause = "more than 400 pages";
+    cause = "more than 1000 pages";
   }
   SUBCASE("no list") {
     one.answer("{}");

@@ -98,7 +98,7 @@ SCENARIO("a change of the channels asks for the difference, and for nothing else
   }
   WHEN("there are too many") {
     names many;
-    for (int i = 0; i < 5000; ++i)
+    for (std::size_t i = 0; i < deribit::channels_max; ++i)
       many.push_back("quote." + std::to_string(i));
     change(rig, many);
     CHECK(rig.out.sent.empty());

@@ -60,7 +60,7 @@ SCENARIO("channels are asked for in calls that the exchange takes") {
 SCENARIO("too many channels for one connection are refused before anything is sent") {
   auto config = deribit_rig::default_config();
   config.channels.clear();
-  for (int i = 0; i < 5001; ++i)
+  for (std::size_t i = 0; i <= deribit::channels_max; ++i)
     config.channels.push_back("quote." + std::to_string(i));
   deribit_rig rig{std::move(config)};
   rig.machine->open(rig.now, rig.out);
