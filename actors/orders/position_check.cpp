@@ -248,6 +248,10 @@ position_finding position_check::explain(const std::string& instrument, std::vec
   if (at == lines_.end() || now.unsettled.contains(instrument) ||
       size_in(now.sizes, instrument) != at->second.ours) // a fill came meanwhile
     return found;
+  // A buy and a sell may have come meanwhile, which leave the size as it was.
+  const auto is_later = [this](const unknown_trade& trade) { return trade.is_in_ledger && trade.at_ms > listed_ms_; };
+  if (is_later(latest_fill) || std::ranges::any_of(trades, is_later))
+    return found;
   auto& of = at->second;
   std::ranges::stable_sort(trades, {}, &unknown_trade::at_ms);
   if (must_catch_up(of, trades, trades_from_ms(instrument), latest_fill, listed_ms_))

@@ -286,6 +286,14 @@ SCENARIO("nothing is concluded while fills are on their way") {
       CHECK_FALSE(one.is_doubted());
     }
   }
+  WHEN("a buy and a sell come while the trades are read") {
+    one.compare(110, 0);
+    one.compare(110, 0);
+    THEN("it is compared again, although our size is the same") {
+      CHECK(one.explain({{"t1", whole(10), one.at_ms - 5, true, true}, {"t2", whole(-10), one.at_ms + 5, true, true}})
+                .what == verdict::open);
+    }
+  }
   WHEN("a fill comes while the trades are read") {
     one.compare(110, 0);
     one.compare(110, 0);
