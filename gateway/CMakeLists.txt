@@ -8,6 +8,7 @@ cafnode_module(gateway PRECOMPILED node
   HEADERS
     client_socket.hpp directory.hpp event_loop.hpp gateway.hpp gateway_context.hpp market/exchange_market.hpp
     market/exchange_read.hpp market/exchange_source.hpp market/market_json.hpp market/market_service.hpp
+    market/expiry_memory.hpp
     market/order_book.hpp market/read_cache.hpp market/relay_source.hpp market/topic.hpp market/topic_table.hpp
     native/native_call.hpp native/native_json.hpp native/native_socket.hpp slot_table.hpp
     native/position_notices.hpp operator_routes.hpp order_entry.hpp

@@ -27,17 +27,6 @@ listing_verdict verdict_in(const orders::instrument_table* table, const std::str
   return table != nullptr && table->complete() ? listing_verdict::unlisted : listing_verdict::not_known;
 }
 
-/// Expired options would otherwise keep their places on the socket, which the next ones need.
-/// `was_dropped`: its ticker has been read, and is not any more. So it is no new listing.
-bool has_no_market(const orders::instrument_table& table, const std::string& instrument, bool was_dropped,
-                   base::moment now) {
-  constexpr std::chrono::seconds clock_margin{10};
-  const auto* rules = table.find(instrument);
-  if (rules == nullptr)
-    return table.complete() && (was_dropped || !table.may_be_new(instrument, now.steady));
-  return rules->expires_ms != 0 && rules->expires_ms < base::to_unix_ms(now.wall - clock_margin);
-}
-
 topic_result topic_or_fault(std::shared_ptr<topic> wanted) {
   if (wanted)
     return wanted;
@@ -318,16 +307,9 @@ void market_service::take_mark(const topic& ticker, base::time_point now) {
 /// Its ticker may have come for a reader, before the mark was wanted.
 void market_service::keep_mark(const std::string& exchange, const std::string& instrument, base::time_point now) {
   const auto market = market_of(exchange);
-  if (!market)
+  if (!market || expiries_.has_expired({exchange, instrument}, names_.instruments(exchange).get(), loop_.clock->now()))
     return;
-  auto& topics = market.value()->topics();
-  const topic_name name{topic_kind::ticker, instrument};
-  // A question that is dated before all others gives any mark that there was, and does not keep it wanted.
-  const bool was_dropped = topics.find(name) == nullptr && marks_.ask({exchange, instrument}, {}).mark;
-  if (const auto table = names_.instruments(exchange);
-      table && has_no_market(*table, instrument, was_dropped, loop_.clock->now()))
-    return;
-  if (const auto ticker = topics.want(name, now, true))
+  if (const auto ticker = market.value()->topics().want({topic_kind::ticker, instrument}, now, true))
     return take_mark(*ticker, now);
   if (now < room_warned_until_)
     return;

@@ -4,6 +4,7 @@
 #include "actors/venues/market_data.hpp"
 #include "gateway/directory.hpp"
 #include "gateway/market/exchange_market.hpp"
+#include "gateway/market/expiry_memory.hpp"
 #include "gateway/market/read_cache.hpp"
 #include "runtime/base/token_bucket.hpp"
 
@@ -106,6 +107,7 @@ private:
   std::function<void()> on_news_;
   std::map<std::string, std::shared_ptr<exchange_market>, std::less<>> markets_; // by exchange
   std::map<std::string, std::unique_ptr<account_session>> accounts_;             // by exchange and account
+  expiry_memory expiries_;
   read_cache reads_;
   base::token_bucket hints_;                                     // for the search of similar names, which takes long
   std::map<std::string, std::shared_ptr<polled_topics>> polled_; // by exchange
