@@ -394,10 +394,17 @@ std::optional<position_finding> account_positions::traded(comparer who, const ve
     return std::nullopt;
   }
   position_finding found;
+  const auto ours = own();
   if (is_readable && !page.has_more)
-    found = check_.explain(doubted_.back(), std::move(trades_), own(), latest_fill(doubted_.back()));
+    found = check_.explain(doubted_.back(), std::move(trades_), ours, latest_fill(doubted_.back()));
   write_down(false);
   doubted_.pop_back();
+  // Where a fill has come since, the trades could explain nothing. After a lag of the log that is a whole chain.
+  std::erase_if(doubted_, [&](const std::string& instrument) {
+    const auto size = ours.sizes.find(instrument);
+    const auto line = check_.lines().find(instrument);
+    return size != ours.sizes.end() && line != check_.lines().end() && size->second != line->second.ours;
+  });
   begin_trades();
   if (doubted_.empty())
     rest(now);

@@ -107,7 +107,7 @@ async def the_metrics_say_why_requests_wait(binaries):
 
 
 async def orders_in_a_family_go_ahead_and_are_found_for_their_keys(binaries):
-    """No block names their instrument, and no other node has heard of them. Counted twice, each would pass the limit."""
+    """No other node has heard of them. Counted twice, each would pass its limit."""
     with nodes_with_chain(binaries) as nodes:
         home, chain = nodes.ctl("pool show quotes")["home"], chain_of(nodes.market)
         others = [name for name in ALL if name != home]
