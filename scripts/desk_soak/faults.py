@@ -25,8 +25,9 @@ class Faults:
         self._counted_lost = 0
 
     async def strike(self, kind: str) -> None:
-        await {"kill_home": self._kill_home, "kill_master": self._kill_master, "freeze_home": self._freeze_home,
-               "drop_connections": self._drop_connections}[kind]()
+        faults = {"kill_home": self._kill_home, "kill_master": self._kill_master, "freeze_home": self._freeze_home,
+                  "drop_connections": self._drop_connections}
+        await faults[kind]()
 
     async def expiry(self, wall: clock.WallClock, loses_home: bool) -> None:
         """Skips to 08:00, and quotes the new options."""
