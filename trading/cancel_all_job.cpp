@@ -168,7 +168,9 @@ private:
   void finish_if_final() {
     if (!done_ || !std::ranges::all_of(nodes_, [](const auto& each) { return each.second.has_answered; }))
       return;
-    read_log();
+    // Each reading walks all orders, so it waits for a poll's last answer, unless all seems over.
+    if (std::ranges::none_of(nodes_, [](const auto& each) { return each.second.is_open; }) || tally_->is_final())
+      read_log();
     if (tally_->is_final())
       finish();
   }
