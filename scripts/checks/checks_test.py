@@ -91,6 +91,13 @@ class pages_test(sample_case):
             self.assertTrue(found[0].startswith("docs/a.md:2: "), found)
             self.assertIn(fault, found[0])
 
+    def test_a_release_in_the_changelog_has_at_most_30_lines(self):
+        def changelog(bullets):
+            return "# Changelog\n\n## 0.2.0\n\n" + "- a\n" * bullets + "\n## 0.1.0\n\n- b\n"
+        self.assertEqual([], self.faults(changelog(28), "CHANGELOG.md"))
+        self.assertEqual(["CHANGELOG.md: '0.2.0' has 31 lines; the limit is 30"],
+                         self.faults(changelog(29), "CHANGELOG.md"))
+
 
 class points_test(sample_case):
     def faults(self, files=None):

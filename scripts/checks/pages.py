@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What the pages point at is there: links, headings, files and folders of this tree."""
+"""What the pages point at is there: links, headings, files and folders of this tree. The changelog stays short."""
 import itertools
 import pathlib
 import re
@@ -8,6 +8,7 @@ import sys
 import tree
 
 HISTORY = {"CHANGELOG.md"}  # tells of what was
+RELEASE_LINES_MAX = 30  # in the changelog, with the heading and the blank lines inside
 LINK = re.compile(r"\[[^\]]*\]\(([^)\s]+)\)")
 SPAN = re.compile(r"`([^`]+)`")
 PATH = re.compile(r"[\w.*{},<>-]+(?:/[\w.*{},<>-]+)+/?")
@@ -70,11 +71,21 @@ def faults_of(root, page, tops, names):
         yield from (f"{page}:{number}: {fault}" for fault in itertools.chain.from_iterable(found))
 
 
+def changelog_faults(root):
+    path = root / "CHANGELOG.md"
+    text = path.read_text(encoding="utf-8") if path.exists() else ""
+    for release in re.split(r"^## ", text, flags=re.M)[1:]:
+        lines = release.rstrip().splitlines()
+        if len(lines) > RELEASE_LINES_MAX:
+            yield f"{path.name}: '{lines[0]}' has {len(lines)} lines; the limit is {RELEASE_LINES_MAX}"
+
+
 def faults_in(root):
     every = list(tree.files(root))
     tops = {path.parts[0] for path in every if len(path.parts) > 1}
     names = {path.name for path in every}
-    return [fault for page in pages(root) for fault in faults_of(root, page, tops, names)]
+    found = [fault for page in pages(root) for fault in faults_of(root, page, tops, names)]
+    return [*found, *changelog_faults(root)]
 
 
 if __name__ == "__main__":
