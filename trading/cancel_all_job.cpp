@@ -91,7 +91,8 @@ private:
     auto request = wanted_;
     request.only_waits = !tally_->needs_marking(node);
     request.filter.with_protective &= asked.knows_stops;
-    if (asked.is_open || (!request.only_waits && now < asked.marks_from))
+    if (asked.is_open || (asked.has_answered && tally_->has_finished(node)) ||
+        (!request.only_waits && now < asked.marks_from))
       return;
     asked.is_open = true;
     asked.marks_from = now + mark_again_after;
@@ -168,7 +169,7 @@ private:
   void finish_if_final() {
     if (!done_ || !std::ranges::all_of(nodes_, [](const auto& each) { return each.second.has_answered; }))
       return;
-    // Each reading walks all orders, so it waits for a poll's last answer, unless all seems over.
+    // Each reading walks the key's orders, so it waits for a poll's last answer, unless all seems over.
     if (std::ranges::none_of(nodes_, [](const auto& each) { return each.second.is_open; }) || tally_->is_final())
       read_log();
     if (tally_->is_final())

@@ -35,17 +35,17 @@ void cancel_all_tally::read_log(const pool::pool_picture& picture, base::time_po
     if ((!wanted_.pool.empty() && connection.pool != wanted_.pool) ||
         (!wanted_.connection.empty() && name != wanted_.connection))
       continue;
-    const auto& book = picture.state.ledger(name)->book();
+    const auto live = picture.state.ledger(name)->book().live_of(wanted_.filter.key);
     const auto* owner = pool::row_of(nodes_, connection.node);
     const auto [at, is_new] = pooled_.try_emplace(name);
     auto& row = at->second;
     const bool was_swept = row.is_swept;
     row.pool = connection.pool;
     row.owner = connection.node;
-    row.protective = count_protective(book, wanted_.filter);
+    row.protective = count_protective(live, wanted_.filter);
     row.is_swept = connection.unswept.instruments.empty();
     row.has_wanted = std::ranges::any_of(
-        book.live(), [this](const auto& each) { return each.second.is_wanted && wanted_.filter.matches(each.second); });
+        live, [this](const auto* order) { return order->is_wanted && wanted_.filter.matches(*order); });
     if (!was_swept) // what its owner had marked was not all
       for (auto& [node, said] : nodes_)
         said.durable.erase(name);
@@ -53,7 +53,7 @@ void cancel_all_tally::read_log(const pool::pool_picture& picture, base::time_po
                                              (!row.has_wanted || (owner != nullptr && owner->durable.contains(name))));
     const auto matched = row.in_log.matched;
     row.in_log = {name, true};
-    count_left(row.in_log, book, wanted_.filter, !row.is_covered);
+    count_left(row.in_log, live, wanted_.filter, !row.is_covered);
     row.in_log.matched = std::max(matched, row.in_log.left);
   }
 }
@@ -61,6 +61,17 @@ void cancel_all_tally::read_log(const pool::pool_picture& picture, base::time_po
 bool cancel_all_tally::needs_marking(const std::string& node) const {
   const auto* row = pool::row_of(nodes_, node);
   return !wanted_.only_waits && (row == nullptr || !row->is_marked);
+}
+
+bool cancel_all_tally::has_finished(const std::string& node) const {
+  const auto* row = pool::row_of(nodes_, node);
+  const auto is_done = [](const held_connection& held) { return held.left == 0 && !held.is_unseen; };
+  const auto is_done_in_log = [&node](const auto& pooled) {
+    const auto& connection = pooled.second;
+    return connection.owner != node || (connection.is_swept && connection.is_covered && connection.in_log.left == 0);
+  };
+  return has_master_ && row != nullptr && row->is_marked && row->trouble.empty() &&
+         std::ranges::all_of(row->held.connections, is_done) && std::ranges::all_of(pooled_, is_done_in_log);
 }
 
 std::vector<std::string> cancel_all_tally::uncovered() const {

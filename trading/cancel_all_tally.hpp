@@ -28,6 +28,8 @@ public:
 
   /// Whether this node has orders of its own for which the cancel is not durable yet.
   [[nodiscard]] bool needs_marking(const std::string& node) const;
+  /// Whether this node has nothing left, by its own word and by the log's, so that it need not be asked again.
+  [[nodiscard]] bool has_finished(const std::string& node) const;
   /// The connections of pools that the log has to cancel the orders of.
   [[nodiscard]] std::vector<std::string> uncovered() const;
 

@@ -60,8 +60,9 @@ public:
     const bool also_wanted = !marked.is_durable || !connection.gate();
     if (const auto ledger = connection.orders())
       ledger->read([&](const orders::ledger& book) {
-        count_left(row, book, wanted_.filter, also_wanted);
-        held_.protective += row.is_pooled ? 0 : count_protective(book, wanted_.filter);
+        const auto live = book.live_of(wanted_.filter.key);
+        count_left(row, live, wanted_.filter, also_wanted);
+        held_.protective += row.is_pooled ? 0 : count_protective(live, wanted_.filter);
       });
     if (row.left == 0 && connection.is_waiting(session::mass_cancel_name)) { // it would hit orders that are placed now
       row.left = 1;
@@ -119,9 +120,9 @@ void mark_while_down(process::process_base& self, const std::shared_ptr<gate_rou
   std::vector<std::string> labels;
   if (const auto ledger = connection.orders())
     ledger->read([&](const orders::ledger& book) {
-      for (const auto& [number, one] : book.live())
-        if (filter.matches(one) && (one.is_wanted || orders::may_live(one)))
-          labels.push_back(one.latest().report.label);
+      for (const auto* order : book.live_of(filter.key))
+        if (filter.matches(*order) && (order->is_wanted || orders::may_live(*order)))
+          labels.push_back(order->latest().report.label);
     });
   const auto unwritten = std::make_shared<std::atomic<std::size_t>>(labels.size());
   for (const auto& each : labels)
@@ -138,21 +139,20 @@ bool is_of_pool(const session::connection_record& connection) {
   return connection.view().path.starts_with(pool::sessions_path);
 }
 
-void count_left(held_connection& row, const orders::ledger& book, const orders::order_filter& filter,
-                bool also_wanted) {
-  for (const auto& [number, one] : book.live()) {
-    if (!filter.matches(one) || !orders::may_live(one) || (one.is_wanted && !also_wanted))
+void count_left(held_connection& row, live_orders live, const orders::order_filter& filter, bool also_wanted) {
+  for (const auto* order : live) {
+    if (!filter.matches(*order) || !orders::may_live(*order) || (order->is_wanted && !also_wanted))
       continue;
     if (++row.left <= cancel_all_report::named_max)
-      row.named.push_back(one.id.empty() ? one.latest().report.label : one.id);
+      row.named.push_back(order->id.empty() ? order->latest().report.label : order->id);
   }
 }
 
-std::size_t count_protective(const orders::ledger& book, orders::order_filter filter) {
+std::size_t count_protective(live_orders live, orders::order_filter filter) {
   if (std::exchange(filter.with_protective, true))
     return 0;
-  return static_cast<std::size_t>(std::ranges::count_if(book.live(), [&filter](const auto& each) {
-    return each.second.asked.is_protective && each.second.is_wanted && filter.matches(each.second);
+  return static_cast<std::size_t>(std::ranges::count_if(live, [&filter](const auto* order) {
+    return order->asked.is_protective && order->is_wanted && filter.matches(*order);
   }));
 }
 

@@ -6,6 +6,8 @@
 #include "runtime/process/process_base.hpp"
 #include "trading/cancel_all.hpp"
 
+#include <span>
+
 /// One node's share of a cancel of many orders: the connections that run on it, its own and those of pools.
 namespace cafnode::trading {
 
@@ -31,11 +33,14 @@ struct held_orders {
 /// Whether this is the session of a pool's connection.
 [[nodiscard]] bool is_of_pool(const session::connection_record& connection);
 
-/// Counts the matching orders of a ledger that may live and are being cancelled; `also_wanted`: or are not yet.
-void count_left(held_connection& row, const orders::ledger& book, const orders::order_filter& filter, bool also_wanted);
+/// From ledger::live_of.
+using live_orders = std::span<const orders::intent* const>;
+
+/// Counts the matching orders that may live and are being cancelled; `also_wanted`: or are not yet.
+void count_left(held_connection& row, live_orders live, const orders::order_filter& filter, bool also_wanted);
 
 /// The wanted protective stops that the filter leaves out only for being protective.
-[[nodiscard]] std::size_t count_protective(const orders::ledger& book, orders::order_filter filter);
+[[nodiscard]] std::size_t count_protective(live_orders live, orders::order_filter filter);
 
 /// Cancels what this node holds, unless the request only waits, and calls `done` once, perhaps at once. It needs no
 /// master.

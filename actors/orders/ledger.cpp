@@ -131,6 +131,7 @@ applied ledger::take_in(const command::place& what, const label_parts& first) {
     ids_.insert_or_assign(one.id, one.number);
   applied done{true, one.number, one.latest().report.label};
   count(one, true);
+  index_by_key(one);
   touched_.push_back(one.number);
   return done;
 }

@@ -106,6 +106,9 @@ public:
   /// Those that are not settled, by number.
   [[nodiscard]] const std::map<std::uint64_t, intent>& live() const noexcept { return live_; }
 
+  /// Those of one strategy key, by number; all, if `key` is empty. Valid until the ledger changes.
+  [[nodiscard]] std::vector<const intent*> live_of(std::string_view key) const;
+
   /// The numbers of those among them that are not wanted.
   [[nodiscard]] const std::set<std::uint64_t>& unwanted() const noexcept { return unwanted_; }
 
@@ -214,6 +217,7 @@ private:
   applied take_in(const command::place& what, const label_parts& first);
   void count(const intent& one, bool adds);
   void remember_ids(const intent& one);
+  void index_by_key(const intent& order);
   void end_partner_of(const intent& one);
   void fire(intent& one, attempt& which, const std::string& order_id, std::int64_t at_ms);
   void shelve(std::uint64_t number);
@@ -228,6 +232,7 @@ private:
   std::uint64_t last_ = 0;
   std::map<std::uint64_t, intent> live_;
   std::set<std::uint64_t> unwanted_;
+  std::map<std::string, std::set<std::uint64_t>, std::less<>> numbers_by_key_; // of the unsettled; no set is empty
   ended_shelf ended_;
   edit_history edits_;
   leg_book legs_;

@@ -49,6 +49,7 @@ applied ledger::change(std::uint64_t number, How how) {
     ended_.erase(number);
     found = live_.emplace(number, std::move(*one)).first;
     count(found->second, true);
+    index_by_key(found->second);
   }
   remember_ids(found->second);
   touched_.push_back(number);

@@ -291,6 +291,7 @@ applied ledger::take_stray(const venues::order_report& report, const std::string
   const auto& kept = live_.insert_or_assign(at.intent, std::move(*one)).first->second;
   count(kept, true);
   remember_ids(kept);
+  index_by_key(kept);
   touched_.push_back(at.intent);
   if (is_settled(kept))
     shelve(at.intent);

@@ -42,6 +42,7 @@ std::vector<std::string> ledger::verify() const {
   for (const auto& [number, order] : live_) {
     recounted.count(order, true);
     recounted.remember_ids(order);
+    recounted.index_by_key(order);
     if (!do_fills_add_up(order))
       findings.push_back(fmt::format("the filled amount of order {}", number));
   }
@@ -51,6 +52,8 @@ std::vector<std::string> ledger::verify() const {
     findings.emplace_back("the counts of orders that are open and in doubt");
   if (recounted.unwanted_ != unwanted_)
     findings.emplace_back("the index of unwanted orders");
+  if (recounted.numbers_by_key_ != numbers_by_key_)
+    findings.emplace_back("the index of the keys' orders");
   if (!std::ranges::equal(recounted.ids_, ids_, {}, &decltype(ids_)::value_type::first,
                           &decltype(ids_)::value_type::first))
     findings.emplace_back("the index of users' IDs");
@@ -92,10 +95,34 @@ void ledger::remember_ids(const intent& one) {
     ids_.emplace(one.id, one.number);
 }
 
+void ledger::index_by_key(const intent& order) {
+  if (order.origin.key.empty())
+    return;
+  auto& numbers = numbers_by_key_[order.origin.key];
+  numbers.insert(numbers.end(), order.number);
+}
+
+std::vector<const intent*> ledger::live_of(std::string_view key) const {
+  std::vector<const intent*> orders;
+  if (key.empty()) {
+    for (const auto& [number, order] : live_)
+      orders.push_back(&order);
+  } else if (const auto numbers = numbers_by_key_.find(key); numbers != numbers_by_key_.end()) {
+    for (const auto number : numbers->second)
+      orders.push_back(&live_.at(number));
+  }
+  return orders;
+}
+
 void ledger::shelve(std::uint64_t number) {
   const auto found = live_.find(number);
   const auto& one = found->second;
   unwanted_.erase(number);
+  if (const auto numbers = numbers_by_key_.find(one.origin.key); numbers != numbers_by_key_.end()) {
+    numbers->second.erase(number);
+    if (numbers->second.empty())
+      numbers_by_key_.erase(numbers);
+  }
   for (const auto& each : one.attempts)
     for (auto [at, end] = order_ids_.equal_range(each.report.order_id); at != end;)
       at = at->second.intent == number ? order_ids_.erase(at) : std::next(at);
@@ -148,6 +175,7 @@ bool ledger::recall(std::string_view item) {
       return false;
     count(kept->second, true);
     remember_ids(kept->second);
+    index_by_key(kept->second);
     touched_.push_back(kept->first);
   } else if (const auto* settled = std::get_if<item_kind::ended>(&read)) {
     ended_.put(*settled);

@@ -133,7 +133,7 @@ void berth::cancel(const std::vector<std::uint64_t>& intents) const {
   const auto orders = record->orders();
   session::cancels_committed cancels;
   for (const auto number : intents)
-    if (const auto one = at_.picture.state.ledger(said_.connection)->book().find(number))
+    if (const auto one = at_.picture.state.ledger(said_.connection)->book().peek(number))
       if (const auto marked = orders->cancel_later(
               one->latest().report.label, [] {}, note_of_rule(*one)))
         cancels.intents.push_back(marked->number);

@@ -50,6 +50,22 @@ SCENARIO("orders that are placed after the owner has cancelled its own are not m
   CHECK(rig.read().is_complete());
 }
 
+SCENARIO("a node is asked again until neither it nor the log has an order left there") {
+  tally_rig rig;
+  const auto owner = rig.row("q-1").node;
+  const auto* other = owner == "a1" ? "b1" : "a1";
+  rig.write("q-1", orders::command::unwanted{1, {}});
+  CHECK_FALSE(rig.tally.has_finished(other));
+  rig.tally.heard(other, {}, true);
+  rig.tally.heard(owner, {{{"q-1", true, true}}}, true);
+  rig.tally.committed();
+  rig.read();
+  CHECK(rig.tally.has_finished(other));
+  CHECK_FALSE(rig.tally.has_finished(owner));
+  rig.read(false); // without a master, any node may be the one that cancels
+  CHECK_FALSE(rig.tally.has_finished(other));
+}
+
 SCENARIO("a connection that has not been live yet may have orders that nobody knows") {
   trading::cancel_all_tally tally{{}};
   tally.heard("a1", {{{"alpha", false, true, 0, 0, {}, true}}}, true);

@@ -39,7 +39,7 @@ void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
     return wanted.filter.matches(one) ? std::optional{std::string{}} : std::nullopt;
   };
   if (!wanted.connections.empty())
-    relay_.withdraw_where(is_meant, wanted.connections);
+    relay_.withdraw_where(is_meant, wanted.connections, wanted.filter.key);
   // Whoever reads its own entry knows every order that was acknowledged before.
   const auto command = has_entry ? at_.out.push(std::move(entry)) : at_.out.push(command::sign{});
   if (job one{std::move(done), wanted.until, singles}; !give_answer(command, one))

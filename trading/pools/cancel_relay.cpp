@@ -35,14 +35,15 @@ bool cancel_relay::withdraw(const std::string& connection, std::uint64_t intent,
   return true;
 }
 
-std::size_t cancel_relay::withdraw_where(const reason_of& why, const std::vector<std::string>& connections) {
+std::size_t cancel_relay::withdraw_where(const reason_of& why, const std::vector<std::string>& connections,
+                                         std::string_view key) {
   std::size_t count = 0;
   for (const auto& [name, row] : at_.tables().connections) {
     if (!connections.empty() && std::ranges::count(connections, name) == 0)
       continue;
-    for (const auto& [number, one] : at_.picture.state.ledger(name)->book().live())
-      if (auto note = one.is_wanted ? why(row.pool, one) : std::nullopt)
-        count += withdraw(name, number, std::move(*note)) ? 1 : 0;
+    for (const auto* order : at_.picture.state.ledger(name)->book().live_of(key))
+      if (auto note = order->is_wanted ? why(row.pool, *order) : std::nullopt)
+        count += withdraw(name, order->number, std::move(*note)) ? 1 : 0;
     count += withdraw_unlogged(name, why);
   }
   return count;

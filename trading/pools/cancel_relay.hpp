@@ -37,8 +37,10 @@ public:
 
   /// This order of the log is unwanted from now on. False: it was so already, or it is settled.
   bool withdraw(const std::string& connection, std::uint64_t intent, std::string note = {});
-  /// Likewise for wanted orders of these connections, or of all. Gives the number of those that are new.
-  std::size_t withdraw_where(const reason_of& why, const std::vector<std::string>& connections = {});
+  /// Likewise for wanted orders of these connections, or of all. Gives the number of those that are new. With a `key`,
+  /// `why` must spare the orders of other keys, since most are not shown to it.
+  std::size_t withdraw_where(const reason_of& why, const std::vector<std::string>& connections = {},
+                             std::string_view key = {});
 
   /// Whether this unsettled order was withdrawn here; the log may not know.
   [[nodiscard]] bool is_withdrawn(std::string_view connection, std::uint64_t intent) const;

@@ -423,9 +423,11 @@ void pool_state::take(const command::cancel_matching& what) {
     if (row == nullptr)
       continue;
     cancelled_orders cancelled{connection, row->epoch, {}};
-    for (const auto& [number, one] : shelf_->ledgers.at(connection).book().live())
-      if (one.is_wanted && (number <= last_intent || number > row->planned) && what.filter.matches(one))
-        cancelled.intents.push_back(number); // above `planned`: found at the exchange, and not placed by this log
+    // An order above `planned` was found at the exchange, and not placed by this log.
+    for (const auto* order : shelf_->ledgers.at(connection).book().live_of(what.filter.key))
+      if (order->is_wanted && (order->number <= last_intent || order->number > row->planned) &&
+          what.filter.matches(*order))
+        cancelled.intents.push_back(order->number);
     for (const auto number : cancelled.intents)
       change(connection, orders::command::unwanted{number, {}});
     if (!cancelled.intents.empty())

@@ -112,9 +112,9 @@ void cancel_queue::cancel(std::uint64_t intent, caf::response_promise promise, c
 
 std::size_t cancel_queue::cancel_matching(const cancel_orders& wanted) {
   std::vector<std::uint64_t> matching;
-  for (const auto& [number, one] : core_.book().live())
-    if (wanted.filter.matches(one) && (one.is_wanted || orders::may_live(one)))
-      matching.push_back(number);
+  for (const auto* order : core_.book().live_of(wanted.filter.key))
+    if (wanted.filter.matches(*order) && (order->is_wanted || orders::may_live(*order)))
+      matching.push_back(order->number);
   for (const auto number : matching) {
     committed_.insert(number);
     core_.apply(orders::command::unwanted{number, {}});
