@@ -100,10 +100,13 @@ void mark_retired(const orders::order_records& records, const risk::holdings& he
 
 std::vector<std::string> account_service::verify() const {
   std::vector<std::string> findings;
-  if (inputs_.pools)
-    findings = inputs_.pools->read([](const pool::pool_picture& picture) { return pool::verify(picture.state); });
-  else if (inputs_.records)
+  if (inputs_.pools) {
+    for (const auto half : {&pool::verify_tables, &pool::verify_ledgers})
+      std::ranges::move(inputs_.pools->read([half](const pool::pool_picture& picture) { return half(picture.state); }),
+                        std::back_inserter(findings));
+  } else if (inputs_.records) {
     findings = orders::on_trading_thread([this] { return risk::verify(*inputs_.risk->rules(), *inputs_.records); });
+  }
   std::ranges::move(verify_connections(*inputs_.board), std::back_inserter(findings));
   return findings;
 }
@@ -194,9 +197,9 @@ void account_service::read_wallets(const risk::holdings& held, const risk::heard
   }
 }
 
-risk::day_loss account_service::loss_of(const risk::holdings& held, const risk::heard_marks& marks,
-                                        const std::string& scope, const std::string& currency) {
-  return risk::loss_of(held, scope, currency, *rates_of(held), marks, base::to_unix_ms(inputs_.clock->now().wall));
+risk::scope_losses account_service::limited_losses(const risk::holdings& held, const risk::heard_marks& marks) {
+  return risk::losses_of(held, risk::loss_limited_scopes(*held.rules), *rates_of(held), marks,
+                         base::to_unix_ms(inputs_.clock->now().wall));
 }
 
 std::vector<risk::position_left> account_service::outside_pools(const std::string& scope) const {

@@ -24,8 +24,8 @@ public:
   [[nodiscard]] risk::heard_marks marks(bool* is_loading = nullptr) const { return reader_.marks(is_loading); }
 
   [[nodiscard]] risk::account_view view(const risk::account_query& query);
-  [[nodiscard]] risk::day_loss loss_of(const risk::holdings& held, const risk::heard_marks& marks,
-                                       const std::string& scope, const std::string& currency);
+  /// Of each scope that has a loss limit.
+  [[nodiscard]] risk::scope_losses limited_losses(const risk::holdings& held, const risk::heard_marks& marks);
 
   /// In a cluster: what this node's own connections hold of the scope. The log knows nothing of it.
   [[nodiscard]] std::vector<risk::position_left> outside_pools(const std::string& scope) const;

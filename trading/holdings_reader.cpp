@@ -83,7 +83,6 @@ bool mirror_sizes(risk::holder_sizes& to, const orders::position_table& position
 
 /// True: they have changed.
 bool mirror_profits(risk::profit_book& to, const risk::profit_book& from) {
-  to.last_fill = from.last_fill;
   base::mirror_map(to.funded_ms, from.funded_ms);
   base::mirror_map(to.values.contracts, from.values.contracts);
   base::mirror_map(to.values.rates, from.values.rates);
@@ -137,6 +136,7 @@ public:
     risk::holder_sizes sizes;                              // of the ledgers
     std::shared_ptr<const orders::instrument_table> table; // that its contracts are from
     bool has_changed = true;                               // since then
+    base::change_stamp of_positions{};
   };
 
   void begin(std::int64_t started_ms) {
@@ -157,8 +157,11 @@ public:
       pool.outside = std::move(old->outside);
       set_aside.erase(old);
     }
-    from.has_changed = mirror_sizes(from.sizes, positions, pool.name) || from.has_changed;
-    from.has_changed = mirror_profits(pool.profits, profits) || from.has_changed;
+    if (std::exchange(from.of_positions, positions.stamp()) != positions.stamp())
+      from.has_changed = mirror_sizes(from.sizes, positions, pool.name) || from.has_changed;
+    if (std::exchange(pool.profits.stamp, profits.stamp) != profits.stamp)
+      from.has_changed = mirror_profits(pool.profits, profits) || from.has_changed;
+    pool.profits.last_fill = profits.last_fill;
     return held.pools.emplace_back(std::move(pool));
   }
 

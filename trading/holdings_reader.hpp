@@ -24,7 +24,7 @@ struct account_inputs {
 };
 
 /// Gives other threads what the pools hold, from the cluster's log or from a single node's ledgers, and the mark
-/// prices. It keeps its copies between calls, so the trading thread only compares them, and copies what has changed.
+/// prices. It keeps its copies between calls, so the trading thread copies only what has changed.
 /// Any thread.
 class holdings_reader {
 public:

@@ -215,13 +215,12 @@ private:
     const bool is_first_check = !std::exchange(has_read_limits_, true);
     auto before = std::exchange(limits_, {});
     risk::loss_gaps gaps;
-    for (const auto& [scope, limits] : held.rules->limits()) {
-      if (!limits.loss)
-        continue;
-      // Also of a limit that is reached: this keeps the prices coming by which a resume is judged.
-      const auto lost = loss_of(held, marks, scope, limits.loss->currency);
+    // Also of a limit that is reached: this keeps the prices coming by which a resume is judged.
+    for (auto& [scope, lost] : inputs_.accounts->limited_losses(held, marks)) {
+      const auto& limits = held.rules->limits().at(scope);
       if (limits.is_loss_reached)
         continue;
+      note_unread_ledgers(lost, held, scope);
       limits_.insert(before.extract(scope));
       const risk::loss_watch first{now().steady, is_first_check};
       auto& watched = limits_.try_emplace(scope, watched_limit{first}).first->second;
@@ -231,10 +230,8 @@ private:
     board.publish_gaps(std::move(gaps));
   }
 
-  [[nodiscard]] risk::day_loss loss_of(const risk::holdings& held, const risk::heard_marks& marks,
-                                       const std::string& scope, const std::string& currency) const {
-    auto lost = inputs_.accounts->loss_of(held, marks, scope, currency);
-    // A ledger that is not read yet may have the other leg of a trade.
+  /// A ledger that is not read yet may have the other leg of a trade.
+  void note_unread_ledgers(risk::day_loss& lost, const risk::holdings& held, const std::string& scope) const {
     for (const auto& each : held.pools)
       if (!inputs_.is_clustered && !each.is_complete && risk::reaches(scope, each.name)) {
         lost.gap.lacks = "the fills of " + each.name;
@@ -242,7 +239,6 @@ private:
         lost.gap.sizes = risk::sizes_in(held, scope);
         lost.doubt.reset();
       }
-    return lost;
   }
 
   std::optional<risk::loss_gap> check_limit(const risk::day_loss& lost, const std::string& scope,

@@ -22,6 +22,7 @@ void apply_forced_shares(risk::holdings& held) {
       remainder = exact - share;
       pool.sizes[holder] += share;
       row.forced.share += -share; // the tallies keep their exact size
+      pool.profits.stamp.renew();
     }
 }
 

@@ -4,8 +4,6 @@
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
-#include <set>
-#include <tuple>
 #include <utility>
 
 namespace cafnode::orders {
@@ -28,6 +26,7 @@ const Value& entry_or_empty(const position_table::by_name<Value>& table, std::st
 } // namespace
 
 position_table::rows_by_key& position_table::open(std::string_view pool, std::string_view instrument) {
+  stamp_.renew();
   return open_entry(open_entry(rows_, pool), instrument);
 }
 
@@ -96,17 +95,17 @@ position_table::row position_table::without_key(const rows_by_key& rows) noexcep
 
 std::vector<key_position> position_table::differences_from(const position_table& other) const {
   std::vector<key_position> differences;
-  std::set<std::tuple<std::string_view, std::string_view, std::string_view>> named;
   for (const auto* table : {this, &other})
     for (const auto& [pool, instruments] : table->rows_)
-      for (const auto& [instrument, keys] : instruments)
-        for (const auto& [key, unused] : keys) {
-          const auto here = find(pool, key, instrument);
-          const auto there = other.find(pool, key, instrument);
-          if ((here.filled != there.filled || here.transferred != there.transferred) &&
-              named.emplace(pool, instrument, key).second)
-            differences.push_back({key, instrument, here.size(), pool});
+      for (const auto& [instrument, keys] : instruments) {
+        const auto& compared = (table == this ? other : *this).rows_of(pool, instrument);
+        for (const auto& [key, held] : keys) {
+          const auto& twin = entry_or_empty(compared, key);
+          const bool is_named = table != this && compared.contains(key);
+          if ((held.filled != twin.filled || held.transferred != twin.transferred) && !is_named)
+            differences.push_back({key, instrument, (table == this ? held : twin).size(), pool});
         }
+      }
   return differences;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "runtime/base/change_stamp.hpp"
 #include "runtime/base/numeric.hpp"
 
 #include <functional>
@@ -67,6 +68,8 @@ public:
 
   [[nodiscard]] const by_name<rows_by_instrument>& by_pool() const noexcept { return rows_; }
 
+  [[nodiscard]] base::change_stamp stamp() const noexcept { return stamp_; }
+
   /// The pool less its keys. Transfers count only once the pool has some: an operator sets a key before its pool, and
   /// what the key has lost would turn up here meanwhile.
   [[nodiscard]] static row without_key(const rows_by_key& rows) noexcept;
@@ -75,12 +78,14 @@ public:
   [[nodiscard]] std::vector<key_position> differences_from(const position_table& other) const;
 
 private:
+  /// Every change begins here.
   rows_by_key& open(std::string_view pool, std::string_view instrument);
   void drop_if_empty(std::string_view pool, std::string_view instrument);
 
   bool has_pools_;
   by_name<rows_by_instrument> rows_; // by pool; bounded by the keys, and by what the exchanges list
   std::vector<key_position> transfers_;
+  base::change_stamp stamp_;
 };
 
 } // namespace cafnode::orders

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/risk/market_values.hpp"
+#include "runtime/base/change_stamp.hpp"
 #include "runtime/base/numeric.hpp"
 #include "runtime/base/unknown_fields.hpp"
 
@@ -70,7 +71,8 @@ struct profit_book {
   std::map<std::string, std::int64_t, std::less<>> funded_ms{};     // by instrument: its latest payment, or first price
   std::uint64_t last_fill = 0;                                      // without a cluster: the latest that it has
   base::unknown_fields unknown{};
-  market_values values{}; // of the instruments of `rows`
+  market_values values{};     // of the instruments of `rows`
+  base::change_stamp stamp{}; // of all but `last_fill`; it is not stored
 };
 
 } // namespace cafnode::risk

@@ -327,6 +327,8 @@ void add_row(profit_row& to, profit_row more, const dated_price* last) {
 } // namespace
 
 void move_profits(profit_book& from, profit_book& to) {
+  from.stamp.renew();
+  to.stamp.renew();
   to.values.contracts.merge(from.values.contracts);
   to.values.prices.merge(from.values.prices);
   to.values.rates.merge(from.values.rates);
@@ -373,6 +375,7 @@ void give_price(profit_row& row, numeric size, numeric price, std::int64_t day, 
 
 void book_fill(profit_book& book, const holder_name& holder, numeric size_after, venues::side side,
                const orders::fill& fill) {
+  book.stamp.renew();
   auto& row = open_row(book, holder, fill.at_ms);
   const auto change = fill.position_change(side);
   constexpr auto outdated_ms = 2 * std::chrono::milliseconds{price_stored_every}.count();
@@ -404,6 +407,7 @@ const std::string* booked_pool(const command::any& what) noexcept {
 }
 
 void book_command(profit_book& book, const holder_sizes& sizes, const command::any& what) {
+  book.stamp.renew();
   if (const auto* stored = std::get_if<command::book_values>(&what))
     return store_values(book, stored->values);
   const auto& booked = std::get<command::book_profit>(what);
@@ -427,6 +431,8 @@ std::vector<std::string> pools_of_position(const command::any& what) {
 
 void book_position(const std::vector<pool_profits>& pools, const command::any& what,
                    const std::vector<row_change>& changes) {
+  for (const auto& pool : pools)
+    pool.book->stamp.renew();
   for (const auto& change : changes)
     for (const auto& pool : pools)
       if (pool.name == change.holder.pool)

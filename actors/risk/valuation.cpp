@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <unordered_map>
 
 namespace cafnode::risk {
 
@@ -104,7 +105,7 @@ public:
     made.is_certain = is_certain(held_, pool, holder);
     made.profit = unknown_profit;
     made.protected_size = protected_size(held_, pool, holder, made.size);
-    if (const auto priced = price_row(pool, holder))
+    if (const auto priced = price_row(pool, holder, made.size))
       add_prices(made, pool, *priced);
     if (!held_.is_counted)
       made.profit = unknown_profit;
@@ -114,8 +115,9 @@ public:
   }
 
   /// Adds what is known of one position's day. A fee without a rate does not hide the rest.
-  void add_day(day_loss& to, const pool_holdings& pool, const holder_name& holder, const std::string& currency) {
-    const auto priced = price_row(pool, holder);
+  void add_day(day_loss& to, const pool_holdings& pool, const holder_name& holder, numeric size,
+               const std::string& currency) {
+    const auto priced = price_row(pool, holder, size);
     if (!priced) {
       to.doubt.reset();
       return;
@@ -197,7 +199,7 @@ private:
   }
 
   /// None: its profit cannot be computed.
-  std::optional<priced_row> price_row(const pool_holdings& pool, const holder_name& holder) {
+  std::optional<priced_row> price_row(const pool_holdings& pool, const holder_name& holder, numeric size) {
     const auto& instrument = holder.first;
     auto terms = contract_of(pool, instrument);
     if (!terms || (terms->is_spread && terms->is_inverse)) {
@@ -208,8 +210,8 @@ private:
     const auto* booked = entry_of(pool.profits.rows, holder);
     priced_row made{std::move(*terms), booked != nullptr ? *booked : profit_row{}};
     auto& row = made.row;
-    const auto size = pool.sizes.at(holder);
-    begin_day(row, today_, entry_of(pool.profits.values.prices, instrument));
+    if (row.day < today_)
+      begin_day(row, today_, entry_of(pool.profits.values.prices, instrument));
     const bool waits = needs_price(row, size, today_);
     made.needs_mark = waits || row.is_open();
     if (!made.needs_mark && size.is_zero())
@@ -283,6 +285,35 @@ private:
   numeric doubted_loss_;
 };
 
+/// Adds up one scope's loss of the day.
+class loss_sum {
+public:
+  loss_sum(valuer values, std::string currency) : values_{std::move(values)}, currency_{std::move(currency)} {}
+
+  void add(const pool_holdings& pool, const holder_name& holder, numeric size) {
+    if (size.is_zero() && values_.is_past(pool, holder))
+      return;
+    const auto stale_before = values_.stale_uses();
+    values_.add_day(lost_, pool, holder, size, currency_);
+    if (values_.stale_uses() != stale_before)
+      lost_.gap.positions.emplace(pool.name, holder.first);
+  }
+
+  /// Without the sizes of its gap.
+  [[nodiscard]] day_loss finish() {
+    lost_.loss += std::max(numeric{}, values_.doubted_loss());
+    lost_.gap.is_whole_scope = !values_.unvalued().empty();
+    if (const auto& lacks = lost_.gap.is_whole_scope ? values_.unvalued() : values_.stale(); !lacks.empty())
+      lost_.gap.lacks = *lacks.begin();
+    return std::move(lost_);
+  }
+
+private:
+  valuer values_;
+  std::string currency_;
+  day_loss lost_;
+};
+
 /// The row of that name in a list that is sorted by name.
 template<class Row>
 Row& row_named(std::vector<Row>& rows, const std::string& name, std::string Row::*member = &Row::name) {
@@ -346,30 +377,37 @@ std::map<position_place, numeric> sizes_in(const holdings& held, const std::stri
   return sizes;
 }
 
-day_loss loss_of(const holdings& held, const std::string& scope, const std::string& currency, const rate_table& rates,
-                 const heard_marks& marks, std::int64_t now_ms) {
-  valuer values{held, rates, marks, now_ms};
-  const auto key = key_in(scope);
-  day_loss lost;
-  for (const auto& pool : held.pools) {
-    if (key.empty() && scope != pool_scope(pool.name))
-      continue;
-    for (const auto& [holder, size] : pool.sizes) {
-      if (holder.second != key || (size.is_zero() && values.is_past(pool, holder)))
-        continue;
-      const auto stale_before = values.stale_uses();
-      values.add_day(lost, pool, holder, currency);
-      if (values.stale_uses() != stale_before)
-        lost.gap.positions.emplace(pool.name, holder.first);
-    }
+scope_losses losses_of(const holdings& held, const scope_currencies& scopes, const rate_table& rates,
+                       const heard_marks& marks, std::int64_t now_ms) {
+  std::map<std::string_view, loss_sum> sums;
+  std::unordered_map<std::string_view, loss_sum*> sums_by_key;
+  for (const auto& [scope, currency] : scopes) {
+    auto& sum = sums.try_emplace(scope, valuer{held, rates, marks, now_ms}, currency).first->second;
+    if (const auto key = key_in(scope); !key.empty())
+      sums_by_key.emplace(key, &sum);
   }
-  lost.loss += std::max(numeric{}, values.doubted_loss());
-  lost.gap.is_whole_scope = !values.unvalued().empty();
-  if (const auto& lacks = lost.gap.is_whole_scope ? values.unvalued() : values.stale(); !lacks.empty())
-    lost.gap.lacks = *lacks.begin();
-  if (!lost.gap.lacks.empty())
-    lost.gap.sizes = sizes_in(held, scope);
-  return lost;
+  for (const auto& pool : held.pools) {
+    const auto of_pool = sums.find(pool_scope(pool.name));
+    sums_by_key[{}] = of_pool != sums.end() ? &of_pool->second : nullptr;
+    for (const auto& [holder, size] : pool.sizes)
+      if (const auto sum = sums_by_key.find(holder.second); sum != sums_by_key.end() && sum->second != nullptr)
+        sum->second->add(pool, holder, size);
+  }
+  scope_losses losses;
+  for (auto& [scope, sum] : sums) {
+    auto& [name, lost] = *losses.emplace(scope, sum.finish()).first;
+    if (!lost.gap.lacks.empty())
+      lost.gap.sizes = sizes_in(held, name);
+  }
+  return losses;
+}
+
+scope_currencies loss_limited_scopes(const rule_book& rules) {
+  scope_currencies scopes;
+  for (const auto& [scope, limits] : rules.limits())
+    if (limits.loss)
+      scopes.emplace(scope, limits.loss->currency);
+  return scopes;
 }
 
 account_view value_holdings(const holdings& held, const account_query& query, const rate_table& rates,
@@ -397,14 +435,16 @@ account_view value_holdings(const holdings& held, const account_query& query, co
   }
   auto missing = values.unvalued();
   missing.insert(values.stale().begin(), values.stale().end());
-  for (const auto& [scope, limits] : held.rules->limits())
-    if (auto* shown = limits.loss ? scope_in(view, held, query, scope) : nullptr) {
-      const auto lost = loss_of(held, scope, limits.loss->currency, rates, marks, now_ms);
-      shown->limit = limits.loss;
-      shown->is_limit_reached = limits.is_loss_reached;
-      shown->loss = lost.gap.is_whole_scope || !held.is_counted ? std::nullopt : figure{lost.loss};
-      missing.insert(lost.gap.lacks);
-    }
+  auto limited = loss_limited_scopes(*held.rules);
+  std::erase_if(limited, [&](const auto& scope) { return scope_in(view, held, query, scope.first) == nullptr; });
+  for (const auto& [scope, lost] : losses_of(held, limited, rates, marks, now_ms)) {
+    const auto& limits = held.rules->limits().at(scope);
+    auto* shown = scope_in(view, held, query, scope);
+    shown->limit = limits.loss;
+    shown->is_limit_reached = limits.is_loss_reached;
+    shown->loss = lost.gap.is_whole_scope || !held.is_counted ? std::nullopt : figure{lost.loss};
+    missing.insert(lost.gap.lacks);
+  }
   missing.merge(unread);
   missing.erase("");
   view.missing.insert(view.missing.end(), missing.begin(), missing.end());

@@ -24,8 +24,14 @@ struct day_loss {
 /// What a key's or a pool's scope holds, for loss_gap::sizes.
 [[nodiscard]] std::map<position_place, base::numeric> sizes_in(const holdings& held, const std::string& scope);
 
-/// Of a key's or a pool's scope. It asks only for the prices that this figure needs.
-[[nodiscard]] day_loss loss_of(const holdings& held, const std::string& scope, const std::string& currency,
-                               const rate_table& rates, const heard_marks& marks, std::int64_t now_ms);
+using scope_currencies = std::map<std::string, std::string>;
+using scope_losses = std::map<std::string, day_loss>;
+
+/// The scopes that have a loss limit, each with the currency of that.
+[[nodiscard]] scope_currencies loss_limited_scopes(const rule_book& rules);
+
+/// Of keys' and pools' scopes, in one walk through the positions. It asks only for the prices that these figures need.
+[[nodiscard]] scope_losses losses_of(const holdings& held, const scope_currencies& scopes, const rate_table& rates,
+                                     const heard_marks& marks, std::int64_t now_ms);
 
 } // namespace cafnode::risk

@@ -11,4 +11,8 @@ class pool_state;
 /// in proportion to the unsettled orders. Pure.
 [[nodiscard]] std::vector<std::string> verify(const pool_state& state);
 
+/// The two halves of that, for a thread that has other work in between.
+[[nodiscard]] std::vector<std::string> verify_tables(const pool_state& state);
+[[nodiscard]] std::vector<std::string> verify_ledgers(const pool_state& state);
+
 } // namespace cafnode::pool

@@ -85,7 +85,7 @@ struct holdings_rig {
 
   /// Of the key "a".
   [[nodiscard]] day_loss loss(const std::string& currency) const {
-    return loss_of(as_read(), "key:a", currency, rate_table{held.tables}, heard(), now_ms);
+    return losses_of(as_read(), {{"key:a", currency}}, rate_table{held.tables}, heard(), now_ms).at("key:a");
   }
 
   [[nodiscard]] account_view view(const account_query& query = {}) const {

@@ -352,7 +352,7 @@ TEST_CASE_FIXTURE(booking_rig, "a profit book of level 9 is read, whole") {
   pool().listed.clear();
   REQUIRE(orders::read_record(bytes, pool().profits));
   pool().sizes[{"INVERSE", ""}] = dec("1000");
-  const auto lost = loss_of(held, "pool:p", "USD", rate_table{{}}, heard(), now_ms);
+  const auto lost = losses_of(held, {{"pool:p", "USD"}}, rate_table{{}}, heard(), now_ms).at("pool:p");
   CHECK(lost.loss == dec("500"));
   CHECK_FALSE(lost.gap.is_whole_scope);
 }
