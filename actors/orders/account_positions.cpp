@@ -28,8 +28,10 @@ constexpr std::chrono::milliseconds baseline_retry_after{500};
 constexpr std::chrono::seconds baseline_turn_max{6}; // longer than a query may take
 
 void add(position_sizes& to, const position_sizes& more) {
+  auto next = to.begin(); // both are sorted
   for (const auto& [instrument, size] : more) {
-    auto& sum = to[instrument];
+    next = to.try_emplace(next, instrument);
+    auto& sum = (next++)->second;
     sum = sum + (size < numeric{} && CAFNODE_MUTANT(position_miscounted) ? -size : size);
   }
 }
@@ -45,10 +47,10 @@ void add(position_sizes& to, const fill_sums& sums) {
   add(to, sums.legs());
 }
 
-void add(own_positions& to, const ledger& book) {
-  add(to.sizes, book.sums());
+void add_orders(own_positions& to, const ledger& book, bool names_traded) {
   for (const auto& [number, one] : book.live()) {
-    to.traded.insert(one.asked.instrument);
+    if (names_traded)
+      to.traded.insert(one.asked.instrument);
     if (std::any_of(one.attempts.begin(), one.attempts.end(), is_unsettled))
       to.unsettled.insert(one.asked.instrument);
   }
@@ -206,19 +208,19 @@ void account_positions::join(const kept_ledger& ledger) {
   separate_other_accounts(*records_, ledger.connection(), {members_.begin(), members_.end()});
   if (!is_new)
     return;
-  own_positions its;
-  ledger.read([&its](const orders::ledger& book) { add(its, book); });
-  check_.take_in(its.sizes);
+  position_sizes its;
+  ledger.read([&its](const orders::ledger& book) { add(its, book.sums()); });
+  check_.take_in(its);
   write_down(true); // it is one of the account's also when it has no connection any more
 }
 
-own_positions account_positions::own() const {
+own_positions account_positions::own(detail wanted) const {
   own_positions sum;
   const auto add_ledger = [&](const kept_ledger& kept) {
-    if (is_retired(kept.name())) // its orders stay in doubt for good, which must not stop the comparison
-      add(sum.sizes, kept.book().sums());
-    else
-      add(sum, kept.book());
+    add(sum.sizes, kept.book().sums());
+    // The orders of a retired pool stay in doubt for good, which must not stop the comparison.
+    if (wanted != detail::sizes && !is_retired(kept.name()))
+      add_orders(sum, kept.book(), wanted == detail::traded);
   };
   for (const auto* each : ledgers_)
     add_ledger(*each);
@@ -282,7 +284,7 @@ std::optional<question> account_positions::next(comparer who, base::time_point n
   if (stage_ == stage::rests) {
     // The first fill in an instrument does not wait for its turn.
     const auto due = orders_wait ? std::min(due_, touched_ + baseline_retry_after) : due_;
-    if (now < due && !has_new_instrument(before_.sizes, own().sizes))
+    if (now < due && !has_new_instrument(before_.sizes, own(detail::sizes).sizes))
       return std::nullopt;
     before_ = own();
     stage_ = stage::has_begun;
@@ -460,7 +462,7 @@ std::set<std::string> account_positions::expired() const {
 
 std::vector<position_row> account_positions::rows() const {
   return on_trading_thread([&] {
-    const auto now = own();
+    const auto now = own(detail::unsettled);
     const auto& ours = now.sizes;
     std::vector<position_row> all;
     for (const auto& [instrument, of] : check_.lines()) {
@@ -472,11 +474,11 @@ std::vector<position_row> account_positions::rows() const {
       all.push_back({instrument, held == ours.end() ? numeric{} : held->second, of.exchange, of.beside,
                      of.agreed_ms == 0 ? 0 : check_.listed_ms(), waits ? 0 : of.since_ms, of.agreed_ms});
     }
+    const auto compared = std::ssize(all);
     for (const auto& [instrument, size] : ours)
       if (!size.is_zero() && !check_.lines().contains(instrument) && !expired_.contains(instrument))
         all.push_back({instrument, size, std::nullopt, {}, 0, 0});
-    std::sort(all.begin(), all.end(),
-              [](const position_row& one, const position_row& other) { return one.instrument < other.instrument; });
+    std::ranges::inplace_merge(all, all.begin() + compared, {}, &position_row::instrument);
     return all;
   });
 }

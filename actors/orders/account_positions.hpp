@@ -112,7 +112,10 @@ public:
 private:
   enum class stage : std::uint8_t { rests, has_begun, reads_trades };
 
-  [[nodiscard]] own_positions own() const;
+  /// How much of `own_positions` is filled in. Each includes those before it.
+  enum class detail : std::uint8_t { sizes, unsettled, traded };
+
+  [[nodiscard]] own_positions own(detail wanted = detail::traded) const;
   [[nodiscard]] std::optional<unknown_trade> unknown(const venues::fill_report& trade);
   [[nodiscard]] unknown_trade latest_fill(std::string_view instrument) const;
   [[nodiscard]] bool is_retired(std::string_view ledger_name) const;

@@ -240,8 +240,8 @@ void report_foreign_trade(const session_context& context, const venues::fill_rep
     report_outside(context, {.trades = {std::move(heard)}});
 }
 
-void report_readings(const session_context& context, const orders::listed_positions* listed,
-                     std::string_view explained) {
+void report_readings(const session_context& context, const std::vector<orders::position_row>& rows,
+                     const orders::listed_positions* listed, std::string_view explained) {
   if (!has_outside_rows(context))
     return;
   const auto rules = context.outside.risk->rules();
@@ -253,18 +253,22 @@ void report_readings(const session_context& context, const orders::listed_positi
     if (listed != nullptr && place.first == context.config.account && !is_held(*listed, place.second))
       readings[place.second] = {place.second,  {},   listed->at_ms - lag_ms,
                                 listed->at_ms, true, listed->has_ended(place.second)};
-  for (const auto& row : context.positions->rows()) {
+  const auto is_due = [&](const risk::position_reading& reading) {
+    return risk::is_news(book, context.config.account, reading) ||
+           (context.config.gate.shared_account && has_doubt(book, reading.instrument));
+  };
+  for (const auto& row : rows) {
     if (const auto known = readings.find(row.instrument); known != readings.end() && known->second.has_ended)
       continue;
     readings.erase(row.instrument);
-    if (row.agree_since_ms != 0)
-      readings[row.instrument] = {row.instrument, row.beside, row.agreed_ms - lag_ms, row.agreed_ms,
+    risk::position_reading agreed{row.instrument, row.beside, row.agreed_ms - lag_ms, row.agreed_ms,
                                   row.agree_since_ms < row.agreed_ms || row.instrument == explained};
+    if (row.agree_since_ms != 0 && is_due(agreed))
+      readings[row.instrument] = std::move(agreed);
   }
   risk::command::outside_changed what;
   for (auto& [instrument, reading] : readings)
-    if (risk::is_news(book, context.config.account, reading) ||
-        (context.config.gate.shared_account && has_doubt(book, instrument)))
+    if (is_due(reading))
       what.readings.push_back(std::move(reading));
   if (!what.readings.empty())
     report_outside(context, std::move(what));

@@ -8,6 +8,7 @@
 namespace cafnode::orders {
 struct listed_positions;
 struct position_finding;
+struct position_row;
 } // namespace cafnode::orders
 
 namespace cafnode::session {
@@ -20,10 +21,11 @@ void report_forced_trade(const session_context& context, const venues::fill_repo
 /// Does nothing unless this trade from the account's stream is of somebody else's order.
 void report_foreign_trade(const session_context& context, const venues::fill_report& trade);
 
-/// Reports what the account holds beside our fills, where the rules have something else. `listed` is the list that was
-/// just compared, or null. The list of trades has just confirmed the instrument `explained`, which may be empty.
-void report_readings(const session_context& context, const orders::listed_positions* listed,
-                     std::string_view explained);
+/// Reports what the account holds beside our fills, where the rules have something else. `rows` are the account's as
+/// they are now. `listed` is the list that was just compared, or null. The list of trades has just confirmed the
+/// instrument `explained`, which may be empty.
+void report_readings(const session_context& context, const std::vector<orders::position_row>& rows,
+                     const orders::listed_positions* listed, std::string_view explained);
 
 /// Whether the rules have all trades by which the comparison of that instrument has differed.
 [[nodiscard]] bool is_difference_booked(const session_context& context, const std::string& instrument);

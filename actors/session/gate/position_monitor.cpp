@@ -167,7 +167,8 @@ void position_monitor::take_listing(const orders::listed_positions& all) {
   const auto table = instruments ? instruments->table() : nullptr;
   const auto unwatched_since_ms = unwatched_times(core_.context, all.at_ms);
   auto held_before = std::exchange(held_since_, {});
-  for (const auto& row : shared.rows()) {
+  const auto rows = shared.rows();
+  for (const auto& row : rows) {
     held_since_.insert(held_before.extract(row.instrument));
     const bool is_new = !row.ours.is_zero() && held_since_.try_emplace(row.instrument, core_.now().steady).second;
     auto earlier = std::ranges::lower_bound(before, row.instrument, {}, &orders::position_row::instrument);
@@ -178,7 +179,7 @@ void position_monitor::take_listing(const orders::listed_positions& all) {
     if (instruments && (is_unlisted || has_vanished(row, earlier == before.end() ? nullptr : &*earlier)))
       instruments->doubt();
   }
-  report_readings(core_.context, &all, {});
+  report_readings(core_.context, rows, &all, {});
   search_outage(all);
 }
 
@@ -235,7 +236,7 @@ void position_monitor::publish(const orders::position_finding& found) const {
                                          !is_difference_booked(core_.context, found.instrument)))
     report_difference(core_.context, found);
   if (found.what != verdict::open)
-    report_readings(core_.context, nullptr, found.instrument);
+    report_readings(core_.context, core_.context.positions->rows(), nullptr, found.instrument);
   if (found.what == verdict::others)
     core_.context.notify(fact::others_traded{found.instrument, found.exchange, trades}, core_.now(),
                          "the account's position has changed by trades of others");
