@@ -231,6 +231,7 @@ void gateway::tick() {
     context.market.tick();
   }
   context.orders.tick();
+  context.early.refresh(context.loop.now()); // else a bot's next request would have to take all that has piled up
   context.waits.check_all();
   tick_sockets();
   context.backlogs.recount();

@@ -24,31 +24,28 @@ namespace cafnode::host {
 
 namespace {
 
-/// Bounds one phase of a cycle. A short phase reads no clock.
+/// Bounds one phase of a cycle. Its first step is always allowed.
 class phase_limit {
 public:
   explicit phase_limit(std::size_t steps_max) : steps_max_{steps_max} {}
 
   [[nodiscard]] bool allows_step() {
-    constexpr std::size_t untimed_steps = 6;
-    return ++steps_ <= steps_max_ && ((steps_ <= untimed_steps && until_ == base::time_point::max()) || has_time());
+    if (++steps_ > 1)
+      return steps_ <= steps_max_ && has_time();
+    until_ = base::clock::now() + io_unit::phase_max;
+    return true;
   }
 
-  /// The phase's time counts from the first call.
-  [[nodiscard]] bool has_time() {
-    const auto now = base::clock::now();
-    until_ = std::min(until_, now + io_unit::phase_max);
-    return now < until_;
-  }
+  [[nodiscard]] bool has_time() const { return base::clock::now() < until_; }
 
 private:
   std::size_t steps_max_;
   std::size_t steps_ = 0;
-  base::time_point until_ = base::time_point::max();
+  base::time_point until_{};
 };
 
 /// A turn ends early when its phase has no more time.
-caf::resumable::resume_result take_turn(io_unit& unit, caf::resumable& actor, phase_limit& limit) {
+caf::resumable::resume_result take_turn(io_unit& unit, caf::resumable& actor, const phase_limit& limit) {
   constexpr std::size_t untimed_messages = 4;
   for (auto taken = untimed_messages;; taken += untimed_messages) {
     const auto result = actor.resume(&unit, untimed_messages);

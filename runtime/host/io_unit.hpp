@@ -39,7 +39,7 @@ public:
   static constexpr std::size_t turns_per_event = 64;
   /// While processes wait for their turn, at most this many events are served at each look.
   static constexpr std::size_t events_per_look = 64;
-  /// Where events or turns are slow, their phase ends early: once it has taken this long beyond its first few.
+  /// Where events or turns are slow, their phase ends early: once it has taken this long.
   static constexpr std::chrono::milliseconds phase_max{2};
 
   /// `name` is that of the thread, at most 15 characters. `clock` outlives this.

@@ -258,7 +258,7 @@ SCENARIO("slow turns end their phase long before its count is full") {
       });
     boost::asio::post(unit.context(), [&] { turns_before_event.set_value(turns); });
   });
-  CHECK(turns_before_event.get_future().get() < 10);
+  CHECK(turns_before_event.get_future().get() == 1);
   CHECK(running.shutdown({}, 20s).clean());
 }
 
