@@ -12,7 +12,7 @@ class order_records;
 
 namespace cafnode::trading {
 
-/// Where a node without a cluster stores its profit books: one note of its journal for each connection. A note names
+/// Where a node without a cluster stores its profit books: in notes of its journal, for each connection. A book names
 /// its latest fill, and a restart books the journal's later fills again. Of the trading thread.
 class profit_notes {
 public:

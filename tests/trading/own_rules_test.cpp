@@ -2,6 +2,7 @@
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/board.hpp"
 #include "trading/own_rules.hpp"
+#include "trading/profit_notes.hpp"
 
 #include <doctest/doctest.h>
 
@@ -29,6 +30,20 @@ SCENARIO("a node whose stored rules cannot be read starts halted, unless a later
     inputs.records->write_note("level", std::to_string(orders::newest_level + 1));
     CHECK_THROWS(own_rules{inputs});
     CHECK(inputs.records->note("risk rules") == "?");
+  }
+}
+
+SCENARIO("a profit book that is larger than a record of the journal is stored whole, and may shrink again") {
+  const auto records = std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>());
+  records->open("deribit/alpha", {"alpha", "desk", 64, "._-", 1000});
+  profit_notes notes{*records};
+  auto& rows = notes.book_of("alpha").rows;
+  for (const std::size_t count : {20'000U, 30'000U, 10U}) {
+    rows.clear();
+    while (rows.size() < count)
+      rows[{"BTC-1JAN27-" + std::to_string(rows.size()) + "-C", "maker"}].day = std::ssize(rows);
+    notes.store("alpha");
+    CHECK(profit_notes{*records}.book_of("alpha").rows == rows);
   }
 }
 
