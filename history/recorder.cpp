@@ -10,7 +10,7 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
+#include <sys/stat.h>
 
 namespace cafnode::history {
 
@@ -37,6 +37,7 @@ bool recorder::step(base::moment now) {
   if (now.steady < retry_due_)
     return false;
   const auto has_more = try_step(now);
+  left_as_ = stamp_of_file();
   if (!has_more) {
     fail(has_more.fault(), now);
     return false;
@@ -45,10 +46,28 @@ bool recorder::step(base::moment now) {
   return has_more.value();
 }
 
+/// All zero if there is none.
+recorder::file_stamp recorder::stamp_of_file() const {
+  struct stat file {};
+
+  if (::stat((inputs_.folder + "/history.sqlite").c_str(), &file) != 0)
+    return {};
+  return {static_cast<std::int64_t>(file.st_ino), file.st_size, file.st_ctim.tv_sec, file.st_ctim.tv_nsec};
+}
+
+void recorder::restart_sources() {
+  for (auto& source : sources_) {
+    source.rows = collector{source.name};
+    source.is_written = false;
+  }
+}
+
 store_result<bool> recorder::try_step(base::moment now) {
-  std::error_code unknown;
-  if (take_cut_mapping() || !std::filesystem::exists(inputs_.folder + "/history.sqlite", unknown))
-    store_.reset(); // what it wrote to a removed file would be lost, and take up room
+  // What it wrote to a removed file would be lost, and one that was copied back lacks rows that seem written.
+  if (const bool is_cut = take_cut_mapping(); store_ && (is_cut || stamp_of_file() != left_as_)) {
+    store_.reset();
+    restart_sources();
+  }
   if (!store_) {
     guard_mappings_of_thread();
     auto opened = store::open(inputs_.folder);
@@ -75,7 +94,7 @@ store_result<bool> recorder::try_step(base::moment now) {
     has_more = has_more || collected.value();
   }
   // Without new rows, only a write shows that the trouble is over.
-  if (const auto done = trouble_.empty() ? record_profit(now_ms) : write({.cursors = store_->cursors()}); !done)
+  if (const auto done = summary_.trouble.empty() ? record_profit(now_ms) : write({.cursors = store_->cursors()}); !done)
     return base::failure{done.fault()};
   return has_more;
 }
@@ -151,10 +170,7 @@ store_result<stored> recorder::summarize(bool with_points) {
 
 void recorder::fail(store_fault fault, base::moment now) {
   retry_due_ = now.steady + backoff_.next(chance_);
-  for (auto& source : sources_) {
-    source.rows = collector{source.name};
-    source.is_written = false;
-  }
+  restart_sources();
   // After these two, the file can still be read.
   if (fault.code != control::store_errc::full && fault.code != control::store_errc::held) {
     store_.reset();
@@ -171,24 +187,26 @@ void recorder::fail(store_fault fault, base::moment now) {
 }
 
 void recorder::set_trouble(const std::string& trouble) {
-  summary_.is_failing = !trouble.empty();
-  if (std::exchange(trouble_, trouble) != trouble && inputs_.on_trouble)
+  if (std::exchange(summary_.trouble, trouble) != trouble && inputs_.on_trouble)
     inputs_.on_trouble(trouble);
 }
 
 page_result recorder::read(const query& wanted, base::moment now) {
-  for (int steps = 0; steps < steps_before_read_max && step(now);)
-    ++steps;
+  for (const auto until = base::clock::now() + catch_up_max; step(now) && base::clock::now() < until;)
+    continue;
   if (!store_)
-    return base::failure{trouble_};
+    return base::failure{summary_.trouble};
   auto page = store_->read(wanted);
   if (!page) {
     fail(page.fault(), now);
-    return base::failure{trouble_};
+    return base::failure{summary_.trouble};
   }
   add_pending_gaps(wanted, base::to_unix_ms(now.wall), page.value());
-  if (wanted.is_copy && wanted.after.empty() && wanted.source.empty())
+  if (wanted.is_copy && wanted.after.empty() && wanted.source.empty()) { // for a backup
     page.value().cursors = store_->cursors();
+    if (wanted.kind == row_kind::days)
+      page.value().points = summary_.points;
+  }
   return std::move(page).value();
 }
 
@@ -216,14 +234,17 @@ void recorder::add_pending_gaps(const query& wanted, std::int64_t now_ms, batch&
 }
 
 std::optional<gap_filler::request> recorder::next_request(const std::vector<std::string>& nodes, base::moment now) {
-  return store_ && trouble_.empty() ? filler_.next_request(store_->gaps(), nodes, now.steady) : std::nullopt;
+  return store_ && summary_.trouble.empty() ? filler_.next_request(store_->gaps(), nodes, now.steady) : std::nullopt;
 }
 
 void recorder::on_answer(const std::optional<batch>& page, base::moment now) {
-  const bool is_usable = page && store_;
+  const bool is_untouched = stamp_of_file() == left_as_; // else the next step opens the file anew
+  const bool is_usable = page && store_ && is_untouched;
   auto done = is_usable ? write({.fills = page->fills, .orders = page->orders, .days = page->days}) : stored{};
   if (const auto finished = filler_.on_answer(is_usable && done ? &*page : nullptr, now.steady))
     done = store_->replace_gap(finished->asked, finished->remainder);
+  if (is_untouched)
+    left_as_ = stamp_of_file();
   if (!done)
     fail(done.fault(), now);
 }

@@ -4,6 +4,7 @@
 #include "history/gap_filler.hpp"
 #include "history/store.hpp"
 
+#include <array>
 #include <functional>
 
 namespace cafnode::risk {
@@ -28,7 +29,7 @@ struct recorder_inputs {
 
 /// What other threads may know without asking the file.
 struct summary {
-  bool is_failing = false;
+  std::string trouble{}; // why nothing can be written; empty: it can
   std::size_t missed_gaps = 0;
   std::int64_t first_own_fill = 0; // a number; 0: there is none
   std::int64_t first_pool_fill = 0;
@@ -45,7 +46,7 @@ public:
   static constexpr std::uint64_t disk_reserve_bytes = std::uint64_t{512} << 20U;
   static constexpr base::backoff_config retries{std::chrono::milliseconds{500}, std::chrono::seconds{30}, 20};
   static constexpr std::chrono::minutes expire_every{1};
-  static constexpr int steps_before_read_max = 100;
+  static constexpr std::chrono::seconds catch_up_max{1}; // by the real clock, since it waits for the disk
 
   explicit recorder(recorder_inputs inputs);
 
@@ -54,7 +55,7 @@ public:
   /// Writes a few rows, and deletes a few. True: call it again at once.
   bool step(base::moment now);
 
-  /// Catches up first. What it could not write is a `pending` gap.
+  /// Catches up first, for `catch_up_max`. What it could not write is a `pending` gap.
   [[nodiscard]] page_result read(const query& wanted, base::moment now);
 
   /// What to ask another node. The answer goes to `on_answer`, exactly once.
@@ -72,6 +73,10 @@ private:
     bool is_written = false; // all that there is
   };
 
+  using file_stamp = std::array<std::int64_t, 4>; // inode, size, and the time of the last change
+
+  [[nodiscard]] file_stamp stamp_of_file() const;
+  void restart_sources();
   [[nodiscard]] store_result<bool> try_step(base::moment now);
   [[nodiscard]] store_result<bool> collect(followed_source& source);
   [[nodiscard]] store_result<stored> record_profit(std::int64_t now_ms);
@@ -90,7 +95,7 @@ private:
   base::time_point retry_due_{};
   base::time_point expiry_due_{};
   std::uint32_t keep_days_ = 0; // 0: nothing expires
-  std::string trouble_;
+  file_stamp left_as_{};        // when this thread last used the file
   summary summary_;
 };
 

@@ -225,7 +225,8 @@ store_result<stored> read_by_time(const sqlite_file& file, const query& wanted, 
                                   std::string& next) {
   const bool by_instrument = !wanted.instrument.empty() || wants_only_sums(wanted);
   const auto* condition = by_instrument ? "and instrument = ?" : !wanted.key.empty() ? "and key = ?" : "";
-  const auto after = std::max(wanted.after, place_at(wanted.from_ms));
+  const auto from_ms = wanted.from_ms - (wanted.kind == row_kind::days ? wanted.from_ms % day_ms : 0); // a day is whole
+  const auto after = std::max(wanted.after, place_at(from_ms));
   const auto before = place_at(wanted.to_ms);
   auto select = file.prepare(
       fmt::format("select * from {} where place > ? and place < ? {} order by place", Row::table, condition));

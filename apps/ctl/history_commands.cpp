@@ -45,6 +45,17 @@ std::string history_page_text(const options& chosen, const std::string& kind, bo
   return lines;
 }
 
+/// Names the filters, since the history cannot tell a misspelt name from one that has not traded.
+std::string no_rows_text(const std::string& kind, const history_request& request) {
+  auto text = "no " + kind + (request.from.empty() && request.to.empty() && kind != "days" ? " today" : "");
+  for (const auto& [filter, name] :
+       {std::pair{"key", &request.key}, {"pool", &request.pool}, {"instrument", &request.instrument}})
+    text += name->empty() ? "" : fmt::format(", of the {} {}", filter, *name);
+  if (kind == "days" && !request.key.empty() && !request.pool.empty() && request.instrument.empty())
+    text += ": a key's sum is of all its pools, so leave --pool out";
+  return text + '\n';
+}
+
 } // namespace
 
 exit_code list_history(const options& chosen, const std::string& kind, const history_request& request) {
@@ -72,7 +83,7 @@ exit_code list_history(const options& chosen, const std::string& kind, const his
     after = text_at(page.value(), "/next");
   }
   if (!has_rows && !request.as_csv && !chosen.as_json)
-    put(fmt::format("no {}{}\n", kind, request.from.empty() && request.to.empty() && kind != "days" ? " today" : ""));
+    put(no_rows_text(kind, request));
   if (gaps.empty())
     return exit_code::ok;
   return fail(chosen, {exit_code::failed, "history_gap", fmt::format("the list has a gap: {}", fmt::join(gaps, "; ")),

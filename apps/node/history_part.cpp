@@ -74,7 +74,7 @@ history_part::history_part(node_sight& sight, const conf::node_config& config, c
   const auto service = std::make_shared<history::service>(*sight.views.clock, config.history_keep_days);
   sight.views.history = service;
   sight.metrics.add_reading(observe::metric::history_failing, {},
-                            [service] { return service->summarized()->is_failing ? 1.0 : 0.0; });
+                            [service] { return service->summarized()->trouble.empty() ? 0.0 : 1.0; });
   sight.metrics.add_reading(observe::metric::history_gaps, {},
                             [service] { return static_cast<double>(service->summarized()->missed_gaps); });
 }

@@ -192,6 +192,29 @@ TEST_CASE("a damaged file is moved aside, but never over an earlier one") {
   CHECK(std::filesystem::file_size(node.folder.root() + "/history.damaged/history.sqlite") == junk.size());
 }
 
+TEST_CASE("a file that is replaced or removed under a running node is brought up to date") {
+  trading_ledger trading;
+  trading.trade(3);
+  recording_node node{trading};
+  node.run_for(1s);
+  node.restart();
+  const auto folder = node.folder.root() + "/history";
+  std::filesystem::copy(folder, folder + ".kept");
+  trading.trade(4);
+  node.run_for(1s);
+  node.restart();
+  node.run_for(1s);
+  std::filesystem::remove(folder + "/history.sqlite");
+  std::filesystem::copy(folder + ".kept/history.sqlite", folder);
+  trading.trade(2);
+  node.run_for(2s);
+  CHECK(node.list(row_kind::fills).fills.size() == 9);
+  CHECK(node.list(row_kind::orders).orders.size() == 9);
+  std::filesystem::remove_all(folder);
+  node.run_for(2s);
+  CHECK(node.list(row_kind::orders).orders.size() == 9);
+}
+
 TEST_CASE("a file of a newer format is left alone") {
   const trading_ledger trading;
   recording_node node{trading};
