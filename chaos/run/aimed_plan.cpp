@@ -109,6 +109,13 @@ void end_between_lists(aimed_script& script) {
   script.fault_of_ms(script.between(3'600ms, 4'600ms), "exchange_query_lag", 1'900ms, 3s);
 }
 
+/// An unlogged order ends with its home, long before the sweep lists the open orders, and no witness hears of it.
+void end_unheard(aimed_script& script) {
+  script.lose_home(script.between(400ms, 700ms));
+  script.at_home(200ms, place);
+  script.fault(100ms, {"exchange_lose_events", "", {}, 2'000ms});
+}
+
 /// The exchange cancels the orders of an earlier connection late, or its timer fires. Their strategy cancels them at
 /// the home before that has heard of it.
 void cancel_lost_orders(aimed_script& script) {
@@ -207,6 +214,8 @@ void make_aimed_run(run_plan& plan, std::uint64_t which) {
   aimed_script script{plan};
   if (plan.seed >= reconnect_seeds_from)
     return wait_between_blocks(script);
+  if (plan.seed >= family_seeds_from)
+    return end_unheard(script);
   aimed_scripts.at(which % aimed_scripts.size())(script);
 }
 

@@ -169,7 +169,7 @@ void make_direct_run(run_plan& plan) {
   std::erase_if(plan.faults, [](const planned_fault& each) { return each.what.type != "others_fill"; });
   plan.world.orders_per_second = plan.world.orders_burst = ample_rate;
   auto rules = stream(plan.seed, "block rules");
-  if (rules.chance(1, 3)) {
+  if (rules.chance(1, 3) || (plan.seed >= family_seeds_from && plan.seed < reconnect_seeds_from)) {
     limit_any_instrument(plan.trading);
     plan.sure_branch = "block.covers_by_rules";
   }

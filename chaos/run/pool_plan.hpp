@@ -13,6 +13,8 @@ inline constexpr std::uint64_t strategy_seeds_from = 10'000'000;
 inline constexpr std::uint64_t direct_seeds_from = 12'000'000;
 /// Among those, each run from this seed to halt_seeds_from is an aimed one, as is one in eight before.
 inline constexpr std::uint64_t aimed_seeds_from = 14'000'000;
+/// Among the aimed runs, each from this seed to reconnect_seeds_from loses an order that only a family's lists have.
+inline constexpr std::uint64_t family_seeds_from = 14'400'000;
 /// Among the aimed runs, the home reconnects in each from this seed on, and is not lost.
 inline constexpr std::uint64_t reconnect_seeds_from = 14'500'000;
 /// Among the runs with strategies, each from this seed on has one fault, which meets a halt or a cancel timer at the

@@ -225,7 +225,7 @@ inline constexpr std::array pool_mutants{
         .from_seed(aimed_seeds_from),
     pool_mutant{"family_swept_by_name", "actors/session/gate/block_sweeper.cpp",
                 "reads only the lists of the instruments that a block names, and not those of its families"}
-        .from_seed(direct_seeds_from),
+        .from_seed(family_seeds_from),
     pool_mutant{"spare_code_ignored", "actors/session/gate/ledger_writer.cpp",
                 "takes a lost home's order for nobody's if its key had a spare code"}
         .from_seed(direct_seeds_from),

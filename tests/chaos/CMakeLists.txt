@@ -77,7 +77,7 @@ add_test(NAME pool_mutants COMMAND caf-chaos pools --mutants)
 add_test(NAME some_pools COMMAND caf-chaos pools --seeds 30) # with sanitizers, too
 # Stuck actors, and lives that once broke a rule.
 foreach(seed IN ITEMS 209 309 1294 1007836 1015285 1022557 1025498 2002043 2041330 2060436 4018868 7002313
-    7994191 10000170 10002392 30000292)
+    7994191 10000170 10002392 12000315 30000292)
   add_test(NAME pool_life_${seed} COMMAND caf-chaos pools --first ${seed} --seeds 1)
   set_tests_properties(pool_life_${seed} PROPERTIES LABELS chaos TIMEOUT 300)
 endforeach()
@@ -156,6 +156,7 @@ foreach(venue IN ITEMS deribit bybit okx binance)
   set_tests_properties(some_${venue}_direct_pools some_${venue}_aimed_pools PROPERTIES LABELS chaos TIMEOUT 600)
   set_tests_properties(many_${venue}_direct_pools PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 endforeach()
+add_test(NAME some_swept_families COMMAND caf-chaos pools --first 14400000 --seeds 4)
 add_test(NAME some_reconnecting_pools COMMAND caf-chaos pools --first 14500000 --seeds 8)
 set_tests_properties(some_reconnecting_pools PROPERTIES LABELS chaos TIMEOUT 600)
 # From seed 15,000,000 one fault meets a halt at the worst moment.

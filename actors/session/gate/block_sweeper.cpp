@@ -59,7 +59,7 @@ std::vector<std::string> instruments_of(const gate_core& core, const label_block
   auto all = block.instruments;
   std::set<std::string_view> seen{block.instruments.begin(), block.instruments.end()};
   const auto add = [&](const std::string& instrument) {
-    if (block.is_in_family(instrument) && seen.insert(instrument).second)
+    if (block.is_in_family(instrument) && !CAFNODE_MUTANT(family_swept_by_name) && seen.insert(instrument).second)
       all.push_back(instrument);
   };
   for (const auto& [number, order] : core.book().live())
