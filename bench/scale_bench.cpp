@@ -290,6 +290,14 @@ void add_takeover(bench_case& chain, const scale_options& options) {
   chain.ours.emplace_back("restored_ms", since_kill_ms(has_all ? std::ranges::max(times_us) : nodes.now_us()));
   if (!times_us.empty())
     chain.ours.emplace_back("first_restored_ms", since_kill_ms(std::ranges::min(times_us)));
+  if (has_all) { // by the pace of the second half, when the lost home's quota has long been passed on
+    std::ranges::sort(times_us);
+    const auto half = times_us.size() / 2;
+    const auto ms_per_quote = (since_kill_ms(times_us.back()) - since_kill_ms(times_us[half])) /
+                              static_cast<double>(times_us.size() - 1 - half);
+    chain.ours.emplace_back("restored_per_second", 1000 / ms_per_quote);
+    chain.ours.emplace_back("quota_wait_ms", since_kill_ms(times_us.back()) - quotes * ms_per_quote);
+  }
   chain.ours.emplace_back("takeover_longest_step_ms", step_ms);
   const auto usable_rate = cluster.usable_share() * options.takeover_rate; // and the usable burst
   chain.peers.push_back({"bound", {{"restored_ms", 1000 * std::max(quotes - usable_rate, 0.0) / usable_rate}}});
