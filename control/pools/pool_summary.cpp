@@ -161,8 +161,8 @@ std::vector<std::string> warnings_of(const pool::pool_picture& picture, const po
     const std::chrono::milliseconds allowed{key->restore_within_ms};
     if (const auto& bound = slowest->bounds->at_rest; bound.live_again > allowed)
       all.push_back(fmt::format("if {} {} is lost, placing its orders again takes {} s, but the key {} gives them up "
-                                "after {} s: raise the account's rate or the key's --restore-within, or keep fewer "
-                                "orders there",
+                                "after {} s: raise the account's rate, keep fewer orders there, or use a key with a "
+                                "longer --restore-within",
                                 slowest->of, slowest->name, seconds(bound.live_again), key->name, seconds(allowed)));
   }
   if (terms.cancel_after.count() != 0 && slowest != losses.end() && slowest->bounds &&

@@ -32,7 +32,7 @@ POOL_CONNECTION_DETAIL = Object(
     Field("to_place_again", INTEGER, "lost orders that wait to be restored"))
 
 POOL_FORMAT = Object(
-    "pool_format", "The format of the pools' log, which an [upgrade](../guides/upgrading.md#from-c383aa1) raises.",
+    "pool_format", "The format of the pools' log, which an [upgrade](../guides/upgrading.md#the-switch) raises.",
     Field("level", INTEGER, "the level in which the log is written"),
     Field("newest", INTEGER, "the newest level of this node's release"),
     Field("held_back_by", ListOf(TEXT), "nodes that have not reported the newest level"),
