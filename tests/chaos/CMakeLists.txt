@@ -158,7 +158,7 @@ foreach(venue IN ITEMS deribit bybit okx binance)
 endforeach()
 add_test(NAME some_swept_families COMMAND caf-chaos pools --first 14400000 --seeds 4)
 add_test(NAME some_reconnecting_pools COMMAND caf-chaos pools --first 14500000 --seeds 8)
-set_tests_properties(some_reconnecting_pools PROPERTIES LABELS chaos TIMEOUT 600)
+set_tests_properties(some_swept_families some_reconnecting_pools PROPERTIES LABELS chaos TIMEOUT 600)
 # From seed 15,000,000 one fault meets a halt at the worst moment.
 foreach(venue IN ITEMS deribit bybit okx binance)
   add_test(NAME some_${venue}_halts_in_pools COMMAND caf-chaos pools --venue ${venue} --first 15000000 --seeds 8)
