@@ -295,7 +295,10 @@ feed_watch::repairs feed_watch::look(base::time_point now, bool may_check) {
   topics_.for_each_admitted([&](topic& each) {
     const auto kind = each.name().kind;
     auto& health = each.health();
-    if (kind == topic_kind::other || each.is_unknown()) {
+    if (each.is_unknown() && now < health.marks_wanted_until) {
+      health.unwell_at = now;
+      plan_repair(health, now); // the socket may only have been full, and limits have no reader who would ask again
+    } else if (kind == topic_kind::other || each.is_unknown()) {
       health.repairs = 0; // only a reader's new request has it subscribed again
     } else if (kind == topic_kind::trades) {
       look_at_trades(each, now);

@@ -307,8 +307,13 @@ void market_service::take_mark(const topic& ticker, base::time_point now) {
 /// Its ticker may have come for a reader, before the mark was wanted.
 void market_service::keep_mark(const std::string& exchange, const std::string& instrument, base::time_point now) {
   const auto market = market_of(exchange);
-  if (!market || expiries_.has_expired({exchange, instrument}, names_.instruments(exchange).get(), loop_.clock->now()))
+  if (!market)
     return;
+  const auto verdict = expiries_.judge({exchange, instrument}, names_.instruments(exchange).get(), loop_.clock->now());
+  if (verdict == expiry_memory::verdict::has_expired)
+    return;
+  if (verdict == expiry_memory::verdict::needs_list)
+    names_.doubt_instruments(exchange);
   if (const auto ticker = market.value()->topics().want({topic_kind::ticker, instrument}, now, true))
     return take_mark(*ticker, now);
   if (now < room_warned_until_)

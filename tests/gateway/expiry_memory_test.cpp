@@ -6,7 +6,8 @@ namespace cafnode::gateway {
 
 using namespace std::chrono_literals;
 
-TEST_CASE("an option that the list no longer has stays expired, and one that it never had is not") {
+TEST_CASE("an option that the list no longer has stays expired, and one that it never had waits for a new list") {
+  using enum expiry_memory::verdict;
   base::moment now{};
   now.wall += 1h;
   venues::instrument_rules option;
@@ -15,12 +16,15 @@ TEST_CASE("an option that the list no longer has stays expired, and one that it 
   const orders::instrument_table before{{option}, true, now.steady};
   const orders::instrument_table after{{}, true, now.steady};
   expiry_memory expiries;
-  CHECK_FALSE(expiries.has_expired({"x", "OLD"}, &before, now));
+  CHECK(expiries.judge({"x", "OLD"}, &before, now) == lives);
   now.wall += 11s;
-  CHECK(expiries.has_expired({"x", "OLD"}, &after, now));
-  CHECK_FALSE(expiries.has_expired({"x", "NEW"}, &after, now));
+  CHECK(expiries.judge({"x", "OLD"}, &after, now) == has_expired);
+  CHECK(expiries.judge({"x", "NEW"}, &after, now) == needs_list);
+  now.steady += 20s;
+  const orders::instrument_table later{{}, true, now.steady};
+  CHECK(expiries.judge({"x", "NEW"}, &later, now) == has_expired);
   now.steady += 2 * expiry_memory::kept_for;
-  CHECK_FALSE(expiries.has_expired({"x", "OLD"}, nullptr, now));
+  CHECK(expiries.judge({"x", "OLD"}, nullptr, now) == lives);
 }
 
 } // namespace cafnode::gateway

@@ -309,6 +309,16 @@ TEST_CASE("a channel that Deribit lacked is subscribed again when a reader asks 
   CHECK(rig.book_renewals.size() == 2);
 }
 
+TEST_CASE("a ticker that Deribit has left out is asked for again, ever more slowly, while limits need its mark") {
+  watch_rig rig;
+  rig.ticker->set_unknown(rig.now);
+  for (int second = 0; second < 120; ++second, rig.pass(1s))
+    REQUIRE(rig.topics.want(rig.ticker->name(), rig.now, true));
+  CHECK((rig.ticker_renewals.size() >= 5 && rig.ticker_renewals.size() <= 9));
+  rig.hear(*rig.ticker, watch_rig::quote(100));
+  CHECK(rig.ticker->is_live());
+}
+
 TEST_CASE("a relayed mark price holds no longer than at the node that relays it") {
   watch_rig rig;
   rig.hear(*rig.ticker, watch_rig::quote(100));
