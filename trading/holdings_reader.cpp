@@ -90,6 +90,25 @@ bool mirror_profits(risk::profit_book& to, const risk::profit_book& from) {
   return base::mirror_map(to.rows, from.rows) || has_new_prices;
 }
 
+/// Gives the pool these sizes, and a size of zero for each other row of its profits.
+void mirror_holders(risk::pool_holdings& pool, const risk::holder_sizes& sizes) {
+  base::map_mirror mirror{pool.sizes};
+  const auto add = [&mirror](const risk::holder_name& holder, base::numeric size) {
+    mirror.add([&holder](const risk::holder_name& known) { return known <=> holder; }, [&holder] { return holder; },
+               size);
+  };
+  auto row = pool.profits.rows.begin();
+  for (const auto& [holder, size] : sizes) {
+    for (; row != pool.profits.rows.end() && row->first <= holder; ++row)
+      if (row->first != holder)
+        add(row->first, {});
+    add(holder, size);
+  }
+  for (; row != pool.profits.rows.end(); ++row)
+    add(row->first, {});
+  mirror.finish();
+}
+
 /// A copy of the mark prices. What it was asked for is wanted from its end on.
 class mark_reader {
 public:
@@ -199,14 +218,17 @@ std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders w
     const auto* table = pool::row_of(held.tables, pool.exchange);
     return table != nullptr ? *table : nullptr;
   };
-  for (const auto& pool : held.pools) {
+  for (auto& pool : held.pools) {
     auto& from = kept->sources.at(pool.name);
-    has_changed = std::exchange(from.table, table_of(pool)) != table_of(pool) || has_changed;
+    if (std::exchange(from.table, table_of(pool)) != table_of(pool)) {
+      pool.listed.clear();
+      has_changed = true;
+    }
     has_changed = std::exchange(from.has_changed, false) || has_changed;
   }
   if (has_changed) {
     for (auto& pool : held.pools) {
-      pool.sizes = kept->sources.at(pool.name).sizes;
+      mirror_holders(pool, kept->sources.at(pool.name).sizes);
       add_contracts(pool, table_of(pool).get());
     }
     old_formats::apply_forced_shares(held);
@@ -317,11 +339,14 @@ void holdings_reader::read_own(copy& into, risk::which_orders which) const {
   }
 }
 
+/// What the pool has already stays, so the caller clears it when the table has changed.
 void holdings_reader::add_contracts(risk::pool_holdings& pool, const orders::instrument_table* table) {
-  for (const auto& [holder, row] : pool.profits.rows)
-    pool.sizes.try_emplace(holder);
-  pool.ended.clear();
-  pool.listed.clear();
+  const auto is_gone = [&pool](const std::string& instrument) {
+    const auto held = pool.sizes.lower_bound({instrument, {}});
+    return held == pool.sizes.end() || held->first.first != instrument;
+  };
+  std::erase_if(pool.ended, is_gone);
+  bool has_changed = std::erase_if(pool.listed, [&](const auto& each) { return is_gone(each.first); }) != 0;
   const std::lock_guard guard{mutex_};
   auto& before = contracts_[pool.name];
   const std::string* last = nullptr;
@@ -335,14 +360,19 @@ void holdings_reader::add_contracts(risk::pool_holdings& pool, const orders::ins
     if (is_delivered ||
         (listed != nullptr ? listed->state == venues::instrument_state::over : table != nullptr && table->complete()))
       pool.ended.insert(pool.ended.end(), instrument);
+    else
+      pool.ended.erase(instrument);
+    if (pool.listed.contains(instrument))
+      continue;
     listed = listed != nullptr ? listed : pool::row_of(before, instrument);
     if (listed != nullptr && listed->unusable.empty())
-      pool.listed.try_emplace(pool.listed.end(), instrument, *listed);
+      has_changed = pool.listed.try_emplace(instrument, *listed).second;
     else if (listed == nullptr && table != nullptr && !pool.profits.values.contracts.contains(instrument))
       if (auto rules = rules_of_sibling(*table, instrument))
-        pool.listed.try_emplace(instrument, std::move(*rules));
+        has_changed = pool.listed.try_emplace(instrument, std::move(*rules)).second;
   }
-  before = pool.listed;
+  if (has_changed || pool.listed.empty())
+    before = pool.listed;
   if (before.empty())
     contracts_.erase(pool.name);
 }

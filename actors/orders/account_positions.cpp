@@ -88,7 +88,7 @@ owner owner_of(const venues::fill_report& trade, const ledger& book, std::int64_
       return owner::others;
     return book.legs().has(trade) ? owner::ledger : owner::will_be_ledger;
   }
-  const auto one = book.find(trade.label.empty() ? book.number_of_order(trade.instrument, trade.order_id)
+  const auto one = book.peek(trade.label.empty() ? book.number_of_order(trade.instrument, trade.order_id)
                                                  : number_at_exchange(book, trade.label));
   if (!one && book.has_forgotten(trade.label) && !is_yet_to_find(book, trade.label) &&
       !is_being_sought(trade, book, now_ms))
@@ -429,13 +429,16 @@ bool account_positions::take_if_foreign(const venues::fill_report& trade) {
     heard_.pop_front();
   if (give_to_retired(trade))
     return false;
-  const auto is_not_its = [&](const auto& kept) {
-    return is_retired(kept->name()) ||
-           (owner_of(trade, kept->book(), trade.at_ms) == owner::others && !may_be_of_stop(trade, kept->book()));
+  const auto holds_for_a_ledger = [&](const auto& test) {
+    const auto holds = [&](const auto& kept) { return !is_retired(kept->name()) && test(kept->book()); };
+    // A connection that has not started yet may have orders.
+    return std::ranges::any_of(ledgers_, holds) ||
+           (members_.size() != ledgers_.size() && std::ranges::any_of(records_->opened(), holds));
   };
-  // A connection that has not started yet may have orders.
-  return std::ranges::all_of(ledgers_, is_not_its) &&
-         (members_.size() == ledgers_.size() || std::ranges::all_of(records_->opened(), is_not_its));
+  // Nearly every trade has an owner, and only the search for a stop walks through all orders.
+  return !holds_for_a_ledger([&trade](const ledger& book) {
+    return owner_of(trade, book, trade.at_ms) != owner::others;
+  }) && !holds_for_a_ledger([&trade](const ledger& book) { return may_be_of_stop(trade, book); });
 }
 
 // -- what is known ----------------------------------------------------------------------------------------------------

@@ -37,6 +37,8 @@ public:
   [[nodiscard]] const heard_order* find(std::string_view label) const;
   void for_each(const std::function<void(const std::string& label, const heard_order&)>& look) const;
 
+  [[nodiscard]] std::size_t order_count() const noexcept { return newer_.size() + older_.size(); }
+
   /// Rises with all that is heard.
   [[nodiscard]] std::uint64_t version() const noexcept { return version_; }
 

@@ -4,9 +4,30 @@
 #include "actors/venues/combination_name.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
-#include "trading/pools/exit_rules.hpp"
+
+#include <algorithm>
+#include <span>
 
 namespace cafnode::pool {
+
+namespace {
+
+/// Both lists are nearly always in the same order, so each search begins where the last has ended.
+void add_missing_fills(std::vector<venues::fill_report>& to, const std::vector<venues::fill_report>& heard,
+                       std::span<const orders::fill> logged) {
+  auto last = logged.begin();
+  for (const auto& fill : heard) {
+    auto found = std::ranges::find(last, logged.end(), fill.trade_id, &orders::fill::trade_id);
+    if (found == logged.end())
+      found = std::ranges::find(logged, fill.trade_id, &orders::fill::trade_id);
+    if (found != logged.end())
+      last = found;
+    else if (!venues::is_combination_name(fill.instrument)) // a combination's fees are those of its legs
+      to.push_back(fill);
+  }
+}
+
+} // namespace
 
 /// Of an order that the log has, only what stays true: an old report must not end a doubt.
 session::witnessed witness_relay::news_for(const std::string& connection, const connection_row& row,
@@ -24,9 +45,8 @@ session::witnessed witness_relay::news_for(const std::string& connection, const 
     if (report && (is_unlogged || (!logged->is_over() && orders::is_over(report->state) &&
                                    (report->state == venues::order_state::filled || !logged->is_known()))))
       news.reports.push_back(*report);
-    for (const auto& fill : heard.fills) // a combination's fees are those of its legs
-      if (!venues::is_combination_name(fill.instrument) && lacks_fill(book, fill))
-        news.fills.push_back(fill);
+    const auto order = heard.fills.empty() ? nullptr : book.peek(book.number_of(label));
+    add_missing_fills(news.fills, heard.fills, order ? std::span{order->fills} : std::span<const orders::fill>{});
   });
   return news;
 }
@@ -54,8 +74,10 @@ void witness_relay::tick() {
     }
     const auto pinged_at = listener != nullptr ? listener->record->counters.stream_pinged_at.load() : last.pinged_at;
     const bool has_pong = pinged_at != last.pinged_at;
-    if (last.epoch == row.epoch && last.version == witness->version() && !has_pong &&
-        at_.now() - last.at < repeated_after)
+    const auto pause = last.version == witness->version()
+                           ? base::duration{repeated_after}
+                           : base::duration{pause_per_order * static_cast<std::int64_t>(witness->order_count())};
+    if (last.epoch == row.epoch && !has_pong && at_.now() - last.at < pause)
       continue;
     last = {row.epoch, witness->version(), at_.now(), pinged_at, last.probed_at};
     testimony told{name, row.epoch, news_for(name, row, *witness), at_.inputs.node};

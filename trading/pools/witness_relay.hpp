@@ -12,6 +12,8 @@ namespace cafnode::pool {
 class witness_relay {
 public:
   static constexpr std::chrono::milliseconds repeated_after{500};
+  /// News is found by a walk through all that was heard, which must leave the thread to the restoration.
+  static constexpr std::chrono::microseconds pause_per_order{50};
   static constexpr std::chrono::milliseconds probe_gap{300};
   static constexpr std::size_t news_max = 512; // in one parcel
 
