@@ -1,6 +1,7 @@
 #include "actors/venues/binance/book_sync.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace cafnode::binance {
@@ -13,6 +14,23 @@ std::size_t levels_in(const depth_data& change) noexcept {
 
 base::numeric edge_of(const std::vector<venues::book_level>& side) {
   return side.size() < book_sync::snapshot_levels ? base::numeric{} : side.back().price;
+}
+
+using level_table = std::map<base::numeric, base::numeric>; // amounts by price
+
+void apply_levels(level_table& side, const std::vector<venues::book_level>& levels) {
+  for (const auto& level : levels)
+    if (level.change == venues::level_change::removed)
+      side.erase(level.price);
+    else
+      side[level.price] = level.amount;
+}
+
+std::vector<venues::book_level> levels_of(const level_table& side) {
+  std::vector<venues::book_level> levels;
+  for (const auto& [price, amount] : side)
+    levels.push_back({venues::level_change::set, price, amount});
+  return levels;
 }
 
 } // namespace
@@ -32,21 +50,39 @@ void book_sync::on_change(std::string_view instrument, const depth_data& change,
                                 bid_edge_, ask_edge_});
 }
 
+/// The changes that wait go into the snapshot, so that readers never get a book of some seconds ago.
 void book_sync::on_snapshot(std::string_view instrument, const depth_data& snapshot, venues::outbox& out) {
-  const auto is_later = [&snapshot](const depth_data& change) { return change.last_id > snapshot.last_id; };
-  const auto first = std::find_if(waiting_.begin(), waiting_.end(), is_later);
-  if (is_synced_ || (first != waiting_.end() && first->previous_id > snapshot.last_id))
+  if (is_synced_)
     return;
+  auto last_id = snapshot.last_id;
+  auto at_ms = snapshot.at_ms;
+  level_table bids, asks;
+  apply_levels(bids, snapshot.bids);
+  apply_levels(asks, snapshot.asks);
+  for (const auto& change : waiting_) {
+    const bool is_first = last_id == snapshot.last_id;
+    if (is_first ? change.last_id <= last_id : change.last_id == last_id)
+      continue;
+    if (is_first ? change.previous_id > last_id : change.previous_id != last_id || change.last_id < last_id) {
+      snapshot_lag_ = std::chrono::milliseconds{snapshot.at_ms != 0 ? change.at_ms - snapshot.at_ms : 0};
+      return;
+    }
+    apply_levels(bids, change.bids);
+    apply_levels(asks, change.asks);
+    last_id = change.last_id;
+    at_ms = change.at_ms;
+  }
   is_synced_ = true;
-  is_chained_ = false;
-  last_id_ = snapshot.last_id;
+  is_chained_ = last_id != snapshot.last_id;
+  last_id_ = last_id;
+  waiting_.clear();
   levels_ = 0;
   bid_edge_ = edge_of(snapshot.bids);
   ask_edge_ = edge_of(snapshot.asks);
-  out.emit(venues::book_changed{instrument, true, last_id_, 0, snapshot.bids, snapshot.asks, snapshot.at_ms, bid_edge_,
-                                ask_edge_});
-  for (const auto& change : std::exchange(waiting_, {}))
-    on_change(instrument, change, out);
+  auto bid_levels = levels_of(bids);
+  std::ranges::reverse(bid_levels);
+  const auto ask_levels = levels_of(asks);
+  out.emit(venues::book_changed{instrument, true, last_id_, 0, bid_levels, ask_levels, at_ms, bid_edge_, ask_edge_});
 }
 
 void book_sync::on_gap(std::string_view instrument, venues::outbox& out) {

@@ -6,6 +6,7 @@
 #include <deque>
 #include <optional>
 #include <string>
+#include <utility>
 
 namespace cafnode::binance {
 
@@ -26,6 +27,9 @@ public:
   /// One that is older than the changes that wait is of no use.
   void on_snapshot(std::string_view instrument, const depth_data& snapshot, venues::outbox& out);
 
+  /// How much too old the latest useless snapshot was; zero from then on. Binance may serve them from a cache.
+  [[nodiscard]] std::chrono::milliseconds take_snapshot_lag() noexcept { return std::exchange(snapshot_lag_, {}); }
+
   /// A change was lost.
   void on_gap(std::string_view instrument, venues::outbox& out);
 
@@ -37,6 +41,7 @@ private:
   std::uint64_t last_id_ = 0;
   base::numeric bid_edge_; // see venues::book_changed
   base::numeric ask_edge_;
+  std::chrono::milliseconds snapshot_lag_{};
   std::deque<depth_data> waiting_;
   std::size_t levels_ = 0; // in `waiting_`, and one for each change
 };

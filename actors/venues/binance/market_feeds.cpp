@@ -134,7 +134,13 @@ void market_feeds::on_start(const std::string& name, const std::string& path, co
   }
   if (!failure) {
     of.is_missing = false;
-    return is_book ? of.book.on_snapshot(of.instrument, snapshot, link_.out()) : tell_ticker(of, prices);
+    if (!is_book)
+      return tell_ticker(of, prices);
+    of.book.on_snapshot(of.instrument, snapshot, link_.out());
+    // A snapshot that is asked for sooner would be too old as well.
+    if (const auto lag = std::min<base::duration>(of.book.take_snapshot_lag(), retry_max); lag > base::duration{})
+      of.not_before = std::max(of.not_before, link_.now().steady + lag);
+    return;
   }
   if (failure->code != code_unknown_symbol)
     return link_.out().emit(

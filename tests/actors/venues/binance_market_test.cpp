@@ -39,19 +39,36 @@ TEST_CASE("binance: streams go to the lane of their class, and nothing is asked 
   CHECK(binance::channel_of(market_feed::book, "BTCUSDT", false) == book_channel);
 }
 
-TEST_CASE("binance: a book is its snapshot, and then the changes that came after it") {
+TEST_CASE("binance: a book begins with its snapshot and the changes that came after that, as one") {
   rig one{watching({book_channel})};
   one.confirm(0);
   one.feed(0, delta(5, 10));
   one.feed(0, delta(10, 20));
   CHECK(one.all<book_changed>().empty());
   one.answer(snapshot(15));
+  CHECK((one.bids.size() == 2 && one.bids.at(0).price == number("100") && one.bids.at(1).price == number("99")));
   one.feed(0, delta(10, 20));
   one.feed(0, delta(20, 31, R"([["100","0"]])"));
   const auto told = one.all<book_changed>();
-  REQUIRE(told.size() == 3);
-  CHECK((told[0].snapshot && told[0].change_id == 15 && told[1].previous_id == 15 && told[2].previous_id == 20));
+  REQUIRE(told.size() == 2);
+  CHECK((told[0].snapshot && told[0].change_id == 20 && told[1].previous_id == 20));
   CHECK(one.bids.at(0).change == level_change::removed);
+}
+
+TEST_CASE("binance: a snapshot from a cache is asked for again when it can be new enough, and gets the stream's time") {
+  rig one{watching({book_channel})};
+  const auto dated = [](const std::string& key, std::string text, int at_ms) {
+    return text.insert(text.find('"' + key + '"'), R"("E":)" + std::to_string(at_ms) + ",");
+  };
+  one.confirm(0);
+  one.feed(0, dated("pu", delta(10, 20), 5'000));
+  one.answer(dated("bids", snapshot(5), 1'000));
+  one.pass(3s);
+  CHECK(one.asked.empty());
+  one.feed(0, dated("pu", delta(20, 30), 9'000));
+  one.pass(1s);
+  one.answer(dated("bids", snapshot(15), 5'000));
+  CHECK(one.take<book_changed>().at_ms == 9'000);
 }
 
 TEST_CASE("binance: a book whose snapshots cannot be held is given up by name") {
@@ -83,7 +100,7 @@ TEST_CASE("binance: a broken chain is told once, and repaired by a snapshot that
   CHECK((one.events.empty() && one.asked.empty()));
   one.pass(1s);
   one.answer(snapshot(32));
-  CHECK((one.all<book_changed>().size() == 2 && one.all<book_changed>()[1].change_id == 35 && one.sent[0].size() == 1));
+  CHECK((one.all<book_changed>().size() == 1 && one.all<book_changed>()[0].change_id == 35 && one.sent[0].size() == 1));
 }
 
 TEST_CASE("binance: snapshots that fail are asked for ever more slowly, and the changes that wait are bounded") {
