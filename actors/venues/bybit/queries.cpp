@@ -21,7 +21,6 @@ constexpr const char* history_path = "/v5/order/history";
 constexpr const char* executions_path = "/v5/execution/list";
 constexpr std::size_t orders_per_page = 50;
 constexpr std::size_t open_order_pages_max = 1'000;
-constexpr std::size_t default_fills_per_page = 50;
 constexpr std::int64_t span_max_ms = std::int64_t{7} * 24 * 3'600'000;
 
 std::string naming(std::string_view order_id, std::string_view label, std::string query) {
@@ -114,10 +113,6 @@ queries::request_id queries::fills_of(const venues::order_ref& order) {
   auto parts = queries_for(link_, order.instrument, naming(order.order_id, order.label, "limit=100"));
   parts.resize(1); // the order's name stands over a settle coin
   read_list<venues::fill_report>(rest_, {executions_path, std::move(parts)}, [this, id](fill_list list) {
-    // Beside an order's name Bybit may ignore all else, the cursor too. Less than its default page is then all there
-    // is.
-    if (list.repeats && list.rows.size() + list.unreadable < default_fills_per_page)
-      list.failure.reset();
     answer(id, list.failure, fill_span{id, {}}.listed(list));
   });
   return id;

@@ -29,7 +29,6 @@ template<class Row>
 struct list_outcome {
   std::optional<request_failed> failure;
   bool is_too_long = false; // that is the failure, and `rows` has what was read
-  bool repeats = false;     // likewise
   std::vector<Row> rows;    // in the exchange's order, each once
   std::size_t unreadable = 0;
   std::int64_t exchange_ms = 0; // of the earliest first page
@@ -43,7 +42,8 @@ template<class WireRow>
 struct page {
   std::vector<WireRow> rows;
   std::size_t unreadable = 0;
-  std::string cursor; // leads to the next one; empty: there is none
+  std::string cursor;    // leads to the next one; empty: there is none
+  bool is_short = false; // it had room for more rows
 };
 
 /// Lives as long as one of its requests does.
@@ -93,23 +93,22 @@ private:
       if (pagers_[part].is_new(format_.key(one)))
         format_.take(request_, one, outcome_);
     if (!link.is_over())
-      go_on(part, found.cursor);
+      go_on(part, found.cursor, found.is_short);
   }
 
-  void go_on(std::size_t part, std::string_view cursor) {
+  void go_on(std::size_t part, std::string_view cursor, bool is_short) {
     constexpr std::size_t cursor_bytes_max = 1024;
     const auto fail = [this](const std::string& why) {
       finish(request_failed{0, 0, disposition::unknown, request_.path + ": " + why});
     };
-    const auto verdict = pagers_[part].turn(cursor);
+    const auto verdict = pagers_[part].turn(cursor, is_short);
     if (cursor.size() > cursor_bytes_max)
       return fail("its cursor is too long");
-    outcome_.repeats = verdict == pager::verdict::repeats;
-    if (outcome_.repeats)
+    if (verdict == pager::verdict::repeats)
       return fail("its pages repeat");
     const bool has_enough = request_.rows_enough != 0 && format_.count(outcome_.rows) >= request_.rows_enough;
     if (verdict == pager::verdict::done || has_enough) {
-      outcome_.cursor = cursor;
+      outcome_.cursor = verdict == pager::verdict::done ? std::string_view{} : cursor;
       return --parts_left_ == 0 ? finish(std::nullopt) : void();
     }
     if (verdict == pager::verdict::more)

@@ -14,11 +14,15 @@ bool pager::is_new(std::string_view row_key) {
   return added;
 }
 
-pager::verdict pager::turn(std::string_view cursor) {
+pager::verdict pager::turn(std::string_view cursor, bool is_short) {
   idle_pages_ = std::exchange(has_news_, false) ? 0 : idle_pages_ + 1;
   if (cursor.empty())
     return verdict::done;
-  if (!cursors_.emplace(cursor).second || idle_pages_ > idle_pages_max)
+  const bool is_known = !cursors_.emplace(cursor).second;
+  if (is_known && is_short && idle_pages_ != 0)
+    return verdict::done;
+  // A reading that began at that cursor has seen its page only once.
+  if ((is_known && (!is_short || std::exchange(has_asked_again_, true))) || idle_pages_ > idle_pages_max)
     return verdict::repeats;
   if (pages_left_ <= 1)
     return verdict::too_long;

@@ -31,13 +31,15 @@ public:
   /// The present page has rows that are not kept: it is not idle.
   void skipped_rows() noexcept { has_news_ = true; }
 
-  /// Ends a page. `cursor` leads to the next; empty: there is none.
-  [[nodiscard]] verdict turn(std::string_view cursor);
+  /// Ends a page. `cursor` leads to the next; empty: there is none. `is_short`: the page had room for more rows, so
+  /// nothing lies behind it if it comes again.
+  [[nodiscard]] verdict turn(std::string_view cursor, bool is_short = false);
 
 private:
   std::size_t pages_left_;
   std::size_t idle_pages_ = 0;
   bool has_news_ = false;
+  bool has_asked_again_ = false;
   std::unordered_set<std::string> cursors_;
   std::unordered_set<std::string> rows_;
 };

@@ -31,6 +31,20 @@ TEST_CASE("bybit: open orders are one answer, after every page of every coin") {
   CHECK(one.venue->traffic().sent.other - before == 1500);
 }
 
+TEST_CASE("bybit: a page that leads back to itself is the last, unless it is full") {
+  for (const int rows : {3, 20, 50}) {
+    rig one{trading(bybit_category::inverse)};
+    one.go_live();
+    one.venue->list_open_orders(one.now, one);
+    while (!one.asked.empty())
+      one.answer(page(order_rows(0, rows, "New"), "same"));
+    if (rows == 3)
+      CHECK(one.take<orders_listed>().orders.size() == 3);
+    else
+      CHECK(has(one.take<request_failed>().text, "pages repeat"));
+  }
+}
+
 TEST_CASE("bybit: a list that is broken fails, and is never taken for empty") {
   rig one{trading(bybit_category::inverse)};
   one.go_live();
