@@ -29,6 +29,10 @@ bool matters(const topic& of, base::time_point now) {
   return of.has_readers() || now < of.health().marks_wanted_until;
 }
 
+bool is_checked_rarely(const topic_table& topics, const market_update& ticker) {
+  return !topics.rules().checks_quiet_tickers && !ticker.has_mark_stream;
+}
+
 /// Later repairs fall on multiples of their pause, so that topics which stay broken share their requests.
 void plan_repair(topic_health& health, base::time_point now) {
   if (health.repair_due)
@@ -255,7 +259,10 @@ bool feed_watch::date_mark(topic& of, market_update& update) {
     health.checked_at.reset();
   }
   // Where the exchange repeats an unchanged mark price, that holds until the repetition is overdue.
-  const auto pace = update.has_mark_stream ? topics_.rules().mark_every : std::chrono::seconds{};
+  // Where it does not, and subscriptions are scarce, it holds until its check is overdue.
+  auto pace = update.has_mark_stream ? topics_.rules().mark_every : std::chrono::seconds{};
+  if (is_checked_rarely(topics_, update))
+    pace = scarce_check_gap * 3 / 2 + check_answer_max;
   update.mark_expires = *health.mark_made + std::max(risk::mark_board::fresh_for, pace + mark_pace_margin);
   return health.found != topic_fault::old_mark || now < update.mark_expires;
 }
@@ -292,6 +299,7 @@ feed_watch::repairs feed_watch::look(base::time_point now, bool may_check) {
     return due;
   look_from_ = now + look_gap * std::clamp<std::int64_t>(std::ssize(topics_) / topics_per_look_gap, 1, 4);
   const bool checks = may_check && now >= check_from_;
+  const bool checks_scarce = checks && now >= scarce_check_from_;
   topics_.for_each_admitted([&](topic& each) {
     const auto kind = each.name().kind;
     auto& health = each.health();
@@ -317,6 +325,10 @@ feed_watch::repairs feed_watch::look(base::time_point now, bool may_check) {
     } else if (checks && needs_check(each, now)) {
       health.checked_at = now;
       check_from_ = now + check_gap;
+      due.topics.push_back(each.name());
+    } else if (checks_scarce && needs_scarce_check(each, now)) {
+      health.checked_at = now;
+      scarce_check_from_ = now + scarce_check_gap;
       due.topics.push_back(each.name());
     } else if (!health.repair_due && now - health.unwell_at > calm_after) {
       health.repairs = 0;
@@ -402,6 +414,13 @@ bool feed_watch::needs_check(const topic& of, base::time_point now) const {
   if (!matters(of, now) && (book == nullptr || !book->has_readers()))
     return false;
   return now - *health.mark_made >= (now < health.marks_wanted_until ? mark_quiet_max : base::duration{quiet_max});
+}
+
+bool feed_watch::needs_scarce_check(const topic& ticker, base::time_point now) const {
+  const auto& health = ticker.health();
+  return ticker.name().kind == topic_kind::ticker && ticker.is_live() && is_checked_rarely(topics_, *ticker.latest()) &&
+         !health.checked_at && health.mark_made && now < health.marks_wanted_until &&
+         now - *health.mark_made >= scarce_check_gap / 2;
 }
 
 } // namespace cafnode::gateway

@@ -21,6 +21,9 @@ public:
   /// A ticker that is silent for so long is subscribed anew; sooner if price limits need its mark price.
   static constexpr std::chrono::seconds quiet_max{10};
   static constexpr std::chrono::milliseconds mark_quiet_max{2'500};
+  /// Where subscriptions are scarce and no stream repeats the mark price, tickers that are silent for half of this
+  /// time are subscribed anew together, once in this time.
+  static constexpr std::chrono::seconds scarce_check_gap{60};
   /// A book is fetched anew when fewer levels than these are left of a side of its snapshot.
   static constexpr std::size_t known_levels_min = 20;
   /// The first repair is made at once. The pause then doubles, and starts again after `calm_after` without a fault.
@@ -58,11 +61,13 @@ private:
   void look_at_trades(topic& trades, base::time_point now);
   [[nodiscard]] bool is_contradicted(topic& suspect, topic_kind witness_kind, base::time_point now);
   [[nodiscard]] bool needs_check(const topic& of, base::time_point now) const;
+  [[nodiscard]] bool needs_scarce_check(const topic& ticker, base::time_point now) const;
 
   topic_table& topics_;
   feed_clock clock_;
   base::time_point look_from_{};
   base::time_point check_from_{};
+  base::time_point scarce_check_from_{};
   base::time_point new_connection_from_{};
 };
 

@@ -171,6 +171,23 @@ TEST_CASE("a quiet ticker is subscribed anew, and is stale only if that brings n
   CHECK_FALSE(rig.ticker->is_live());
 }
 
+TEST_CASE("a quiet spot ticker of OKX keeps its price, and is stale once a rare check brings nothing") {
+  watch_rig rig{"okx"};
+  const auto hold_for = [&rig](int seconds) {
+    for (; seconds > 0; --seconds, rig.pass(1s)) {
+      REQUIRE(rig.topics.want(rig.ticker->name(), rig.now, true));
+      REQUIRE((!rig.ticker->is_live() || rig.now < rig.ticker->latest()->mark_expires));
+    }
+  };
+  rig.quiet_bid = 100;
+  rig.hear(*rig.ticker, watch_rig::quote(100));
+  hold_for(300);
+  CHECK((rig.ticker->is_live() && rig.ticker_renewals.size() == 5));
+  rig.quiet_bid.reset();
+  hold_for(40);
+  CHECK_FALSE(rig.ticker->is_live());
+}
+
 TEST_CASE("a late ticker is not taken for the start of a new subscription") {
   for (const auto* venue : {"deribit", "bybit", "okx", "binance"}) {
     CAPTURE(venue);
