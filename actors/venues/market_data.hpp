@@ -26,6 +26,7 @@ struct instrument_stats {
   std::optional<base::numeric> vega{};
   std::optional<base::numeric> theta{};
   std::optional<base::numeric> rho{};
+  std::int64_t funding_interval_ms = 0; // the time that `funding_rate` is for; 0: it is not known
 
   friend bool operator==(const instrument_stats&, const instrument_stats&) = default;
 };

@@ -141,7 +141,7 @@ void each_field(market_stats& of, auto field) {
   field("next_funding_ms", of.next_funding_ms), field("open_interest", of.open_interest), field("mark_iv", of.mark_iv);
   field("bid_iv", of.bid_iv), field("ask_iv", of.ask_iv), field("underlying_price", of.underlying_price);
   field("delta", of.delta), field("gamma", of.gamma), field("vega", of.vega), field("theta", of.theta);
-  field("rho", of.rho), field("received_ms", of.received_ms);
+  field("rho", of.rho), field("received_ms", of.received_ms), field("funding_interval_ms", of.funding_interval_ms);
 }
 
 void each_field(candle& of, auto field) {

@@ -213,7 +213,8 @@ struct market_stats {
   std::optional<number> vega;
   std::optional<number> theta;
   std::optional<number> rho;
-  std::optional<std::int64_t> received_ms; // of an event, at the node
+  std::optional<std::int64_t> received_ms;           // of an event, at the node
+  std::optional<std::int64_t> funding_interval_ms{}; // the time that `funding_rate` is for
 };
 
 struct candle {

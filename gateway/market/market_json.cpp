@@ -120,6 +120,8 @@ void write_stats(json_writer& out, const venues::instrument_stats& stats) {
   json_buffer members;
   members << R"("next_funding_ms":)";
   stats.next_funding_ms == 0 ? members << "null" : members << stats.next_funding_ms;
+  members << R"(,"funding_interval_ms":)";
+  stats.funding_interval_ms == 0 ? members << "null" : members << stats.funding_interval_ms;
   for (const auto& [name, figure] :
        {std::pair{"funding_rate"sv, stats.funding_rate}, std::pair{"open_interest"sv, stats.open_interest},
         std::pair{"mark_iv"sv, stats.mark_iv}, std::pair{"bid_iv"sv, stats.bid_iv}, std::pair{"ask_iv"sv, stats.ask_iv},

@@ -32,6 +32,7 @@ bool read_stats(const tree& result, venues::instrument_stats& to) {
         .vega = greeks["vega"].rounded(),
         .theta = greeks["theta"].rounded(),
         .rho = greeks["rho"].rounded()};
+  to.funding_interval_ms = to.funding_rate ? std::chrono::milliseconds{std::chrono::hours{8}}.count() : 0;
   return !result["instrument_name"].text.empty();
 }
 

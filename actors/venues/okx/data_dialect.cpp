@@ -29,6 +29,9 @@ bool read_stats(const tree& result, venues::instrument_stats& to) {
   if (const auto rate = row["fundingRate"].rounded()) {
     to.funding_rate = rate;
     to.next_funding_ms = row["fundingTime"].whole(); // `nextFundingTime` is the one after that
+    const auto later_ms = row["nextFundingTime"].whole();
+    to.funding_interval_ms =
+        to.next_funding_ms > 0 && later_ms > to.next_funding_ms ? later_ms - to.next_funding_ms : 0;
   }
   return !row["instId"].text.empty();
 }

@@ -211,6 +211,7 @@ class Stats:
     theta: Decimal | None
     rho: Decimal | None
     received_ms: int | None = None  # of an event, at the node
+    funding_interval_ms: int | None = None  # the time that `funding_rate` is for
 
 
 @dataclass(frozen=True)

@@ -17,6 +17,7 @@ from decimal import Decimal
 
 from cafnode import Account, Client, Error, Fill, Instrument, Order, PositionChanged, Refused, Side, Ticker, Unknown
 
+USUAL_FUNDING_MS = 8 * 3_600_000
 MARK_SECONDS = 15
 SETTLE_SECONDS = 60
 
@@ -26,7 +27,7 @@ class Leg:
     client: Client
     pool: str
     rules: Instrument
-    funding_rate: Decimal
+    funding_rate: Decimal  # for eight hours
     mark: Decimal
 
     @property
@@ -83,9 +84,10 @@ async def read_leg(client: Client, exchange: str, pool: str, name: str) -> Leg:
     if client.exchanges.get(pool) != exchange:
         known = ", ".join(f"{at}:{each}" for each, at in client.exchanges.items())
         raise Refused("bad_request", f"the key has no pool {pool} at {exchange}; it has {known}")
-    rules, rate = await client.instrument(name, exchange), (await client.stats(name, exchange)).funding_rate
-    if rate is None:
+    rules, stats = await client.instrument(name, exchange), await client.stats(name, exchange)
+    if stats.funding_rate is None:
         raise Refused("bad_request", f"{name} has no funding: name a perpetual")
+    rate = stats.funding_rate * USUAL_FUNDING_MS / (stats.funding_interval_ms or USUAL_FUNDING_MS)
     await client.subscribe("ticker", name, exchange=exchange)
     with contextlib.suppress(TimeoutError):
         async with asyncio.timeout(MARK_SECONDS):

@@ -32,8 +32,12 @@ TEST_CASE("stats are in the same words at every venue") {
   const instrument_stats same{number("-0.01"), 8, number("5")};
   CHECK(stats_of("bybit", {R"({"list":[{"symbol":"X","fundingRate":"-0.01","nextFundingTime":"8",)"
                            R"("openInterest":"10"}]})"}) == same);
-  CHECK(stats_of("okx", {R"([{"instId":"X","fundingRate":"-0.01","fundingTime":"8","nextFundingTime":"16"}])",
-                         R"([{"instId":"X","oi":"5"}])"}) == same);
+  auto hourly = same;
+  hourly.funding_interval_ms = 3'600'000;
+  CHECK(stats_of("bybit", {R"({"list":[{"symbol":"X","fundingRate":"-0.01","nextFundingTime":"8",)"
+                           R"("fundingIntervalHour":"1","openInterest":"10"}]})"}) == hourly);
+  CHECK(stats_of("okx", {R"([{"instId":"X","fundingRate":"-0.01","fundingTime":"8","nextFundingTime":"3600008"}])",
+                         R"([{"instId":"X","oi":"5"}])"}) == hourly);
   CHECK(stats_of("binance", {R"({"symbol":"X","lastFundingRate":"-0.01","nextFundingTime":8})",
                              R"({"symbol":"X","openInterest":"5"})"}) == same);
   CHECK(stats_of("deribit", {R"({"instrument_name":"X","mark_iv":55.5,"greeks":{"gamma":2e-5,"rho":0}})"}) ==
