@@ -131,7 +131,7 @@ api::order_report describe_report(const venues::order_report& order) {
           .price = order.price,
           .amount = order.amount,
           .filled = order.filled,
-          .average_price = order.average_price,
+          .average_price = api::only_if(order.filled.is_zero() || !order.average_price.is_zero(), order.average_price),
           .cancel_reason = order.cancel_reason,
           .created_ms = order.created_ms,
           .updated_ms = order.updated_ms};

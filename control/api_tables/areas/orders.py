@@ -39,7 +39,7 @@ ORDER_REPORT = Object(
     Field("price", DECIMAL, "0 if there is none"),
     Field("amount", DECIMAL, "the total, including fills"),
     Field("filled", DECIMAL),
-    Field("average_price", DECIMAL, "0 without fills; Binance's first answer may lack it, until the fills arrive"),
+    Field("average_price", OrNull(DECIMAL), "0 without fills; null until the price of its fills is known"),
     CANCEL_REASON,
     Field("created_ms", INTEGER, "Unix time at which the exchange took the order; 0 if unknown"),
     UPDATED)
@@ -88,9 +88,9 @@ ORDER = Object(
     Field("price", DECIMAL, "the price that is wanted now"),
     Field("amount", DECIMAL, "the total that is wanted now, including fills"),
     Field("filled", DECIMAL, "over all attempts"),
-    Field("average_price", DECIMAL,
+    Field("average_price", OrNull(DECIMAL),
           "over all attempts, weighted by amount; 0 without fills. With one attempt it is the exchange's own average "
-          "(harmonic on inverse contracts). Binance's first answer may lack it, until the fills arrive"),
+          "(harmonic on inverse contracts). Null until the price of its fills is known"),
     CANCEL_REASON,
     Field("created_ms", INTEGER, "Unix time at which the exchange took the first attempt; 0 if unknown"),
     UPDATED,

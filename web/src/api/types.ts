@@ -1254,7 +1254,7 @@ export interface Order {
   price: string;
   amount: string;
   filled: string;
-  average_price: string;
+  average_price: string | null;
   cancel_reason: string;
   created_ms: number;
   updated_ms: number;
@@ -1342,7 +1342,7 @@ export interface OrderReport {
   price: string;
   amount: string;
   filled: string;
-  average_price: string;
+  average_price: string | null;
   cancel_reason: string;
   created_ms: number;
   updated_ms: number;
