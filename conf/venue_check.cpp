@@ -61,6 +61,31 @@ void check_spot(const exchange_config& exchange, const std::string& path, std::v
                                    "leave it out, or write 'cover: each_fill' with a cover_instrument"));
 }
 
+/// With its leading dot, as in ".binance.com".
+std::string_view domain_of(std::string_view host) {
+  return host.substr(host.rfind('.', host.rfind('.') - 1));
+}
+
+/// A simulator or a relay serves everything on one host. An exchange does not, and names its hosts by no rule.
+void check_unknown_host(const exchange_config& exchange, const std::string& path, std::vector<fault>& faults) {
+  const auto& venue = profile_of(exchange.venue);
+  const auto host = base::to_lower(exchange.url.host);
+  const auto family = std::ranges::find_if(venue.hosts, [&host](const host_family& known) {
+    return host.ends_with(domain_of(known.sockets)) || host.ends_with(domain_of(known.trade));
+  });
+  if (family == venue.hosts.end())
+    return;
+  std::string missing;
+  for (const auto& [name, usual] : {std::pair{"rest", family->rest}, {"trade", family->trade}})
+    if (usual != family->sockets && std::ranges::count(exchange.url.hosts, name, &host_override::name) == 0 &&
+        endpoint_of(exchange, name).host == exchange.url.host)
+      missing += fmt::format("{}url.{}", missing.empty() ? "" : " and ", name);
+  if (!missing.empty())
+    faults.push_back(venue_fault(path + ".url.host",
+                                 fmt::format("is a host of {} whose other hosts are not known", venue.title),
+                                 fmt::format("add {}, or write wss://{}", missing, venue.hosts.front().sockets)));
+}
+
 /// Orders would go to one installation, and the queries about them to another.
 void check_hosts(const exchange_config& exchange, const std::string& path, std::vector<fault>& faults) {
   const auto& venue = profile_of(exchange.venue);
@@ -81,6 +106,8 @@ void check_hosts(const exchange_config& exchange, const std::string& path, std::
             fmt::format("{}.url.{}", path, each.name),
             fmt::format("is a host for {}, unlike the url", family.is_test ? "tests" : "real money"), "leave it out"));
   }
+  if (own == nullptr)
+    check_unknown_host(exchange, path, faults);
 }
 
 void check_okx(const exchange_config& exchange, const std::string& path, std::vector<fault>& faults) {

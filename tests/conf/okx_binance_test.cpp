@@ -62,6 +62,17 @@ SCENARIO("the other hosts follow from that of the streams, and one that is not k
     CHECK(endpoint_of(measured_at("binance", "near.test:99"), lane) == host_override{lane, "near.test", 99});
 }
 
+SCENARIO("an exchange's host that is not known needs its other hosts written out") {
+  const auto faults_of = [](std::string_view venue, std::string_view url) {
+    return format_faults(
+        load_exchanges(fmt::format("  - {{name: x, venue: {}, url: {}, connections: []}}\n", venue, url)).faults);
+  };
+  CHECK(faults_of("binance", "'wss://fstream-mm.binance.com'").find("add url.rest and url.trade") != std::string::npos);
+  CHECK(faults_of("okx", "'wss://wsaws.okx.com'").find("add url.rest, or") != std::string::npos);
+  CHECK(faults_of("okx", "{host: wsaws.okx.com, port: 443, tls: true, rest: aws.okx.com}").empty());
+  CHECK(faults_of("deribit", "'wss://www.deribit.com'").empty());
+}
+
 SCENARIO("an entry without connections gets one probe, which has no login") {
   const auto exchange = measured_at("deribit", "h");
   REQUIRE(exchange.connections.size() == 1);
