@@ -36,6 +36,9 @@ prepared<std::vector<std::string>> addresses_of(std::string_view key, const std:
   wanted.ai_socktype = SOCK_STREAM;
   addrinfo* list = nullptr;
   const int error = ::getaddrinfo(name.c_str(), nullptr, &wanted, &list);
+  if (error == EAI_AGAIN || error == EAI_MEMORY || error == EAI_SYSTEM)
+    return base::failure{control_failure{
+        exit_code::temporary, fmt::format("{} {} cannot be looked up now: {}", key, name, gai_strerror(error))}};
   if (error != 0)
     return bad_config(fmt::format("{} {} leads nowhere: {}; write an address", key, name, gai_strerror(error)));
   const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owner{list, ::freeaddrinfo};

@@ -29,7 +29,7 @@ base::result<std::unique_ptr<cluster::cluster_log>, join_fault> open_log_desk(co
   if (auto why = why_not_embedded(inputs.state_folder))
     return base::failure{join_fault{true, std::move(*why)}};
   if (inputs.state_folder.empty()) {
-    master_log.warn("the cluster's log is kept in memory only: each start is one with a lost disk; start the node with "
+    master_log.warn("the cluster's log is kept in memory only: a restart loses it; start the node with "
                     "--state FOLDER");
     return embedded_log(std::move(wanted));
   }

@@ -47,7 +47,7 @@ reason why_not_bound(std::string_view section, const std::string& address, std::
   const int yes = 1;
   if (socket.get() < 0 || ::setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) != 0 ||
       ::bind(socket.get(), list->ai_addr, list->ai_addrlen) != 0)
-    return fmt::format("{0}.address {1}, {0}.port {2} cannot be had: {3}", section, address, port,
+    return fmt::format("{0}.address {1}, {0}.port {2} cannot be used: {3}", section, address, port,
                        std::strerror(errno));
   return std::nullopt;
 }

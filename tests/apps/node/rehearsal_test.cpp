@@ -96,12 +96,12 @@ SCENARIO("what a start would fail on is told before: the port and the address") 
     });
   };
   CHECK(with("127.0.0.1", 0).empty());
-  CHECK(tells(with("127.0.0.1", port), "cannot be had: Address already in use"));
-  CHECK(tells(with("192.0.2.1", 0), "cannot be had"));
+  CHECK(tells(with("127.0.0.1", port), "cannot be used: Address already in use"));
+  CHECK(tells(with("192.0.2.1", 0), "cannot be used"));
   here.running.control.port = port; // its own: it holds that one
   CHECK(with("127.0.0.1", port).empty());
   CHECK(with("127.0.0.2", port).empty());
-  CHECK(tells(with("192.0.2.1", port), "cannot be had"));
+  CHECK(tells(with("192.0.2.1", port), "cannot be used"));
 }
 
 SCENARIO("what a start would fail on is told before: the folder of the unix socket, which is not made") {
