@@ -1,6 +1,7 @@
 """One WebSocket to one node: requests with their responses, and notifications."""
 import asyncio
 import contextlib
+import inspect
 import itertools
 import json
 import re
@@ -27,6 +28,11 @@ USUAL_PORT = 7610
 
 Fields = dict[str, Any]
 connect: Any = getattr(websockets, "connect")  # its module differs between versions
+TAKES_PROXY = "proxy" in inspect.signature(connect).parameters  # from version 15 on, and then the environment's
+
+
+def is_loopback(host: str | None) -> bool:
+    return host in ("localhost", "::1") or bool(re.fullmatch(r"127\.[\d.]+", host or ""))
 
 
 def url_of(node: str) -> str:
@@ -36,8 +42,7 @@ def url_of(node: str) -> str:
         raise ValueError(f"{node!r} is no address of a node, such as wss://tokyo-1.example.com:7610")
     if "/api/v2" in parts.path:
         raise ValueError(f"{node!r} is Deribit's API; this client needs the native one, which ends in /v1")
-    is_local = parts.hostname in ("localhost", "::1") or re.fullmatch(r"127\.[\d.]+", parts.hostname)
-    scheme = parts.scheme.replace("http", "ws") or ("ws" if is_local else "wss")
+    scheme = parts.scheme.replace("http", "ws") or ("ws" if is_loopback(parts.hostname) else "wss")
     place = parts.netloc if parts.port or parts.scheme else f"{parts.netloc}:{USUAL_PORT}"
     return f"{scheme}://{place}{parts.path.rstrip('/') or '/v1'}"
 
@@ -58,11 +63,12 @@ class Connection:
     @classmethod
     async def open(cls, url: str, tls: ssl.SSLContext | None, notify: Callable[[str, Fields], None]) -> "Connection":
         options: Fields = {"ssl": tls} if tls and url.startswith("wss:") else {}
+        route: Fields = {"proxy": None} if TAKES_PROXY and is_loopback(urllib.parse.urlsplit(url).hostname) else {}
         try:
             # The library's timeouts also run while a handler blocks the loop. Its queue is emptied at each turn.
             async with patience(OPEN_SECONDS):
                 socket = await connect(url, compression=None, open_timeout=None, ping_interval=None, max_queue=None,
-                                       close_timeout=CLOSE_SECONDS, max_size=MESSAGE_BYTES_MAX, **options)
+                                       close_timeout=CLOSE_SECONDS, max_size=MESSAGE_BYTES_MAX, **options, **route)
         except (OSError, EOFError, WebSocketException) as why:
             may_need_tls = tls and not options and not isinstance(why, (ConnectionRefusedError, TimeoutError))
             hint = " (a CA is given, but this address has no TLS: begin it with wss://)" if may_need_tls else ""
