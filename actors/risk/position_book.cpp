@@ -12,6 +12,8 @@ namespace {
 
 /// A list of positions can be dated so much later than a trade that it lacks.
 constexpr std::int64_t listing_slack_ms = 3'000;
+/// What is no older than this belongs to the latest expiry.
+constexpr std::int64_t young_ms = 12 * 3'600'000;
 
 std::string row_name(std::string_view scope, std::string_view pool, std::string_view instrument) {
   return fmt::format("{} {} {}", scope, pool, instrument);
@@ -52,7 +54,6 @@ bool position_book::remember(const command::position_moved& what) {
     return false;
   moves_.push_back({what.account, what.instrument, what.id, what.change, what.at_ms});
   // Each change of the rules copies them, so the large room serves only the latest expiry.
-  constexpr std::int64_t young_ms = 12 * 3'600'000;
   while (moves_.size() > (moves_.front().at_ms > what.at_ms - young_ms ? bound(moves_kept) : moves_kept))
     moves_.pop_front();
   return true;
@@ -67,12 +68,32 @@ position_entry* position_book::touch(const position_holder& holder, const std::s
   return &row;
 }
 
+/// Strategies learn from these rows that their positions have expired, and a chain expires at once. So the large room
+/// keeps the rows of the latest expiry, in at most half of its places.
 void position_book::drop_plain_rows() {
-  const auto count = std::ranges::count_if(rows_, [](const auto& each) { return is_plain(each.second); });
-  if (static_cast<std::size_t>(count) > plain_rows_max)
-    rows_.erase(std::ranges::min_element(rows_, {}, [](const auto& each) {
-      return std::pair{!is_plain(each.second), each.second.number};
-    }));
+  std::vector<decltype(rows_)::const_iterator> plain;
+  std::int64_t latest_ms = 0;
+  for (auto row = rows_.begin(); row != rows_.end(); ++row)
+    if (is_plain(row->second)) {
+      plain.emplace_back(row);
+      latest_ms = std::max(latest_ms, row->second.at_ms);
+    }
+  if (plain.size() <= plain_rows_max)
+    return;
+  const auto by_age = [](const auto& row) { return row->second.number; };
+  if (bound(rows_max) == rows_max) { // as nodes below features::large_books do
+    rows_.erase(std::ranges::min(plain, {}, by_age));
+    return;
+  }
+  const auto is_young = [latest_ms](const auto& row) {
+    return row->second.cause == position_cause::expiry && row->second.at_ms > latest_ms - young_ms;
+  };
+  if (plain.size() <= bound(rows_max) / 2)
+    std::erase_if(plain, is_young);
+  std::ranges::sort(plain, {}, by_age);
+  const auto kept = plain.size() > bound(rows_max) / 2 ? bound(rows_max) / 2 : plain_rows_max;
+  for (std::size_t place = 0; place + kept < plain.size(); ++place)
+    rows_.erase(plain[place]);
 }
 
 bool position_book::mark(const position_holder& holder, const command::position_moved& what) {

@@ -244,6 +244,21 @@ TEST_CASE("positions that need neither a correction nor an operator are kept onl
   CHECK(book.find("key:maker", "q", what.instrument) != nullptr);
 }
 
+TEST_CASE("every row of a chain's expiry is kept to be told, until the next day's") {
+  risk::position_book book;
+  book.use_room(16);
+  auto what = two_pool_rig::moved({}, position_cause::expiry);
+  for (const std::string day : {"1JAN", "2JAN", "3JAN"}) {
+    what.at_ms += risk::day_ms;
+    for (int strike = 0; strike < 500; ++strike) {
+      what.instrument = day + std::to_string(strike);
+      REQUIRE(book.mark({"key:maker", "q"}, what));
+    }
+    CHECK(book.find("key:maker", "q", day + "0") != nullptr);
+    CHECK(book.rows().size() <= 500 + risk::position_book::plain_rows_max);
+  }
+}
+
 TEST_CASE("reports that wait for the log are bounded, and no instrument is left out") {
   risk::risk_board board;
   auto what = two_pool_rig::moved("t");
