@@ -2,6 +2,7 @@
 
 #include "control/pools/pool_summary.hpp"
 #include "control/request_text.hpp"
+#include "history/service.hpp"
 
 #include <fmt/format.h>
 
@@ -61,6 +62,11 @@ std::string why_not_trading(const node_views& views, std::string_view only) {
 readiness readiness_of(const node_views& views, std::string_view only) {
   return {why_not_serving(views), why_not_trading(views, only),
           std::string{views.is_gateway_full->load() ? gateway_is_full : ""}};
+}
+
+std::string history_trouble(const node_views& views) {
+  const auto summary = views.history ? views.history->summarized() : nullptr;
+  return summary && !summary->trouble.empty() ? "the history cannot be written: " + summary->trouble : "";
 }
 
 } // namespace cafnode::control

@@ -24,4 +24,7 @@ struct readiness {
 /// `only` names the one that has to; empty: any. A node that has nothing to trade through is ready. Any thread.
 [[nodiscard]] readiness readiness_of(const node_views& views, std::string_view only = {});
 
+/// Empty: the history is written, or the node keeps none. It never makes a node unready.
+[[nodiscard]] std::string history_trouble(const node_views& views);
+
 } // namespace cafnode::control

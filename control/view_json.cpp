@@ -12,7 +12,6 @@
 #include "control/readiness.hpp"
 #include "control/strategies/strategy_json.hpp"
 #include "control/tree/services_root.hpp"
-#include "history/service.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 #include "runtime/faults/fault_desk.hpp"
@@ -101,8 +100,8 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
     std::ranges::move(pool_troubles(*views.pools, views.clock->now().steady), std::back_inserter(all));
   std::ranges::move(egress_troubles(view_of(views.egress.get())), std::back_inserter(all));
   std::ranges::move(risk_troubles(views), std::back_inserter(all));
-  if (const auto history = views.history ? views.history->summarized() : nullptr; history && !history->trouble.empty())
-    all.push_back("the history cannot be written: " + history->trouble);
+  if (auto trouble = history_trouble(views); !trouble.empty())
+    all.push_back(std::move(trouble));
   if (tree.waiting != 0)
     add_waiting_services(all, views);
   if (tree.gave_up != 0)

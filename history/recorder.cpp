@@ -191,8 +191,8 @@ void recorder::set_trouble(const std::string& trouble) {
     inputs_.on_trouble(trouble);
 }
 
-page_result recorder::read(const query& wanted, base::moment now) {
-  for (const auto until = base::clock::now() + catch_up_max; step(now) && base::clock::now() < until;)
+page_result recorder::read(const query& wanted, base::moment now, const std::function<bool()>& has_time) {
+  while (step(now) && (!has_time || has_time()))
     continue;
   if (!store_)
     return base::failure{summary_.trouble};

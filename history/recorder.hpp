@@ -46,7 +46,6 @@ public:
   static constexpr std::uint64_t disk_reserve_bytes = std::uint64_t{512} << 20U;
   static constexpr base::backoff_config retries{std::chrono::milliseconds{500}, std::chrono::seconds{30}, 20};
   static constexpr std::chrono::minutes expire_every{1};
-  static constexpr std::chrono::seconds catch_up_max{1}; // by the real clock, since it waits for the disk
 
   explicit recorder(recorder_inputs inputs);
 
@@ -55,8 +54,9 @@ public:
   /// Writes a few rows, and deletes a few. True: call it again at once.
   bool step(base::moment now);
 
-  /// Catches up first, for `catch_up_max`. What it could not write is a `pending` gap.
-  [[nodiscard]] page_result read(const query& wanted, base::moment now);
+  /// Catches up first, for as long as `has_time` says; without it, to the end. What it could not write is a `pending`
+  /// gap.
+  [[nodiscard]] page_result read(const query& wanted, base::moment now, const std::function<bool()>& has_time = {});
 
   /// What to ask another node. The answer goes to `on_answer`, exactly once.
   [[nodiscard]] std::optional<gap_filler::request> next_request(const std::vector<std::string>& nodes,

@@ -6,6 +6,12 @@
 
 namespace cafnode::history {
 
+namespace {
+
+constexpr std::chrono::seconds catch_up_max{1}; // then a query gets the rows so far, and a gap
+
+} // namespace
+
 void service::start(recorder_inputs inputs, peer_access peers) {
   worker_ = std::jthread{[this, inputs = std::move(inputs), peers = std::move(peers)](const std::stop_token& stop) {
     pthread_setname_np(pthread_self(), "history");
@@ -62,7 +68,8 @@ void service::run(const std::stop_token& stop, recorder& file, const peer_access
     if (has_answer)
       file.on_answer(answer, clock_.now());
     has_more = file.step(clock_.now());
-    auto page = asked ? std::optional{file.read(asked->wanted, clock_.now())} : std::nullopt;
+    const auto has_time = [this, until = clock_.now().steady + catch_up_max] { return clock_.now().steady < until; };
+    auto page = asked ? std::optional{file.read(asked->wanted, clock_.now(), has_time)} : std::nullopt;
     if (*shown != file.summarized()) {
       auto changed = std::make_shared<const summary>(file.summarized());
       guard.lock();

@@ -51,7 +51,9 @@ api::attempt describe_attempt(const attempt& one) {
                              .price = edit.price,
                              .valid_until_ms = edit.valid_until_ms};
   };
-  return {.base = describe_report(one.report),
+  auto report = describe_report(one.report);
+  report.average_price = one.report.average_price; // only the exchange's word, which may stay unknown for good
+  return {.base = std::move(report),
           .standing = word_in(standings, one.standing),
           .ended_by = word_in(endings, one.ending),
           .in_doubt = one.standing == orders::standing::in_doubt,

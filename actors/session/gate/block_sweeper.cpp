@@ -48,6 +48,10 @@ bool reads_closed(const label_block& block) {
   return block.keys.empty() ? !CAFNODE_MUTANT(closed_orders_unswept) : !CAFNODE_MUTANT(sweep_skips_closed);
 }
 
+bool reads_families(const label_block& block) {
+  return !block.families.empty() && !CAFNODE_MUTANT(family_swept_by_name);
+}
+
 /// Whether the label is of an order that left ahead of its record, and that the ledger lacks.
 bool is_unrecorded(const orders::ledger& book, const std::string& label) {
   const auto parts = book.labels().read(label);
@@ -59,7 +63,7 @@ std::vector<std::string> instruments_of(const gate_core& core, const label_block
   auto all = block.instruments;
   std::set<std::string_view> seen{block.instruments.begin(), block.instruments.end()};
   const auto add = [&](const std::string& instrument) {
-    if (block.is_in_family(instrument) && !CAFNODE_MUTANT(family_swept_by_name) && seen.insert(instrument).second)
+    if (block.is_in_family(instrument) && reads_families(block) && seen.insert(instrument).second)
       all.push_back(instrument);
   };
   for (const auto& [number, order] : core.book().live())
@@ -134,8 +138,7 @@ void block_sweeper::sweep() {
 
 void block_sweeper::choose_lists(const label_block& block) {
   const auto& wide_lists = core_.context.config.care.wide_lists;
-  const bool reads_families = !block.families.empty() && !CAFNODE_MUTANT(family_swept_by_name);
-  const bool is_wide = reads_families || CAFNODE_MAYBE("sweep.reads_wide_list");
+  const bool is_wide = reads_families(block) || CAFNODE_MAYBE("sweep.reads_wide_list");
   names_ = wide_lists.covering(block.instruments, is_wide ? 0 : venues::wide_lists::singly_max);
   lists_.allow_wide_lists(block.instruments, block.families);
   later_lists_.allow_wide_lists(block.instruments, block.families);

@@ -39,7 +39,8 @@ ORDER_REPORT = Object(
     Field("price", DECIMAL, "0 if there is none"),
     Field("amount", DECIMAL, "the total, including fills"),
     Field("filled", DECIMAL),
-    Field("average_price", OrNull(DECIMAL), "0 without fills; null until the price of its fills is known"),
+    Field("average_price", OrNull(DECIMAL),
+          "0 without fills; null until the price of its fills is known. In an attempt, 0 if the exchange has not said"),
     CANCEL_REASON,
     Field("created_ms", INTEGER, "Unix time at which the exchange took the order; 0 if unknown"),
     UPDATED)
