@@ -137,9 +137,10 @@ void market_feeds::on_start(const std::string& name, const std::string& path, co
     if (!is_book)
       return tell_ticker(of, prices);
     of.book.on_snapshot(of.instrument, snapshot, link_.out());
-    // A snapshot that is asked for sooner would be too old as well.
+    // A snapshot that is asked for sooner would be too old as well. Much later, the gateway would subscribe anew, and
+    // the changes that wait would be lost.
     if (const auto lag = std::min<base::duration>(of.book.take_snapshot_lag(), retry_max); lag > base::duration{})
-      of.not_before = std::max(of.not_before, link_.now().steady + lag);
+      of.not_before = link_.now().steady + lag + retry_min;
     return;
   }
   if (failure->code != code_unknown_symbol)

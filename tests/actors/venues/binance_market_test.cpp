@@ -63,7 +63,7 @@ TEST_CASE("binance: a snapshot from a cache is asked for again when it can be ne
   one.confirm(0);
   one.feed(0, dated("pu", delta(10, 20), 5'000));
   one.answer(dated("bids", snapshot(5), 1'000));
-  one.pass(3s);
+  one.pass(4s);
   CHECK(one.asked.empty());
   one.feed(0, dated("pu", delta(20, 30), 9'000));
   one.pass(1s);
