@@ -249,7 +249,7 @@ TEST_CASE("every row of a chain's expiry is kept to be told, until the next day'
   book.use_room(16);
   auto what = two_pool_rig::moved({}, position_cause::expiry);
   for (const std::string day : {"1JAN", "2JAN", "3JAN"}) {
-    what.at_ms += risk::day_ms;
+    what.at_ms += std::chrono::milliseconds{24h}.count();
     for (int strike = 0; strike < 500; ++strike) {
       what.instrument = day + std::to_string(strike);
       REQUIRE(book.mark({"key:maker", "q"}, what));
