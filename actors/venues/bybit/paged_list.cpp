@@ -104,15 +104,16 @@ std::size_t rows_found(const std::vector<venues::order_report>& rows) {
       rows.begin(), rows.end(), [](const auto& one) { return one.cause() != venues::cancel_cause::duplicate_label; }));
 }
 
-/// Beside an order's name Bybit may ignore all else, the limit too. So a page of a default size may be full.
+/// Beside an order's name Bybit may ignore all else, the limit too. So a page of the default size may be full.
+template<class Row>
 bool has_room(const list_request& request, std::size_t rows) {
   constexpr std::string_view parameter = "limit=";
-  constexpr std::size_t default_orders = 20, default_fills = 50;
+  constexpr std::size_t default_rows = std::is_same_v<Row, venues::fill_report> ? 50 : 20;
   const std::string_view query = request.queries.front();
   std::size_t limit = 0;
   if (const auto at = query.rfind(parameter); at != std::string_view::npos)
     std::from_chars(query.data() + at + parameter.size(), query.data() + query.size(), limit);
-  return rows < limit && rows != default_orders && rows != default_fills;
+  return rows < limit && rows != default_rows;
 }
 
 template<class Row>
@@ -123,7 +124,7 @@ struct list_format {
   static bool read(reader& in, const list_request& request, venues::rest::page<wire_row>& to) {
     page<wire_row> found;
     const bool is_read = read_page(in, found);
-    const bool is_short = has_room(request, found.rows.size() + found.unreadable);
+    const bool is_short = has_room<Row>(request, found.rows.size() + found.unreadable);
     to = {std::move(found.rows), found.unreadable,
           std::string{CAFNODE_MUTANT(bybit_first_page_only) ? "" : found.cursor}, is_short};
     return is_read;
