@@ -7,6 +7,15 @@
 
 namespace cafnode::pool {
 
+namespace {
+
+bool lacks_fill(const orders::ledger& book, const venues::fill_report& fill) {
+  const auto order = book.peek(book.number_of(fill.label));
+  return order ? std::ranges::count(order->fills, fill.trade_id, &orders::fill::trade_id) == 0 : true;
+}
+
+} // namespace
+
 bool is_immediate(const orders::order_terms& terms) noexcept {
   return terms.kind == venues::order_kind::market || terms.tif == venues::time_in_force::immediate_or_cancel ||
          terms.tif == venues::time_in_force::fill_or_kill;
@@ -38,11 +47,6 @@ bool closes_account(const pool_state& state, const pool_spec& pool, const orders
   if (listed == nullptr || !listed->enforces_reduce_only())
     return false;
   return terms.amount >= closable_in_account(state, pool, terms) + more || CAFNODE_MUTANT(partial_exit_repeated);
-}
-
-bool lacks_fill(const orders::ledger& book, const venues::fill_report& fill) {
-  const auto order = book.peek(book.number_of(fill.label));
-  return order ? std::ranges::count(order->fills, fill.trade_id, &orders::fill::trade_id) == 0 : true;
 }
 
 bool is_position_witnessed(const keeper_context& at, const std::string& pool, const std::string& instrument,

@@ -35,7 +35,4 @@ namespace cafnode::pool {
 [[nodiscard]] bool needs_no_sweep(const keeper_context& at, const pool_spec& pool, const session::place_order& order,
                                   const orders::instrument_table* table);
 
-/// Whether the ledger lacks this fill.
-[[nodiscard]] bool lacks_fill(const orders::ledger& book, const venues::fill_report& fill);
-
 } // namespace cafnode::pool
