@@ -5,16 +5,12 @@
 #include <bit>
 #include <cstdio>
 #include <ctime>
+#include <dlfcn.h>
 #include <string_view>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 #include <valgrind/callgrind.h>
-
-// glibc's own allocator, under the names by which it exports it.
-extern "C" void* own_malloc(std::size_t) __asm__("__libc_malloc");
-extern "C" void* own_calloc(std::size_t, std::size_t) __asm__("__libc_calloc");
-extern "C" void* own_realloc(void*, std::size_t) __asm__("__libc_realloc");
 
 namespace {
 
@@ -39,6 +35,12 @@ void note_thread() {
 void note_allocation() {
   ++allocations;
   note_thread();
+}
+
+/// The function of the node's own allocator, so that its instructions are the ones counted.
+template<class Function>
+Function* allocator_function(const char* name) {
+  return reinterpret_cast<Function*>(::dlsym(RTLD_NEXT, name));
 }
 
 /// The label has what callgrind does not count. Formatting it is not counted.
@@ -99,19 +101,33 @@ void before_write(int socket, const iovec* parts, std::size_t count) {
 
 } // namespace
 
+/// jemalloc's does not call `malloc`.
+void* operator new(std::size_t bytes) { // NOLINT(misc-new-delete-overloads): the allocator's `delete` stays
+  static auto* const own_new = allocator_function<void*(std::size_t)>("_Znwm");
+  note_allocation();
+  return own_new(bytes);
+}
+
+void* operator new[](std::size_t bytes) { // NOLINT(misc-new-delete-overloads): as above
+  return operator new(bytes);
+}
+
 extern "C" {
 
 void* malloc(std::size_t bytes) noexcept {
+  static auto* const own_malloc = allocator_function<void*(std::size_t)>("malloc");
   note_allocation();
   return own_malloc(bytes);
 }
 
 void* calloc(std::size_t count, std::size_t bytes) noexcept {
+  static auto* const own_calloc = allocator_function<void*(std::size_t, std::size_t)>("calloc");
   note_allocation();
   return own_calloc(count, bytes);
 }
 
 void* realloc(void* old, std::size_t bytes) noexcept {
+  static auto* const own_realloc = allocator_function<void*(void*, std::size_t)>("realloc");
   note_allocation();
   return own_realloc(old, bytes);
 }

@@ -21,6 +21,7 @@ find_package(c-ares 1.18 REQUIRED) # cmake/Findc-ares.cmake: not every distribut
 find_package(yaml-cpp REQUIRED)
 find_package(simdjson REQUIRED)
 find_package(SQLite3 3.37 REQUIRED)
+find_library(JEMALLOC_LIBRARY jemalloc REQUIRED)
 find_package(prometheus-cpp REQUIRED CONFIG)
 if(CAFNODE_TESTS)
   find_package(doctest REQUIRED)

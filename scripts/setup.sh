@@ -31,7 +31,7 @@ available() { [[ -n "$(apt-cache policy "$1" 2>/dev/null | awk '/Candidate:/ && 
 needed_packages() {
   printf '%s\n' g++ cmake ninja-build ccache pkg-config python3 python3-websockets openssl ca-certificates \
     libcaf-dev libc-ares-dev libssl-dev libfmt-dev libspdlog-dev libyaml-cpp-dev libsimdjson-dev prometheus-cpp-dev \
-    libsqlite3-dev libcli11-dev doctest-dev dpkg-dev file
+    libsqlite3-dev libjemalloc-dev libcli11-dev doctest-dev dpkg-dev file
   # For the page. Wherever they come from: another archive's Node.js does not stand beside Debian's npm.
   if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
     printf '%s\n' nodejs npm

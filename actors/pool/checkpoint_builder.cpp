@@ -5,13 +5,9 @@
 #include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/process/spawn.hpp"
 
-#include <malloc.h>
-
 namespace cafnode::pool {
 
 namespace {
-
-constexpr std::size_t large_checkpoint_bytes = 1'000'000;
 
 using on_checkpoint = std::function<void(std::optional<command::checkpoint>)>;
 
@@ -31,11 +27,7 @@ public:
 
 private:
   caf::behavior behave() override {
-    auto made = checkpoint_of(std::move(values_));
-    // Any worker may build one, and each would keep the memory of a whole state in its arena.
-    if (made && made->bytes.size() >= large_checkpoint_bytes)
-      ::malloc_trim(0);
-    done_(std::move(made));
+    done_(checkpoint_of(std::move(values_)));
     stop({});
     return {};
   }
