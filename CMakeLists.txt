@@ -17,6 +17,7 @@ include(cmake/checks.cmake)
 set(cafnode_folders
   runtime/base
   clients/cpp
+  runtime/exact_json
   runtime/terminal runtime/observe runtime/store conf control/config actors/venues actors/orders actors/risk
   runtime/process runtime/virtual supervisors
   runtime/faults

@@ -5,11 +5,11 @@ endforeach()
 set(generated "${CAFNODE_GENERATED}/control/generated")
 
 cafnode_module(control COLD PRECOMPILED node
-  HEADERS access.hpp api_call.hpp api_fault.hpp body_fields.hpp chaos/chaos_json.hpp cluster/relay.hpp
+  HEADERS access.hpp api_call.hpp api_fault.hpp params.hpp chaos/chaos_json.hpp cluster/relay.hpp
           cluster/cluster_metrics.hpp cluster/member_event.hpp control_actions.hpp
           cluster/exchange_latencies.hpp cluster/log_settings.hpp cluster/placement_price.hpp cluster/role_event.hpp
           events/alarm_tally.hpp readiness.hpp routes.hpp orders/cancel_all_routes.hpp push/config_routes.hpp
-          events/event_followers.hpp events/event_kinds.hpp events/event_pages.hpp http_api.hpp json_keys.hpp
+          events/event_followers.hpp events/event_kinds.hpp events/event_pages.hpp http_api.hpp
           json_writer.hpp node_views.hpp orders/order_finder.hpp
     orders/key_exits.hpp orders/order_holders.hpp orders/order_json.hpp
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
@@ -26,16 +26,16 @@ cafnode_module(control COLD PRECOMPILED node
           dashboard/dashboard_model.hpp dashboard/dashboard_routes.hpp dashboard/dashboard_service.hpp
           dashboard/dashboard_source.hpp dashboard/node_meter.hpp dashboard/page_logins.hpp dashboard/route_reader.hpp
           dashboard/stream_client.hpp dashboard/view_poller.hpp dashboard/watched_view.hpp stream/state_table.hpp
-          dashboard/dashboard_inputs.hpp dashboard/json_access.hpp dashboard/tree_outline.hpp
+          dashboard/dashboard_inputs.hpp dashboard/tree_outline.hpp
           strategies/rule_requests.hpp strategies/strategy_json.hpp accounts/account_json.hpp
           api_received.hpp api_request.hpp api_value.hpp ${control_headers}
-  SOURCES access.cpp api_fault.cpp body_fields.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
+  SOURCES access.cpp api_fault.cpp api_request.cpp params.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
           cluster/cluster_metrics.cpp cluster/member_event.cpp cluster/relay.cpp connection_routes.cpp
           cluster/config_routes.cpp
           cluster/exchange_latencies.cpp
           cluster/log_routes.cpp cluster/master_routes.cpp cluster/placement_price.cpp cluster/role_event.cpp
           events/event_followers.cpp events/event_kinds.cpp events/event_pages.cpp events/event_routes.cpp
-          health_routes.cpp http_api.cpp json_keys.cpp json_writer.cpp orders/instrument_routes.cpp
+          health_routes.cpp http_api.cpp json_writer.cpp orders/instrument_routes.cpp
           orders/fill_routes.cpp orders/order_finder.cpp
     orders/key_exits.cpp orders/order_holders.cpp orders/order_json.cpp
           orders/order_list_routes.cpp orders/order_routes.cpp orders/page_place.cpp orders/position_routes.cpp
@@ -60,7 +60,7 @@ cafnode_module(control COLD PRECOMPILED node
           push/tuning_plan.cpp "${generated}/routes.cpp" "${generated}/writers.cpp"
   DEPS cafnode::base cafnode::members cafnode::conf cafnode::config_store cafnode::faults cafnode::observe
        cafnode::consensus cafnode::process cafnode::stream
-       cafnode::supervision cafnode::net cafnode::orders cafnode::session Boost::json
+       cafnode::supervision cafnode::net cafnode::orders cafnode::session cafnode::exact_json
     cafnode::pool_plan cafnode::pool_topology cafnode::pool cafnode::egress_core cafnode::trading cafnode::history
   PRIVATE_DEPS cafnode::api_structs fmt::fmt)
 

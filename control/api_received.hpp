@@ -1,9 +1,7 @@
 #pragma once
 
 #include "control/api_value.hpp"
-#include "control/dashboard/json_access.hpp"
-
-#include <boost/json/serialize.hpp>
+#include "runtime/exact_json/value.hpp"
 
 #include <vector>
 
@@ -16,10 +14,10 @@ class received_json {
 public:
   received_json() = default;
 
-  explicit received_json(const boost::json::value& json) : json_{&json} {}
+  explicit received_json(const exact_json::value& json) : json_{&json} {}
 
-  [[nodiscard]] const boost::json::value& json() const {
-    static const boost::json::value none;
+  [[nodiscard]] const exact_json::value& json() const {
+    static const exact_json::value none;
     return json_ != nullptr ? *json_ : none;
   }
 
@@ -28,7 +26,7 @@ public:
   [[nodiscard]] bool is_object() const { return json().is_object(); }
 
 private:
-  const boost::json::value* json_ = nullptr;
+  const exact_json::value* json_ = nullptr;
 };
 
 template<class Type>
@@ -40,23 +38,21 @@ template<>
 struct received<text> : received_json {
   using received_json::received_json;
 
-  [[nodiscard]] std::string_view get() const {
-    return json().is_string() ? std::string_view{json().get_string()} : std::string_view{};
-  }
+  [[nodiscard]] std::string_view get() const { return json().string(); }
 };
 
 template<>
 struct received<integer> : received_json {
   using received_json::received_json;
 
-  [[nodiscard]] std::int64_t get() const { return json().is_int64() ? json().get_int64() : 0; }
+  [[nodiscard]] std::int64_t get() const { return json().integer(); }
 };
 
 template<>
 struct received<boolean> : received_json {
   using received_json::received_json;
 
-  [[nodiscard]] bool get() const { return json().is_bool() && json().get_bool(); }
+  [[nodiscard]] bool get() const { return json().is_true(); }
 };
 
 template<class Item>
@@ -65,9 +61,8 @@ struct received<list<Item>> : received_json {
 
   [[nodiscard]] std::vector<received<Item>> get() const {
     std::vector<received<Item>> items;
-    if (json().is_array())
-      for (const auto& each : json().get_array())
-        items.emplace_back(each);
+    for (const auto& each : json().list())
+      items.emplace_back(each);
     return items;
   }
 };
@@ -75,7 +70,7 @@ struct received<list<Item>> : received_json {
 /// Copies it into a member of the same type. What is missing becomes null.
 template<class Type>
 void append(std::string& out, as<Type>, const received<Type>& source) {
-  out += boost::json::serialize(source.json());
+  out += source.json().written();
 }
 
 } // namespace cafnode::control::api

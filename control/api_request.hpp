@@ -1,49 +1,80 @@
 #pragma once
 
-#include "control/body_fields.hpp"
+#include "control/api_fault.hpp"
+#include "control/params.hpp"
+
+#include <map>
 
 /// What the bodies in control/generated/requests.hpp are made of. A field has its name and its type from the table, and
-/// only those methods of `body_fields` that read this type. It is read on demand, since one field may decide whether
-/// another is allowed.
+/// only the methods that read this type. `params` does the reading; a field first insists on the JSON type that the
+/// API's description gives it. It is read on demand, since one field may decide whether another is allowed.
 namespace cafnode::control::api {
 
 class request_body {
 public:
-  explicit request_body(std::string_view body) : fields_{body} {}
+  explicit request_body(std::string_view body);
 
   request_body(const request_body&) = delete; // its fields refer to it
   request_body& operator=(const request_body&) = delete;
 
-  /// The first fault. A field that was sent and not read is a fault too.
-  [[nodiscard]] std::optional<api_fault> finish() { return fields_.finish(); }
+  /// The first fault. A field that was sent and not read is a fault too: a misspelt one must not be ignored.
+  [[nodiscard]] std::optional<api_fault> finish();
 
 private:
   friend class field;
-  body_fields fields_;
+
+  std::string unreadable_; // why the body is no JSON object
+  exact_json::value object_;
+  params reader_;
+  std::vector<std::string_view> known_names_;
+  std::string hint_; // of the reader's fault
 };
 
 class field {
 public:
-  field(request_body& body, std::string_view name) : reader_{body.fields_}, name_{name} {}
+  field(request_body& body, std::string_view name) : name_{name}, body_{body} {}
 
-  [[nodiscard]] bool is_present() const { return reader_.has(name_); }
+  [[nodiscard]] bool is_present() const { return body_.object_.find(name_) != nullptr; }
 
   /// As `is_present`, and the fault about an unknown field names this field among the known ones.
-  [[nodiscard]] bool is_given() { return reader_.may_have(name_); }
+  [[nodiscard]] bool is_given();
 
-  void forbid(std::string_view why) { reader_.forbid(name_, why); }
+  void forbid(std::string_view why);
 
 protected:
-  body_fields& reader_;
+  [[nodiscard]] params& reader() { return body_.reader_; }
+
+  [[nodiscard]] const exact_json::value& content() const { return body_.object_[name_]; }
+
+  /// False, with a fault, if the field is missing or has another type. `what` completes "is not".
+  bool expect(json_kind type, std::string_view what, std::string hint = {});
+
+  /// Without `otherwise`, the field must be there.
+  template<class Value>
+  [[nodiscard]] Value word(std::initializer_list<std::pair<std::string_view, Value>> words,
+                           std::optional<Value> otherwise = std::nullopt) {
+    if (!is_given() && otherwise)
+      return *otherwise;
+    const auto found = reader().word(name_, words);
+    if (!found)
+      reader().fail(name_, params::not_one_of(words));
+    return found.value_or(words.begin()->second);
+  }
+
+  /// If the field is not that word, in any case, it is still to be read.
+  [[nodiscard]] bool is_word(std::string_view spelling);
+
   std::string_view name_;
+
+private:
+  request_body& body_;
 };
 
 struct text_field : field {
   using field::field;
 
-  [[nodiscard]] std::string text(text_kind kind) { return reader_.text(name_, kind); }
-
-  [[nodiscard]] std::string any_text() { return reader_.any_text(name_); }
+  [[nodiscard]] std::string text(text_kind kind);
+  [[nodiscard]] std::string any_text();
 };
 
 struct optional_text_field : text_field {
@@ -55,44 +86,47 @@ struct optional_text_field : text_field {
 struct list_field : field {
   using field::field;
 
-  [[nodiscard]] std::vector<std::string> texts(text_kind kind, std::size_t most) {
-    return reader_.texts(name_, kind, most);
-  }
+  /// Empty if it is absent.
+  [[nodiscard]] std::vector<std::string> texts(text_kind kind, std::size_t most);
 };
 
 struct map_field : field {
   using field::field;
 
-  [[nodiscard]] std::map<std::string, std::string> words() { return reader_.words(name_); }
+  /// Its values are strings or whole numbers. Empty if it is absent.
+  [[nodiscard]] std::map<std::string, std::string> words();
 };
 
 struct decimal_field : field {
   using field::field;
 
-  [[nodiscard]] base::numeric amount() { return reader_.amount(name_); }
+  /// Above zero.
+  [[nodiscard]] base::numeric amount();
+  /// Of any sign: a spread may cost nothing, or less.
+  [[nodiscard]] base::numeric price();
 
-  [[nodiscard]] base::numeric price() { return reader_.price(name_); }
+private:
+  bool expect_quotes();
 };
 
 struct integer_field : field {
   using field::field;
 
-  [[nodiscard]] std::uint64_t count(std::uint64_t otherwise, std::uint64_t most) {
-    return reader_.count(name_, otherwise, most);
-  }
+  [[nodiscard]] std::uint64_t count(std::uint64_t otherwise, std::uint64_t most);
 };
 
 struct boolean_field : field {
   using field::field;
 
-  [[nodiscard]] bool flag() { return reader_.flag(name_); }
+  /// False if it is absent.
+  [[nodiscard]] bool flag();
 };
 
 template<class Field>
 struct or_off : Field {
   using Field::Field;
 
-  [[nodiscard]] bool is_off() { return this->reader_.is_word(this->name_, "off"); }
+  [[nodiscard]] bool is_off() { return this->is_word("off"); }
 };
 
 /// What a word stands for. It has no default, so a handler that forgets a word of the table does not compile.

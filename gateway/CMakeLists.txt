@@ -12,7 +12,7 @@ cafnode_module(gateway PRECOMPILED node
     market/order_book.hpp market/read_cache.hpp market/relay_source.hpp market/topic.hpp market/topic_table.hpp
     native/native_call.hpp native/native_json.hpp native/native_socket.hpp slot_table.hpp
     native/position_notices.hpp operator_routes.hpp order_entry.hpp
-    rpc/credentials.hpp rpc/json.hpp rpc/params.hpp rpc/request.hpp shadow/http_input.hpp shadow/shadow_api.hpp
+    rpc/credentials.hpp rpc/json.hpp rpc/request.hpp shadow/http_input.hpp shadow/shadow_api.hpp
     shadow/order_response.hpp shadow/placement.hpp
     shadow/placement_table.hpp shadow/shadow_call.hpp shadow/shadow_json.hpp
     market/exchange_connection.hpp market/exchange_dialer.hpp market/feed_item.hpp market/feed_publisher.hpp
@@ -28,7 +28,7 @@ cafnode_module(gateway PRECOMPILED node
     market/exchange_source.cpp market/market_json.cpp market/market_service.cpp market/order_book.cpp
     market/read_cache.cpp market/relay_source.cpp market/topic_table.cpp native/data_methods.cpp
     native/native_call.cpp native/native_json.cpp native/native_socket.cpp
-    native/session_methods.cpp operator_routes.cpp order_entry.cpp rpc/credentials.cpp rpc/json.cpp rpc/params.cpp
+    native/session_methods.cpp operator_routes.cpp order_entry.cpp rpc/credentials.cpp
     rpc/request.cpp shadow/http_input.cpp shadow/passed_reads.cpp shadow/shadow_api.cpp shadow/shadow_call.cpp
     shadow/shadow_channels.cpp shadow/shadow_json.cpp shadow/shadow_order_methods.cpp shadow/shadow_query_methods.cpp
     shadow/shadow_session_methods.cpp shadow/order_response.cpp shadow/placement.cpp
@@ -41,5 +41,5 @@ cafnode_module(gateway PRECOMPILED node
     gateway_service.cpp market/connection_registry.cpp market/supervised_relay.cpp market/supervised_source.cpp
   POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/position_notices.cpp
     native/status_reader.cpp
-  DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::trading cafnode::session Boost::json
+  DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::trading cafnode::session cafnode::exact_json
   PRIVATE_DEPS cafnode::api_structs fmt::fmt)

@@ -1,7 +1,7 @@
 #include "gateway/client_socket.hpp"
 
 #include "actors/orders/early_stream.hpp"
-#include "gateway/rpc/params.hpp"
+#include "gateway/rpc/json.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 
 #include "actors/orders/order_stream.hpp"
 #include "gateway/gateway_context.hpp"
-#include "gateway/rpc/params.hpp"
+#include "gateway/rpc/json.hpp"
 #include "runtime/base/token_bucket.hpp"
 #include "runtime/net/ws_session.hpp"
 

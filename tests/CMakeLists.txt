@@ -29,8 +29,9 @@ include(programs.cmake)
 
 # The folders mirror the source tree.
 foreach(folder IN ITEMS
-    runtime/base runtime/terminal runtime/observe runtime/store conf actors/venues actors/orders runtime/process
-    runtime/virtual supervisors runtime/faults runtime/identity runtime/cluster runtime/net runtime/host actors/session
+    runtime/base runtime/exact_json runtime/terminal runtime/observe runtime/store conf actors/venues actors/orders
+    runtime/process runtime/virtual supervisors runtime/faults runtime/identity runtime/cluster runtime/net runtime/host
+    actors/session
     runtime/consensus actors/egress actors/risk actors/pool trading history control control/config control/rollout
     apps sim chaos bench e2e package
     compat gateway api)

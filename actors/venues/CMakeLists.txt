@@ -39,5 +39,5 @@ cafnode_module(venues
     rest/subscriptions.cpp
   # In one batch with these, a flattened decoder would take in their slow paths too, and compile for minutes.
   APART wire/json_reader.cpp wire/exact_number.cpp wire/json_index.cpp wire/json_tree.cpp rest/fields.cpp
-  DEPS cafnode::base
+  DEPS cafnode::base cafnode::exact_json
   PRIVATE_DEPS simdjson::simdjson OpenSSL::Crypto)

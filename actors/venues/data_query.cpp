@@ -30,31 +30,31 @@ data_call& data_call::with(std::string_view key, std::int64_t number) {
 
 bool read_candle_rows(const json::tree& rows, std::size_t volume_column, std::vector<candle>& to) {
   for (const auto& row : rows.items) {
-    const auto open = row.at(1).rounded();
-    const auto high = row.at(2).rounded();
-    const auto low = row.at(3).rounded();
-    const auto close = row.at(4).rounded();
-    const auto volume = row.at(volume_column).rounded();
-    if (row.at(0).whole() == 0 || !open || !high || !low || !close || !volume)
+    const auto open = rounded_in(row.at(1));
+    const auto high = rounded_in(row.at(2));
+    const auto low = rounded_in(row.at(3));
+    const auto close = rounded_in(row.at(4));
+    const auto volume = rounded_in(row.at(volume_column));
+    if (whole_in(row.at(0)) == 0 || !open || !high || !low || !close || !volume)
       return false;
-    to.push_back({row.at(0).whole(), *open, *high, *low, *close, *volume});
+    to.push_back({whole_in(row.at(0)), *open, *high, *low, *close, *volume});
   }
-  return rows.is_list;
+  return rows.is_array();
 }
 
 bool read_payment_rows(const json::tree& rows, const payment_keys& keys, std::vector<funding_payment>& to) {
   for (const auto& row : rows.items) {
-    if (row[keys.time].whole() == 0 || row[keys.id].text.empty())
+    if (whole_in(row[keys.time]) == 0 || row[keys.id].text.empty())
       return false;
     const auto& instrument = row[keys.instrument].text;
     // The payments of one moment may share the exchange's id.
-    if (const auto amount = row[keys.amount].rounded())
-      to.push_back(
-          {row[keys.id].text + '/' + instrument, instrument, row[keys.currency].text, *amount, row[keys.time].whole()});
+    if (const auto amount = rounded_in(row[keys.amount]))
+      to.push_back({row[keys.id].text + '/' + instrument, instrument, row[keys.currency].text, *amount,
+                    whole_in(row[keys.time])});
     else if (!row[keys.amount].text.empty())
       return false;
   }
-  return rows.is_list;
+  return rows.is_array();
 }
 
 std::optional<data_call> stats_reading::next() const {
@@ -63,7 +63,7 @@ std::optional<data_call> stats_reading::next() const {
 
 std::string_view stats_reading::take(std::string_view answer) {
   calls_.erase(calls_.begin());
-  return dialect_->read_stats(json::tree_of(answer), stats_) ? "" : unreadable_data;
+  return dialect_->read_stats(exact_json::parse_or_null(answer), stats_) ? "" : unreadable_data;
 }
 
 candle_reading::candle_reading(const data_dialect& dialect, venue_settings own, candle_query wanted,
@@ -77,7 +77,7 @@ candle_reading::candle_reading(const data_dialect& dialect, venue_settings own, 
 
 std::string_view candle_reading::take(std::string_view answer) {
   call_.reset();
-  if (!dialect_->read_candles(json::tree_of(answer), own_, candles_))
+  if (!dialect_->read_candles(exact_json::parse_or_null(answer), own_, candles_))
     return unreadable_data;
   std::erase_if(candles_, [this](const candle& one) { return one.start_ms > wanted_.until_ms; });
   std::ranges::sort(candles_, {}, &candle::start_ms);
@@ -93,7 +93,7 @@ funding_reading::funding_reading(const data_dialect& dialect, venue_settings own
 }
 
 std::string_view funding_reading::take(std::string_view answer) {
-  if (!dialect_->read_funding(json::tree_of(answer), at_, payments_))
+  if (!dialect_->read_funding(exact_json::parse_or_null(answer), at_, payments_))
     return unreadable_data;
   at_.part += at_.page.empty() ? 1U : 0U;
   return ++pages_ >= pages_max && next() ? "the list of funding payments has too many pages" : "";
@@ -119,7 +119,7 @@ std::optional<data_call> delivery_reading::next() const {
 
 std::string_view delivery_reading::take(std::string_view answer) {
   ++pages_;
-  return dialect_->read_deliveries(json::tree_of(answer), page_, deliveries_) ? "" : unreadable_data;
+  return dialect_->read_deliveries(exact_json::parse_or_null(answer), page_, deliveries_) ? "" : unreadable_data;
 }
 
 } // namespace cafnode::venues

@@ -17,15 +17,15 @@ base::numeric ticker_number(const json::tree& ticker, std::string_view pointer) 
     const auto step = pointer.substr(0, pointer.find('/'));
     pointer.remove_prefix(step.size());
     const auto index = parse_whole(step);
-    value = value->is_list && index ? &value->at(static_cast<std::size_t>(*index)) : &(*value)[step];
+    value = value->is_array() && index ? &value->at(static_cast<std::size_t>(*index)) : &(*value)[step];
   }
-  return value->rounded().value_or(base::numeric{});
+  return rounded_in(*value).value_or(base::numeric{});
 }
 
 } // namespace
 
 market_price market_price_in(const ticker_query& asked, std::string_view result) {
-  const auto ticker = json::tree_of(result);
+  const auto ticker = exact_json::parse_or_null(result);
   market_price found{.band_low = ticker_number(ticker, asked.band_low),
                      .band_high = ticker_number(ticker, asked.band_high)};
   for (const auto pointer : asked.prices)

@@ -5,14 +5,13 @@
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run/node_text.hpp"
 #include "conf/venue_profile.hpp"
-#include "control/dashboard/json_access.hpp"
 #include "control/rollout/service.hpp"
 #include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/cluster/remote_name.hpp"
+#include "runtime/exact_json/value.hpp"
 #include "runtime/process/ask.hpp"
 #include "runtime/process/spawn.hpp"
 
-#include <boost/json/parse.hpp>
 #include <fmt/format.h>
 
 namespace cafnode::chaos {
@@ -44,7 +43,7 @@ bool was_refused(const push_record& push) {
 
 std::string result_of(const push_record& push) {
   const bool is_done = push.answer && push.answer->outcome == config_outcome::done;
-  return is_done ? control::json_access::text(boost::json::parse(push.answer->json), "result") : "";
+  return is_done ? exact_json::parse_or_null(push.answer->json)["result"].string() : "";
 }
 
 } // namespace
@@ -53,7 +52,7 @@ struct push_load::history {
   bool is_over = false;
   std::vector<push_record> pushes;
   std::map<std::string, rollout::applied_document> saved; // by node, as its disk has it
-  std::optional<boost::json::value> status;
+  std::optional<exact_json::value> status;
 };
 
 push_load::push_load(world& in) : world_{in}, history_{std::make_shared<history>()}, starts_(in.computers().size()) {}
@@ -174,30 +173,29 @@ void push_load::push(const planned_push& wanted) {
 }
 
 std::string push_load::why_unsettled() {
-  namespace json = control::json_access;
   const auto status = std::exchange(history_->status, std::nullopt);
   ask(*world_.computers().front(), {}, [kept = history_.get()](const control::config_answer& answer) {
     if (answer.outcome == config_outcome::done)
-      kept->status = boost::json::parse(answer.json);
+      kept->status = exact_json::parse_or_null(answer.json);
   });
-  if (!status || json::text(*status, "state") == "rolling")
+  if (!status || (*status)["state"].string() == "rolling")
     return status ? "the rollout has not ended" : "the first node does not answer";
   auto mark = conf::node_config{}.drain_timeout;
   for (std::size_t push = 0; push < history_->pushes.size(); ++push)
-    if (control::config_hash(history_->pushes[push].text) == json::text(*status, "hash"))
+    if (control::config_hash(history_->pushes[push].text) == (*status)["hash"].string())
       mark = mark_of(push);
-  for (const auto& node : json::list(*status, "nodes")) {
-    const auto name = json::text(node, "node");
-    const auto state = json::text(node, "state");
+  for (const auto& node : (*status)["nodes"].list()) {
+    const auto& name = node["node"].string();
+    const auto& state = node["state"].string();
     auto* host = world_.find_node(name);
     // Orders come first: a node does not go back where that would cancel some, and says so.
-    if (state == "nack" && json::text(node, "reason").find("cancels the orders") != std::string::npos)
+    if (state == "nack" && node["reason"].string().find("cancels the orders") != std::string::npos)
       continue;
     if (state != "synced" || host->node() == nullptr || host->node()->drain_timeout() != mark)
-      return fmt::format("{} does not run version {}, and is {}: {}", name, json::number(*status, "version"), state,
-                         json::text(node, "reason"));
+      return fmt::format("{} does not run version {}, and is {}: {}", name, (*status)["version"].integer(), state,
+                         node["reason"].string());
   }
-  return json::list(*status, "nodes").size() == starts_.size() ? "" : "the status lacks a node";
+  return (*status)["nodes"].list().size() == starts_.size() ? "" : "the status lacks a node";
 }
 
 const std::vector<push_record>& push_load::pushes() const noexcept {
@@ -218,7 +216,7 @@ std::vector<std::pair<std::string, std::string>> push_load::broken_rules() const
     if (push.kind == push_kind::unhealthy && (push.ran_on.size() > 1 || result_of(push) == "applied"))
       blame("config_spread", "failed its health gate, and went on to other nodes");
     if (result_of(push) == "applied" &&
-        !numbers.insert(control::json_access::number(boost::json::parse(push.answer->json), "version")).second)
+        !numbers.insert(exact_json::parse_or_null(push.answer->json)["version"].integer()).second)
       blame("config_version_twice", "got the version of another");
     ++number;
   }

@@ -1,10 +1,8 @@
 #include "control/chaos/run_service.hpp"
 
 #include "control/cluster/relay.hpp"
-#include "control/dashboard/json_access.hpp"
+#include "runtime/exact_json/value.hpp"
 #include "runtime/faults/fault_desk.hpp"
-
-#include <boost/json/parse.hpp>
 
 #include <memory>
 #include <utility>
@@ -30,13 +28,12 @@ void send_and_forget(const net::http_handler& api, net::http_request request) {
 }
 
 /// Null if the node cannot list its orders now.
-boost::json::value live_orders(const net::http_handler& api, const std::string& after) {
+exact_json::value live_orders(const net::http_handler& api, const std::string& after) {
   const auto written = std::make_shared<std::string>();
   api(local_request("GET", "/api/v1/orders", {{"state", "live"}, {"after", after}}),
       reply_to_node([written](std::string text) { *written = std::move(text); }));
   const auto response = read_answer(*written);
-  boost::system::error_code ignored;
-  return response && response->status == 200 ? boost::json::parse(response->body, ignored) : nullptr;
+  return response && response->status == 200 ? exact_json::parse_or_null(response->body) : exact_json::value{};
 }
 
 } // namespace
@@ -67,16 +64,16 @@ bool run_service::cancel_orders(const std::string& run_id, cleanup& state) const
     return false;
   const auto prefix = order_prefix(run_id);
   std::size_t cancels = 0;
-  for (const auto& order : json_access::list(page, "orders")) {
-    const auto id = json_access::text(order, "id");
+  for (const auto& order : page["orders"].list()) {
+    const auto& id = order["id"].string();
     if (!id.starts_with(prefix))
       continue;
     state.has_found = true;
-    if (json_access::member(order, "wanted") != false && cancels++ < cancels_per_tick)
+    if (!order["wanted"].is_false() && cancels++ < cancels_per_tick)
       send_and_forget(local_, local_request("DELETE", "/api/v1/orders",
-                                            {{"id", id}, {"connection", json_access::text(order, "connection")}}));
+                                            {{"id", id}, {"connection", order["connection"].string()}}));
   }
-  state.after = json_access::text(page, "next");
+  state.after = page["next"].string();
   return state.after.empty() && !std::exchange(state.has_found, false);
 }
 

@@ -1,11 +1,9 @@
 #include "control/dashboard/dashboard_model.hpp"
 
-#include "control/dashboard/json_access.hpp"
 #include "control/generated/dashboard.hpp"
 #include "control/generated/received.hpp"
+#include "runtime/exact_json/value.hpp"
 
-#include <boost/json/parse.hpp>
-#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <initializer_list>
@@ -235,24 +233,23 @@ api::cluster cluster_entry(const dashboard_parts& parts) {
 
 } // namespace
 
-boost::json::object build_dashboard(const dashboard_parts& parts) {
+exact_json::value build_dashboard(const dashboard_parts& parts) {
   const api::dashboard whole{.cluster = cluster_entry(parts),
                              .nodes = api::list_of(nodes_in(parts), node_entry, parts),
                              .exchanges = exchange_entries(parts),
                              .pools = api::list_of(pools_in(parts), pool_entry),
                              .at_ms = parts.at_ms};
-  boost::system::error_code fault;
-  auto parsed = boost::json::parse(api::to_json(whole), fault);
-  if (fault && !parts.summaries.empty()) // another node's summary is nested too deeply, or has an infinite number
+  auto parsed = exact_json::parse_or_null(api::to_json(whole));
+  if (parsed.is_null() && !parts.summaries.empty()) // another node's summary is nested too deeply
     return build_dashboard({parts.nodes, parts.master, parts.pools, {}, parts.at_ms});
-  return std::move(parsed.as_object());
+  return parsed;
 }
 
-state_table::rows dashboard_rows(const boost::json::object& dashboard) {
-  state_table::rows rows{{"cluster", serialize(dashboard.at("cluster"))}};
+state_table::rows dashboard_rows(const exact_json::value& dashboard) {
+  state_table::rows rows{{"cluster", dashboard["cluster"].written()}};
   for (const auto* list : {"nodes", "exchanges", "pools"})
-    for (const auto& entry : dashboard.at(list).get_array())
-      rows.emplace(fmt::format("{}/{}", list, json_access::text(entry, "name")), serialize(entry));
+    for (const auto& entry : dashboard[list].list())
+      rows.emplace(fmt::format("{}/{}", list, entry["name"].string()), entry.written());
   return rows;
 }
 

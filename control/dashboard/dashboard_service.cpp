@@ -2,8 +2,6 @@
 
 #include "control/generated/dashboard.hpp"
 
-#include <boost/json/serialize.hpp>
-
 #include <utility>
 
 namespace cafnode::control {
@@ -84,7 +82,7 @@ void dashboard_service::answer_snapshot(std::shared_ptr<net::http_reply> reply) 
 void dashboard_service::answer_waiting(base::time_point now) {
   if (waiting_.empty() || (!source_.is_complete() && now < waiting_.front().until))
     return;
-  const auto body = serialize(source_.refresh());
+  const auto body = source_.refresh().written();
   for (const auto& each : std::exchange(waiting_, {}))
     each.reply->send({200, "application/json", body});
   hub_->wake();

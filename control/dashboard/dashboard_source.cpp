@@ -1,8 +1,8 @@
 #include "control/dashboard/dashboard_source.hpp"
 
-#include "control/dashboard/json_access.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
+#include "runtime/exact_json/value.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -40,7 +40,7 @@ bool dashboard_source::refresh_if_due() {
   return is_due;
 }
 
-boost::json::object dashboard_source::refresh() {
+exact_json::value dashboard_source::refresh() {
   roles_ = roles_and_states();
   last_event_ = views_.events->last_seq();
   refreshed_ = views_.clock->now().steady;
@@ -54,11 +54,11 @@ boost::json::object dashboard_source::refresh() {
   return dashboard;
 }
 
-std::map<std::string, node_summary> dashboard_source::gather_summaries(const boost::json::value& nodes) {
+std::map<std::string, node_summary> dashboard_source::gather_summaries(const exact_json::value& nodes) {
   std::map<std::string, node_summary> summaries;
   auto before = std::exchange(nodes_, {});
-  for (const auto& each : json_access::list(nodes, "nodes")) {
-    const auto name = json_access::text(each, "name");
+  for (const auto& each : nodes["nodes"].list()) {
+    const auto& name = each["name"].string();
     if (name == views_.facts.name) {
       summaries[name] = {reader_.read_now("/api/v1/dashboard/node"), true};
       continue;
@@ -67,7 +67,7 @@ std::map<std::string, node_summary> dashboard_source::gather_summaries(const boo
     if (!node.summary)
       node.summary = poller_.watch({"node", name, {}}, true).value();
     if (const auto version = node.summary->table().version(); std::exchange(node.version, version) != version) {
-      node.last.is_current = json_access::member(node.summary->head(), "error").is_null();
+      node.last.is_current = node.summary->head()["error"].is_null();
       node.answered = refreshed_;
       if (node.last.is_current)
         node.last.body = node.summary->head();

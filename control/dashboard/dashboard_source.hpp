@@ -3,6 +3,7 @@
 #include "control/dashboard/dashboard_model.hpp"
 #include "control/dashboard/route_reader.hpp"
 #include "control/dashboard/view_poller.hpp"
+#include "runtime/exact_json/value.hpp"
 
 #include <cstdint>
 #include <map>
@@ -23,7 +24,7 @@ public:
   bool refresh_if_due();
 
   /// Rebuilds the table, and returns the document.
-  boost::json::object refresh();
+  exact_json::value refresh();
 
   /// Stops asking the other nodes, until the next refresh.
   void pause();
@@ -42,7 +43,7 @@ private:
   };
 
   [[nodiscard]] std::string roles_and_states() const;
-  [[nodiscard]] std::map<std::string, node_summary> gather_summaries(const boost::json::value& nodes);
+  [[nodiscard]] std::map<std::string, node_summary> gather_summaries(const exact_json::value& nodes);
 
   const node_views& views_;
   const route_reader& reader_;

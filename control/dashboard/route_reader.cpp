@@ -4,8 +4,8 @@
 #include "control/cluster/relay.hpp"
 #include "control/request_text.hpp"
 #include "runtime/cluster/cluster_board.hpp"
+#include "runtime/exact_json/value.hpp"
 
-#include <boost/json/parse.hpp>
 #include <fmt/format.h>
 
 #include <memory>
@@ -60,14 +60,13 @@ void route_reader::read(const std::string& node, net::http_request request, on_r
                     });
 }
 
-boost::json::value route_reader::read_now(std::string path) const {
+exact_json::value route_reader::read_now(std::string path) const {
   net::http_request request;
   request.path = std::move(path);
   const auto written = std::make_shared<std::string>();
   local_(as_local_get(std::move(request)), reply_to_node([written](std::string text) { *written = std::move(text); }));
   const auto response = decoded(*written);
-  boost::system::error_code ignored;
-  return response.status == 200 ? boost::json::parse(response.body, ignored) : nullptr;
+  return response.status == 200 ? exact_json::parse_or_null(response.body) : exact_json::value{};
 }
 
 } // namespace cafnode::control

@@ -2,9 +2,8 @@
 
 #include "control/control_actions.hpp"
 #include "control/node_views.hpp"
+#include "runtime/exact_json/value.hpp"
 #include "runtime/net/http_server.hpp"
-
-#include <boost/json/value.hpp>
 
 #include <functional>
 #include <string>
@@ -23,7 +22,7 @@ public:
   void read(const std::string& node, net::http_request request, on_response done) const;
 
   /// The body of a route of this node that answers at once; null if it does not, or fails.
-  [[nodiscard]] boost::json::value read_now(std::string path) const;
+  [[nodiscard]] exact_json::value read_now(std::string path) const;
 
 private:
   const node_views& views_;

@@ -2,8 +2,8 @@
 
 #include "control/generated/dashboard.hpp"
 #include "control/generated/requests.hpp"
+#include "runtime/exact_json/value.hpp"
 
-#include <boost/json/parse.hpp>
 #include <fmt/format.h>
 
 #include <utility>
@@ -90,8 +90,7 @@ public:
 
   void on_message(std::string_view text) override {
     const auto service = service_.lock();
-    boost::system::error_code ignored;
-    if (!service || !boost::json::parse(text, ignored).is_object())
+    if (!service || !exact_json::parse_or_null(text).is_object())
       return socket_->close(close_invalid_payload, "a message is one JSON object");
     auto message = read_client_message(text);
     if (message.fault)

@@ -1,10 +1,8 @@
 #include "control/dashboard/watched_view.hpp"
 
-#include "control/dashboard/json_access.hpp"
 #include "control/request_text.hpp"
+#include "runtime/exact_json/value.hpp"
 
-#include <boost/json/parse.hpp>
-#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -63,19 +61,19 @@ api_fault no_such_view(std::string_view name) {
                      fmt::format("the views are {}", fmt::join(names, ", ")));
 }
 
-std::string row_key(const view_kind& kind, const boost::json::value& row) {
+std::string row_key(const view_kind& kind, const exact_json::value& row) {
   std::string key;
   for (const auto field : kind.key)
-    if (const auto& part = json_access::member(row, field); !part.is_null())
-      key += (key.empty() ? "" : "/") + (part.is_string() ? json_access::text(row, field) : serialize(part));
+    if (const auto& part = row[field]; !part.is_null())
+      key += (key.empty() ? "" : "/") + (part.is_string() ? part.text : part.written());
   return key;
 }
 
-boost::json::value error_head(const boost::json::value& body) {
-  auto error = json_access::member(body, "error");
-  if (!error.is_object())
-    error = boost::json::object{{"code", "bad_answer"}, {"message", "the response cannot be read"}};
-  return boost::json::object{{"error", std::move(error)}};
+exact_json::value error_head(const exact_json::value& body) {
+  constexpr std::string_view unreadable = R"({"code":"bad_answer","message":"the response cannot be read"})";
+  exact_json::value head;
+  head.set("error", body["error"].is_object() ? body["error"] : exact_json::parse_or_null(unreadable));
+  return head;
 }
 
 } // namespace
@@ -114,8 +112,7 @@ net::http_request watched_view::next_request() const {
 }
 
 void watched_view::absorb(const net::http_response& response, base::wall_time now) {
-  boost::system::error_code ignored;
-  head_ = boost::json::parse(response.body, ignored);
+  head_ = exact_json::parse_or_null(response.body);
   std::optional<state_table::rows> rows{std::in_place};
   if (response.status != 200 || !head_.is_object()) {
     head_ = error_head(head_);
@@ -127,47 +124,43 @@ void watched_view::absorb(const net::http_response& response, base::wall_time no
   }
   if (!rows)
     return;
-  (*rows)["#"] = serialize(head_);
+  (*rows)["#"] = head_.written();
   (*rows)["#at"] = std::to_string(base::to_unix_ms(now));
   table_.replace(std::move(*rows));
 }
 
 state_table::rows watched_view::take_list() {
   state_table::rows rows;
-  boost::json::array order;
-  auto& head = head_.get_object();
-  if (auto* entries = head[kind_->list].if_array())
-    for (auto& entry : *entries) {
-      if (auto* fields = entry.if_object()) { // they would change every row at every read; `since` says the same
-        fields->erase("in_state_ms");
-        fields->erase("in_phase_ms");
-      }
-      auto key = row_key(*kind_, entry);
-      if (rows.emplace(key, serialize(entry)).second)
-        order.emplace_back(key);
-    }
-  head.erase(kind_->list);
-  head["order"] = std::move(order);
+  exact_json::value order{exact_json::value::kind::array};
+  for (auto listed = head_.take(kind_->list); auto& entry : listed.items) {
+    entry.take("in_state_ms"); // they would change every row at every read; `since` says the same
+    entry.take("in_phase_ms");
+    const auto key = row_key(*kind_, entry);
+    if (rows.emplace(key, entry.written()).second)
+      order.items.push_back(exact_json::value::of_string(key));
+  }
+  head_.set("order", std::move(order));
   return rows;
 }
 
 /// Only what is new is read. None: more has happened than one response holds, or the node has restarted. The next
 /// request then reads the latest events anew, so the table never has a gap.
 std::optional<state_table::rows> watched_view::take_events() {
-  const auto& fresh = json_access::list(head_, "events");
-  const auto last = json_access::number(head_, "last_seq");
+  const auto fresh = head_["events"].list();
+  const auto last = head_["last_seq"].integer();
   const auto before = std::exchange(events_read_, last);
-  if (before != 0 && (fresh.size() >= limit_ || last < before || json_access::member(head_, "gap") == true)) {
+  if (before != 0 && (fresh.size() >= limit_ || last < before || head_["gap"].is_true())) {
     events_read_ = 0;
     return std::nullopt;
   }
   if (before == 0)
     events_.clear();
   for (const auto& each : fresh)
-    events_[json_access::number(each, "seq")] = serialize(each);
+    events_[each["seq"].integer()] = each.written();
   while (events_.size() > limit_)
     events_.erase(events_.begin());
-  head_ = boost::json::object{{"last_seq", last}};
+  head_ = {};
+  head_.set("last_seq", exact_json::value::of_integer(last));
   state_table::rows rows;
   for (const auto& [number, json] : events_)
     rows.emplace(std::to_string(number), json);

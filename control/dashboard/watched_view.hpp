@@ -4,8 +4,7 @@
 #include "control/stream/state_table.hpp"
 #include "runtime/base/result.hpp"
 #include "runtime/base/time.hpp"
-
-#include <boost/json/value.hpp>
+#include "runtime/exact_json/value.hpp"
 
 #include <cstdint>
 #include <map>
@@ -48,7 +47,7 @@ public:
   [[nodiscard]] const state_table& table() const noexcept { return table_; }
 
   /// Row `#`; null before the first response.
-  [[nodiscard]] const boost::json::value& head() const noexcept { return head_; }
+  [[nodiscard]] const exact_json::value& head() const noexcept { return head_; }
 
 private:
   watched_view(const view_kind& kind, view_request wanted, std::uint64_t limit);
@@ -59,7 +58,7 @@ private:
   const view_kind* kind_;
   view_request wanted_;
   std::uint64_t limit_;
-  boost::json::value head_;
+  exact_json::value head_;
   state_table table_;
   std::map<std::int64_t, std::string> events_; // the latest, by number
   std::int64_t events_read_ = 0;               // the node's last number then; 0: read the latest anew

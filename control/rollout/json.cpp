@@ -1,10 +1,8 @@
 #include "control/rollout/json.hpp"
 
-#include "control/dashboard/json_access.hpp"
 #include "control/generated/config.hpp"
+#include "runtime/exact_json/value.hpp"
 
-#include <boost/json/parse.hpp>
-#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -57,20 +55,15 @@ api::rollout_node describe_node(const member& node, const cluster_state& state) 
           .after_restart = report.after_restart};
 }
 
-boost::json::value parse_local(std::string_view json) {
-  boost::json::error_code ignored;
-  return boost::json::parse(json, ignored);
-}
-
-std::string obstacle_in(const boost::json::value& plan) {
-  for (const auto& pool : json_access::list(plan, "pools"))
-    if (auto obstacle = json_access::text(pool, "obstacle"); !obstacle.empty())
+std::string obstacle_in(const exact_json::value& plan) {
+  for (const auto& pool : plan["pools"].list())
+    if (auto obstacle = pool["obstacle"].string(); !obstacle.empty())
       return obstacle;
-  for (const auto& child : json_access::list(plan, "children")) {
-    const auto effect = json_access::text(child, "effect");
-    const bool loses = effect == "stop" || effect == "replace" || json_access::member(child, "cancels_orders") == true;
-    if (const auto open = json_access::number(child, "orders_open"); loses && open > 0)
-      return fmt::format("{} would lose its open orders ({})", json_access::text(child, "path"), open);
+  for (const auto& child : plan["children"].list()) {
+    const auto& effect = child["effect"].string();
+    const bool loses = effect == "stop" || effect == "replace" || child["cancels_orders"].is_true();
+    if (const auto open = child["orders_open"].integer(); loses && open > 0)
+      return fmt::format("{} would lose its open orders ({})", child["path"].string(), open);
   }
   return {};
 }
@@ -126,7 +119,7 @@ std::string plan_json(std::uint64_t index, std::string_view hash, std::span<cons
                                    .role = consensus::word_of(each.node.role),
                                    .answer = each.answer ? word : "away",
                                    .reason = answer.reason,
-                                   .plan = api::verbatim{boost::json::serialize(parse_local(answer.plan))}};
+                                   .plan = api::verbatim{exact_json::parse_or_null(answer.plan).written()}};
   };
   return api::to_json(api::cluster_config_plan{.index = index,
                                                .hash = hash,
@@ -147,38 +140,36 @@ std::string report_json(std::string_view result, std::uint64_t number, std::span
 }
 
 plan_summary summarize_plan(std::string_view json) {
-  auto plan = parse_local(json);
+  auto plan = exact_json::parse_or_null(json);
   if (!plan.is_object())
     return {};
-  auto& members = plan.get_object();
-  members["overridden"] = boost::json::array{}; // it compares with the composed text, which nobody wrote
-  plan_summary summary{boost::json::serialize(plan), members["changes"] == true, obstacle_in(plan)};
+  plan.set("overridden", {exact_json::value::kind::array}); // it compares with the composed text, which nobody wrote
+  plan_summary summary{plan.written(), plan["changes"].is_true(), obstacle_in(plan)};
   while (summary.json.size() > plan_bytes_max) {
-    const auto children = json_access::list(plan, "children").size();
-    for (auto& [name, each] : members)
-      if (each.is_array())
-        each.get_array().resize(each.get_array().size() / 2);
-    members["children_left_out"] =
-        json_access::number(plan, "children_left_out") + static_cast<std::int64_t>(children - children / 2);
-    auto shorter = boost::json::serialize(plan);
+    const auto children = plan["children"].list().size();
+    for (auto& member : plan.items)
+      if (member.is_array())
+        member.items.resize(member.items.size() / 2);
+    const auto left_out = plan["children_left_out"].integer() + static_cast<std::int64_t>(children - children / 2);
+    plan.set("children_left_out", exact_json::value::of_integer(left_out));
+    auto shorter = plan.written();
     summary.json = shorter.size() < summary.json.size() ? std::move(shorter) : std::string{};
   }
   return summary;
 }
 
 std::string pool_removed_by(std::string_view plan) {
-  const auto read = parse_local(plan);
-  for (const auto& pool : json_access::list(read, "pools"))
-    if (json_access::text(pool, "effect") == "remove")
-      return json_access::text(pool, "name");
+  const auto read = exact_json::parse_or_null(plan);
+  for (const auto& pool : read["pools"].list())
+    if (pool["effect"].string() == "remove")
+      return pool["name"].string();
   return {};
 }
 
 local_status local_status_of(std::string_view json) {
-  const auto status = parse_local(json);
-  return {static_cast<std::uint64_t>(json_access::number(status, "version")),
-          static_cast<std::uint32_t>(json_access::list(status, "after_restart").size()),
-          !json_access::text(status, "drift").empty()};
+  const auto status = exact_json::parse_or_null(json);
+  return {static_cast<std::uint64_t>(status["version"].integer()),
+          static_cast<std::uint32_t>(status["after_restart"].list().size()), !status["drift"].string().empty()};
 }
 
 } // namespace cafnode::control::rollout

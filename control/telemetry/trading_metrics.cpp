@@ -5,13 +5,11 @@
 #include "actors/risk/risk_board.hpp"
 #include "actors/venues/refusal_reason.hpp"
 #include "control/dashboard/dashboard_inputs.hpp"
-#include "control/dashboard/json_access.hpp"
 #include "control/pools/pool_orders.hpp"
 #include "control/strategies/strategy_json.hpp"
 #include "runtime/cluster/master/master_board.hpp"
+#include "runtime/exact_json/value.hpp"
 #include "runtime/observe/metric_names.hpp"
-
-#include <boost/json/parse.hpp>
 
 #include <algorithm>
 #include <cmath>
@@ -82,15 +80,14 @@ void add_margin_readings(observe::registry& to, const risk::exchange_account& ac
 
 /// Of each key and pool, the instrument that is nearest to its limit.
 void add_position_limit_readings(observe::registry& to, const node_views& views) {
-  boost::system::error_code ignored;
-  const auto all = boost::json::parse(strategies_json(views), ignored);
+  const auto all = exact_json::parse_or_null(strategies_json(views));
   for (const bool is_key : {true, false})
-    for (const auto& holder : json_access::list(all, is_key ? "keys" : "pools")) {
+    for (const auto& holder : all[is_key ? "keys" : "pools"].list()) {
       std::int64_t percent = -1;
-      for (const auto& row : json_access::list(holder, "usage"))
-        if (!json_access::member(row, "used_percent").is_null())
-          percent = std::max(percent, json_access::number(row, "used_percent"));
-      if (const auto name = json_access::text(holder, "name"); percent >= 0)
+      for (const auto& row : holder["usage"].list())
+        if (!row["used_percent"].is_null())
+          percent = std::max(percent, row["used_percent"].integer());
+      if (const auto& name = holder["name"].string(); percent >= 0)
         put_reading(to, observe::metric::limit_used,
                     {is_key ? risk::key_scope(name) : risk::pool_scope(name), "position"},
                     static_cast<double>(percent) / 100);

@@ -71,7 +71,7 @@ auto private_reader(market_service& service, const trading_pool& pool, const std
 std::optional<venues::instrument_stats> stats_in_frame(const venues::data_dialect* dialect, std::string_view frame) {
   venues::instrument_stats stats;
   const bool is_read = dialect->stats_in_ticker != nullptr &&
-                       dialect->read_stats(dialect->stats_in_ticker(venues::json::tree_of(frame)), stats);
+                       dialect->read_stats(dialect->stats_in_ticker(exact_json::parse_or_null(frame)), stats);
   return is_read ? std::optional{stats} : std::nullopt;
 }
 

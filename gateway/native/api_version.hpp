@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/orders/order_stream.hpp"
-#include "gateway/rpc/params.hpp"
+#include "gateway/rpc/json.hpp"
 
 #include <cstdint>
 #include <functional>

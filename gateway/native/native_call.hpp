@@ -6,7 +6,7 @@
 #include "gateway/native/native_json.hpp"
 #include "gateway/native/rpc_responder.hpp"
 #include "gateway/native/status_reader.hpp"
-#include "gateway/rpc/params.hpp"
+#include "gateway/rpc/json.hpp"
 
 #include <functional>
 #include <memory>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gateway/rpc/params.hpp"
+#include "gateway/rpc/json.hpp"
 
 #include <array>
 #include <span>

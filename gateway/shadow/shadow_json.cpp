@@ -272,7 +272,7 @@ std::string passed_message(std::string_view channel, const market_update& update
   if (!frame || frame.value()["params"]["data"].is(json::kind::null))
     return {};
   auto out = begin_subscription(channel);
-  frame.value()["params"]["data"].write(out);
+  out.raw(frame.value()["params"]["data"].written());
   return end_subscription(out);
 }
 

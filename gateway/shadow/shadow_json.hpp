@@ -4,7 +4,7 @@
 #include "actors/session/order_messages.hpp"
 #include "gateway/market/exchange_read.hpp"
 #include "gateway/market/topic.hpp"
-#include "gateway/rpc/params.hpp"
+#include "gateway/rpc/json.hpp"
 #include "gateway/rpc/request.hpp"
 
 #include <string>

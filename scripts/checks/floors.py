@@ -11,6 +11,7 @@ import sys
 import tree
 
 BASE = "runtime/base"
+JSON = "runtime/exact_json"
 TERMINAL = "runtime/terminal"
 OBSERVE = "runtime/observe"
 CONF = "conf"
@@ -57,12 +58,13 @@ CLIENT = "clients/cpp"
 EDGES = {
     BASE: set(),
     CLIENT: {BASE},
+    JSON: {BASE},
     TERMINAL: {BASE},
     OBSERVE: {BASE},
     CONF: {BASE},
     CONFIG_STORE: {BASE},
     STORE: {BASE},
-    VENUES: {BASE},
+    VENUES: {BASE, JSON},
     ORDERS: {BASE, STORE, VENUES},
     RISK: {BASE, VENUES, ORDERS},
     PROCESS: {BASE},
@@ -71,7 +73,7 @@ EDGES = {
     FAULTS: {BASE, PROCESS},
     IDENTITY: {BASE},
     CONSENSUS: {BASE, STORE},
-    CLUSTER: {BASE, STORE, CONSENSUS, OBSERVE, PROCESS, SUPERVISORS, IDENTITY, NET, HOST},
+    CLUSTER: {BASE, JSON, STORE, CONSENSUS, OBSERVE, PROCESS, SUPERVISORS, IDENTITY, NET, HOST},
     NET: {BASE, OBSERVE},
     HOST: {BASE, OBSERVE, CONF, PROCESS, SUPERVISORS, NET},
     EGRESS: {BASE, OBSERVE, CONF, VENUES, PROCESS, SUPERVISORS, NET, CONSENSUS},
@@ -81,15 +83,15 @@ EDGES = {
     TRADING: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION, POOL,
               EGRESS},
     HISTORY: {BASE, CONFIG_STORE, ORDERS, RISK},
-    CONTROL: {BASE, OBSERVE, CONF, VENUES, ORDERS, PROCESS, SUPERVISORS, FAULTS, NET, HOST, SESSION, CONFIG_STORE,
+    CONTROL: {BASE, JSON, OBSERVE, CONF, VENUES, ORDERS, PROCESS, SUPERVISORS, FAULTS, NET, HOST, SESSION, CONFIG_STORE,
               CONSENSUS, CLUSTER, POOL, RISK, EGRESS, TRADING, HISTORY},
-    GATEWAY: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, NET, SESSION, POOL, CLUSTER, CONTROL, EGRESS, TRADING,
+    GATEWAY: {BASE, JSON, OBSERVE, CONF, VENUES, ORDERS, RISK, NET, SESSION, POOL, CLUSTER, CONTROL, EGRESS, TRADING,
               PROCESS, SUPERVISORS, HISTORY},
     WEB: {CONTROL},
     # No host: sockets, threads, disks and clocks are given to it, so that it runs in virtual time as well.
     ASSEMBLY: {BASE, OBSERVE, CONF, ORDERS, PROCESS, SUPERVISORS, CLUSTER, EGRESS, SESSION, POOL, TRADING, CONTROL,
                GATEWAY},
-    "apps": {BASE, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS, IDENTITY, NET,
+    "apps": {BASE, JSON, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS, IDENTITY, NET,
              CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY, EGRESS, ASSEMBLY,
              TRADING, HISTORY},
     # What a user of the installed library has.
@@ -107,7 +109,7 @@ EDGES = {
     VIRTUAL_SIM: {BASE, LINE, ENGINE, SIM_HOST, DIALECTS},
     "sim": {BASE, LINE, ENGINE, SIM_HOST, DIALECTS, WIRE},
     # A node and an exchange in one virtual time: what is real in each, and nothing of the programs around them.
-    "chaos": {BASE, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
+    "chaos": {BASE, JSON, TERMINAL, OBSERVE, CONF, CONFIG_STORE, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
               NET, IDENTITY, CONSENSUS, CLUSTER, SESSION, CONTROL, *SIMULATED, VIRTUAL_SIM, SHIM, WAYS,
               POOL, RISK, EGRESS, GATEWAY, ASSEMBLY, TRADING, "apps", CLIENT},
     # What a network does to what it carries, and the same for real sockets.
@@ -130,8 +132,8 @@ ALONE = {EXAMPLES}  # projects of their own: they include their own headers as t
 WALLS = {
     "Beast": (r"boost/beast", {NET, WIRE, "bench", CLIENT}),
     "Asio": (r"boost/asio", {NET, CLUSTER, HOST, CONTROL, SESSION, "apps", WIRE, "sim", SHIM, "bench", CLIENT}),
-    "Boost.JSON": (r"boost/json", {VENUES, CONTROL, "apps", *(SIMULATED - {LINE, ENGINE}), VIRTUAL_SIM, "sim",
-                                   "chaos", "bench", GATEWAY, CLUSTER, CLIENT}),
+    "Boost.JSON": (r"boost/json", {JSON, "apps", *(SIMULATED - {LINE, ENGINE}), VIRTUAL_SIM, "sim",
+                                   "chaos", "bench", CLUSTER, CLIENT}),
     "CAF": (r"caf/", {PROCESS, VIRTUAL, SUPERVISORS, FAULTS, CLUSTER, HOST, SESSION, CONTROL, EXAMPLES, "apps", "chaos",
                       POOL, "bench", GATEWAY, EGRESS, ASSEMBLY, TRADING}),
     "yaml-cpp": (r"yaml-cpp/", {CONF}),

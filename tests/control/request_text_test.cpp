@@ -1,4 +1,3 @@
-#include "control/json_keys.hpp"
 #include "control/request_text.hpp"
 #include "tests/control/orders/gate_rig.hpp"
 
@@ -142,15 +141,9 @@ SCENARIO("a field that is there twice is refused, however it is spelt") {
   for (const std::string first : {"amount", "\\u0061mount"}) {
     const auto answer = rig.ask("POST", "/api/v1/orders", "{\"" + first + R"(":"1","amount":"1000",)" + rest + "}");
     CHECK(answer->response.status == 400);
-    CHECK(answer->at("/error/message") == "the body has a field twice");
+    CHECK(answer->at("/error/message") == "amount is there twice");
   }
   CHECK(rig.reached() == 0);
-}
-
-SCENARIO("members are counted in the outermost object only, and not within strings") {
-  CHECK(control::count_members("{}") == 0);
-  CHECK(control::count_members(R"({"a":1,"a":2})") == 2);
-  CHECK(control::count_members(R"({"a:b":":","c":{"d":1,"e":[{"f":1}]},"g\":":"\\"})") == 3);
 }
 
 SCENARIO("a method that does not work here says in Allow which ones do") {

@@ -15,12 +15,11 @@ cafnode_fuzz(etcd_fuzz SOURCES etcd_fuzz.cpp DEPS cafnode::etcd_gateway cafnode:
 # The gateway's readers by their sources: its library would bring the whole node into this build.
 if(CAFNODE_FUZZ)
   set(readers actors/risk/position_book.cpp actors/risk/rule_book.cpp control/json_writer.cpp control/request_text.cpp
-    gateway/rpc/credentials.cpp gateway/rpc/json.cpp gateway/rpc/params.cpp gateway/rpc/request.cpp
-    gateway/rpc/plain_request.cpp
+    control/params.cpp gateway/rpc/credentials.cpp gateway/rpc/request.cpp gateway/rpc/plain_request.cpp
     gateway/shadow/http_input.cpp runtime/net/http_target.cpp runtime/net/signing.cpp runtime/observe/timestamp.cpp)
   list(TRANSFORM readers PREPEND "${PROJECT_SOURCE_DIR}/")
   add_library(gateway_readers STATIC ${readers})
-  target_link_libraries(gateway_readers PUBLIC cafnode::base PRIVATE Boost::json OpenSSL::Crypto fmt::fmt)
+  target_link_libraries(gateway_readers PUBLIC cafnode::base cafnode::exact_json PRIVATE OpenSSL::Crypto fmt::fmt)
 endif()
 cafnode_fuzz(rpc_fuzz SOURCES rpc_fuzz.cpp DEPS gateway_readers)
 cafnode_fuzz(shadow_fuzz SOURCES shadow_fuzz.cpp DEPS gateway_readers)

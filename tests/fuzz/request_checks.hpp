@@ -1,6 +1,6 @@
 #pragma once
 
-#include "gateway/rpc/params.hpp"
+#include "gateway/rpc/json.hpp"
 #include "gateway/rpc/plain_request.hpp"
 #include "gateway/rpc/request.hpp"
 #include "runtime/base/invariant.hpp"

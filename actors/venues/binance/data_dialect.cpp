@@ -16,10 +16,10 @@ std::vector<data_call> stats_calls(const std::string& instrument, const venues::
 }
 
 bool read_stats(const tree& result, venues::instrument_stats& to) {
-  if (const auto interest = result["openInterest"].rounded())
+  if (const auto interest = venues::rounded_in(result["openInterest"]))
     to.open_interest = interest;
-  if (const auto next_ms = result["nextFundingTime"].whole(); next_ms != 0) {
-    to.funding_rate = result["lastFundingRate"].rounded();
+  if (const auto next_ms = venues::whole_in(result["nextFundingTime"]); next_ms != 0) {
+    to.funding_rate = venues::rounded_in(result["lastFundingRate"]);
     to.next_funding_ms = next_ms;
   }
   return !result["symbol"].text.empty();

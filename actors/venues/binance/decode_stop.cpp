@@ -35,8 +35,8 @@ void read_algo_state(const std::string& status, const std::string& reason, algo_
 bool read_algo(venues::json::reader& in, const venues::json::tree& row, const algo_keys& keys, algo_row& to) {
   const auto& type = row[keys.type].text;
   const bool is_market = type.ends_with("_MARKET");
-  const auto price = is_market ? base::numeric{} : row[keys.price].exact();
-  const auto trigger_price = row[keys.trigger_price].exact();
+  const auto price = is_market ? base::numeric{} : venues::exact_in(row[keys.price]);
+  const auto trigger_price = venues::exact_in(row[keys.trigger_price]);
   auto& stop = to.order;
   stop.order_id = row[keys.id].text;
   stop.label = row[keys.label].text;
@@ -49,7 +49,7 @@ bool read_algo(venues::json::reader& in, const venues::json::tree& row, const al
   stop.side = row[keys.side].text == "BUY" ? venues::side::buy : venues::side::sell;
   stop.kind = is_market ? venues::order_kind::market : venues::order_kind::limit;
   stop.price = *price;
-  stop.amount = row[keys.amount].exact().value_or(base::numeric{});
+  stop.amount = venues::exact_in(row[keys.amount]).value_or(base::numeric{});
   if (stop.amount.is_zero()) // it closes a whole position
     stop.lacks |= venues::field_amount;
   stop.reduce_only = row[keys.reduce_only].text == "true";
@@ -65,8 +65,8 @@ bool read_row(venues::json::reader& in, algo_row& to) {
   venues::json::tree row;
   if (!read_tree(in, row) || !read_algo(in, row, long_algo_keys, to))
     return false;
-  to.order.created_ms = row["createTime"].whole();
-  to.order.updated_ms = row["updateTime"].whole();
+  to.order.created_ms = venues::whole_in(row["createTime"]);
+  to.order.updated_ms = venues::whole_in(row["updateTime"]);
   return true;
 }
 
@@ -74,7 +74,7 @@ bool read_algo_update(venues::json::reader& in, algo_row& to) {
   venues::json::tree event;
   if (!read_tree(in, event) || !read_algo(in, event["o"], short_algo_keys, to))
     return false;
-  to.order.updated_ms = event["T"].whole();
+  to.order.updated_ms = venues::whole_in(event["T"]);
   to.order.created_ms = to.order.state == venues::order_state::untriggered ? to.order.updated_ms : 0;
   return true;
 }

@@ -23,9 +23,9 @@ std::array<std::size_t, 2> load_of(venues::market_feed feed, std::string_view, c
 }
 
 std::string account_id_in(std::string_view result) {
-  const auto answer = venues::json::tree_of(result);
+  const auto answer = exact_json::parse_or_null(result);
   const auto& alias = answer.at(0)["accountAlias"];
-  return alias.is_string ? alias.text.substr(0, 64) : std::string{};
+  return alias.is_string() ? alias.text.substr(0, 64) : std::string{};
 }
 
 } // namespace cafnode::binance

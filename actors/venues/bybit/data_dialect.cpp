@@ -29,12 +29,14 @@ std::vector<data_call> stats_calls(const std::string& instrument, const venues::
 
 bool read_stats(const tree& result, venues::instrument_stats& to) {
   const auto& row = result["list"].at(0);
-  to.next_funding_ms = row["nextFundingTime"].whole();
-  to.funding_rate = to.next_funding_ms != 0 ? row["fundingRate"].rounded() : std::nullopt;
+  to.next_funding_ms = venues::whole_in(row["nextFundingTime"]);
+  to.funding_rate = to.next_funding_ms != 0 ? venues::rounded_in(row["fundingRate"]) : std::nullopt;
   constexpr std::int64_t hours_max = 1'000;
-  if (const auto hours = row["fundingIntervalHour"].whole(); to.funding_rate && hours > 0 && hours < hours_max)
+  if (const auto hours = venues::whole_in(row["fundingIntervalHour"]);
+      to.funding_rate && hours > 0 && hours < hours_max)
     to.funding_interval_ms = std::chrono::milliseconds{std::chrono::hours{hours}}.count();
-  if (const auto both_sides = row["openInterest"].rounded()) // it counts the long and the short of each contract
+  if (const auto both_sides =
+          venues::rounded_in(row["openInterest"])) // it counts the long and the short of each contract
     to.open_interest = base::numeric::from_units(both_sides->units() / 2);
   return !row["symbol"].text.empty();
 }

@@ -178,16 +178,16 @@ bool may_be_stop(const venues::order_report& order, const order_words& words) no
   if (!read_tree(in, row))
     return false;
   auto& order = to.order;
-  const auto price = row["triggerPrice"].exact().value_or(base::numeric{});
+  const auto price = venues::exact_in(row["triggerPrice"]).value_or(base::numeric{});
   if (price.is_zero() || !order.filled.is_zero()) // a trailing stop has neither a trigger nor a label at first
     return order.state != order_state::untriggered || order.label.empty() ||
            in.fail(fault_kind::bad_number, "cannot be read", "triggerPrice");
-  const bool is_loss = (row["triggerDirection"].whole() == 1) == (order.side == venues::side::buy);
+  const bool is_loss = (venues::whole_in(row["triggerDirection"]) == 1) == (order.side == venues::side::buy);
   order.trigger = {price, is_loss ? venues::stop_kind::stop_loss : venues::stop_kind::take_profit,
                    row["triggerBy"].text == "MarkPrice" ? venues::price_source::mark : venues::price_source::last};
   if (order.state == order_state::rejected && order.cause() != cancel_cause::duplicate_label &&
       (order.cause() == cancel_cause::reduce_only ||
-       row["updatedTime"].whole() - row["createdTime"].whole() > arrival_max_ms))
+       venues::whole_in(row["updatedTime"]) - venues::whole_in(row["createdTime"]) > arrival_max_ms))
     order.state = order_state::cancelled;
   return true;
 }

@@ -20,9 +20,9 @@ std::array<std::size_t, 2> load_of(venues::market_feed feed, std::string_view in
 }
 
 std::string account_id_in(std::string_view result) {
-  const auto answer = venues::json::tree_of(result);
+  const auto answer = exact_json::parse_or_null(result);
   const auto& id = answer["userID"];
-  return !id.is_string && id.whole() > 0 ? std::to_string(id.whole()) : std::string{};
+  return !id.is_string() && venues::whole_in(id) > 0 ? std::to_string(venues::whole_in(id)) : std::string{};
 }
 
 } // namespace cafnode::bybit

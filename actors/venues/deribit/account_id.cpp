@@ -5,9 +5,9 @@
 namespace cafnode::deribit {
 
 std::string account_id_in(std::string_view result) {
-  const auto answer = venues::json::tree_of(result);
+  const auto answer = exact_json::parse_or_null(result);
   const auto& id = answer["id"];
-  return !id.is_string && id.whole() > 0 ? std::to_string(id.whole()) : std::string{};
+  return !id.is_string() && venues::whole_in(id) > 0 ? std::to_string(venues::whole_in(id)) : std::string{};
 }
 
 } // namespace cafnode::deribit

@@ -21,17 +21,17 @@ std::vector<data_call> stats_calls(const std::string& instrument, const venues::
 
 bool read_stats(const tree& result, venues::instrument_stats& to) {
   const auto& greeks = result["greeks"];
-  to = {.funding_rate = result["funding_8h"].rounded(),
-        .open_interest = result["open_interest"].rounded(),
-        .mark_iv = result["mark_iv"].rounded(),
-        .bid_iv = result["bid_iv"].rounded(),
-        .ask_iv = result["ask_iv"].rounded(),
-        .underlying_price = result["underlying_price"].rounded(),
-        .delta = greeks["delta"].rounded(),
-        .gamma = greeks["gamma"].rounded(),
-        .vega = greeks["vega"].rounded(),
-        .theta = greeks["theta"].rounded(),
-        .rho = greeks["rho"].rounded()};
+  to = {.funding_rate = venues::rounded_in(result["funding_8h"]),
+        .open_interest = venues::rounded_in(result["open_interest"]),
+        .mark_iv = venues::rounded_in(result["mark_iv"]),
+        .bid_iv = venues::rounded_in(result["bid_iv"]),
+        .ask_iv = venues::rounded_in(result["ask_iv"]),
+        .underlying_price = venues::rounded_in(result["underlying_price"]),
+        .delta = venues::rounded_in(greeks["delta"]),
+        .gamma = venues::rounded_in(greeks["gamma"]),
+        .vega = venues::rounded_in(greeks["vega"]),
+        .theta = venues::rounded_in(greeks["theta"]),
+        .rho = venues::rounded_in(greeks["rho"])};
   to.funding_interval_ms = to.funding_rate ? std::chrono::milliseconds{std::chrono::hours{8}}.count() : 0;
   return !result["instrument_name"].text.empty();
 }
@@ -47,9 +47,11 @@ data_call candles_call(const venues::candle_query& wanted, std::int64_t /*now_ms
 }
 
 bool read_candles(const tree& result, const venues::venue_settings& /*own*/, std::vector<venues::candle>& to) {
-  tree rows{.is_list = result["ticks"].is_list || result["status"].text == "no_data"};
+  if (!result["ticks"].is_array() && result["status"].text != "no_data")
+    return false;
+  tree rows{tree::kind::array};
   for (std::size_t at = 0; at < result["ticks"].items.size(); ++at) {
-    auto& row = rows.items.emplace_back(tree{.is_list = true});
+    auto& row = rows.items.emplace_back(tree{tree::kind::array});
     for (const auto* column : {"ticks", "open", "high", "low", "close", "volume"})
       row.items.push_back(result[column].at(at));
   }
@@ -76,7 +78,7 @@ bool read_funding(const tree& result, venues::funding_cursor& at, std::vector<ve
   for (auto added = known; added < to.size(); ++added)
     to[added].currency = perpetual_currencies.at(at.part);
   at.page = result["continuation"].text;
-  if (at.page == "none" || rows.items.empty() || rows.items.back()["timestamp"].whole() < at.from_ms)
+  if (at.page == "none" || rows.items.empty() || venues::whole_in(rows.items.back()["timestamp"]) < at.from_ms)
     at.page.clear();
   return is_read;
 }
@@ -92,10 +94,10 @@ data_call delivery_call(const std::string& currency, const std::string& page) {
 bool read_deliveries(const tree& result, std::string& page, std::vector<venues::delivery>& to) {
   for (const auto& row : result["settlements"].items)
     // Its `index_price` is that of the coin, also for an option.
-    if (const auto price = row["mark_price"].rounded(); price && row["type"].text == "delivery")
-      to.push_back({row["instrument_name"].text, *price, row["timestamp"].whole()});
+    if (const auto price = venues::rounded_in(row["mark_price"]); price && row["type"].text == "delivery")
+      to.push_back({row["instrument_name"].text, *price, venues::whole_in(row["timestamp"])});
   page = result["continuation"].text == "none" ? "" : result["continuation"].text;
-  return result["settlements"].is_list;
+  return result["settlements"].is_array();
 }
 
 std::string_view why_no_leverage(base::numeric /*leverage*/, const venues::venue_settings& /*own*/) {

@@ -208,7 +208,7 @@ bool settle_order(reader& in, venues::order_report& order) {
                        row["trigger_order_id"].text.empty());
   if (!is_own)
     return true;
-  const auto trigger_price = row["trigger_price"].exact();
+  const auto trigger_price = venues::exact_in(row["trigger_price"]);
   if (!trigger_price)
     return in.fail(fault_kind::bad_number, "cannot be read", "trigger_price");
   to.trigger = {*trigger_price,

@@ -24,12 +24,12 @@ std::vector<data_call> stats_calls(const std::string& instrument, const venues::
 
 bool read_stats(const tree& result, venues::instrument_stats& to) {
   const auto& row = result.at(0);
-  if (const auto interest = row["oi"].rounded())
+  if (const auto interest = venues::rounded_in(row["oi"]))
     to.open_interest = interest;
-  if (const auto rate = row["fundingRate"].rounded()) {
+  if (const auto rate = venues::rounded_in(row["fundingRate"])) {
     to.funding_rate = rate;
-    to.next_funding_ms = row["fundingTime"].whole(); // `nextFundingTime` is the one after that
-    const auto later_ms = row["nextFundingTime"].whole();
+    to.next_funding_ms = venues::whole_in(row["fundingTime"]); // `nextFundingTime` is the one after that
+    const auto later_ms = venues::whole_in(row["nextFundingTime"]);
     to.funding_interval_ms =
         to.next_funding_ms > 0 && later_ms > to.next_funding_ms ? later_ms - to.next_funding_ms : 0;
   }

@@ -19,7 +19,7 @@ void read_stop_state(const venues::json::tree& row, venues::order_report& to) {
   } else if (state == "order_failed") {
     const auto& code = row["failCode"];
     to.state = venues::order_state::cancelled;
-    to.cancel_reason = known_errors().meaning_of(code.whole()).reason == venues::refusal_reason::not_reducing
+    to.cancel_reason = known_errors().meaning_of(venues::whole_in(code)).reason == venues::refusal_reason::not_reducing
                            ? "reduce_only"
                            : "order_failed_" + code.text.substr(0, 16);
   }
@@ -29,9 +29,9 @@ bool read_stop_row(reader& in, stop_row& to) {
   venues::json::tree row;
   if (!read_tree(in, row))
     return false;
-  const bool is_loss = !row["slTriggerPx"].exact().value_or(base::numeric{}).is_zero();
-  const auto trigger_price = row[is_loss ? "slTriggerPx" : "tpTriggerPx"].exact();
-  const auto price = row[is_loss ? "slOrdPx" : "tpOrdPx"].exact();
+  const bool is_loss = !venues::exact_in(row["slTriggerPx"]).value_or(base::numeric{}).is_zero();
+  const auto trigger_price = venues::exact_in(row[is_loss ? "slTriggerPx" : "tpTriggerPx"]);
+  const auto price = venues::exact_in(row[is_loss ? "slOrdPx" : "tpOrdPx"]);
   auto& stop = to.order;
   stop.order_id = row["algoId"].text;
   stop.label = row["algoClOrdId"].text;
@@ -45,12 +45,12 @@ bool read_stop_row(reader& in, stop_row& to) {
   stop.side = row["side"].text == "buy" ? venues::side::buy : venues::side::sell;
   stop.price = std::max(price.value_or(base::numeric{}), base::numeric{}); // -1 is the market
   stop.kind = stop.price.is_zero() ? venues::order_kind::market : venues::order_kind::limit;
-  stop.amount = row["sz"].exact().value_or(base::numeric{});
+  stop.amount = venues::exact_in(row["sz"]).value_or(base::numeric{});
   if (stop.amount.is_zero()) // it closes a whole position
     stop.lacks |= venues::field_amount;
   stop.reduce_only = row["reduceOnly"].text == "true";
-  stop.created_ms = row["cTime"].whole();
-  stop.updated_ms = std::max(stop.created_ms, row["uTime"].whole());
+  stop.created_ms = venues::whole_in(row["cTime"]);
+  stop.updated_ms = std::max(stop.created_ms, venues::whole_in(row["uTime"]));
   read_stop_state(row, stop);
   const auto& made = row["ordIdList"].items.empty() ? row["ordId"] : row["ordIdList"].at(0);
   if (stop.state == venues::order_state::triggered && made.text != "0")

@@ -71,7 +71,7 @@ def word_reader(of: Field, words: Words) -> str:
     }};
     template<class Value>
     [[nodiscard]] Value word(const meanings<Value>& of{parameter}) {{
-      return reader_.word<Value>(name_, {{{pairs}}}{argument});
+      return field::word<Value>({{{pairs}}}{argument});
     }}
   }}"""
 
@@ -114,7 +114,7 @@ def received_lines(of: Object) -> Iterator[str]:
     yield "  using received_json::received_json;"
     for each in of.fields:
         view = f"received<{type_of(each.type.item if isinstance(each.type, OrNull) else each.type)}>"
-        found = f'json_access::member(json(), "{each.name}")'
+        found = f'json()["{each.name}"]'
         yield f"  auto {identifier(each.name)}() const {{ return {view}{{{found}}}; }}"
     yield "};"
 

@@ -3,4 +3,4 @@ cafnode_module(etcd_gateway
   HEADERS gateway_client.hpp gateway_json.hpp
   SOURCES gateway_client.cpp gateway_json.cpp
   DEPS cafnode::base cafnode::net
-  PRIVATE_DEPS Boost::json OpenSSL::Crypto Threads::Threads fmt::fmt)
+  PRIVATE_DEPS cafnode::exact_json Boost::json OpenSSL::Crypto Threads::Threads fmt::fmt)

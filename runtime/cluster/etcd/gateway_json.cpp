@@ -1,5 +1,7 @@
 #include "runtime/cluster/etcd/gateway_json.hpp"
 
+#include "runtime/exact_json/value.hpp"
+
 #include <boost/json.hpp>
 #include <fmt/format.h>
 #include <openssl/evp.h>
@@ -72,14 +74,21 @@ json::array json_of(const std::vector<Item>& items) {
   return all;
 }
 
-// These throw where a field has another type.
+using exact_json::value;
 
-std::string_view text_in(const json::object& from, std::string_view key) {
-  const auto* found = from.if_contains(key);
-  return found != nullptr ? std::string_view{found->as_string()} : std::string_view{};
+/// Null if it is absent: etcd leaves out what is zero or empty. Throws if it has another type.
+const value& field_in(const value& from, std::string_view key, value::kind type) {
+  const auto* found = from.find(key);
+  if (!from.is_object() || (found != nullptr && !found->is(type)))
+    throw std::invalid_argument{"another type"};
+  return from[key];
 }
 
-std::int64_t number_in(const json::object& from, std::string_view key) {
+std::string_view text_in(const value& from, std::string_view key) {
+  return field_in(from, key, value::kind::string).text;
+}
+
+std::int64_t number_in(const value& from, std::string_view key) {
   const auto text = text_in(from, key);
   std::int64_t number = 0;
   if (!text.empty() && std::from_chars(text.data(), text.data() + text.size(), number).ec != std::errc{})
@@ -87,19 +96,15 @@ std::int64_t number_in(const json::object& from, std::string_view key) {
   return number;
 }
 
-bool is_set(const json::object& from, std::string_view key) {
-  const auto* found = from.if_contains(key);
-  return found != nullptr && found->as_bool();
+bool is_set(const value& from, std::string_view key) {
+  return field_in(from, key, value::kind::boolean).is_true();
 }
 
-std::span<const json::value> list_in(const json::object& from, std::string_view key) {
-  const auto* found = from.if_contains(key);
-  return found != nullptr ? std::span{found->as_array().data(), found->as_array().size()}
-                          : std::span<const json::value>{};
+std::span<const value> list_in(const value& from, std::string_view key) {
+  return field_in(from, key, value::kind::array).items;
 }
 
-etcd::key_value key_value_of(const json::value& stored) {
-  const auto& fields = stored.as_object();
+etcd::key_value key_value_of(const value& fields) {
   return {from_base64(text_in(fields, "key")), from_base64(text_in(fields, "value")),
           number_in(fields, "mod_revision")};
 }
@@ -122,7 +127,7 @@ base::result<Value, etcd::failure> parsed(int status, std::string_view body, Rea
   if (status != 200)
     return base::failure{read_error(status, body)};
   try {
-    return read(json::parse(body).as_object());
+    return read(exact_json::parse_or_null(body));
   } catch (const std::exception&) {
     return base::failure{
         etcd::failure{etcd::failure::kind::unreachable, "its answer is not that of etcd's JSON gateway"}};
@@ -152,42 +157,44 @@ etcd::failure read_error(int status, std::string_view body) {
   if (status == 404)
     return {etcd::failure::kind::unreachable,
             "it has no JSON gateway (404): this is no client port, or etcd 3.4 lacks enable-grpc-gateway"};
-  boost::system::error_code ignored;
-  const auto said = json::parse(body, ignored);
-  for (const auto* pointer : {"/message", "/error/message", "/error"})
-    if (const auto* found = said.find_pointer(pointer, ignored); found != nullptr && found->is_string())
-      return failure_of(found->get_string());
+  const auto said = exact_json::parse_or_null(body);
+  for (const auto* message : {&said["message"], &said["error"]["message"], &said["error"]})
+    if (message->is_string())
+      return failure_of(message->text);
   return failure_of(fmt::format("status {}: {}", status, body.substr(0, error_bytes_max)));
 }
 
 etcd::outcome read_transaction(int status, std::string_view body) {
-  return parsed<etcd::reply>(status, body, [](const json::object& said) -> etcd::outcome {
-    etcd::reply made{number_in(said.at("header").as_object(), "revision"), is_set(said, "succeeded")};
+  return parsed<etcd::reply>(status, body, [](const value& said) -> etcd::outcome {
+    etcd::reply made{number_in(said["header"], "revision"), is_set(said, "succeeded")};
     for (const auto& each : list_in(said, "responses"))
-      if (const auto* range = each.as_object().if_contains("response_range"))
-        std::ranges::transform(list_in(range->as_object(), "kvs"), std::back_inserter(made.values), key_value_of);
+      if (const auto& range = field_in(each, "response_range", value::kind::object); range.is_object())
+        std::ranges::transform(list_in(range, "kvs"), std::back_inserter(made.values), key_value_of);
     return made;
   });
 }
 
 base::result<std::string, etcd::failure> read_token(int status, std::string_view body) {
-  return parsed<std::string>(status, body,
-                             [](const json::object& said) { return std::string{said.at("token").as_string()}; });
+  return parsed<std::string>(status, body, [](const value& said) {
+    if (!said["token"].is_string())
+      throw std::invalid_argument{"no token"};
+    return said["token"].text;
+  });
 }
 
 base::result<std::vector<etcd::key_value>, etcd::failure> read_watch_line(std::string_view line) {
   using events = std::vector<etcd::key_value>;
-  return parsed<events>(200, line, [line](const json::object& said) -> base::result<events, etcd::failure> {
-    if (said.contains("error"))
+  return parsed<events>(200, line, [line](const value& said) -> base::result<events, etcd::failure> {
+    if (said.find("error") != nullptr)
       return base::failure{read_error(200, line)};
-    const auto& result = said.at("result").as_object();
+    const auto& result = said["result"];
     if (number_in(result, "compact_revision") != 0)
       return base::failure{failure_of("the revision was compacted")};
     if (is_set(result, "canceled"))
       return base::failure{failure_of(text_in(result, "cancel_reason"))};
     events all;
     for (const auto& each : list_in(result, "events"))
-      all.emplace_back(key_value_of(each.at("kv"))).is_deleted = text_in(each.as_object(), "type") == "DELETE";
+      all.emplace_back(key_value_of(each["kv"])).is_deleted = text_in(each, "type") == "DELETE";
     return all;
   });
 }

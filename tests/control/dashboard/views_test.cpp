@@ -123,17 +123,17 @@ TEST_CASE_FIXTURE(poller_fixture, "costly views get a fifth of the thread") {
 
 TEST_CASE("the dashboard shows nothing old of a dead node but its place, and reads an older node's gossip") {
   const control::dashboard_parts parts{
-      boost::json::parse(R"({"nodes":[
+      exact_json::parse_or_null(R"({"nodes":[
         {"name":"dead","region":"x","state":"down","health":{"cpu_permille":5},"sees":[{"node":"old"}]},
         {"name":"old","region":"tokyo","state":"up","health":{"exchanges":[{"name":"e","round_trip_us":7}]}}]})"),
-      boost::json::parse(R"({"master":"old"})"),
-      boost::json::parse(R"({"pools":[{"name":"p","state":"unknown",
+      exact_json::parse_or_null(R"({"master":"old"})"),
+      exact_json::parse_or_null(R"({"pools":[{"name":"p","state":"unknown",
         "connections":[{"node":"dead","state":"live","open":3}]}]})"),
       {{"dead",
-        {boost::json::parse(R"({"location":{"latitude":1},"orders":{"sent":9,"own_open":4},
+        {exact_json::parse_or_null(R"({"location":{"latitude":1},"orders":{"sent":9,"own_open":4},
                                 "exchanges":[{"name":"e","venue":"deribit","round_trip_us":5}]})"),
          true}}}};
-  const boost::json::value dashboard = control::build_dashboard(parts);
+  const boost::json::value dashboard = boost::json::parse(control::build_dashboard(parts).written());
   CHECK(dashboard.at_pointer("/nodes/0/location/latitude") == 1);
   CHECK(dashboard.at_pointer("/nodes/0/health").is_null());
   CHECK(dashboard.at_pointer("/nodes/0/links").as_array().empty());
@@ -230,7 +230,8 @@ TEST_CASE("the curve of profit spans the whole day with a bounded number of poin
 }
 
 TEST_CASE("a summary that is nested too deeply does not break the snapshot") {
-  control::dashboard_parts parts{boost::json::parse(R"({"nodes":[{"name":"n","state":"up"}]})"), {}, {}, {}};
-  parts.summaries["n"] = {boost::json::parse(R"({"alarm":)" + std::string(31, '[') + std::string(31, ']') + "}"), true};
-  CHECK_FALSE(control::build_dashboard(parts).at("nodes").at(0).at("answers").as_bool());
+  control::dashboard_parts parts{exact_json::parse_or_null(R"({"nodes":[{"name":"n","state":"up"}]})"), {}, {}, {}};
+  parts.summaries["n"] = {exact_json::parse_or_null(R"({"alarm":)" + std::string(31, '[') + std::string(31, ']') + "}"),
+                          true};
+  CHECK(control::build_dashboard(parts)["nodes"].at(0)["answers"].is_false());
 }

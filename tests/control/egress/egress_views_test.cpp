@@ -79,14 +79,14 @@ SCENARIO("a line of the map counts a thousand proxies and names a few; one witho
 }
 
 SCENARIO("the dashboard shows a node's proxies only while that node answers") {
-  control::dashboard_parts parts{boost::json::parse(R"({"nodes":[{"name":"n","state":"up"}]})"), {}, {}, {}};
+  control::dashboard_parts parts{exact_json::parse_or_null(R"({"nodes":[{"name":"n","state":"up"}]})"), {}, {}, {}};
   parts.summaries["n"] = {
-      boost::json::parse(R"({"egress":{"ready":2},"exchanges":[{"name":"x","egress":{"ready":1}}]})"), true};
-  const boost::json::value current = control::build_dashboard(parts);
+      exact_json::parse_or_null(R"({"egress":{"ready":2},"exchanges":[{"name":"x","egress":{"ready":1}}]})"), true};
+  const boost::json::value current = boost::json::parse(control::build_dashboard(parts).written());
   CHECK(current.at_pointer("/nodes/0/egress/ready") == 2);
   CHECK(current.at_pointer("/exchanges/0/links/0/egress/ready") == 1);
   parts.summaries["n"].is_current = false;
-  CHECK(serialize(control::build_dashboard(parts)).find("egress") == std::string::npos);
+  CHECK(control::build_dashboard(parts).written().find("egress") == std::string::npos);
 }
 
 SCENARIO("the status names groups that cannot serve, lists and bans, in a few lines; an ejection is none of them") {

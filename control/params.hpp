@@ -1,9 +1,9 @@
 #pragma once
 
 #include "control/request_text.hpp"
-#include "gateway/rpc/json.hpp"
 #include "runtime/base/numeric.hpp"
 #include "runtime/base/spelling.hpp"
+#include "runtime/exact_json/value.hpp"
 
 #include <initializer_list>
 #include <optional>
@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-namespace cafnode::gateway {
+namespace cafnode::control {
 
-using control::text_kind;
+using json_kind = exact_json::value::kind;
 
 struct param_fault {
   std::string param;
@@ -23,24 +23,24 @@ struct param_fault {
 
 /// One parameter, as views of its request.
 struct param {
-  [[nodiscard]] bool is(json::kind wanted) const noexcept { return type == wanted; }
+  [[nodiscard]] bool is(json_kind wanted) const noexcept { return type == wanted; }
 
-  [[nodiscard]] bool is_text_or_number() const noexcept { return is(json::kind::string) || is(json::kind::number); }
+  [[nodiscard]] bool is_text_or_number() const noexcept { return is(json_kind::string) || is(json_kind::number); }
 
-  json::kind type = json::kind::null;
+  json_kind type = json_kind::null;
   std::string_view name{};
-  std::string_view text{};       // as in `json`
-  std::span<const json> items{}; // of a list or an object
+  std::string_view text{};                    // as in `exact_json::value`
+  std::span<const exact_json::value> items{}; // of a list or an object
 };
 
-[[nodiscard]] std::vector<param> params_in(const json& object);
+[[nodiscard]] std::vector<param> params_in(const exact_json::value& object);
 
 /// Takes the parameters of a request apart, and keeps the first fault. Numbers and truths may be strings, as they are
 /// in a query. A null counts as absent. Each reader gives none for what is absent or faulty.
 class params {
 public:
   /// `object` outlives it.
-  explicit params(const json& object);
+  explicit params(const exact_json::value& object);
   /// `members` outlive it.
   explicit params(std::span<const param> members);
   params(const params&) = delete;
@@ -66,11 +66,16 @@ public:
     for (const auto& [spelling, value] : words)
       if (given->text.size() == spelling.size() && base::equal_ignoring_case(given->text, spelling))
         return value;
+    fail(name, not_one_of(words));
+    return std::nullopt;
+  }
+
+  template<class Value>
+  [[nodiscard]] static std::string not_one_of(std::initializer_list<std::pair<std::string_view, Value>> words) {
     std::string known;
     for (const auto& each : words)
       known.append(known.empty() ? "" : ", ").append(each.first);
-    fail(name, "is not one of " + known);
-    return std::nullopt;
+    return "is not one of " + known;
   }
 
   /// A fault for each of these that is absent.
@@ -104,4 +109,4 @@ private:
   std::optional<param_fault> fault_;
 };
 
-} // namespace cafnode::gateway
+} // namespace cafnode::control

@@ -1,11 +1,11 @@
-#include "gateway/rpc/params.hpp"
+#include "control/params.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>
 
-namespace cafnode::gateway {
+namespace cafnode::control {
 
 namespace {
 
@@ -16,13 +16,13 @@ std::uint64_t bit_of(std::string_view name) noexcept {
   return std::uint64_t{1} << (name.empty() ? 0 : (5 * name.size() + static_cast<unsigned char>(name.front())) % 64);
 }
 
-bool is_scalar(const json& value) {
-  return value.is(json::kind::string) || value.is(json::kind::number);
+bool is_scalar(const exact_json::value& value) {
+  return value.is(json_kind::string) || value.is(json_kind::number);
 }
 
 } // namespace
 
-std::vector<param> params_in(const json& object) {
+std::vector<param> params_in(const exact_json::value& object) {
   std::vector<param> members;
   members.reserve(object.items.size());
   for (const auto& each : object.items)
@@ -30,7 +30,7 @@ std::vector<param> params_in(const json& object) {
   return members;
 }
 
-params::params(const json& object) : of_object_{params_in(object)}, members_{of_object_} {
+params::params(const exact_json::value& object) : of_object_{params_in(object)}, members_{of_object_} {
   check_names();
 }
 
@@ -45,7 +45,7 @@ void params::check_names() {
   }
   for (auto at = members_.begin(); at != members_.end(); ++at) {
     if ((name_bits_ & bit_of(at->name)) != 0 && std::ranges::find(members_.begin(), at, at->name, &param::name) != at)
-      fail(control::shown(at->name), "is there twice");
+      fail(shown(at->name), "is there twice");
     name_bits_ |= bit_of(at->name);
   }
 }
@@ -61,7 +61,7 @@ const param* params::take(std::string_view name) {
       if (!fault_) // so no name is there twice
         break;
     }
-  return found == nullptr || found->is(json::kind::null) ? nullptr : found;
+  return found == nullptr || found->is(json_kind::null) ? nullptr : found;
 }
 
 void params::fail(std::string_view name, std::string reason) {
@@ -77,7 +77,7 @@ void params::refuse(std::string_view name, std::string reason) {
 void params::require(std::initializer_list<std::string_view> names) {
   for (const auto name : names)
     if (const auto found = std::ranges::find(members_, name, &param::name);
-        found == members_.end() || found->is(json::kind::null))
+        found == members_.end() || found->is(json_kind::null))
       fail(name, "is missing");
 }
 
@@ -85,8 +85,8 @@ std::optional<param_fault> params::finish() const {
   if (!may_have_unread() || (fault_ && fault_->is_unsupported))
     return fault_;
   for (std::size_t at = 0; members_.size() <= params_max && at < members_.size(); ++at)
-    if ((taken_ >> at & 1U) == 0 && !members_[at].is(json::kind::null))
-      return param_fault{control::shown(members_[at].name), "is not a parameter that this method carries out", true};
+    if ((taken_ >> at & 1U) == 0 && !members_[at].is(json_kind::null))
+      return param_fault{shown(members_[at].name), "is not a parameter that this method carries out", true};
   return fault_;
 }
 
@@ -104,9 +104,9 @@ std::optional<std::string> params::text(std::string_view name, text_kind kind) {
   if (given == nullptr)
     return std::nullopt;
   const auto wrong = !given->is_text_or_number() || given->text.empty() ? "is not a string with something in it"
-                                                                        : control::why_not(kind, given->text);
+                                                                        : why_not(kind, given->text);
   if (!wrong)
-    return control::normalized(kind, given->text);
+    return normalized(kind, given->text);
   fail(name, *wrong);
   return std::nullopt;
 }
@@ -123,7 +123,7 @@ std::optional<base::numeric> params::number(std::string_view name) {
     return parsed.value();
   const auto why = plain ? base::why_not_numeric(parsed.fault()) : std::string_view{plain.fault()};
   const bool is_too_precise = parsed.fault() == base::decimal_fault::too_precise;
-  fail(name, fmt::format("\"{}\" {}{}", control::shown(given->text), why, is_too_precise ? ": round it" : ""));
+  fail(name, fmt::format("\"{}\" {}{}", shown(given->text), why, is_too_precise ? ": round it" : ""));
   return std::nullopt;
 }
 
@@ -158,7 +158,7 @@ std::vector<std::string> params::texts(std::string_view name) {
   const auto* given = take(name);
   if (given == nullptr)
     return all;
-  if (!given->is(json::kind::array) || !std::ranges::all_of(given->items, is_scalar))
+  if (!given->is(json_kind::array) || !std::ranges::all_of(given->items, is_scalar))
     fail(name, "is not a list of strings");
   else
     for (const auto& each : given->items)
@@ -166,4 +166,4 @@ std::vector<std::string> params::texts(std::string_view name) {
   return all;
 }
 
-} // namespace cafnode::gateway
+} // namespace cafnode::control

@@ -1,11 +1,11 @@
-#include "gateway/rpc/json.hpp"
+#include "runtime/exact_json/value.hpp"
 
 #include <boost/json/basic_parser_impl.hpp>
 
-#include <algorithm>
 #include <limits>
+#include <utility>
 
-namespace cafnode::gateway {
+namespace cafnode::exact_json {
 
 namespace {
 
@@ -20,7 +20,7 @@ public:
   static constexpr std::size_t max_key_size = max_object_size;
   static constexpr std::size_t max_string_size = max_object_size;
 
-  json root;
+  value root;
 
   static bool on_document_begin(error& /*fault*/) { return true; }
 
@@ -30,9 +30,9 @@ public:
 
   static bool on_comment(piece /*text*/, error& /*fault*/) { return true; }
 
-  bool on_object_begin(error& /*fault*/) { return open(json::kind::object); }
+  bool on_object_begin(error& /*fault*/) { return open(value::kind::object); }
 
-  bool on_array_begin(error& /*fault*/) { return open(json::kind::array); }
+  bool on_array_begin(error& /*fault*/) { return open(value::kind::array); }
 
   bool on_object_end(std::size_t /*size*/, error& /*fault*/) { return close(); }
 
@@ -46,17 +46,17 @@ public:
 
   bool on_number_part(piece text, error& /*fault*/) { return append(text_, text); }
 
-  bool on_string(piece text, std::size_t /*size*/, error& /*fault*/) { return add(json::kind::string, text); }
+  bool on_string(piece text, std::size_t /*size*/, error& /*fault*/) { return add(value::kind::string, text); }
 
-  bool on_int64(std::int64_t /*value*/, piece text, error& /*fault*/) { return add(json::kind::number, text); }
+  bool on_int64(std::int64_t /*value*/, piece text, error& /*fault*/) { return add(value::kind::number, text); }
 
-  bool on_uint64(std::uint64_t /*value*/, piece text, error& /*fault*/) { return add(json::kind::number, text); }
+  bool on_uint64(std::uint64_t /*value*/, piece text, error& /*fault*/) { return add(value::kind::number, text); }
 
-  bool on_double(double /*value*/, piece text, error& /*fault*/) { return add(json::kind::number, text); }
+  bool on_double(double /*value*/, piece text, error& /*fault*/) { return add(value::kind::number, text); }
 
-  bool on_bool(bool truth, error& /*fault*/) { return add(json::kind::boolean, truth ? "true" : "false"); }
+  bool on_bool(bool truth, error& /*fault*/) { return add(value::kind::boolean, truth ? "true" : "false"); }
 
-  bool on_null(error& /*fault*/) { return add(json::kind::null, {}); }
+  bool on_null(error& /*fault*/) { return add(value::kind::null, {}); }
 
 private:
   static bool append(std::string& to, piece text) {
@@ -64,9 +64,9 @@ private:
     return true;
   }
 
-  json& latest() { return open_.empty() ? root : open_.back()->items.back(); }
+  value& latest() { return open_.empty() ? root : open_.back()->items.back(); }
 
-  bool add(json::kind type, piece text) {
+  bool add(value::kind type, piece text) {
     append(text_, text);
     if (!open_.empty())
       open_.back()->items.emplace_back();
@@ -74,11 +74,11 @@ private:
     return true;
   }
 
-  bool open(json::kind type) {
+  bool open(value::kind type) {
     constexpr std::size_t usual_members = 8;
     add(type, {});
     open_.push_back(&latest());
-    if (type == json::kind::object && open_.size() <= 2)
+    if (type == value::kind::object && open_.size() <= 2)
       open_.back()->items.reserve(usual_members);
     return true;
   }
@@ -88,44 +88,14 @@ private:
     return true;
   }
 
-  std::vector<json*> open_; // each is the last item of the one before, so none moves
+  std::vector<value*> open_; // each is the last item of the one before, so none moves
   std::string name_;
   std::string text_;
 };
 
 } // namespace
 
-const json& json::operator[](std::string_view member) const noexcept {
-  static const json none;
-  const auto found = std::ranges::find(items, member, &json::name);
-  return type == kind::object && found != items.end() ? *found : none;
-}
-
-void json::write(json_writer& out) const {
-  if (type == kind::string) {
-    out.value(text);
-  } else if (type == kind::array) {
-    out.open_array();
-    for (const auto& each : items)
-      each.write(out);
-    out.close_array();
-  } else if (type == kind::object) {
-    out.open_object();
-    for (const auto& each : items)
-      each.write(out.key(each.name));
-    out.close_object();
-  } else {
-    out.raw(type == kind::null ? "null" : std::string_view{text});
-  }
-}
-
-std::string json::written() const {
-  json_writer out;
-  write(out);
-  return std::move(out).take();
-}
-
-base::result<json, std::string> parse_json(std::string_view text, std::size_t depth_max) {
+base::result<value, std::string> parse_json(std::string_view text, std::size_t depth_max) {
   boost::json::parse_options options;
   options.max_depth = depth_max;
   boost::json::basic_parser<json_builder> parser{options};
@@ -138,4 +108,9 @@ base::result<json, std::string> parse_json(std::string_view text, std::size_t de
   return std::move(parser.handler().root);
 }
 
-} // namespace cafnode::gateway
+value parse_or_null(std::string_view text) {
+  auto parsed = parse_json(text);
+  return parsed ? std::move(parsed).value() : value{};
+}
+
+} // namespace cafnode::exact_json
