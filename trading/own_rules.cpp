@@ -39,15 +39,6 @@ bool needs_storing(const risk::command::any& what, const risk::rule_book& rules)
   });
 }
 
-/// A single node stores all its rules as one record of its journal, which has 1 MiB at most. Only keys and limits,
-/// which come one at a time, may go beyond the usual bounds.
-bool has_room_in_note(const risk::command::any& what, const risk::rule_book& rules) {
-  constexpr std::size_t bytes_max = 300'000;
-  return (std::holds_alternative<risk::command::create_key>(what) ||
-          std::holds_alternative<risk::command::set_limits>(what)) &&
-         risk::written(rules).size() < bytes_max;
-}
-
 /// For rules that cannot be read. No order may pass limits that nobody knows, but the node has to run for its cancels.
 risk::rule_book halted_without_rules(const own_rules_inputs& inputs, const std::string& unreadable) {
   const auto level = inputs.records->note(orders::ledger_archive::level_note);
@@ -108,6 +99,7 @@ own_rules::own_rules(own_rules_inputs inputs)
     auto read = risk::read_rules(stored_);
     rules_ = read ? std::move(*read) : halted_without_rules(inputs_, stored_);
   }
+  rules_.use_large_room(true);
   if (!inputs_.is_clustered && records)
     open_positions();
   if (!inputs_.is_clustered && rules_.version() != 0) {
@@ -163,22 +155,37 @@ void own_rules::book(const std::string& connection, const std::vector<risk::comm
 }
 
 risk::rule_result own_rules::apply(const risk::command::any& what) {
+  unstored pending;
+  auto result = apply(what, pending);
+  if (result.refusal.empty())
+    store_and_publish(pending);
+  return result;
+}
+
+risk::rule_result own_rules::apply(const risk::command::any& what, unstored& pending) {
   const auto last_position = rules_.positions().last();
-  rules_.use_large_room(has_room_in_note(what, rules_));
   auto result = state().apply(what, inputs_.node);
   if (!result.refusal.empty())
     return result;
-  if (profits_ &&
-      (rules_.positions().last() != last_position || std::holds_alternative<risk::command::pool_replaced>(what)))
+  if (rules_.positions().last() != last_position || std::holds_alternative<risk::command::pool_replaced>(what))
     for (const auto& connection : risk::pools_of_position(what))
+      pending.profits.emplace(connection);
+  pending.has_rules = pending.has_rules || needs_storing(what, rules_);
+  pending.news.insert(pending.news.end(), result.news.begin(), result.news.end());
+  return result;
+}
+
+void own_rules::store_and_publish(const unstored& pending) {
+  if (profits_)
+    for (const auto& connection : pending.profits)
       profits_->store(connection);
-  if (needs_storing(what, rules_))
+  if (pending.has_rules)
     store(risk::written(rules_));
   if (const auto& stream = records_->stream(); stream && !stream->has_all_orders() && risk::has_read_only_key(rules_))
     stream->include_all_orders(records_->opened());
   inputs_.risk->publish(rules_);
-  const auto counts = result.news.empty() ? risk::cancel_counts{} : cancel_forbidden_orders(inputs_);
-  for (const auto& each : result.news)
+  const auto counts = pending.news.empty() ? risk::cancel_counts{} : cancel_forbidden_orders(inputs_);
+  for (const auto& each : pending.news)
     if (inputs_.tell)
       inputs_.tell({0,
                     inputs_.clock->now(),
@@ -187,7 +194,6 @@ risk::rule_result own_rules::apply(const risk::command::any& what) {
                     each.cause,
                     {},
                     event_fields::halted{.orders_cancelled = counts.of(each)}});
-  return result;
 }
 
 void own_rules::change(const risk::command::any& what, const session::on_outcome& finish) {
@@ -229,8 +235,10 @@ base::duration own_rules::tick() {
   if (const auto reports =
           inputs_.is_clustered ? std::vector<risk::command::position_moved>{} : inputs_.risk->position_reports();
       !reports.empty()) {
+    unstored pending; // a chain expires at once, and the rules are stored and copied as a whole
     for (const auto& each : reports)
-      static_cast<void>(apply(each));
+      static_cast<void>(apply(each, pending));
+    store_and_publish(pending);
     inputs_.risk->drop_position_reports(reports.size());
     if (inputs_.records)
       static_cast<void>(inputs_.records->sync_notes());

@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <memory>
+#include <set>
 
 namespace cafnode::orders {
 class order_records;
@@ -52,7 +53,16 @@ public:
   base::duration tick();
 
 private:
+  /// What commands have changed since the rules were last stored and published.
+  struct unstored {
+    bool has_rules = false;
+    std::set<std::string> profits{}; // by connection
+    std::vector<risk::rule_news> news{};
+  };
+
   [[nodiscard]] risk::rule_result apply(const risk::command::any& what);
+  [[nodiscard]] risk::rule_result apply(const risk::command::any& what, unstored& pending);
+  void store_and_publish(const unstored& pending);
   [[nodiscard]] risk::trading_state state();
   void open_positions();
   std::size_t cancel_forbidden();

@@ -6,8 +6,6 @@
 #include "actors/risk/rule_fields.hpp"
 #include "actors/risk/trading_state.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 namespace cafnode::trading {
@@ -19,55 +17,6 @@ using fills_by_ledger = std::map<std::string, std::uint64_t>;
 /// Release 0.3.0 has a note for each ledger instead, under the ledger's name.
 std::string profits_note(std::string_view name) {
   return "profits " + std::string{name};
-}
-
-/// A book that is too large for one note is stored in parts. Two sets of parts take turns, and a last note says which
-/// is whole, so a crash in between leaves the former book.
-struct book_parts {
-  std::uint32_t set = 0;
-  std::uint32_t count = 0; // 0: the book is in one note
-};
-
-std::string parts_note(std::string_view connection) {
-  return fmt::format("profit parts {}", connection);
-}
-
-std::string part_note(std::string_view connection, std::uint32_t set, std::uint32_t part) {
-  return fmt::format("profit part {} {} {}", set, part, connection);
-}
-
-book_parts stored_parts(const orders::order_records& records, std::string_view connection) {
-  const auto note = records.note(parts_note(connection));
-  base::record_reader from{note};
-  book_parts parts;
-  from(parts.set, parts.count);
-  return from.is_good() ? parts : book_parts{};
-}
-
-std::string read_book(const orders::order_records& records, std::string_view connection) {
-  const auto parts = stored_parts(records, connection);
-  auto bytes = parts.count == 0 ? records.note(profits_note(connection)) : std::string{};
-  for (std::uint32_t part = 0; part < parts.count; ++part)
-    bytes += records.note(part_note(connection, parts.set, part));
-  return bytes;
-}
-
-void write_book(orders::order_records& records, std::string_view connection, const std::string& bytes) {
-  constexpr std::size_t note_bytes_max = 1'000'000; // a record of the journal has 1 MiB at most
-  const auto before = stored_parts(records, connection);
-  book_parts parts{1 - before.set};
-  if (bytes.size() <= note_bytes_max)
-    records.write_note(profits_note(connection), bytes);
-  else
-    for (std::size_t from = 0; from < bytes.size(); from += note_bytes_max)
-      records.write_note(part_note(connection, parts.set, parts.count++), bytes.substr(from, note_bytes_max));
-  if (parts.count == 0 && before.count == 0)
-    return;
-  std::string note;
-  base::record_writer{note}(parts.set, parts.count);
-  records.write_note(parts_note(connection), std::move(note));
-  for (std::uint32_t part = 0; part < before.count; ++part)
-    records.write_note(part_note(connection, before.set, part), {});
 }
 
 /// By connection, oldest first. `booked` has the latest fill of each ledger that is in its book.
@@ -115,7 +64,7 @@ profit_notes::profit_notes(orders::order_records& records) : records_{records} {
     const auto connection = orders::connection_of_ledger(ledger);
     auto& book = books_[std::string{connection}];
     risk::profit_book stored;
-    if (orders::read_record(read_book(records, connection), stored)) {
+    if (orders::read_record(records.note(profits_note(connection)), stored)) {
       booked[ledger] = book.stored_fill = stored.last_fill;
       book.profits = std::move(stored);
     } else if (risk::profit_book of_ledger; orders::read_record(records.note(profits_note(ledger)), of_ledger)) {
@@ -138,7 +87,7 @@ risk::profit_book& profit_notes::book_of(std::string_view connection) {
 void profit_notes::store(const std::string& connection) {
   auto& book = books_[connection];
   book.stored_fill = book.profits.last_fill;
-  write_book(records_, connection, orders::record_of(book.profits));
+  records_.write_note(profits_note(connection), orders::record_of(book.profits));
 }
 
 void profit_notes::store_overdue() {

@@ -18,6 +18,15 @@ enum class entry : std::uint8_t { opening, command, ledger_item, fill, last_fill
 
 /// Of an item that is longer than a journal takes: intents of ten thousand fills are.
 constexpr std::size_t part_bytes = std::size_t{512} << 10U;
+constexpr std::size_t note_bytes_max = 1'000'000; // a record of the journal has 1 MiB at most
+
+/// Begins the text of a long note's last record, and is followed by the number of its parts. A release that does not
+/// know parts cannot read it, and so does not take an older text for the latest.
+constexpr std::string_view in_parts = "in parts: ";
+
+std::string part_name(std::string_view note, std::size_t part) {
+  return "part " + std::to_string(part) + " of " + std::string{note};
+}
 
 template<class... Values>
 std::string written(entry kind, const Values&... values) {
@@ -69,6 +78,32 @@ std::string ledger_archive::telling(std::string_view name, std::uint64_t number)
 
 std::string ledger_archive::note(std::string_view name, std::string_view text) {
   return written(entry::note, std::string{name}).append(text);
+}
+
+void ledger_archive::write_note(std::string_view name, std::string_view text,
+                                const std::function<void(std::string_view)>& record) {
+  if (text.size() <= note_bytes_max)
+    return record(note(name, text));
+  std::size_t parts = 0;
+  for (; parts * note_bytes_max < text.size(); ++parts)
+    record(note(part_name(name, parts), text.substr(parts * note_bytes_max, note_bytes_max)));
+  record(note(name, std::string{in_parts} + std::to_string(parts)));
+}
+
+/// The parts of a long note are notes themselves until its last record, so a snapshot in between has them.
+void ledger_archive::take_note(std::string name, std::string_view text) {
+  std::size_t parts = 0;
+  if (text.starts_with(in_parts))
+    std::from_chars(text.data() + in_parts.size(), text.data() + text.size(), parts);
+  std::string whole;
+  std::size_t found = 0;
+  for (; found < parts; ++found) {
+    const auto part = notes_.extract(part_name(name, found));
+    if (!part)
+      break;
+    whole += part.mapped();
+  }
+  notes_.insert_or_assign(std::move(name), parts != 0 && found == parts ? std::move(whole) : std::string{text});
 }
 
 std::string ledger_archive::last_fill(std::uint64_t number) {
@@ -126,7 +161,7 @@ std::string ledger_archive::take_record(std::string_view record) {
     return {};
   }
   if (kind == entry::note) {
-    notes_.insert_or_assign(std::move(name), std::string{from.rest()});
+    take_note(std::move(name), from.rest());
     return {};
   }
   const auto found = ledgers_.find(name);
@@ -199,8 +234,12 @@ std::string ledger_archive::take_item(std::string_view item) {
 }
 
 void ledger_archive::write(const std::function<void(std::string_view)>& item) const {
-  for (const auto& [name, text] : notes_) // first: an item that is set aside takes a place that they leave free
-    item(note(name, text));
+  // First: an item that is set aside takes a place that they leave free. Long notes use up the parts of their names, so
+  // they come before the parts of their unfinished successors.
+  for (const bool is_long : {true, false})
+    for (const auto& [name, text] : notes_)
+      if ((text.size() > note_bytes_max) == is_long)
+        write_note(name, text, item);
   for (const auto& [name, one] : ledgers_) {
     item(opening(name, one.traits));
     item(telling(name, one.told));

@@ -39,6 +39,9 @@ public:
 
   /// Something else that has to be known of an account, in the place of what stood under this name before.
   [[nodiscard]] static std::string note(std::string_view name, std::string_view text);
+  /// The same for a text of any length. The note changes only with the last of its records.
+  static void write_note(std::string_view name, std::string_view text,
+                         const std::function<void(std::string_view)>& record);
 
   /// The next fill gets a higher number than this.
   [[nodiscard]] static std::string last_fill(std::uint64_t number);
@@ -89,6 +92,7 @@ private:
   [[nodiscard]] std::string take_item(std::string_view item);
   [[nodiscard]] std::string take_command(const std::string& name, ledger& book, std::string_view bytes);
 
+  void take_note(std::string name, std::string_view text);
   void put_aside(std::string_view record, const std::string& why);
   bool is_whole(std::string_view& item);
 

@@ -210,7 +210,7 @@ std::string order_records::note(std::string_view name) const {
 void order_records::write_note(const std::string& name, std::string text) {
   on_trading_thread([&] {
     if (journal_)
-      latest_note_ = journal_->append(ledger_archive::note(name, text));
+      ledger_archive::write_note(name, text, [this](auto record) { latest_note_ = journal_->append(record); });
     found_->notes().insert_or_assign(name, std::move(text));
   });
 }

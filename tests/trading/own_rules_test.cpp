@@ -2,7 +2,6 @@
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/board.hpp"
 #include "trading/own_rules.hpp"
-#include "trading/profit_notes.hpp"
 
 #include <doctest/doctest.h>
 
@@ -33,18 +32,22 @@ SCENARIO("a node whose stored rules cannot be read starts halted, unless a later
   }
 }
 
-SCENARIO("a profit book that is larger than a record of the journal is stored whole, and may shrink again") {
-  const auto records = std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>());
-  records->open("deribit/alpha", {"alpha", "desk", 64, "._-", 1000});
-  profit_notes notes{*records};
-  auto& rows = notes.book_of("alpha").rows;
-  for (const std::size_t count : {20'000U, 30'000U, 10U}) {
-    rows.clear();
-    while (rows.size() < count)
-      rows[{"BTC-1JAN27-" + std::to_string(rows.size()) + "-C", "maker"}].day = std::ssize(rows);
-    notes.store("alpha");
-    CHECK(profit_notes{*records}.book_of("alpha").rows == rows);
+SCENARIO("a single node keeps every position of a chain that expires at once, to notify its strategies") {
+  const stopped_clock clock;
+  const own_rules_inputs inputs{"a", &clock, std::make_shared<session::board>(), std::make_shared<risk::risk_board>(),
+                                std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>())};
+  own_rules rules{inputs};
+  constexpr std::size_t options = 500;
+  for (std::size_t option = 0; option < options; ++option) {
+    risk::command::position_moved expiry;
+    expiry.account = "deribit/main";
+    expiry.instrument = expiry.id = "BTC-1JAN27-" + std::to_string(option) + "-C";
+    expiry.cause = risk::position_cause::expiry;
+    expiry.holders = {{risk::pool_scope("alpha"), "alpha"}};
+    inputs.risk->report_position(expiry);
   }
+  rules.tick();
+  CHECK(inputs.risk->rules()->positions().rows().size() == options);
 }
 
 SCENARIO("a halt that the log does not have is still to be written after a restart, and one that it has is not") {

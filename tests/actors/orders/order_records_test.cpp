@@ -209,6 +209,29 @@ SCENARIO("a note stands until another one of its name, over restarts and in snap
   }
 }
 
+SCENARIO("a note that is longer than a record changes as a whole, wherever a crash or a snapshot comes") {
+  const auto journal = std::make_shared<notebook>();
+  order_records first{std::make_unique<ledger_archive>(), journal};
+  const std::vector<std::string> texts{"", std::string(2'500'000, 'a'), std::string(1'500'000, 'b'), "short"};
+  std::vector<std::size_t> complete_at{0}; // for each text, the number of records
+  for (const auto& text : std::span{texts}.subspan(1)) {
+    first.write_note("rules", text);
+    complete_at.push_back(journal->records.size());
+  }
+  for (const auto& record : journal->records)
+    CHECK(record.size() < 1U << 20U);
+  for (std::size_t count = 0; count <= journal->records.size(); ++count) {
+    CAPTURE(count);
+    auto found =
+        read_snapshot(*read_again({journal->records.begin(), journal->records.begin() + std::ptrdiff_t(count)}));
+    const auto latest = std::ranges::upper_bound(complete_at, count) - complete_at.begin() - 1;
+    CHECK((found->notes()["rules"] == texts.at(static_cast<std::size_t>(latest))));
+    for (auto next = count; next < complete_at.at(2); ++next)
+      found->apply(next + 1, journal->records[next]);
+    CHECK((count > complete_at.at(2) || found->notes()["rules"] == texts[2]));
+  }
+}
+
 SCENARIO("an order of a connection that is gone is in no other ledger, too, and none of its fills is told twice") {
   const auto records = std::make_shared<order_records>(std::make_unique<ledger_archive>());
   const auto gone = records->open("deribit/alpha#1", alpha);
