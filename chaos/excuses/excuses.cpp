@@ -31,9 +31,6 @@ constexpr std::array excuse_rows{
                "OKX can accept a request and then discard the order as late. It shows the order as cancelled, so the "
                "node does not place it again.",
                "https://www.okx.com/docs-v5/en/#overview-transaction-timeouts"},
-    excuse_row{excuse::edit_ends_order, "edit_ends_order", excuse_kind::known_fault, "I3_lost refused_but_done",
-               "An edit to no more than has filled meanwhile ends the order. Its user is told that the edit failed.",
-               "https://www.okx.com/docs-v5/en/#order-book-trading-trade-ws-amend-order"},
     excuse_row{excuse::remainder_refused, "remainder_refused", excuse_kind::exchange_limit, "I3_lost not_restored",
                "The exchange does not take what a loss left of an order: it is below the minimum size, or is rejected. "
                "The exchange's log must show the fill or the new request. The node says so in an event.",

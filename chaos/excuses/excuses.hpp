@@ -18,7 +18,6 @@ enum class excuse : std::uint8_t {
   // Orders that stay lost.
   end_forgotten,
   dropped_after_acceptance,
-  edit_ends_order,
   remainder_refused,
   countdown_looks_like_person,
   timer_fires_at_move,

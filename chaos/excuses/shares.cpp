@@ -26,7 +26,6 @@ constexpr std::array share_rows{
     share_row{excuse::countdown_looks_like_person, {0, 0, 0, 141, 0}},
     share_row{excuse::deadline_after_clock_step, {0, 37, 21, 23, 0}},
     share_row{excuse::dropped_after_acceptance, {0, 0, 20, 0, 0}},
-    share_row{excuse::edit_ends_order, {0, 0, 2, 0, 0}},
     share_row{excuse::edit_replaces_order, {0, 0, 0, 8, 0}},
     share_row{excuse::first_request_of_connection, {0, 0, 826, 0, 258}},
     share_row{excuse::held_past_deadline, {0, 10, 7, 7, 0}},

@@ -167,14 +167,10 @@ void find_false_refusals(const case_file& all, findings& out) {
             ? file->logged.front()->end != "rejected"
             : times_done(*file, answer) >
                   others_who_may(*file, answer) + unanswered_edits_done(all, *file->logged.front(), answer);
-    const auto& last = file->logged.front()->steps.back();
-    const bool is_cut_to_fills = answer.act == user_act::edit && file->logged.front()->end == "filled" &&
-                                 last.what == order_step::edited && last.at_us >= answer.asked_us;
     const bool is_of_halt = answer.act == user_act::cancel && was_halted(all, *file->logged.front());
     if (happened && !is_of_halt && !was_crossed(all, *file->logged.front()))
       out.push_back({answer.label, answer.at_us,
-                     fmt::format("the {} was refused ({}), and it happened", name_of(answer.act), answer.text),
-                     excuse_if(is_cut_to_fills, excuse::edit_ends_order)});
+                     fmt::format("the {} was refused ({}), and it happened", name_of(answer.act), answer.text)});
   }
 }
 

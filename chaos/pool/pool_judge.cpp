@@ -101,10 +101,11 @@ private:
            });
   }
 
-  /// An edit to no more than has filled meanwhile ends the order as filled, and its user is told that it is over.
+  /// An edit to no more than has filled meanwhile ends the order as filled, at the amount of its fills.
   [[nodiscard]] bool was_cut_to_its_fills(const pool_order& asked) {
     const auto& orders = logged_[&asked];
-    return told_.limits.frees_labels() && std::min(asked.amount, asked.edited_amount) <= at_stake(orders, INT64_MAX) &&
+    return told_.limits.frees_labels() && asked.edit != last_word::refused &&
+           std::min(asked.amount, asked.edited_amount) <= at_stake(orders, INT64_MAX) &&
            std::ranges::any_of(orders, [](const auto* each) {
              return each->end == "filled" && each->steps.back().what == order_step::edited;
            });
@@ -150,8 +151,6 @@ private:
   [[nodiscard]] std::optional<excuse> excuse_of_loss(const pool_order& wish) {
     if (has_expired(wish))
       return excuse::dropped_after_acceptance;
-    if (was_cut_to_its_fills(wish))
-      return excuse::edit_ends_order;
     const auto is_given_up = [this](const logged_order* each) {
       return was_lost(*each) && told_.given_up.contains(intent_in(each->label)) &&
              may_be_refused_again(exchange_, *each);
@@ -177,7 +176,7 @@ private:
     const bool has_ended = std::ranges::any_of(
         orders, [&](const auto* each) { return each->end == "cancelled" && (!was_lost(*each) || !is_restored(wish)); });
     if (is_owed && !has_ended && (wish.cancel == last_word::never_asked || wish.cancel == last_word::refused) &&
-        std::ranges::count(amounts_of(wish), at_stake(orders, INT64_MAX)) == 0)
+        std::ranges::count(amounts_of(wish), at_stake(orders, INT64_MAX)) == 0 && !was_cut_to_its_fills(wish))
       blame("I3_lost", &wish, told_.rest_us,
             fmt::format("{} of {} are open or filled at rest", at_stake(orders, INT64_MAX).to_string(),
                         amounts_of(wish).front().to_string()),

@@ -62,6 +62,17 @@ def an_edit_that_is_cut_to_the_position_is_answered(binaries, venue):
         market.wait_for_book((70_001, 5 * venue.lot))
 
 
+@scenario(needs=at("okx"))
+def an_edit_that_a_fill_overtakes_ends_its_order_and_is_done(binaries, venue):
+    with trading(binaries, venue) as (rig, market):
+        rig.place("a", lots=5)
+        market.fault("delay", params={"ms": 500})  # so that the edit is sent before the fill is known
+        market.fill(FAR, 3 * venue.lot)
+        status, answer = patch(rig, "a", amount=2 * venue.lot)
+        expect(status == 200 and answer["order"]["state"] == "filled", f"the edit is {status} {answer}")
+        expect(Decimal(answer["order"]["amount"]) == 3 * venue.lot, f"the order is {answer}")
+
+
 @scenario(needs=at("binance"))
 def an_order_that_takes_no_more_edits_is_replaced(binaries, venue):
     for is_cluster in (False, True):

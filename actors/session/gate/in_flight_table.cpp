@@ -149,6 +149,7 @@ void in_flight_table::send(request what, order_command command) {
     added.trigger_price = price_of(edit->trigger);
     if (const auto* known = core_.book().find_attempt(added.what.label)) {
       added.updated_ms = known->report.updated_ms;
+      added.amount_before = known->report.amount;
       added.is_idle = known->report.amount == edit->amount && known->report.price == edit->price;
     }
   }
@@ -515,7 +516,10 @@ std::optional<order_outcome> in_flight_table::reported(const entry& one) const {
                            (!last.trigger || last.trigger->price == one.trigger_price);
     const bool was_its_end =
         last.cause() == venues::cancel_cause::edit || last.cause() == venues::cancel_cause::post_only;
-    if (what.kind == kind::edit && (!has_terms || was_its_end))
+    // OKX carries out an edit to no more than has filled meanwhile: it takes the rest off the book.
+    const bool is_cut_to_fills =
+        last.state == venues::order_state::filled && one.amount <= last.amount && last.amount < one.amount_before;
+    if (what.kind == kind::edit && (!(has_terms || is_cut_to_fills) || was_its_end))
       answer.outcome = outcome::refused;
     return answer;
   }

@@ -73,6 +73,7 @@ private:
     base::numeric price{};
     base::numeric trigger_price{};
     std::int64_t updated_ms = 0;         // of the order, as known before the edit
+    base::numeric amount_before{};       // likewise
     std::optional<order_command> held{}; // until its record is committed
     bool is_for_stop = false;
     bool is_idle = false;         // an edit to the terms that the order has
