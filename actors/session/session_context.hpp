@@ -156,6 +156,8 @@ struct session_context {
   const lane_table* links = nullptr;     // of the client that runs
   std::shared_ptr<egress::way> next_way; // reserved for the next client, by one that changes its proxy
 
+  bool awaits_positions = false; // new orders wait until it is known what the account held before them
+
   /// Whether ledger commands may use this feature. In a pool every node has to know it.
   [[nodiscard]] bool can_write(const orders::feature& feature) const noexcept {
     return orders->records().level() >= feature.level;

@@ -459,7 +459,7 @@ void admission_queue::wake_by(base::time_point at) {
 risk_check::preview admission_queue::look_at_risk(const turn& next) const {
   // A fill that came first, and that nobody heard of, would count as what the account held before.
   if (const auto* order = std::get_if<new_order>(&next);
-      order != nullptr && core_.awaits_positions && !order->wanted.reduce_only)
+      order != nullptr && core_.context.awaits_positions && !order->wanted.reduce_only)
     return {risk::risk_refusal{refusal_reason::not_live, "the exchange has not told the account's positions yet"},
             true};
   if (const auto* order = std::get_if<new_order>(&next))

@@ -67,7 +67,6 @@ public:
   std::map<std::string, std::uint64_t> replaced;  // by label, the record of such a cancel; until it is placed again
   bool is_live = false;                           // the connection takes orders
   bool can_cancel = false;                        // it is logged in, reconciled or not
-  bool awaits_positions = false;                  // new orders wait until it is known what the account held before them
   /// Has the gate act on all that has changed. For timers; a call from within such a round does nothing.
   const std::function<void()> attend;
 

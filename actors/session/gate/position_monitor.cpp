@@ -55,12 +55,12 @@ std::function<bool(std::string_view)> ended(const session_outside& outside, std:
 } // namespace
 
 position_monitor::position_monitor(gate_core& core, ledger_writer& writer) : core_{core}, writer_{writer} {
-  core_.awaits_positions = core_.context.positions != nullptr && core_.context.config.care.proof.needs_marker;
+  core_.context.awaits_positions = core_.context.positions != nullptr && core_.context.config.care.proof.needs_marker;
 }
 
 void position_monitor::read_baseline() {
-  core_.awaits_positions = core_.awaits_positions && core_.context.positions->lacks_baseline();
-  if (core_.awaits_positions)
+  core_.context.awaits_positions = core_.context.awaits_positions && core_.context.positions->lacks_baseline();
+  if (core_.context.awaits_positions)
     compare();
 }
 
@@ -95,12 +95,12 @@ void position_monitor::compare() {
   const auto at = core_.now().steady;
   const auto credits = core_.context.config.query_credits;
   const bool may_ask =
-      core_.is_live && token_ == 0 && (core_.awaits_positions || core_.context.spending.can_spare(credits, at));
+      core_.is_live && token_ == 0 && (core_.context.awaits_positions || core_.context.spending.can_spare(credits, at));
   if (core_.context.positions == nullptr || !may_ask || ask_search())
     return;
   const auto pause =
       core_.context.positions->use_lag(std::chrono::milliseconds{core_.context.config.care.proof.lag_max_ms});
-  const auto question = core_.context.positions->next(key_of(core_), at, core_.awaits_positions);
+  const auto question = core_.context.positions->next(key_of(core_), at, core_.context.awaits_positions);
   if (!question) {
     // A long pause outlasts several calls, which must not put off its end.
     const bool is_timed = pause > orders::account_positions::pause && at < timer_due_;

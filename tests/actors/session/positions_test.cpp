@@ -181,6 +181,15 @@ SCENARIO("the first order of an account waits until its positions are known") {
   CHECK(one.machine().placed.size() == 1);
 }
 
+SCENARIO("a connection that waits for the account's positions says that it can send no order") {
+  desk one;
+  one.world.pass(3s);
+  CHECK(one.record->view().obstacle == "the exchange has not told the account's positions yet");
+  one.answer_positions();
+  one.world.pass(3s);
+  CHECK(one.record->view().obstacle.empty());
+}
+
 SCENARIO("a node that is started again goes on from what the account held before") {
   desk one;
   one.list(100);
