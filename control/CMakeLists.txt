@@ -29,7 +29,8 @@ cafnode_module(control COLD PRECOMPILED node
           dashboard/dashboard_inputs.hpp dashboard/tree_outline.hpp
           strategies/rule_requests.hpp strategies/strategy_json.hpp accounts/account_json.hpp
           api_received.hpp api_request.hpp api_value.hpp ${control_headers}
-  SOURCES access.cpp api_fault.cpp api_request.cpp params.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp cluster/node_routes.cpp
+  SOURCES access.cpp api_fault.cpp api_request.cpp params.cpp chaos/chaos_json.cpp chaos/chaos_routes.cpp
+          cluster/node_routes.cpp
           cluster/cluster_metrics.cpp cluster/member_event.cpp cluster/relay.cpp connection_routes.cpp
           cluster/config_routes.cpp
           cluster/exchange_latencies.cpp

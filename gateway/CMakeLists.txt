@@ -41,5 +41,6 @@ cafnode_module(gateway PRECOMPILED node
     gateway_service.cpp market/connection_registry.cpp market/supervised_relay.cpp market/supervised_source.cpp
   POINTS market/feed_watch.cpp market/topic.cpp native/order_methods.cpp native/position_notices.cpp
     native/status_reader.cpp
-  DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::trading cafnode::session cafnode::exact_json
+  DEPS cafnode::control cafnode::egress_core cafnode::net cafnode::risk cafnode::trading cafnode::session
+    cafnode::exact_json
   PRIVATE_DEPS cafnode::api_structs fmt::fmt)
