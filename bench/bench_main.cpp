@@ -40,22 +40,33 @@ report decode_report(const decode_options& options) {
 
 void add_supervise(CLI::App& app, supervise_options* options, std::function<report()>& bench) {
   const auto quick = std::make_shared<bool>(false);
-  auto* supervise = app.add_subcommand("supervise", "Restarts, starts, stops and bytes, beside bare CAF and OTP");
-  supervise->add_option("--case", options->cases, "restart, spawn, children, ask; all unless said")->delimiter(',');
-  supervise->add_option("--strategy", options->strategies, "Of restart and children; all unless said")->delimiter(',');
-  supervise->add_option("--on", options->places, "Where restarts run: home, scheduler; both unless said")
+  auto* supervise = app.add_subcommand(
+      "supervise", "Time and memory to start, restart and stop actors, compared with CAF and Erlang/OTP");
+  supervise->add_option("--case", options->cases, "The cases to run: restart, spawn, children, ask; all by default")
       ->delimiter(',');
-  supervise->add_option("--children", options->children, "How many start and stop; several counts")->delimiter(',');
-  supervise->add_option("--rounds", options->rounds, "Crashes, and children of the spawn case")
+  supervise
+      ->add_option("--strategy", options->strategies,
+                   "The supervision strategies for the cases restart and children; all by default")
+      ->delimiter(',');
+  supervise->add_option("--on", options->places, "Where restarts run: home, scheduler; both by default")
+      ->delimiter(',');
+  supervise
+      ->add_option("--children", options->children,
+                   "How many children to start and stop; separate several counts with commas")
+      ->delimiter(',');
+  supervise->add_option("--rounds", options->rounds, "The number of crashes, and of children in the case spawn")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
-  supervise->add_option("--repeat", options->repeat, "Runs in a drawn order; the best counts")
+  supervise
+      ->add_option("--repeat", options->repeat, "How often to repeat each run, in random order; the best result counts")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
-  supervise->add_option("--otp-source", options->otp_source, "The Erlang program")->capture_default_str();
-  supervise->add_flag("!--no-otp", options->otp, "Leave OTP out even if erl is here");
-  supervise->add_flag("!--no-caf", options->bare, "Leave bare CAF out: with --no-otp only ours runs, for a profiler");
-  supervise->add_flag("--quick", *quick, "A few seconds, without OTP");
+  supervise->add_option("--otp-source", options->otp_source, "The source file of the Erlang program to compare with")
+      ->capture_default_str();
+  supervise->add_flag("!--no-otp", options->otp, "Leave OTP out, even if Erlang is installed");
+  supervise->add_flag("!--no-caf", options->bare,
+                      "Leave bare CAF out; with --no-otp too, a profiler sees only caf-node's supervisors");
+  supervise->add_flag("--quick", *quick, "Run for only a few seconds, without OTP");
   supervise->callback([options, quick, &bench] {
     if (*quick)
       *options = quick_options();
@@ -64,108 +75,134 @@ void add_supervise(CLI::App& app, supervise_options* options, std::function<repo
 }
 
 void add_sim(CLI::App& app, sim_options* options, std::function<report()>& bench) {
-  auto* sim = app.add_subcommand("sim", "Whole lives of a node under faults, in virtual time on one core");
-  sim->add_option("--lives", options->lives, "From seed 1 on")->check(CLI::Range(1, 1'000'000))->capture_default_str();
-  sim->add_option("--connections", options->connections, "Of the node")
+  auto* sim = app.add_subcommand("sim", "Speed of the simulation: runs of a node under faults, on one core");
+  sim->add_option("--lives", options->lives, "The number of simulation runs, starting at seed 1")
+      ->check(CLI::Range(1, 1'000'000))
+      ->capture_default_str();
+  sim->add_option("--connections", options->connections, "The number of connections of the node")
       ->check(CLI::Range(1, 16))
       ->capture_default_str();
-  sim->add_option("--operations", options->operations, "What users ask for, in each life")->capture_default_str();
-  sim->add_option("--faults", options->faults, "In each life")->capture_default_str();
+  sim->add_option("--operations", options->operations, "The number of order requests in each run")
+      ->capture_default_str();
+  sim->add_option("--faults", options->faults, "The number of faults in each run")->capture_default_str();
   sim->callback([options, &bench] { bench = [options] { return run_sim_bench(*options); }; });
 }
 
 void add_orders(CLI::App& app, orders_options* options, std::function<report()>& bench) {
-  auto* orders = app.add_subcommand("orders", "What an order costs on its way out, after a loss, and once it is over");
-  orders->add_option("--case", options->cases, "place, place_local, place_quorum, ledger, storm")
+  auto* orders = app.add_subcommand(
+      "orders", "The cost of sending an order, of restoring lost orders, and of keeping finished orders");
+  orders->add_option("--case", options->cases, "The cases to run: place, place_local, place_quorum, ledger, storm")
       ->delimiter(',')
       ->capture_default_str();
-  orders->add_option("--rounds", options->place.rounds, "Orders of place and place_local")->capture_default_str();
-  orders->add_option("--ended", options->ledger.ended, "Orders of ledger that are over")->capture_default_str();
-  orders->add_option("--folder", options->folder, "Where its journals are: on the disk that is meant; by default here");
-  orders->add_option("--resting", options->storm.orders, "How many a storm takes; several counts")->delimiter(',');
-  orders->add_option("--per-second", options->storm.orders_per_second, "That the account may place")
+  orders->add_option("--rounds", options->place.rounds, "The number of orders in the cases place and place_local")
+      ->capture_default_str();
+  orders->add_option("--ended", options->ledger.ended, "The number of finished orders in the case ledger")
+      ->capture_default_str();
+  orders->add_option("--folder", options->folder,
+                     "A folder for the journals, on the disk to measure; by default the current folder");
+  orders
+      ->add_option("--resting", options->storm.orders,
+                   "How many resting orders the case storm loses; separate several counts with commas")
+      ->delimiter(',');
+  orders
+      ->add_option("--per-second", options->storm.orders_per_second,
+                   "The account's limit of orders per second in the case storm")
       ->capture_default_str();
   orders->callback([options, &bench] { bench = [options] { return run_orders(*options); }; });
 }
 
 void add_cluster(CLI::App& app, cluster_options* options, std::function<report()>& bench) {
   auto* cluster = app.add_subcommand(
-      "cluster", "Messages between nodes beside OTP, how soon a death is noticed, and what that costs");
-  cluster->add_option("--case", options->cases, "All unless said")
+      "cluster", "Messages between nodes, compared with Erlang/OTP; speed and cost of failure detection");
+  cluster->add_option("--case", options->cases, "The cases to run; all by default")
       ->delimiter(',')
       ->check(CLI::IsMember({"remote_ask", "messages", "growth", "kill", "freeze", "idle", "busy"}));
-  cluster->add_option("--asks", options->asks, "Of remote_ask; twenty times as many messages")
+  cluster
+      ->add_option("--asks", options->asks,
+                   "The number of requests in the case remote_ask; the case messages sends twenty times as many")
       ->check(CLI::Range(100, 200'000))
       ->capture_default_str();
-  cluster->add_option("--nodes", options->nodes, "Of growth; several counts")->delimiter(',')->check(CLI::Range(2, 15));
-  cluster->add_option("--otp-source", options->otp_source, "The Erlang program")->capture_default_str();
-  cluster->add_option("--rounds", options->rounds, "Of kill and of freeze")
+  cluster->add_option("--nodes", options->nodes, "The cluster sizes for the case growth, separated by commas")
+      ->delimiter(',')
+      ->check(CLI::Range(2, 15));
+  cluster->add_option("--otp-source", options->otp_source, "The source file of the Erlang program to compare with")
+      ->capture_default_str();
+  cluster->add_option("--rounds", options->rounds, "The number of rounds in the cases kill and freeze")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
   cluster
-      ->add_option("--idle", options->idle_seconds, "Seconds of idle and of busy, in which nobody is to be suspected")
+      ->add_option("--idle", options->idle_seconds, "How many seconds the cases idle and busy watch for false alarms")
       ->capture_default_str();
   cluster->add_option("--beats", options->beats)->delimiter(',')->group(""); // for the process that is killed
   cluster->callback([options, &bench] { bench = [options] { return run_cluster(*options); }; });
 }
 
 void add_failover(CLI::App& app, failover_options* options, std::function<report()>& bench) {
-  auto* failover = app.add_subcommand("failover", "How soon another master acts, and what a commit takes, beside etcd");
-  failover->add_option("--case", options->cases, "All with --full")
+  auto* failover = app.add_subcommand("failover", "Time to replace a master and time to commit, compared with etcd");
+  failover->add_option("--case", options->cases, "The cases to run; --full runs all")
       ->delimiter(',')
       ->check(CLI::IsMember(failover_options{}.cases))
       ->capture_default_str();
-  failover->add_option("--rounds", options->rounds, "Masters that are struck")
+  failover->add_option("--rounds", options->rounds, "How many times the master is made to fail")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
-  failover->add_option("--idle", options->idle_seconds, "Seconds of idle and of busy")->capture_default_str();
-  failover->add_option("--folder", options->folder, "On the disk of the logs")
+  failover
+      ->add_option("--idle", options->idle_seconds,
+                   "How many seconds the cases idle and busy watch for needless takeovers")
+      ->capture_default_str();
+  failover->add_option("--folder", options->folder, "A folder for the nodes' logs, on the disk to measure")
       ->check(CLI::ExistingDirectory)
       ->capture_default_str();
-  failover->add_flag("--without-etcd", options->without_etcd, "Though it is installed");
+  failover->add_flag("--without-etcd", options->without_etcd, "Leave etcd out, even if it is installed");
   failover->callback([options, &bench] { bench = [options] { return run_failover(*options); }; });
 }
 
 void add_pools(CLI::App& app, pools_options* options, std::function<report()>& bench) {
-  auto* pools = app.add_subcommand("pools", "How soon the orders of a lost node live again, beside what was stated");
-  pools->add_option("--case", options->cases, "All with --full")
+  auto* pools = app.add_subcommand("pools", "Time until a lost node's orders rest again, compared with the prediction");
+  pools->add_option("--case", options->cases, "The cases to run; --full runs all")
       ->delimiter(',')
       ->check(CLI::IsMember(pools_options{}.cases))
       ->capture_default_str();
-  pools->add_option("--rounds", options->rounds, "Of some eight seconds each")
+  pools->add_option("--rounds", options->rounds, "The number of rounds; each takes about eight seconds")
       ->check(CLI::Range(1, 900))
       ->capture_default_str();
-  pools->add_option("--folder", options->folder, "On the disk of the logs")
+  pools->add_option("--folder", options->folder, "A folder for the nodes' logs, on the disk to measure")
       ->check(CLI::ExistingDirectory)
       ->capture_default_str();
   pools->callback([options, &bench] { bench = [options] { return run_pools(*options); }; });
 }
 
 void add_dashboard(CLI::App& app, dashboard_options* options, std::function<report()>& bench) {
-  auto* dashboard = app.add_subcommand("dashboard", "The page's size and delay, and what viewers cost the heartbeat");
-  dashboard->add_option("--changes", options->changes, "Of the master")
+  auto* dashboard =
+      app.add_subcommand("dashboard", "The dashboard's size and delay, and how much its viewers slow heartbeats down");
+  dashboard->add_option("--changes", options->changes, "How many times the master changes")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
-  dashboard->add_option("--rounds", options->rounds, "Heartbeats in each block")
+  dashboard->add_option("--rounds", options->rounds, "The number of heartbeats in each block of measurements")
       ->check(CLI::Range(5'000, 1'000'000))
       ->capture_default_str();
   dashboard->callback([options, &bench] { bench = [options] { return run_dashboard(*options); }; });
 }
 
 void add_gateway(CLI::App& app, gateway_options* options, std::function<report()>& bench) {
-  auto* gateway = app.add_subcommand("gateway", "Market data and orders through the gateway, beside a bare relay");
-  gateway->add_option("--case", options->cases, "All with --full")
+  auto* gateway =
+      app.add_subcommand("gateway", "Market data and orders through the gateway, compared with a bare relay");
+  gateway->add_option("--case", options->cases, "The cases to run; --full runs all")
       ->delimiter(',')
       ->check(CLI::IsMember(gateway_options{}.cases))
       ->capture_default_str();
   gateway
       ->add_option("--other-programs", options->other_programs,
-                   "The folder of another release's caf-node, for pool_edits")
+                   "The folder of another release's caf-node, for the case pool_edits")
       ->check(CLI::ExistingDirectory);
-  gateway->add_option("--rounds", options->rounds, "Of the ticks and of place; the slower cases take a share of them")
+  gateway
+      ->add_option("--rounds", options->rounds,
+                   "The number of ticks, and of orders in the case place; slower cases use fewer")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
-  gateway->add_option("--blocks", options->blocks, "Of 200 changes in fan_out; a fifth as many in never_reads")
+  gateway
+      ->add_option("--blocks", options->blocks,
+                   "The number of blocks of 200 changes in the case fan_out; never_reads uses a fifth as many")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
   gateway->callback([options, &bench] { bench = [options] { return run_gateway(*options); }; });
@@ -173,26 +210,31 @@ void add_gateway(CLI::App& app, gateway_options* options, std::function<report()
 
 void add_scale(CLI::App& app, std::function<report()>& bench) {
   const auto options = std::make_shared<scale_options>();
-  auto* scale = app.add_subcommand("scale", "A market maker's chain of options on three nodes, beside a tenth of it");
-  scale->add_option("--case", options->cases, "All unless said")
+  auto* scale = app.add_subcommand(
+      "scale", "A market maker's chain of options on three nodes, compared with a tenth of that chain");
+  scale->add_option("--case", options->cases, "The cases to run; all by default")
       ->delimiter(',')
       ->check(CLI::IsMember(scale_options{}.cases));
-  scale->add_option("--part", options->parts, "All unless said; only chain has a takeover")
+  scale->add_option("--part", options->parts, "The parts to run; all by default. Only the case chain has a takeover")
       ->delimiter(',')
       ->check(CLI::IsMember(scale_options{}.parts));
-  scale->add_option("--instruments", options->instruments, "Of chain; each has two quotes, and every 25 have a key")
+  scale
+      ->add_option("--instruments", options->instruments,
+                   "The number of instruments in the case chain. Each has two quotes, and one strategy key quotes 25")
       ->check(CLI::Range(10, 1'500)) // each key has two of a gateway's 128 sockets
       ->capture_default_str();
-  scale->add_option("--rounds", options->rounds, "Of chain; tenth has ten times as many")
+  scale
+      ->add_option("--rounds", options->rounds,
+                   "The number of rounds in the case chain; the case tenth runs ten times as many")
       ->check(CLI::Range(1, 100))
       ->capture_default_str();
-  scale->add_option("--idle", options->idle_seconds, "Seconds of each measurement at rest")
+  scale->add_option("--idle", options->idle_seconds, "How many seconds each idle measurement takes")
       ->check(CLI::Range(1, 25)) // the longest step is read afterwards, and covers 30 s
       ->capture_default_str();
   scale->add_option("--rate", options->takeover_rate, "Orders per second that the account may send in the takeover")
       ->check(CLI::Range(5, 100'000))
       ->capture_default_str();
-  scale->add_option("--folder", options->folder, "On the disk of the logs")
+  scale->add_option("--folder", options->folder, "A folder for the nodes' logs, on the disk to measure")
       ->check(CLI::ExistingDirectory)
       ->capture_default_str();
   scale->callback([options, &bench] { bench = [options] { return run_scale(*options); }; });
@@ -202,57 +244,67 @@ void add_counts(CLI::App& app, std::function<report()>& bench) {
   const auto options = std::make_shared<counts_options>();
   auto* counts =
       app.add_subcommand("counts", "Instructions and allocations of an order and a heartbeat; needs valgrind");
-  counts->add_option("--rounds", options->rounds, "Of each case")->check(CLI::Range(1, 1'000))->capture_default_str();
-  counts->add_option("--profiles", options->profiles, "A folder in which to keep callgrind's file of each span")
+  counts->add_option("--rounds", options->rounds, "The number of rounds in each case")
+      ->check(CLI::Range(1, 1'000))
+      ->capture_default_str();
+  counts
+      ->add_option("--profiles", options->profiles,
+                   "A folder in which to keep callgrind's profile of each measured section")
       ->check(CLI::ExistingDirectory);
   counts->callback([options, &bench] { bench = [options] { return run_counts(*options); }; });
 }
 
 void add_egress(CLI::App& app, egress_options* options, std::function<report()>& bench) {
-  auto* egress = app.add_subcommand("egress", "Heartbeats through a proxy, the loss of one, and the choice among many");
-  egress->add_option("--case", options->cases, "All unless said")
+  auto* egress = app.add_subcommand(
+      "egress", "Heartbeats through a proxy, recovery from a lost proxy, and time to choose a proxy");
+  egress->add_option("--case", options->cases, "The cases to run; all by default")
       ->delimiter(',')
       ->check(CLI::IsMember(egress_options{}.cases));
-  egress->add_option("--rounds", options->rounds, "Of heartbeat and of choose")
+  egress->add_option("--rounds", options->rounds, "The number of rounds in the cases heartbeat and choose")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
-  egress->add_option("--kills", options->kills, "Of proxy_killed")->check(CLI::Range(1, 1'000))->capture_default_str();
+  egress->add_option("--kills", options->kills, "The number of kills in the case proxy_killed")
+      ->check(CLI::Range(1, 1'000))
+      ->capture_default_str();
   egress->callback([options, &bench] { bench = [options] { return run_egress(*options); }; });
 }
 
 void add_foresight(CLI::App& app, foresight_options* options, std::function<report()>& bench) {
-  auto* foresight = app.add_subcommand("foresight", "Forecasts on simulated weeks, and the time of a topology plan");
-  foresight->add_option("--case", options->cases, "All unless said")
+  auto* foresight = app.add_subcommand(
+      "foresight", "Accuracy of failure forecasts over simulated weeks, and time to plan a topology");
+  foresight->add_option("--case", options->cases, "The cases to run; all by default")
       ->delimiter(',')
       ->check(CLI::IsMember(foresight_options{}.cases));
-  foresight->add_option("--weeks", options->weeks, "Of three nodes")
+  foresight->add_option("--weeks", options->weeks, "How many weeks to simulate, each with three nodes")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
-  foresight->add_option("--seed", options->first_seed, "Of the first week")->capture_default_str();
+  foresight->add_option("--seed", options->first_seed, "The random seed of the first week")->capture_default_str();
   foresight->callback([options, &bench] { bench = [options] { return run_foresight(*options); }; });
 }
 
 void add_heartbeat(CLI::App& app, run_sizes& sizes, std::function<report()>& bench) {
-  auto* heartbeat = app.add_subcommand("heartbeat", "test_request in to public/test out, beside bare Beast");
-  heartbeat->add_option("--rounds", sizes.heartbeat_rounds, "Questions to each, in a drawn order")
+  auto* heartbeat = app.add_subcommand(
+      "heartbeat", "Time to answer an exchange's heartbeat, compared with a bare Boost.Beast client");
+  heartbeat->add_option("--rounds", sizes.heartbeat_rounds, "The number of heartbeats for each client, in random order")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
-  heartbeat->add_option("--loads", sizes.heartbeat_loads, "Other connections in the loaded case")
+  heartbeat->add_option("--loads", sizes.heartbeat_loads, "The number of other connections in the case under load")
       ->capture_default_str();
   heartbeat->callback(
       [&sizes, &bench] { bench = [&sizes] { return run_heartbeat(sizes.heartbeat_rounds, sizes.heartbeat_loads); }; });
 }
 
 void add_connections(CLI::App& app, connections_options* options, std::function<report()>& bench) {
-  auto* connections = app.add_subcommand("connections", "Many connections against exchange-sim, plain and TLS");
-  connections->add_option("--case", options->cases, "All with --full")
+  auto* connections =
+      app.add_subcommand("connections", "The cost of many connections to exchange-sim, with and without TLS");
+  connections->add_option("--case", options->cases, "The cases to run; --full runs all")
       ->delimiter(',')
       ->check(CLI::IsMember(connections_options{}.cases))
       ->capture_default_str();
-  connections->add_option("--count", options->count, "Connections")->capture_default_str();
-  connections->add_option("--watch", options->watch_seconds, "Seconds to watch their heartbeats")
+  connections->add_option("--count", options->count, "The number of connections")->capture_default_str();
+  connections->add_option("--watch", options->watch_seconds, "How many seconds to watch the connections' heartbeats")
       ->capture_default_str();
-  connections->add_option("--busy", options->busy, "Processes beside it that use all the processor time they get")
+  connections->add_option("--busy", options->busy, "The number of busy processes that compete for the processor")
       ->capture_default_str();
   connections->callback([options, &bench] { bench = [options] { return run_connections(*options); }; });
 }
@@ -270,12 +322,12 @@ int measure_and_print(const std::function<report()>& bench, bool json) {
 }
 
 int run(int argc, char** argv) {
-  CLI::App app{"caf-bench: measures caf-node beside its peers, in one run", "caf-bench"};
+  CLI::App app{"caf-bench: measures caf-node, and compares it with other software in the same run", "caf-bench"};
   app.require_subcommand(1);
   app.fallthrough();
   bool json = false;
-  app.add_flag("--json", json, "One JSON object a benchmark instead of a table");
-  app.add_flag("--full")->description("All cases at their full sizes; without it a run takes a minute or a few");
+  app.add_flag("--json", json, "Print one JSON object for each benchmark instead of a table");
+  app.add_flag("--full")->description("Run all cases at full size; without this flag, most runs end within a minute");
   // It chooses the defaults of the other flags, so it is read before them.
   auto sizes = std::count(argv, argv + argc, std::string_view{"--full"}) != 0 ? run_sizes{} : short_sizes();
   std::function<report()> bench;
@@ -283,16 +335,20 @@ int run(int argc, char** argv) {
   add_heartbeat(app, sizes, bench);
   add_connections(app, &sizes.connections, bench);
 
-  auto* config = app.add_subcommand("config", "Changes of a running node's configuration, against exchange-sim");
-  config->add_option("--count", sizes.config.count, "Connections")->check(CLI::Range(2, 20'000))->capture_default_str();
-  config->add_option("--rounds", sizes.config.rounds, "Changes of each case")
+  auto* config = app.add_subcommand("config", "Time to change the configuration of a running node");
+  config->add_option("--count", sizes.config.count, "The number of connections")
+      ->check(CLI::Range(2, 20'000))
+      ->capture_default_str();
+  config->add_option("--rounds", sizes.config.rounds, "The number of changes in each case")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
   config->callback([&] { bench = [&] { return run_config(sizes.config); }; });
 
-  auto* decode = app.add_subcommand("decode", "Frames per second through the protocol machine, beside JSON libraries");
-  decode->add_option("--frames", sizes.decode.frames, "Folder of Deribit frames")->capture_default_str();
-  decode->add_option("--rounds", sizes.decode.rounds, "Of each case; few suffice under callgrind")
+  auto* decode = app.add_subcommand("decode", "Exchange messages decoded per second, compared with JSON libraries");
+  decode->add_option("--frames", sizes.decode.frames, "The folder of recorded Deribit messages")->capture_default_str();
+  decode
+      ->add_option("--rounds", sizes.decode.rounds,
+                   "The number of rounds in each case; a few are enough under callgrind")
       ->check(CLI::Range(1, 100'000))
       ->capture_default_str();
   decode->callback([&] { bench = [&] { return decode_report(sizes.decode); }; });

@@ -25,16 +25,18 @@ using command = std::function<int()>;
 void add_report(CLI::App& app, report_options& options, command& chosen) {
   auto* report = app.add_subcommand("report", "Print the report of an earlier run, or write it as HTML or JUnit");
   report->add_option("journal", options.journal, "The file that `run --journal` wrote")->required();
-  report->add_option("--junit", options.files.junit, "Write JUnit's XML there");
-  report->add_option("--html", options.files.html, "Write a self-contained HTML report there");
+  report->add_option("--junit", options.files.junit, "Write a JUnit XML report to this file");
+  report->add_option("--html", options.files.html, "Write a self-contained HTML report to this file");
   report->add_flag("--text", options.as_text, "Print the report; the default without --junit and --html");
-  report->add_flag("--no-color", options.no_color);
+  report->add_flag("--no-color", options.no_color, "Print without colors");
   report->callback([&options, &chosen] { chosen = [&options] { return run_report(options); }; });
 }
 
 void add_replay(CLI::App& app, replay_options& options, command& chosen) {
   auto* replay = app.add_subcommand("replay", "Check that the node can read a recording of an exchange's messages");
-  replay->add_option("file", options.file, "From `cafctl exchange check --record`, or a connection's `record`")
+  replay
+      ->add_option("file", options.file,
+                   "A recording, from `cafctl exchange check --record` or a connection's key `record`")
       ->required();
   replay->add_option("--venue", options.venue, "Refuse a recording of any other venue");
   replay->add_flag("--json", options.as_json, "Print JSON");
@@ -42,15 +44,17 @@ void add_replay(CLI::App& app, replay_options& options, command& chosen) {
 }
 
 void add_shim(CLI::App& app, shim_options& options, command& chosen) {
-  auto* shim =
-      app.add_subcommand("shim", "Add latency, and network faults that you type, between nodes on this machine");
-  shim->add_option("nodes", options.nodes, "NAME=ADDRESS:PORT, where each listens: tokyo-1=127.0.0.11:7700")
+  auto* shim = app.add_subcommand(
+      "shim", "Add latency between nodes on this machine, and inject the network faults that you type");
+  shim->add_option("nodes", options.nodes,
+                   "Each node and where it listens, as NAME=ADDRESS:PORT, such as tokyo-1=127.0.0.11:7700")
       ->required()
       ->expected(2, 15);
-  shim->add_option("--front", options.front, "The shim's port at each of these addresses")
+  shim->add_option("--front", options.front, "The port on which the shim listens, at each node's address")
       ->capture_default_str()
       ->check(CLI::Range(1, 65'535));
-  shim->add_option("--distances", options.distances, "continents: by the region that a name begins with")
+  shim->add_option("--distances", options.distances,
+                   "The latency between nodes; `continents` goes by the region that each node's name begins with")
       ->capture_default_str()
       ->check(CLI::IsMember({"none", "metro", "continents"}));
   shim->add_option("--seed", options.seed, "The random seed for loss and jitter")->capture_default_str();

@@ -43,7 +43,7 @@ int run(const members_wish& wish) {
 void add_members_command(CLI::App& app, std::function<int()>& chosen) {
   const auto wish = std::make_shared<members_wish>();
   auto* members = &add_search_command(app, members_simulation{}.info(), wish->search);
-  members->add_option("--traffic", wish->traffic, "Instead: what so many nodes would send, with relays and without")
+  members->add_option("--traffic", wish->traffic, "Only print the traffic of this many nodes, with and without relays")
       ->check(CLI::Range(6, 1'000));
   members->callback([wish, &chosen] { chosen = [wish] { return run(*wish); }; });
 }

@@ -36,11 +36,11 @@ struct all_options {
 CLI::Option* add_cluster_options(CLI::App& command, std::string& addr, cluster_line& into) {
   auto* option = command
                      .add_option("--addr", addr,
-                                 "A node of a running cluster: its socket, its name, HOST:PORT or https://HOST:PORT; "
-                                 "without a value, CAF_ADDR or the node that runs here")
+                                 "Use a running cluster. Give a node's socket, name, HOST:PORT or https://HOST:PORT. "
+                                 "Without a value, CAF_ADDR or the node on this machine is used")
                      ->expected(0, 1)
                      ->type_name("ADDR");
-  command.add_option("--token-file", into.token_file, "A file of mode 0600 with a token of that node")
+  command.add_option("--token-file", into.token_file, "A file of mode 0600 with a token for the node's control API")
       ->envname("CAF_TOKEN_FILE");
   command.add_option("--ca-file", into.ca_file, "PEM file with the authorities to trust, for https://")
       ->envname("CAF_CA_FILE");
@@ -62,11 +62,14 @@ std::string address_or_default(const std::string& given) {
 
 CLI::App* add_validate(CLI::App& app, all_options& given) {
   auto* validate = app.add_subcommand("validate", "Check scripts for mistakes, without running them");
-  validate->add_option("FILE", given.validate.files, "Scripts: files, or names of shipped ones")->required();
-  auto* world =
-      validate->add_option("--world", given.validate.world, "Where they are to run; by default either")->check(worlds);
+  validate->add_option("FILE", given.validate.files, "The scripts, each a file or the name of a shipped script")
+      ->required();
+  auto* world = validate
+                    ->add_option("--world", given.validate.world,
+                                 "Check for real processes or for the simulation; by default either is enough")
+                    ->check(worlds);
   add_venue_override(*validate, given.validate.venue);
-  validate->add_flag("--json", given.validate.as_json, "The faults as a JSON array");
+  validate->add_flag("--json", given.validate.as_json, "Print the mistakes as a JSON array");
   add_cluster_options(*validate, given.addr, given.validate.cluster)->excludes(world);
   return validate;
 }
@@ -75,40 +78,43 @@ CLI::App* add_run(CLI::App& app, all_options& given) {
   auto* run =
       app.add_subcommand("run", "Run a chaos script on new nodes or on a running cluster, and report the result");
   auto& cluster = given.run.cluster;
-  run->add_option("SCRIPT", given.run.script, "A file, or the name of a shipped script: kill-every-actor")->required();
-  run->add_option("--world", given.run.world, "Real processes, or a simulation in virtual time")
+  run->add_option("SCRIPT", given.run.script, "A file, or the name of a shipped script, such as kill-every-actor")
+      ->required();
+  run->add_option("--world", given.run.world, "Run on real processes, or as a simulation in virtual time")
       ->capture_default_str()
       ->check(worlds);
   add_venue_override(*run, given.run.venue);
   run->add_option("--seed", given.seed, "The random seed; overrides the script's")->check(why_no_seed);
-  run->add_option("--for", given.lasts, "How long random steps go on: 60m")->check([](const std::string& text) {
-    return conf::read_duration(text) ? std::string{} : "write 90s or 60m";
-  });
+  run->add_option("--for", given.lasts, "How long the script's random steps go on, such as 60m")
+      ->check([](const std::string& text) { return conf::read_duration(text) ? std::string{} : "write 90s or 60m"; });
   auto* addr = add_cluster_options(*run, given.addr, cluster);
   run->add_option("--trade-token-file", cluster.trade_token_file,
-                  "The token for the workload, if that of --token-file may not trade");
-  run->add_option("--pool", cluster.pool, "The pool that takes the workload; by default the first");
+                  "A file with the token for the script's orders, if the token of --token-file may not trade");
+  run->add_option("--pool", cluster.pool, "The pool that takes the script's orders; by default the first pool");
   run->add_flag("--no-workload", given.run.omits_workload, "Send no orders, as on a cluster without a simulator");
   auto* node =
-      run->add_option("--node", given.run.node, "As --addr, but a fault that names no node strikes only this one")
+      run->add_option("--node", given.run.node, "Like --addr, but a fault that names no node hits only this node")
           ->excludes(addr);
-  auto* exchange = run->add_option(
-      "--exchange", given.run.exchange,
-      "The control API of its exchange-sim: HOST:PORT or https://HOST:PORT; the demo and a local trial need none");
+  auto* exchange = run->add_option("--exchange", given.run.exchange,
+                                   "The control API of the cluster's exchange-sim, as HOST:PORT or https://HOST:PORT. "
+                                   "Not needed for the demo or a local trial");
   node->needs(exchange);
-  run->add_option("--exchange-token-file", cluster.exchange_token_file, "The file of its --control-token-file")
+  run->add_option("--exchange-token-file", cluster.exchange_token_file,
+                  "The file that exchange-sim was given as --control-token-file")
       ->needs(exchange);
-  run->add_option("--exchange-ca-file", cluster.exchange_ca_file, "PEM file with the authorities to trust for it")
+  run->add_option("--exchange-ca-file", cluster.exchange_ca_file,
+                  "PEM file with the authorities to trust for --exchange")
       ->needs(exchange);
-  run->add_option("--audit", given.run.audit, "The file that exchange-sim logs to; else the log is fetched from it")
+  run->add_option("--audit", given.run.audit,
+                  "The audit log file of exchange-sim; by default the log is fetched from --exchange")
       ->needs(exchange);
   run->add_option("--programs", given.run.programs,
-                  "The folder of caf-node and exchange-sim; by default that of caf-chaos");
-  run->add_option("--journal", given.run.files.journal, "Write all that happened there, as JSON");
-  run->add_option("--junit", given.run.files.junit, "Write JUnit's XML there");
-  run->add_option("--html", given.run.files.html, "Write a self-contained HTML report there");
-  run->add_flag("--no-color", given.run.no_color);
-  run->add_flag("--keep", given.run.keeps_files, "Keep what the processes wrote, also when all went well");
+                  "The folder of caf-node and exchange-sim; by default the folder of caf-chaos");
+  run->add_option("--journal", given.run.files.journal, "Write everything that happened to this file, as JSON");
+  run->add_option("--junit", given.run.files.junit, "Write a JUnit XML report to this file");
+  run->add_option("--html", given.run.files.html, "Write a self-contained HTML report to this file");
+  run->add_flag("--no-color", given.run.no_color, "Print without colors");
+  run->add_flag("--keep", given.run.keeps_files, "Keep the logs and state of the processes, even if the run passes");
   for (auto* each : run->get_options([](const CLI::Option* one) { return one->get_type_name() == "TEXT"; }))
     each->check(is_given);
   return run;

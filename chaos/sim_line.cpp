@@ -13,14 +13,19 @@ namespace cafnode::chaos {
 namespace {
 
 void add_size(CLI::App& sim, life_size& size) {
-  sim.add_option("--nodes", size.nodes, "Of a cluster: they share the connections, each with accounts of its own")
+  sim.add_option("--nodes", size.nodes,
+                 "The number of nodes. The connections are divided among them, and each node has its own accounts")
       ->capture_default_str()
       ->check(CLI::Range(1, 16));
-  sim.add_option("--connections", size.connections, "Of all nodes")->capture_default_str()->check(CLI::Range(1, 16));
-  sim.add_option("--operations", size.operations, "What users ask for, in each life")
+  sim.add_option("--connections", size.connections, "The number of connections, over all nodes")
+      ->capture_default_str()
+      ->check(CLI::Range(1, 16));
+  sim.add_option("--operations", size.operations, "The number of order requests in each run")
       ->capture_default_str()
       ->check(CLI::Range(0, 100'000));
-  sim.add_option("--faults", size.faults, "In each life")->capture_default_str()->check(CLI::Range(0, 10'000));
+  sim.add_option("--faults", size.faults, "The number of faults in each run")
+      ->capture_default_str()
+      ->check(CLI::Range(0, 10'000));
 }
 
 int run(const sim_options& options, std::uint64_t hours) {
@@ -42,8 +47,9 @@ void add_sim_command(CLI::App& app, std::function<int()>& chosen) {
   add_size(*sim, said->options.size);
   add_venue_option(*sim, said->options.size.venue);
   sim->add_option("--script-out", said->options.script_out,
-                  "Write the first failing life, made smaller, there as a script; printed, unless said");
-  sim->add_option("--hours-virtual", said->hours, "One life of so many hours instead, watched for growth")
+                  "Shrink the first failing run, and write it to this file as a script; by default it is printed");
+  sim->add_option("--hours-virtual", said->hours,
+                  "Simulate one run of this many hours instead, and check that memory does not grow")
       ->check(CLI::Range(1, 10'000))
       ->excludes("--replay", "--mutant", "--mutants");
   sim->callback([said, &chosen] { chosen = [said] { return run(said->options, said->hours); }; });

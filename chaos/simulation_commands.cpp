@@ -39,7 +39,8 @@ simulation_list all_simulations() {
 void add_first_and_processes(CLI::App& command, std::uint64_t& first, std::size_t& processes) {
   processes = base::usable_cores();
   command.add_option("--first", first, "The first seed")->capture_default_str()->check(CLI::Range(1, 2'000'000'000));
-  command.add_option("--processes", processes, "At once; one for each core")->check(CLI::Range(1, 256));
+  command.add_option("--processes", processes, "How many processes run at once; by default one for each core")
+      ->check(CLI::Range(1, 256));
 }
 
 struct mutants_line {
@@ -78,7 +79,8 @@ void add_hedges_command(CLI::App& app, std::function<int()>& chosen) {
   const auto venues = std::make_shared<std::pair<std::string, std::string>>();
   auto& command = add_search_command(app, run_simulation{run_choice{run_kind::hedges}}.info(), *options);
   command.add_option("--venue", venues->first, "The exchange of the fills; by default any")->check(why_no_venue);
-  command.add_option("--to", venues->second, "The exchange of the hedges; by default any other")->check(why_no_venue);
+  command.add_option("--to", venues->second, "The exchange of the hedge orders; by default any other")
+      ->check(why_no_venue);
   command.callback([options, venues, &chosen] {
     if (!venues->first.empty() && venue_named(venues->first) == venue_named(venues->second))
       throw CLI::ValidationError{"--to", "name another exchange than --venue"};
@@ -95,15 +97,19 @@ void add_mutants_command(CLI::App& app, std::function<int()>& chosen) {
   std::vector<std::string> names{"all"};
   for (const auto& each : all)
     names.emplace_back(each->info().name);
-  auto& command = *app.add_subcommand("mutants", "Check that the simulations catch deliberately planted bugs");
+  auto& command =
+      *app.add_subcommand("mutants", "Check that the simulations catch mutants, which are deliberately planted bugs");
   add_first_and_processes(command, line->hunt.first, line->hunt.processes);
-  command.add_option("--seeds", line->hunt.seeds, "Runs until a mutant counts as missed; 2000 or more by default")
+  command
+      .add_option("--seeds", line->hunt.seeds, "After how many runs a mutant counts as missed; 2000 or more by default")
       ->check(CLI::Range(1, static_cast<int>(driver::hunt_options::range_width)));
-  command.add_option("--ranges", line->hunt.ranges, "Ranges of seeds in which each is looked for")
+  command.add_option("--ranges", line->hunt.ranges, "In how many separate ranges of seeds to look for each mutant")
       ->capture_default_str()
       ->check(CLI::Range(1, 100));
-  command.add_option("--only", line->hunt.only, "One mutant, of any simulation");
-  command.add_option("--simulation", line->simulation, "Whose mutants; by default sim, and all for --list and --only")
+  command.add_option("--only", line->hunt.only, "Check only this mutant");
+  command
+      .add_option("--simulation", line->simulation,
+                  "Check the mutants of this simulation; by default `sim`, or `all` with --list and --only")
       ->check(CLI::IsMember(names));
   command.add_flag("--list", line->lists, "Print each mutant with its file and what it does; run nothing");
   command.callback([line, all, &chosen] { chosen = [line, all] { return run_mutants_line(*line, all); }; });
@@ -125,15 +131,17 @@ CLI::App& add_search_command(CLI::App& app, const driver::simulation_info& info,
   command.add_option("--seeds", options.seeds, "How many runs")
       ->default_str(std::to_string(info.seeds))
       ->check(CLI::Range(1, 100'000'000));
-  command.add_option("--replay", options.replay, "Run this seed only, and print its story")->check(why_no_seed);
+  command.add_option("--replay", options.replay, "Run only this seed, and print what happened")->check(why_no_seed);
   command
       .add_option("--shrink", options.shrink_tries,
-                  fmt::format("Tries to make a failing run smaller, in a {}; 0: leave it",
+                  fmt::format("How many attempts a {} makes to shrink a failing run; 0 turns shrinking off",
                               info.shrinks_in_sweep ? "sweep" : "replay"))
       ->capture_default_str()
       ->check(CLI::Range(0, 100'000));
-  command.add_option("--mutant", options.mutant, "With this bug switched on; see `caf-chaos mutants --list`");
-  command.add_flag("--mutants", options.hunts, "Instead: after how many runs each mutant is caught");
+  command.add_option("--mutant", options.mutant,
+                     "Run with this planted bug switched on; see `caf-chaos mutants --list`");
+  command.add_flag("--mutants", options.hunts,
+                   "Report after how many runs each planted bug is caught, instead of a normal sweep");
   return command;
 }
 

@@ -311,30 +311,32 @@ int serve(const arguments& given, const configuration& chosen, const sim::contro
 void add_options(CLI::App& app, arguments& given) {
   app.set_version_flag("--version", "exchange-sim " CAFNODE_VERSION);
   app.add_option("--venue", given.venue, "the exchange to simulate: " + sim::venue_names())->capture_default_str();
-  app.add_option("--port", given.port, "WebSocket and HTTP; 0 takes any free port")->capture_default_str();
-  app.add_option("--control-port", given.control_port, "control API; 0 takes any free port")->capture_default_str();
+  app.add_option("--port", given.port, "the port for WebSocket and HTTP; 0 picks a free port")->capture_default_str();
+  app.add_option("--control-port", given.control_port,
+                 "the port of the control API, which injects faults and sets prices; 0 picks a free port")
+      ->capture_default_str();
   app.add_option("--control-address", given.control_address,
-                 "where the control API listens; beyond loopback it needs a token")
+                 "the address of the control API; anything but loopback needs --control-token-file")
       ->capture_default_str();
   app.add_option("--control-token-file", given.control_token_file,
-                 "private file with the token that every control call must show");
-  app.add_flag("--private", given.is_private, "that token is also the secret of every account")
+                 "a private file with the token that every call to the control API must send");
+  app.add_flag("--private", given.is_private, "use the control token as the secret of every account")
       ->needs("--control-token-file");
-  app.add_flag("--control-tls", given.control_tls, "the control API speaks TLS too, with the certificate of --tls");
-  app.add_flag("--no-control", given.no_control, "no control API");
-  app.add_option("--address", given.address, "where to listen")->capture_default_str();
-  app.add_flag("--tls", given.tls, "speak TLS; makes a certificate for localhost unless --cert and --key are given");
-  app.add_option("--cert", given.certificate, "PEM certificate chain");
-  app.add_option("--key", given.key, "PEM private key");
-  app.add_option("--state-dir", given.state_dir, "where a made certificate and its CA file go");
+  app.add_flag("--control-tls", given.control_tls, "serve the control API over TLS, with the certificate of --tls");
+  app.add_flag("--no-control", given.no_control, "turn the control API off");
+  app.add_option("--address", given.address, "the address for WebSocket and HTTP")->capture_default_str();
+  app.add_flag("--tls", given.tls, "use TLS; makes a certificate for localhost unless --cert and --key are given");
+  app.add_option("--cert", given.certificate, "PEM file with the certificate chain");
+  app.add_option("--key", given.key, "PEM file with the private key");
+  app.add_option("--state-dir", given.state_dir, "the folder for the certificate and the CA file that --tls makes");
   app.add_option("--config", given.config, "JSON file: {\"settings\": {...}, \"faults\": [...]}");
   app.add_option("--faults", given.faults, "JSON file: a list of faults, each with at_ms");
-  app.add_option("--set", given.set, "one setting: name=value; may be repeated");
-  app.add_option("--audit", given.audit, "append what happens to this file, as JSON lines");
-  app.add_option("--seed", given.seed, "seed of the market and of all chance")->capture_default_str();
-  app.add_flag("--print-settings", given.print_settings, "print the settings as JSON and end");
-  app.add_flag("--explain-settings", given.explain_settings, "print what each setting of the venue does and end");
-  app.add_flag("--list-faults", given.list_faults, "print the faults that the venue has and end");
+  app.add_option("--set", given.set, "change a setting, as name=value; may be repeated. See --explain-settings");
+  app.add_option("--audit", given.audit, "append the audit log to this file, as JSON lines");
+  app.add_option("--seed", given.seed, "the random seed for the market and everything else")->capture_default_str();
+  app.add_flag("--print-settings", given.print_settings, "print the settings as JSON and exit");
+  app.add_flag("--explain-settings", given.explain_settings, "print what each setting of the exchange does and exit");
+  app.add_flag("--list-faults", given.list_faults, "print the faults that can be injected at this exchange and exit");
 }
 
 std::string fault_names(const sim::venue& venue) {

@@ -31,23 +31,25 @@ struct flag {
 
 constexpr flag flags[] = {
     {"--region", "node.region",
-     "The node's region, for example tokyo. Without other settings: a node of a local trial"},
-    {"--name", "node.name", "The node's name; by default the host's"},
-    {"--control-address", "control.address", "Where the control API listens over TCP"},
-    {"--control-port", "control.port", "Its port; 0 takes any that is free"},
-    {"--control-socket", "control.socket", "Its unix socket; `off` is none"},
-    {"--health-address", "control.health.address", "Where the port for health probes listens"},
-    {"--health-port", "control.health.port", "A port that answers only /livez and /readyz; 0 is none"},
-    {"--seed", "cluster.seeds", "Another node of the cluster, HOST:PORT; several between commas"},
-    {"--cluster-identity", "cluster.identity", "File with this node's certificate and key: makes it one of a cluster"},
-    {"--cluster-address", "cluster.address", "Where the other nodes reach this one"},
-    {"--cluster-port", "cluster.port", "Its port, TCP and UDP"},
-    {"--cluster-advertise", "cluster.advertise", "HOST:PORT that the others dial, where that is something else"},
-    {"--cluster-voters", "cluster.voters", "How many nodes vote for the master; 3 unless told"},
-    {"--cluster-preferred", "cluster.preferred", "true: this node is to be master whenever it is well"},
+     "The node's region, such as tokyo. Given alone, it starts a local trial against a simulated exchange"},
+    {"--name", "node.name", "The node's name; by default the host name"},
+    {"--control-address", "control.address", "The address on which the control API listens over TCP"},
+    {"--control-port", "control.port", "The TCP port of the control API; 0 picks a free port"},
+    {"--control-socket", "control.socket", "The path of the control API's unix socket; `off` disables it"},
+    {"--health-address", "control.health.address", "The address on which --health-port listens"},
+    {"--health-port", "control.health.port", "A port that answers only /livez and /readyz; 0 disables it"},
+    {"--seed", "cluster.seeds", "HOST:PORT of another node of the cluster; separate several with commas"},
+    {"--cluster-identity", "cluster.identity",
+     "The file with this node's certificate and key. With it, the node is part of a cluster"},
+    {"--cluster-address", "cluster.address", "The IP address on which this node listens for other nodes"},
+    {"--cluster-port", "cluster.port", "The port for other nodes, both TCP and UDP"},
+    {"--cluster-advertise", "cluster.advertise",
+     "HOST:PORT that other nodes dial, if it differs from the listen address"},
+    {"--cluster-voters", "cluster.voters", "How many nodes vote for the master; 3 by default"},
+    {"--cluster-preferred", "cluster.preferred", "With `true`, this node is made master whenever it is healthy"},
     {"--log-level", "log.level", "trace, debug, info, warn or error"},
     {"--log-format", "log.format", "auto, json or text"},
-    {"--log-file", "log.file", "Appended to; by default standard error"},
+    {"--log-file", "log.file", "Append the log to this file instead of standard error"},
 };
 
 std::string check_text(const std::string& text) {
@@ -128,41 +130,48 @@ int run(const node_options& options) {
   }
 }
 
+void add_path_options(CLI::App& app, node_options& options) {
+  app.add_option("--config", options.config_file,
+                 "The configuration file; without it, a built-in configuration is used")
+      ->check(check_text)
+      ->envname(conf::config_variable);
+  app.add_option("--state", options.state_folder,
+                 "The folder for orders and configuration versions; by default $CAF_NODE_STATE or $STATE_DIRECTORY. "
+                 "Without a folder, a restart loses them")
+      ->check(check_text)
+      ->envname(is_set(conf::state_variable) ? conf::state_variable : "STATE_DIRECTORY");
+  app.add_option("--counter", options.counter_folder,
+                 "The folder for a counter that detects a state folder put back from an old copy. It must lie outside "
+                 "the state folder; by default STATE-counter")
+      ->check(check_text);
+}
+
 int parse_and_run(int argc, char** argv) {
   node_options options;
   CLI::App app{"caf-node: keeps exchange connections and the orders on them alive", "caf-node"};
   app.set_version_flag("--version", std::string{"caf-node "} + CAFNODE_VERSION);
-  app.add_option("--config", options.config_file, "The configuration; without it a built-in default is used")
-      ->check(check_text)
-      ->envname(conf::config_variable);
-  app.add_option("--state", options.state_folder,
-                 "Folder where orders and versions of the configuration are kept; by default $CAF_NODE_STATE, "
-                 "$STATE_DIRECTORY, or in memory only")
-      ->check(check_text)
-      ->envname(is_set(conf::state_variable) ? conf::state_variable : "STATE_DIRECTORY");
-  app.add_option("--counter", options.counter_folder,
-                 "Folder outside the state folder, whose counter tells the latest state from a copy; by default "
-                 "STATE-counter")
-      ->check(check_text);
+  add_path_options(app, options);
   bool check = false;
   bool print = false;
   bool schema = false;
-  app.add_flag("--check-config", check, "Say what is wrong with the configuration, all of it, and end");
-  app.add_flag("--print-config", print, "Print the configuration in force, and end");
-  app.add_flag("--show-origin", options.show_origin, "With --print-config: where each value comes from");
-  app.add_flag("--print-schema", schema, "Print every key of the configuration as Markdown, and end");
+  app.add_flag("--check-config", check, "Print every error in the configuration, and exit");
+  app.add_flag("--print-config", print, "Print the effective configuration, and exit");
+  app.add_flag("--show-origin", options.show_origin, "With --print-config, show where each value comes from");
+  app.add_flag("--print-schema", schema, "Print every key of the configuration as Markdown, and exit");
   app.add_flag("--allow-chaos", options.allow_chaos,
-               "Let operators inject faults: killed, frozen and slow actors, a full disk, ...");
-  app.add_flag("--insecure-dev", options.insecure_dev,
-               "A cluster without certificates, on loopback only: every user of this machine can control its nodes");
-  app.add_flag("--private", options.is_private, "Other users of this machine need a token to read the control API");
-  app.add_flag("--json", options.json, "Faults of the configuration as JSON");
+               "Let operators inject faults, such as killed actors or a full disk. Never use it with real orders");
+  app.add_flag(
+      "--insecure-dev", options.insecure_dev,
+      "Run a cluster without certificates, on loopback only. Every user of this machine can then control its nodes");
+  app.add_flag("--private", options.is_private,
+               "Require a token from other users of this machine, even to read the control API");
+  app.add_flag("--json", options.json, "Print errors in the configuration as JSON");
   std::string values[std::size(flags)];
   for (std::size_t i = 0; i < std::size(flags); ++i)
     app.add_option(flags[i].name, values[i], flags[i].help)->check(check_text);
   app.get_option("--seed")->join(',');
   // Only listed here: main() hands it its arguments unread.
-  app.add_subcommand("demo", "Run a cluster against the exchange simulator on this machine")
+  app.add_subcommand("demo", "Run a cluster against simulated exchanges on this machine")
       ->preparse_callback([](std::size_t) {
         throw CLI::ValidationError{"demo", "must come first: caf-node demo --help"};
       });
