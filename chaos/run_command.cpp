@@ -214,7 +214,7 @@ script_exit run_on_own_processes(const script& made, const run_options& options)
   if (!options.keeps_files && (how == script_exit::passed || how == script_exit::interrupted))
     return how;
   folder.value().keep();
-  base::write_error(fmt::format("caf-chaos: what the processes wrote is in {} for {} days\n",
+  base::write_error(fmt::format("caf-chaos: the logs and state of the processes are kept in {} for {} days\n",
                                 folder.value().path().string(), run_folder::kept_days));
   return how;
 }

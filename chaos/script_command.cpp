@@ -108,7 +108,7 @@ std::string describe(const fault_kind& kind) {
                                                                   : "on real processes alone");
   for (const auto& param : kind.params)
     text += fmt::format("  {:<10} {}{}\n", param.name, param.what,
-                        param.fallback.empty() ? "; has to be given" : fmt::format("; {} unless said", param.fallback));
+                        param.fallback.empty() ? "; required" : fmt::format("; {} by default", param.fallback));
   return text;
 }
 

@@ -92,7 +92,7 @@ int run_shim(const shim_options& options) {
     const auto where = cluster::split_address(each.substr(std::min(name.size() + 1, each.size())));
     const auto region = std::ranges::find_if(region_names, [&name](auto known) { return name.starts_with(known); });
     if (name.empty() || !where || std::ranges::count(names, name) != 0)
-      return refuse_shim(each + " is no NAME=ADDRESS:PORT with a name of its own");
+      return refuse_shim(each + " is not NAME=ADDRESS:PORT with a unique name");
     if (apart == distances::continents && region == region_names.end())
       return refuse_shim(
           fmt::format("where is {}? Its name has to begin with one of {}", name, fmt::join(region_names, ", ")));

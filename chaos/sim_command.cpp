@@ -54,7 +54,7 @@ int run_long(const long_options& options) {
   fmt::print("{} chapters, {:.1f} virtual hours, {} orders\n{}", report.chapters,
              static_cast<double>(report.lived.count()) / 3.6e6, report.orders, report.found.to_text());
   const auto growth = report.growth();
-  fmt::print("memory, at each tenth of the life, KiB:");
+  fmt::print("memory, at each tenth of the run, KiB:");
   for (std::size_t tenth = 1; tenth <= 10; ++tenth)
     fmt::print(" {}", report.bytes[report.bytes.size() * tenth / 10 - 1] / 1024);
   fmt::print("\n");

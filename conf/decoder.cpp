@@ -217,7 +217,7 @@ private:
     const bool may_be_secret =
         meant.empty() && (prefix.starts_with("auth.") || key.size() > name_max || member.value.kind == node_kind::null);
     const auto name = may_be_secret ? std::string{} : fmt::format(" '{}'", printable(key));
-    const auto hint = key.size() < member.key.size() ? "between a key and its value there are ':' and a blank"
+    const auto hint = key.size() < member.key.size() ? "write ':' and a space between a key and its value"
                       : section.empty() && key == "regions"
                           ? std::string{"only the top level of a file with 'kind: Cluster' has this key"}
                       : meant.empty() ? std::string{}

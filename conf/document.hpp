@@ -103,7 +103,7 @@ private:
 /// to whoever gives an empty file.
 [[nodiscard]] std::optional<document_node>
 parse_document(const source& from, fault_sink& sink,
-               std::string_view least = "see conf/node-minimal.yaml for the least");
+               std::string_view least = "see conf/node-minimal.yaml for a minimal example");
 
 /// The most that parse_document and load_file read, in bytes.
 inline constexpr std::size_t document_bytes_max = std::size_t{1} << 20U;

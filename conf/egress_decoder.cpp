@@ -46,7 +46,7 @@ void note_unknown_key(scope in, const document_member& member, const std::string
   else if (name == meant && name.size() < member.key.size())
     sink.add(fault_code::unknown_key, member.at, fmt::format("{}.{}", path, name),
              fmt::format("the key '{}' in {} runs into its value", name, path),
-             "between a key and its value there are ':' and a blank");
+             "write ':' and a space between a key and its value");
   else
     sink.add(fault_code::unknown_key, member.at, fmt::format("{}.{}", path, name),
              fmt::format("unknown key '{}' in {}", printable(name), path),

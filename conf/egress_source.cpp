@@ -36,7 +36,7 @@ base::result<std::string, fault> read_proxy_file(const std::string& path, std::s
 
   if (::stat(path.c_str(), &about) != 0 || (base::mode_without_volume_group(path, about) & S_IWOTH) != 0)
     return base::failure{egress_file_fault(path, fault_code::insecure,
-                                           "can be written by everybody, and says where logins go",
+                                           "is writable by everybody, who could then redirect the logins",
                                            fmt::format("run 'chmod o-w {}'", path))};
   return text;
 }

@@ -61,7 +61,7 @@ base::result<hedge_size, std::string> parse_hedge_size(std::string_view text) {
     text.remove_prefix(sign + 1);
   }
   if (!parts.contains("amount"))
-    return base::failure{std::string{"lacks `amount`, that of the fill"}};
+    return base::failure{std::string{"lacks `amount`, which stands for the fill's amount"}};
   return size;
 }
 

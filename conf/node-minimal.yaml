@@ -1,4 +1,4 @@
-# The least that a node needs: one public connection to the simulator on this machine. All else has its default.
+# A minimal configuration: one public connection to the simulator on this machine. Every other key has its default.
 apiVersion: caf-node/v1
 kind: Node
 exchanges:

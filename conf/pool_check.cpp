@@ -51,11 +51,13 @@ void check_pool(const listed_entry& pool, const std::vector<listed_entry>& all, 
     add("name", fmt::format("has a name of more than {} characters", pool_name_max), "take a shorter one");
   for (const auto& region : entry.pool.regions)
     if (!is_name(region))
-      add("pool.regions", fmt::format("names '{}', which no region can be called", region), "see `node.region`");
+      add("pool.regions", fmt::format("names '{}', which is not a valid name for a region", region),
+          "see `node.region`");
   if (entry.pool.durability == pool_durability::local && entry.pool.strategy == pool_strategy::distribute)
-    add("pool.durability", "distributes orders, whose parts have to be committed before they leave", "take `quorum`");
+    add("pool.durability", "distributes orders, whose parts have to be committed before they are sent",
+        "take `quorum`");
   if (!entry.pool.cover_instrument.empty() && entry.pool.cover != pool_cover::each_fill)
-    add("pool.cover_instrument", "has no use for an instrument of cover", "it goes with `cover: each_fill`");
+    add("pool.cover_instrument", "does not use its cover_instrument", "it goes with `cover: each_fill`");
   if (entry.pool.cover == pool_cover::on_loss && entry.count < 2)
     add("pool.cover", "has no second connection to cover the loss of its first", "raise `count`");
   if (const auto& venue = profile_of(pool.exchange.venue); entry.pool.spares != 0 && !venue.has_spares)

@@ -40,8 +40,8 @@ proxy_faults check_shared_keys(const proxy_config& proxy) {
     faults.push_back({fault_code::contradiction, "source_address", "is not an IP address",
                       "write an address of this host, not a name"});
   if (!std::ranges::all_of(proxy.regions, is_name))
-    faults.push_back(
-        {fault_code::contradiction, "regions", "has an entry that no region can be called", "see `node.region`"});
+    faults.push_back({fault_code::contradiction, "regions", "has an entry that is not a valid name for a region",
+                      "see `node.region`"});
   check_login(proxy, faults);
   return faults;
 }
@@ -96,7 +96,7 @@ std::vector<control_fault> check_proxy_group(const proxy_group_config& group) {
     faults.push_back({fault_code::missing_key, "file", "or a command is missing",
                       "a group without a list needs no entry here: 'group: NAME' on its proxies is enough"});
   if (!group.file.empty() && !group.command.empty())
-    faults.push_back({fault_code::contradiction, "command", "stands beside a file", "keep one of the two"});
+    faults.push_back({fault_code::contradiction, "command", "cannot be combined with a file", "keep one of the two"});
   return faults;
 }
 

@@ -78,7 +78,7 @@ std::string refusal(const std::string& path, const struct stat& about, secrecy w
   const mode_t never = wanted == secrecy::owner_only && !is_handed_out ? S_IRWXG | S_IRWXO : S_IWGRP | S_IRWXO;
   if ((base::mode_without_volume_group(path, about) & never) != 0) {
     const auto chown = about.st_uid == ::geteuid() ? "" : fmt::format("'chown {} {}' and ", ::geteuid(), path);
-    return fmt::format("{} has mode {:04o}, which lets others at the secret: run {}'chmod 0600 {}'", path,
+    return fmt::format("{} has mode {:04o}, which gives others access to the secret: run {}'chmod 0600 {}'", path,
                        about.st_mode & 07777U, chown, path);
   }
   return {};

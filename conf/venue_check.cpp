@@ -35,7 +35,8 @@ void check_login(const auth_config& auth, const venue_profile& venue, const std:
 void check_channels(const connection_config& connection, const venue_profile& venue, const std::string& path,
                     std::vector<fault>& faults) {
   if (!connection.channels.empty() && connection.auth.method != auth_method::none && !venue.has_channels_with_login)
-    faults.push_back(venue_fault(path + ".channels", fmt::format("cannot be had with a login at {}", venue.title),
+    faults.push_back(venue_fault(path + ".channels",
+                                 fmt::format("cannot be used on a connection with a login at {}", venue.title),
                                  "move them to a connection of their own, with 'auth: {method: none}'"));
   for (const auto& channel : connection.channels)
     if (const auto hint = venue.channel_hint(channel); !hint.empty())

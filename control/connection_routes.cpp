@@ -56,7 +56,7 @@ void change_connection(
   if (!deadline)
     return call.fail(deadline.fault());
   if (!change)
-    return call.fail({501, "not_implemented", "this node cannot do that to connections", {}});
+    return call.fail({501, "not_implemented", "this node does not support that action on connections", {}});
   change(call.name, deadline.value(),
          [reply = call.reply, success = std::move(success)](base::result<done, action_failure> end) {
            if (!end)

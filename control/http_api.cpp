@@ -93,7 +93,7 @@ std::optional<api_fault> why_refused(const route& asked, const access_rules& rul
     return api_fault{403, "forbidden", "this changes something, and the request could come from a web page",
                      "send the header X-Caf-Node: 1"};
   if (!asked.reads_body && asked.method != "GET" && request.body.find_first_not_of("{} \t\r\n") != std::string::npos)
-    return bad_request("this takes no body, and would go ahead without what stands in it",
+    return bad_request("this takes no body, and would ignore the one that was sent",
                        fmt::format("its parameters go into the query:{}", asked.parameters));
   return query_fault(asked, request);
 }

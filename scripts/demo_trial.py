@@ -75,7 +75,8 @@ def become_node(binaries: pathlib.Path, region: str) -> int:
             if not program.is_file():
                 raise TrialError(f"there is no {program}; build or install it first", os.EX_UNAVAILABLE)
         if region in OTHER_ROOTS:
-            raise TrialError(f"the region cannot be '{region}': a part of the tree has that name", os.EX_CONFIG)
+            raise TrialError(f"the region cannot be '{region}': a part of the supervision tree has that name",
+                             os.EX_CONFIG)
         has_address = bool(os.environ.get("CAF_ADDR"))
         demo_options.drop_foreign_variables()
         folder = TrialFolder(binaries)

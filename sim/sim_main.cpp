@@ -123,7 +123,7 @@ std::string add_config(const std::string& path, configuration& into) {
       if (std::string fault = add_script(value, path, into); !fault.empty())
         return fault;
     } else {
-      return fmt::format("{}: unknown or misshapen '{}'; known are 'settings' (an object) and 'faults' (a list)", path,
+      return fmt::format("{}: unknown or malformed '{}'; known are 'settings' (an object) and 'faults' (a list)", path,
                          std::string_view{key.data(), key.size()});
     }
   }

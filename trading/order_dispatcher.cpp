@@ -21,7 +21,7 @@ namespace {
 using session::refusal_reason;
 using session::request_end;
 
-constexpr std::string_view look_at_pools = "`cafctl pool ls` and `order ls` show how things are";
+constexpr std::string_view look_at_pools = "`cafctl pool ls` and `order ls` show the current state";
 
 /// A try that failed may carry what its gate knew of the order, which says nothing of the request as a whole.
 void give_pool_answer(outcome_answer& answer, const session::order_outcome& said) {

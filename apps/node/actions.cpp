@@ -139,7 +139,7 @@ void add_config(control::control_actions& actions, caf::actor_system& system, ca
           failed.hint = hint_of(failed.fault, changes);
           finish(base::failure{std::move(failed)});
         };
-    node.ask(keeper, "the keeper of the configuration", std::move(wish), deadline, with_hint);
+    node.ask(keeper, "the configuration manager", std::move(wish), deadline, with_hint);
   };
 }
 

@@ -31,7 +31,7 @@ base::result<std::string, std::string> url_of(const std::string& webhook) {
   auto url = conf::resolve_text(webhook.starts_with('/') ? conf::text_source{{}, {conf::secret_origin::file, webhook}}
                                                          : conf::text_source{webhook, {}});
   if (url && !conf::is_plain_url(url.value()))
-    return base::failure{std::string{"its file holds nothing like https://HOST[:PORT]/PATH"}};
+    return base::failure{std::string{"its file does not hold a URL of the form https://HOST[:PORT]/PATH"}};
   return url;
 }
 
@@ -149,7 +149,7 @@ std::string alert_sink::run_command(const std::string& command, const std::strin
       ::kill(-child, SIGKILL);
   return status == 0         ? ""
          : WIFEXITED(status) ? fmt::format("it ended with {}", WEXITSTATUS(status))
-                             : "it was killed, as after 10 s";
+                             : "it was killed, which happens after 10 s";
 }
 
 void alert_sink::tell_failure(std::string_view hook, const std::string& why) const {

@@ -132,7 +132,7 @@ void running_node::allow_chaos() {
     return sight_->look_at(std::shared_ptr<faults::fault_desk>{});
   chaos_ = open_to_faults(host_->system(), config_.region, sight_->told);
   sight_->look_at(chaos_);
-  log.warn("chaos is allowed: whoever may operate this node can kill, freeze and starve what runs in it",
+  log.warn("chaos is allowed: any operator of this node can kill, freeze and slow down its actors",
            {observe::kv("flag", "--allow-chaos")});
 }
 
@@ -303,21 +303,20 @@ void running_node::tell_beside_log(std::string_view kind, std::string why) {
 
 void running_node::read_again() {
   if (const auto opened = observe::reopen_log(); !opened) {
-    log.error("the log goes on in the file that it has", {observe::kv("err", opened.fault())});
-    std::fprintf(stderr, "caf-node: %s; the log goes on in the file that it has\n", opened.fault().c_str());
+    log.error("logging continues in the file that is already open", {observe::kv("err", opened.fault())});
+    std::fprintf(stderr, "caf-node: %s; logging continues in the file that is already open\n", opened.fault().c_str());
   }
   // Before the configuration: these are files that it names, and a faulty one does not make them old.
   if (const auto keys = control_->read_keys_again(config_.control); !keys)
-    log.error("the control API goes on with the tokens and the certificate that it has",
-              {observe::kv("err", keys.fault())});
+    log.error("the control API keeps its previous tokens and certificate", {observe::kv("err", keys.fault())});
   if (const auto mended = control_->mend_socket(config_); !mended)
-    log.error("the control API's unix socket was removed and cannot be had again",
+    log.error("the control API's unix socket was removed, and cannot be created again",
               {observe::kv("err", mended.fault())});
   else if (mended.value())
-    log.warn("the control API's unix socket was removed: there is a new one",
+    log.warn("the control API's unix socket was removed, and has been created again",
              {observe::kv("socket", control_->socket())});
   if (const auto read = gateway_ ? gateway_->read_certificate_again() : true; !read)
-    log.error("the gateway goes on with the certificate that it has", {observe::kv("err", read.fault())});
+    log.error("the gateway keeps its previous certificate", {observe::kv("err", read.fault())});
   reread(core_->config());
 }
 

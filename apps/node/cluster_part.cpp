@@ -36,9 +36,9 @@ std::string trouble_of(identity::link_tls_source& tls, const base::clock_source&
   const auto now = clock.now().wall;
   const auto used = tls.current(now);
   if (!used)
-    return "no other node takes this one: " + used.fault().message + "; " + used.fault().hint;
+    return "no other node will accept this node: " + used.fault().message + "; " + used.fault().hint;
   if (const auto why = tls.trouble(); !why.message.empty())
-    return "the files of this node's certificate are not taken, and it goes on with what it had: " + why.message;
+    return "this node's new certificate files are unusable, so it keeps the previous certificate: " + why.message;
   if (used.value()->until - now < soon)
     return "this node's certificate ends at " + identity::utc_text(used.value()->until) +
            ": renew it with `cafctl tls renew`";
@@ -152,7 +152,7 @@ private:
                  std::function<void(cluster::node_answer)> done) {
     const auto agent = cluster::find_agent(inputs_.host->system());
     if (!agent)
-      return done({{}, "this node's part of the cluster has crashed and begins anew: try again"});
+      return done({{}, "this node's part of the cluster has crashed and is restarting: try again"});
     ask_once<cluster::node_answer>(inputs_.host->system(), agent, "this node's part of the cluster",
                                    std::move(question), deadline, [done](const auto& said) {
                                      done(said ? said.value() : cluster::node_answer{{}, said.fault().text});

@@ -61,7 +61,7 @@ std::optional<std::string> why_not_insecure(const conf::cluster_config& where) {
   if (!where.identity.empty())
     return "--insecure-dev is for nodes without a certificate, and cluster.identity names one: leave one of them out";
   if (!is_local(where.address))
-    return "--insecure-dev believes everybody, so it listens on loopback only, not at " + where.address +
+    return "--insecure-dev trusts everybody, so it listens on loopback only, not at " + where.address +
            ": `cafctl tls` makes certificates";
   return std::nullopt;
 }
@@ -96,22 +96,23 @@ std::optional<std::string> why_no_cluster(const conf::node_config& config, bool 
 std::optional<std::string> why_not_reached(const conf::node_config& config) {
   const auto& where = config.cluster;
   if (config.region == cluster::agent_root)
-    return "node.region cannot be '" + config.region + "': a part of the tree is called so";
+    return "node.region cannot be '" + config.region + "': a part of the supervision tree has that name";
   if (where.heartbeat_timeout.count() != 0 && where.heartbeat_timeout < 3 * where.heartbeat_interval)
     return fmt::format("cluster.heartbeat.timeout ({} ms) must be at least three times cluster.heartbeat.interval ({} "
                        "ms), or one late heartbeat counts as a failure",
                        where.heartbeat_timeout.count(), where.heartbeat_interval.count());
   if (!conf::is_address(where.address))
-    return "cluster.address " + where.address + " is no address of this machine: a name belongs in cluster.advertise";
+    return "cluster.address " + where.address +
+           " is not an IP address of this machine: a host name belongs in cluster.advertise";
   const auto told = cluster::split_address(describe(config, {}, 0).address);
   if (!told)
-    return "cluster.advertise: '" + where.advertise + "' is no HOST:PORT";
+    return "cluster.advertise: '" + where.advertise + "' is not HOST:PORT";
   if (told->host == "0.0.0.0" || told->host == "::")
     return told->host + " is every address of this machine: cluster.advertise has to say which one the others dial";
   for (const auto& seed : seeds_of(where)) {
     const auto there = cluster::split_address(seed);
     if (!there)
-      return "cluster.seeds: '" + seed + "' is no HOST:PORT";
+      return "cluster.seeds: '" + seed + "' is not HOST:PORT";
     if (where.advertise.empty() && is_local(where.address) && !is_local(there->host))
       return "the node at " + seed + " cannot reach this one at " + where.address +
              ": cluster.address has to be one that the others can dial";

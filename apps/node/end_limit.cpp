@@ -55,13 +55,12 @@ void end_limit::watch() {
   if (over_ || changed_.wait_until(guard, *ends_at_ - start_margin, is_over))
     return;
   if (what_ == hangs::start) {
-    say_if_heard("caf-node: it was to stop while it started, and the start hung, at a name server perhaps: ended by "
-                 "force\n");
+    say_if_heard("caf-node: told to stop while its start was hanging, perhaps on a DNS lookup: ended by force\n");
     std::_Exit(static_cast<int>(exit_code::temporary));
   }
   if (changed_.wait_until(guard, *ends_at_, is_over))
     return;
-  say_if_heard("caf-node: something hung in the stop; it took drain_timeout and 2 s and was ended by force\n");
+  say_if_heard("caf-node: the shutdown hung for 2 s beyond drain_timeout, and was ended by force\n");
   std::_Exit(static_cast<int>(exit_code::internal));
 }
 

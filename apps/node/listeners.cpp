@@ -40,7 +40,7 @@ prepared<std::vector<std::string>> addresses_of(std::string_view key, const std:
     return base::failure{control_failure{
         exit_code::temporary, fmt::format("{} {} cannot be looked up now: {}", key, name, gai_strerror(error))}};
   if (error != 0)
-    return bad_config(fmt::format("{} {} leads nowhere: {}; write an address", key, name, gai_strerror(error)));
+    return bad_config(fmt::format("{} {} does not resolve: {}; write an address", key, name, gai_strerror(error)));
   const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owner{list, ::freeaddrinfo};
   std::vector<std::string> found;
   for (const int family : {AF_INET, AF_INET6})
@@ -66,7 +66,8 @@ prepared<net::http_server_options> health_part(const conf::control_config& confi
   if (!found)
     return base::failure{found.fault()};
   if (found.value().empty())
-    return bad_config(fmt::format("control.health.address {} leads nowhere; write an address", config.health_address));
+    return bad_config(
+        fmt::format("control.health.address {} does not resolve; write an address", config.health_address));
   return health_port_options(found.value().front(), config.health_port);
 }
 
@@ -133,7 +134,7 @@ prepared<std::string> bound_address(const conf::control_config& config) {
                       "takes TLS and a token: set control.tls and control.tokens, or use 127.0.0.1",
                       config.address, each));
   if (found.value().empty())
-    return bad_config(fmt::format("control.address {} leads nowhere; write an address", config.address));
+    return bad_config(fmt::format("control.address {} does not resolve; write an address", config.address));
   return found.value().front();
 }
 

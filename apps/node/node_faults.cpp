@@ -46,11 +46,9 @@ outcome<heal_function> signal_self(int number) {
 outcome<heal_function> freeze(const blow& given) {
   const auto span = given.wish.lasts;
   if (span.count() == 0 || span > freeze_max)
-    return refuse(
-        refusal_code::bad_value,
-        fmt::format("freeze_node needs a time of 1 to {} ms: a process that stands still cannot be told to go "
-                    "on",
-                    freeze_max.count()));
+    return refuse(refusal_code::bad_value,
+                  fmt::format("freeze_node needs a time of 1 to {} ms: a frozen process cannot be told to continue",
+                              freeze_max.count()));
   const auto sent = host::send_signals_later({{answer_first, SIGSTOP}, {span, SIGCONT}});
   return sent ? outcome<heal_function>{heal_function{healed}} : refuse(refusal_code::failed, sent.fault());
 }
@@ -74,7 +72,7 @@ outcome<heal_function> fill_disk(const blow&) {
   if (::getrlimit(RLIMIT_FSIZE, &before) != 0)
     return refuse(refusal_code::failed, std::strerror(errno));
   if (before.rlim_cur == 0)
-    return refuse(refusal_code::failed, "nothing can be written already");
+    return refuse(refusal_code::failed, "writes are already failing");
   const rlimit none{0, before.rlim_max};
   if (::setrlimit(RLIMIT_FSIZE, &none) != 0)
     return refuse(refusal_code::failed, std::strerror(errno));

@@ -35,7 +35,7 @@ notify_socket::notify_socket() {
   if (path.empty())
     return;
   if ((path.front() != '/' && path.front() != '@') || path.size() >= sizeof address_.sun_path) {
-    notify_log.error("NOTIFY_SOCKET is no unix socket's address: the service manager is told nothing");
+    notify_log.error("NOTIFY_SOCKET is not the address of a unix socket, so the service manager is not notified");
     return;
   }
   address_.sun_family = AF_UNIX;

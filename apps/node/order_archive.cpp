@@ -31,7 +31,7 @@ store::result<std::shared_ptr<store::sync_counter>> open_counter(const node_opti
   const auto folder = options.counter_folder.empty() ? state + "-counter" : whole_path(options.counter_folder);
   if ((folder + "/").starts_with(state + "/"))
     return base::failure{store::fault{"--counter " + folder + " is inside the state folder",
-                                      "a copy would take it along: name a folder outside " + state, true}};
+                                      "a copy of the state would include it: name a folder outside " + state, true}};
   if (::mkdir(folder.c_str(), 0700) == 0)
     static_cast<void>(store::sync_name_of(folder));
   else if (errno != EEXIST)
@@ -76,8 +76,8 @@ store::result<std::shared_ptr<orders::order_records>> open_orders(const node_opt
 
 void tell_left_behind(orders::order_records& records, std::int64_t now_ms) {
   for (const auto& [ledger, count] : records.left_behind())
-    log.error("orders of a connection that is not configured any more may be open at the exchange: look there, or give "
-              "it back its connection",
+    log.error("orders of a connection that is not configured any more may be open at the exchange: check there, or add "
+              "the connection to the configuration again",
               {observe::kv("ledger", ledger), observe::kv("orders", count)});
   records.open_left_behind(now_ms);
 }

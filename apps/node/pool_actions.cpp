@@ -18,7 +18,8 @@ void ask_pools(caf::actor_system& system, std::string_view whom, Request wanted,
   using control::action_fault;
   const auto fail = [finish](action_fault fault, const std::string& text) {
     finish(base::failure{control::action_failure{
-        fault, text, fault == action_fault::timed_out ? "" : "`cafctl pool ls` and `order ls` show how things are"}});
+        fault, text,
+        fault == action_fault::timed_out ? "" : "`cafctl pool ls` and `order ls` show the current state"}});
   };
   const auto found = process::services_of(system).names().whereis(whom);
   if (!found)

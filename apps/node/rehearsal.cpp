@@ -41,7 +41,7 @@ reason why_not_bound(std::string_view section, const std::string& address, std::
   wanted.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV;
   addrinfo* list = nullptr;
   if (const int error = ::getaddrinfo(address.c_str(), std::to_string(port).c_str(), &wanted, &list); error != 0)
-    return fmt::format("{}.address {} is no address: {}", section, address, gai_strerror(error));
+    return fmt::format("{}.address {} is not an address: {}", section, address, gai_strerror(error));
   const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owner{list, ::freeaddrinfo};
   const base::descriptor socket{::socket(list->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0)};
   const int yes = 1;

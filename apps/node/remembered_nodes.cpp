@@ -39,7 +39,7 @@ private:
       const auto text = std::exchange(pending_, std::nullopt).value_or("");
       guard.unlock();
       if (const auto written = store::replace_file(path_, text); !written)
-        log.warn("the addresses of the other nodes could not be written down",
+        log.warn("the addresses of the other nodes could not be saved",
                  {observe::kv("file", path_), observe::kv("err", std::generic_category().message(written.fault()))});
       guard.lock();
     }

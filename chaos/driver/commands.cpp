@@ -75,8 +75,7 @@ void explain(simulation& subject, trial failing, const failure& failed, std::siz
   failing.seed = failed.seed;
   auto small = shrink(subject, failing, failed.rule, shrink_tries);
   failing.omitted = std::move(small.omitted);
-  to.out(fmt::format("seed {}, made as small as {} lives could make it, still breaks {}:\n", failed.seed, small.tries,
-                     failed.rule));
+  to.out(fmt::format("seed {}, shrunk in {} runs, still breaks {}:\n", failed.seed, small.tries, failed.rule));
   to.out(subject.reproducer(failing, failed.rule));
 }
 
@@ -98,7 +97,7 @@ int sweep_and_report(simulation& subject, const trial& first, const search_optio
     to.out(fmt::format("RED: {}\n", problem));
   for (const auto rule : {crashed, endless, not_the_same})
     if (const auto found = report.failures_by_rule.find(rule); found != report.failures_by_rule.end())
-      to.out(fmt::format("RED: {} lives: {}\n", found->second, rule));
+      to.out(fmt::format("RED: {} runs: {}\n", found->second, rule));
   const auto excused = report.excused == 0 ? "" : "; " + excused_text(report.excused);
   if (report.failed_runs > 0)
     to.out(fmt::format("{} broke a rule; the command after `again:` tells the story of one{}\n", report.failed_runs,

@@ -25,7 +25,7 @@ std::optional<stage_failure> why_not_available(const std::vector<node_snapshot>&
   if (!closed.empty())
     return stage_failure{stage_failure::kind::not_allowed,
                          fmt::format("chaos is not allowed on {}, which this run may reach; nothing was injected. "
-                                     "Start such a node with --allow-chaos, and never one whose orders matter",
+                                     "Start such a node with --allow-chaos, but never a node with real orders",
                                      fmt::join(closed, ", "))};
   if (!silent.empty())
     return stage_failure{

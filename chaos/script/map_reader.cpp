@@ -76,7 +76,7 @@ void map_reader::read(std::string_view key, std::string& into) const {
 void map_reader::read_name(std::string_view key, std::string& into) const {
   const auto given = text(key);
   if (given && !conf::is_name(conf::normalize_name(*given)))
-    blame(key, fault_code::bad_value, fmt::format("{} has 1 to 32 small letters, digits and '-'", key));
+    blame(key, fault_code::bad_value, fmt::format("{} has 1 to 32 lower-case letters, digits and '-'", key));
   else if (given)
     into = conf::normalize_name(*given);
 }
@@ -110,7 +110,7 @@ void map_reader::read(std::string_view key, std::chrono::milliseconds& into) con
     return;
   const auto span = conf::read_duration(*given);
   if (!span)
-    blame(key, fault_code::bad_value, fmt::format("{} is no time", key), std::string{example_span});
+    blame(key, fault_code::bad_value, fmt::format("{} is not a duration", key), std::string{example_span});
   else if (span.value().count() < 1 || span.value() > longest)
     blame(key, fault_code::out_of_range, fmt::format("{} is from 1ms to 24h", key));
   else
@@ -144,7 +144,7 @@ std::optional<std::chrono::microseconds> map_reader::moment(std::string_view key
   const auto span = conf::read_duration(*given);
   if (span && span.value() <= longest)
     return span.value();
-  blame(key, fault_code::bad_value, fmt::format("{} is no time up to 24h", key), std::string{example_span});
+  blame(key, fault_code::bad_value, fmt::format("{} is not a duration of up to 24h", key), std::string{example_span});
   return std::nullopt;
 }
 
@@ -169,7 +169,7 @@ void map_reader::each(std::string_view key, std::size_t most,
   if (list->kind != node_kind::list)
     return blame(key, fault_code::wrong_type, fmt::format("{} is a list", key), "begin each entry with '- '");
   if (list->items.empty())
-    return blame(key, fault_code::missing_key, fmt::format("{} is a list of nothing", key),
+    return blame(key, fault_code::missing_key, fmt::format("{} is an empty list", key),
                  "write an entry, or take the key out");
   if (list->items.size() > most)
     return blame(key, fault_code::too_large, fmt::format("{} {} are more than {}", list->items.size(), key, most),

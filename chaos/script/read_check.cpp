@@ -176,7 +176,7 @@ void check_times(const map_reader& in, script_expectation& into) {
   if (into.when == bound::within && *what.at_least == 0)
     in.blame("at_least", fault_code::contradiction, std::string{always}, "for 'not at all', write never_within");
   if (into.when == bound::never_within && (what.at_least || what.at_most))
-    in.blame("never_within", fault_code::contradiction, "never is not at all: at_least and at_most do not go with it",
+    in.blame("never_within", fault_code::contradiction, "never_within cannot be combined with at_least or at_most",
              "for a few, write at_most and throughout");
 }
 

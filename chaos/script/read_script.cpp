@@ -106,7 +106,7 @@ script_stage read_stage(const document_node& from, conf::venue venue, conf::faul
   in.read("nodes", nodes, 1, nodes_max);
   in.read_word("distances", apart, {distance_words.begin(), distance_words.end()});
   if (nodes == 1 && in.has("distances"))
-    in.blame("distances", fault_code::contradiction, "one node is far from nobody", "add 'nodes: 3'");
+    in.blame("distances", fault_code::contradiction, "distances need more than one node", "add 'nodes: 3'");
   std::string placement = "spread";
   in.read_word("placement", placement, {"spread", "metro"});
   out.is_metro = placement == "metro";
@@ -156,7 +156,7 @@ steady_state read_steady(const map_reader& top, const script_stage& stage) {
     in.read("within", out.within);
     in.read("hold", out.hold);
     if (out.hold > out.within)
-      in.blame("hold", fault_code::contradiction, "it has to hold for longer than is waited for it",
+      in.blame("hold", fault_code::contradiction, "it has to hold for longer than the script waits for it",
                "write a longer 'within'");
     read_checks(in, "checks", out.checks);
     refuse_rises(out.checks, top.sink());
@@ -313,7 +313,7 @@ void name_all(script& made, conf::fault_sink& sink) {
 } // namespace
 
 std::optional<script> read_script(const conf::source& from, conf::fault_sink& sink, std::optional<conf::venue> venue) {
-  const auto root = conf::parse_document(from, sink, "see conf/chaos/kill-one-actor.yaml for a short one");
+  const auto root = conf::parse_document(from, sink, "see conf/chaos/kill-one-actor.yaml for a short example");
   if (!root)
     return std::nullopt;
   auto made = read_top(*root, venue, sink);

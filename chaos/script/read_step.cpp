@@ -101,7 +101,7 @@ void read_rate(const map_reader& in, script_workload& into) {
   const auto unit = slash == std::string::npos ? std::string{} : conf::normalize_name(given->substr(slash + 1));
   constexpr std::uint64_t per_second_max = 1'000;
   if (!count || (unit != "s" && unit != "m"))
-    in.blame("rate", fault_code::bad_value, "rate is so many requests in a time", "write 5/s, or 30/m");
+    in.blame("rate", fault_code::bad_value, "rate is a number of requests per second or minute", "write 5/s, or 30/m");
   else if (count.value() == 0 || count.value() > per_second_max)
     in.blame("rate", fault_code::out_of_range, fmt::format("rate is from 1 to {}", per_second_max));
   else
@@ -265,7 +265,7 @@ script_workload read_workload(const document_node& from, const std::string& path
   });
   std::ranges::stable_sort(out.operations, {}, &user_operation::at);
   if (from.kind == conf::node_kind::map && !in.has_unknown() && !in.has("rate") && !in.has("operations"))
-    in.blame("", fault_code::missing_key, "nobody asks for anything in this workload",
+    in.blame("", fault_code::missing_key, "this workload sends no requests",
              "add 'rate: 2/s', or take the workload out");
   return out;
 }

@@ -55,7 +55,7 @@ public:
       fronts_.emplace_back(io_, address, node);
     } catch (const boost::system::system_error& problem) {
       return "port " + std::to_string(node.front) + " at " + node.address +
-             " cannot be had: " + problem.code().message();
+             " cannot be opened: " + problem.code().message();
     }
     accept(fronts_.size() - 1);
     receive(fronts_.size() - 1);

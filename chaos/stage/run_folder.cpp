@@ -81,7 +81,7 @@ run_folder::~run_folder() {
 }
 
 void run_folder::keep() {
-  std::ofstream{path_ / kept_name} << "This run was kept for whoever looks into it.\n";
+  std::ofstream{path_ / kept_name} << "This run was kept for inspection.\n";
 }
 
 } // namespace cafnode::chaos

@@ -49,7 +49,7 @@ std::string begun_json(const faults::fault_begun& begun) {
 
 api_fault chaos_not_allowed() {
   return {403, "chaos_not_allowed", "this node allows no faults",
-          "start it with --allow-chaos, and never one whose orders matter"};
+          "start it with --allow-chaos, but never do that on a node with real orders"};
 }
 
 api_fault to_fault(const faults::refusal& refused) {

@@ -20,7 +20,7 @@ observe::event to_event(const cluster::member_row& row, std::optional<cluster::m
       "its heartbeats do not come, and its link is open: it stands still, or is very slow",
       "this node cannot reach it; others may",
       "nobody reaches it",
-      "it has said good-bye"};
+      "it has shut down cleanly"};
   observe::event happened;
   happened.at = at;
   happened.kind = telemetry::node_changed;

@@ -162,7 +162,7 @@ void post_node_kill(api_call& call) {
     return forward_to_node(call, call.name);
   if (!call.views.chaos || !call.actions.kill_node)
     return call.fail({403, "chaos_not_allowed", call.name + " allows no faults",
-                      "start it with --allow-chaos, and never one whose orders matter"});
+                      "start it with --allow-chaos, but never do that on a node with real orders"});
   call.answer(api::to_json(api::node_command_result{.ok = true}), 202);
   call.actions.kill_node();
 }

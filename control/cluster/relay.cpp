@@ -31,7 +31,7 @@ public:
 
   std::shared_ptr<net::http_stream> stream(int, std::string) override {
     send(to_response(
-        api_fault{400, "bad_request", "what goes on for ever is not passed on between nodes", "ask that node itself"}));
+        api_fault{400, "bad_request", "a streaming request is not relayed between nodes", "ask that node itself"}));
     return std::make_shared<closed_stream>();
   }
 
@@ -77,19 +77,20 @@ void forward_to_node(const api_call& call, const std::string& node) {
   if (call.views.cluster && call.views.cluster->latest()->find(node) == nullptr)
     return call.fail({404, "not_found", "no node has the name " + shown(node),
                       unknown_node_hint(*call.views.cluster->latest(), node)});
-  call.actions.ask_node(node, question_text(call.request), relay_patience,
-                        [reply = call.reply, node, is_write = is_relayed_write(call.request)](
-                            const base::result<std::string, action_failure>& outcome) {
-                          if (!outcome && is_write)
-                            return reply->send(to_response({504, "timed_out", outcome.fault().text,
-                                                            "it may still have happened: look before asking again"}));
-                          if (!outcome)
-                            return reply->send(to_response(to_fault(outcome.fault())));
-                          auto answer = read_answer(outcome.value());
-                          reply->send(answer ? std::move(*answer)
-                                             : to_response({502, "bad_answer", node + " answers what cannot be read",
-                                                            "run one version on all nodes"}));
-                        });
+  call.actions.ask_node(
+      node, question_text(call.request), relay_patience,
+      [reply = call.reply, node,
+       is_write = is_relayed_write(call.request)](const base::result<std::string, action_failure>& outcome) {
+        if (!outcome && is_write)
+          return reply->send(to_response(
+              {504, "timed_out", outcome.fault().text, "it may still have happened: look before asking again"}));
+        if (!outcome)
+          return reply->send(to_response(to_fault(outcome.fault())));
+        auto answer = read_answer(outcome.value());
+        reply->send(answer ? std::move(*answer)
+                           : to_response({502, "bad_answer", node + " sent an answer that cannot be read",
+                                          "run one version on all nodes"}));
+      });
 }
 
 std::string question_text(const net::http_request& request) {

@@ -16,9 +16,9 @@ std::array<std::pair<std::string_view, std::int64_t>, 6> steps_of(const consensu
 }
 
 std::string_view cause_of(const consensus::election& won) {
-  constexpr std::array<std::string_view, 4> sentences{"no master was heard of", "most voters missed the master before",
-                                                      "the master before handed over",
-                                                      "a person had the master before hand over"};
+  constexpr std::array<std::string_view, 4> sentences{
+      "no master was heard of", "most voters lost contact with the previous master", "the previous master handed over",
+      "an operator had the previous master hand over"};
   return sentences[std::min(static_cast<std::size_t>(won.why), sentences.size() - 1)];
 }
 

@@ -270,11 +270,12 @@ store_result<stored> check_format(const sqlite_file& file) {
   if (!written)
     return base::failure{written.fault()};
   if (written.value() > format)
-    return base::failure{store_fault{
-        store_errc::newer,
-        fmt::format("{} is of format {}, from a later version of this program, which reads up to {}", file.path(),
-                    written.value(), format),
-        "run that version again, or move the file away, with what stands beside it, to begin a new history"}};
+    return base::failure{
+        store_fault{store_errc::newer,
+                    fmt::format("{} is of format {}, from a later version of this program, which reads up to {}",
+                                file.path(), written.value(), format),
+                    "run that version again, or move the file away, with the files beside it that share its name, to "
+                    "begin a new history"}};
   if (written.value() < 1)
     return base::failure{damaged_fault(file.path(), fmt::format("there is no format {}", written.value()))};
   return file.check();

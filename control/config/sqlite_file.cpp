@@ -32,7 +32,8 @@ constexpr std::string_view settings = "pragma trusted_schema = off;"
 
 store_fault damaged_fault(const std::string& path, std::string_view what) {
   return {store_errc::damaged, fmt::format("{} is damaged: {}", path, what),
-          "move it away, with what stands beside it, to begin a new history; the node's file is not concerned"};
+          "move it away, with the files beside it that share its name, to begin a new history; the node's file is not "
+          "concerned"};
 }
 
 void sqlite_statement::finalizer::operator()(sqlite3_stmt* statement) const noexcept {

@@ -126,7 +126,7 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
                     "release, stop or upgrade it; else `cafctl master transfer`",
                     master));
   if (picture.tables().lacks_second_region(pool))
-    all.emplace_back("its durability is global, and one region is left: no order leaves");
+    all.emplace_back("its durability is global, and one region is left: no order is sent");
   if (const auto* failed = pool::row_of(picture.calls_for_help, pool.name);
       failed != nullptr && picture.seen.now - failed->at.steady < std::chrono::hours{1})
     all.push_back(

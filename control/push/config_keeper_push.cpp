@@ -317,7 +317,7 @@ void config_keeper::converge_again() {
       torn_.reset();
       trouble_.clear();
       outside_.depot->forget_unwanted();
-      publish(config_step::undone, "the last change is taken back at last", version_.number);
+      publish(config_step::undone, "the last change has now been taken back", version_.number);
     });
   });
 }

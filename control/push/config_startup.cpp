@@ -27,7 +27,7 @@ public:
     if (!pending.value())
       return std::nullopt;
     const auto number = pending.value()->number;
-    if (const auto undone = store_.mark_undone(number, "the node ended in the midst of it"); !undone)
+    if (const auto undone = store_.mark_undone(number, "the node ended during the change"); !undone)
       return said(undone.fault());
     notes.push_back(fmt::format("the change to version {} was cut short by the end of the node: it did not happen, and "
                                 "the version before it runs, whole",

@@ -80,7 +80,7 @@ void mark_fault(const node_views& views, tree_row& row) {
 
 std::optional<api_fault> why_not_restarted(const tree_row& row, std::optional<supervision::replacement> how) {
   if (row.supervisor.empty())
-    return api_fault{409, "refused", fmt::format("nobody looks after '{}': it is the root of its tree", row.path),
+    return api_fault{409, "refused", fmt::format("'{}' has no supervisor: it is the root of its tree", row.path),
                      "restart what is below it, or the node"};
   if (row.type == supervision::child_type::supervisor && how == supervision::replacement::make_before_break)
     return api_fault{409, "refused",

@@ -49,9 +49,9 @@ std::string_view node_link::turn(base::wall_time now) {
     mute_and_alive_ += agent_turn;
   look_at_stream();
   if (made_->until <= now)
-    return "its certificate has ended";
+    return "its certificate has expired";
   if (mute_and_alive_ >= line_lost && !CAFNODE_MUTANT(half_open_kept))
-    return "its line carries nothing any more";
+    return "its connection carries no messages any more";
   return mute_ >= silent_max && news_.is_silent ? "it has been silent for half a minute" : "";
 }
 

@@ -36,7 +36,7 @@ http_response http_error(int status, std::string_view code, std::string_view mes
 }
 
 http_response too_many_clients() {
-  return http_error(503, "too_many_connections", "all places of this server are taken", "try again in a moment");
+  return http_error(503, "too_many_connections", "this server has too many connections", "try again in a moment");
 }
 
 std::string answer_head(const http_response& response, bool keep_alive) {

@@ -38,7 +38,7 @@ SCENARIO("a size is read as people write it, and printed in one way") {
 }
 
 SCENARIO("a size that could be misread is refused") {
-  for (const auto& [text, why] : {std::pair{"100", "lacks `amount`, that of the fill"},
+  for (const auto& [text, why] : {std::pair{"100", "lacks `amount`, which stands for the fill's amount"},
                                   {"", "lacks a term"},
                                   {"amount *", "lacks a term"},
                                   {"1 / amount", "divides by the amount"},

@@ -70,7 +70,7 @@ def what_must_not_be_taken(one):
     changed = one.plan.folder / "changed.yaml"
     changed.write_text((one.plan.folder / "watcher.yaml").read_text() + "cluster: {advertise: nonsense}\n")
     code, said = one.ask(TOKYO, "config", "apply", changed)
-    expect(code != 0 and "is no HOST:PORT" in said, f"a change was taken with which no node starts: {said}")
+    expect(code != 0 and "is not HOST:PORT" in said, f"a change was taken with which no node starts: {said}")
     metrics = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{address}/metrics").read()
     expect(b'caf_node_member_cpu_usage_ratio{member="tokyo-1"}' in metrics, "no health in the metrics")
 

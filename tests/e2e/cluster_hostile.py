@@ -69,7 +69,7 @@ def wrong_certificates(one):
         expect(rest_of(with_tls(one, identity)) == b"", f"{identity} was told something")
     for name, region in ((b"osaka-1", b"frankfurt"), (b"frankfurt-1", b"tokyo")):
         expect(rest_of(greeted_as(one, name, region)) == b"", "a liar was answered")
-    wait_for("the lie is in the log", lambda: "another one than its certificate" in one.log(TOKYO))
+    wait_for("the lie is in the log", lambda: "another name than its certificate" in one.log(TOKYO))
 
 
 def a_version_of_the_future(one):

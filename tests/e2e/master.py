@@ -61,7 +61,7 @@ def what_an_operator_does(binaries, market):
         ends_with(one, TOKYO, f"master transfer {SINGAPORE}", 0, f"{SINGAPORE} is master")
         says(one, TOKYO, "node ls", "MASTER", "HEDGE", "STANDBY", "EPOCH")
         says(one, TOKYO, "status", f"{SINGAPORE} in epoch", "in use: 3 voting", "no region has three nodes")
-        says(one, TOKYO, "master explain", "a person had", "granted", "suspected", "barrier", "acting")
+        says(one, TOKYO, "master explain", "an operator had", "granted", "suspected", "barrier", "acting")
         says(one, TOKYO, "log status", "a synced write takes", "LAG")
         says(one, TOKYO, "event tail -n 50 --kind role_changed -o json", "voted_ms", "acting_ms")
         expect([one.call(each, "GET", "/healthz/role")[0] for each in ALL] == [503, 200, 503], "/healthz/role")

@@ -85,7 +85,7 @@ void fetch_agent(process::process_base& self, const std::shared_ptr<line>& over,
       [said, over](const caf::error& reason) {
         over->cut();
         (*said)(nullptr,
-                "the nodes know each other, and their actors do not come together: " + process::text_of(reason));
+                "the nodes are linked, but their actor systems could not connect: " + process::text_of(reason));
       });
 }
 

@@ -100,7 +100,7 @@ bool opening::goes_on(line_session::progress got, tcp::socket::wait_type for_wha
 
 void opening::say(const std::string& text, std::function<void()> said) {
   if (text.size() > greeting_bytes_max)
-    return fail("this node has more to say of itself than a greeting may have");
+    return fail("this node's greeting is too long");
   next_ = std::move(said);
   out_ = {static_cast<char>(text.size() >> 8U), static_cast<char>(text.size() & 0xffU)};
   out_ += text;

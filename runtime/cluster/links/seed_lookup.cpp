@@ -29,7 +29,7 @@ void resolve_seed(boost::asio::io_context& io, const std::string& seed, const bo
                   bool is_loopback_only, std::function<void(lookup_outcome)> done) {
   const auto parts = split_address(seed);
   if (!parts)
-    return done({seed, {}, seed + " is no HOST:PORT"});
+    return done({seed, {}, seed + " is not HOST:PORT"});
   const auto report = [seed, own, is_loopback_only, done, port = parts->port](const net::name_lookup::addresses& all) {
     lookup_outcome out{seed, {}, {}};
     for (const auto& each : dialable(all, own, is_loopback_only))

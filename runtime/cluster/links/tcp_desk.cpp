@@ -131,7 +131,7 @@ private:
   void look_up(const std::shared_ptr<cluster::dial>& one) {
     const auto parts = split_address(one->address);
     if (!parts)
-      return fail(one, one->address + " is no HOST:PORT");
+      return fail(one, one->address + " is not HOST:PORT");
     const auto host = parts->host;
     const auto port = parts->port;
     if (const auto known = net::name_lookup::known_addresses(host); !known.empty())
@@ -213,7 +213,7 @@ private:
     if (!read(text, out.answer) || out.answer.verdict == verdict::not_understood)
       out.why = "the node there runs a version that this one cannot talk to: bring the older one up to date";
     else if (!link.is_true(out.answer.from))
-      out.why = "the node there says to be another one than its certificate names";
+      out.why = "the node there gives another name than its certificate has";
     else if (is_blocked(out.answer.from.node))
       out.why = "an injected fault has cut the link";
     else if (out.answer.verdict == verdict::welcome)
@@ -230,7 +230,7 @@ private:
         begin(std::move(socket));
         return accept();
       }
-      log.error("no node can be let in", {observe::kv("err", error.message())});
+      log.error("no incoming link can be accepted", {observe::kv("err", error.message())});
       pause_.expires_after(accept_again);
       pause_.async_wait([this](const error_code& stopped) {
         if (!stopped)
@@ -242,7 +242,7 @@ private:
   void begin(tcp::socket socket) {
     auto shown = tls();
     if (!shown && options_.tls)
-      return log.error("no node can be let in", {observe::kv("err", options_.tls->trouble().message)});
+      return log.error("no incoming link can be accepted", {observe::kv("err", options_.tls->trouble().message)});
     if (visits_.size() >= visits_max) {
       visits_.begin()->second.link->drop();
       visits_.erase(visits_.begin());
@@ -253,7 +253,7 @@ private:
     auto link = std::make_shared<opening>(
         *options_.clock, std::move(socket), identity::link_end::listening,
         [this, number, from](const std::string& why) {
-          log.warn("somebody was not let in", {observe::kv("from", from), observe::kv("err", why)});
+          log.warn("a peer was not let in", {observe::kv("from", from), observe::kv("err", why)});
           visits_.erase(number);
         });
     visits_.emplace(number, visit{link, {}});
@@ -274,7 +274,7 @@ private:
         return reply(number, {verdict::not_understood, 0, {}});
       }
       if (!link->is_true(hello.from))
-        log.warn("a node says to be another one than its certificate names", {observe::kv("says", hello.from.node)});
+        log.warn("a node gives another name than its certificate has", {observe::kv("says", hello.from.node)});
       else if (!is_blocked(hello.from.node))
         return calls_.on_visitor(number, hello);
       link->drop();

@@ -93,7 +93,7 @@ void member::hand_over(const std::string& to, on_answer answered) {
   const auto ranking = peers_.ranking(mirror_.top().name);
   const auto successor = to.empty() && !ranking.empty() ? ranking.front() : to;
   if (successor == shared_.who.node)
-    return answered({fate::done, successor + " is so already", epoch()});
+    return answered({fate::done, successor + " already has that role", epoch()});
   if (!writer_ || std::ranges::count(ranking, successor) == 0)
     return answered({fate::refused, to.empty()
                                         ? "no other node keeps up with the log"

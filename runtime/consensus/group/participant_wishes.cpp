@@ -80,13 +80,14 @@ void participant::serve_seat(const wish& wanted, on_answer answered) {
   if (const auto ranking = successors(); wanted.does == act::transfer && wanted.node.empty() && !ranking.empty())
     whom = members().find(ranking.front());
   if (whom == nullptr)
-    return answered({fate::refused, wanted.node.empty()
-                                        ? "no other voter keeps up with the log"
-                                        : wanted.node + " has no seat: `cafctl log status` shows who has"});
+    return answered(
+        {fate::refused, wanted.node.empty()
+                            ? "no other voter keeps up with the log"
+                            : wanted.node + " is neither a voter nor a learner: `cafctl log status` lists them"});
   const auto id = whom->id;
   const auto has = wanted.does == act::promote ? suffrage::voter : suffrage::learner;
   if (wanted.does == act::transfer ? id == master() : whom->has == has && !replica_.log().is_changing())
-    return answered({fate::done, whom->node + " is so already", replica_.term()});
+    return answered({fate::done, whom->node + " already has that role", replica_.term()});
   if (wanted.does == act::transfer) {
     if (fitness_of(id).is_draining && !wanted.node.empty())
       return answered({fate::refused, wanted.node + " is being drained, and would hand over at once"});

@@ -28,7 +28,7 @@ SCENARIO("a pool that cannot work is refused with the reason") {
                            {"{name: q-1, pool: {}}, {name: q, count: 2, auth: {method: none}}", "could be taken for"},
                            {"{name: q, auth: {method: none}, pool: {}}", "no login"},
                            {"{name: q, pool: {cover: on_loss}}", "no second connection"},
-                           {"{name: q, pool: {regions: [tokyo_1]}}", "no region"},
+                           {"{name: q, pool: {regions: [tokyo_1]}}", "not a valid name for a region"},
                            {"{name: q, pool: {durability: local, strategy: distribute}}", "committed before"}}) {
     CAPTURE(each.first);
     CHECK(with(each.first).faults.at(0).message.find(each.second) != std::string::npos);

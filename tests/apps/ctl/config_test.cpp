@@ -125,7 +125,7 @@ SCENARIO("a file of proxies is validated as one, in each of its forms, and no pa
   CHECK(validate("proxies", "u SEKRET at p.test 1\n").out.find("HOST:PORT:USER:PASSWORD") != std::string::npos);
   const auto joined = validate("p.yaml", "- {host: p.test, port: 1, username: u, password:SEKRET}\n");
   CHECK(joined.status == 78);
-  CHECK(joined.out.find("':' and a blank") != std::string::npos);
+  CHECK(joined.out.find("':' and a space") != std::string::npos);
   CHECK(validate("p.json", R"({"proxies": [{"host": "p.test" "port": 1}]})").out.find("this is not JSON") !=
         std::string::npos);
   CHECK(cafctl({"config", "validate", at.write("node.yaml", exchange)}).out.find("apiVersion is missing") !=

@@ -102,11 +102,11 @@ SCENARIO("an expectation that could not fail is an error") {
 }
 
 SCENARIO("a key without a value, and a list without entries, demand nothing and are errors") {
-  CHECK(says(read(with_step("{fault: {type: cut_link}, expect: []}")), "expect is a list of nothing"));
+  CHECK(says(read(with_step("{fault: {type: cut_link}, expect: []}")), "expect is an empty list"));
   CHECK(says(read(with_step("{fault: {type: cut_link}, expect: }")), "'expect' has no value"));
-  CHECK(says(read(with("steps: []")), "steps is a list of nothing"));
-  CHECK(says(read(with("invariants: []\nsteps: [{wait: 1s}]")), "invariants is a list of nothing"));
-  CHECK(says(read(with("workload: {mix: {place: 1}}\nsteps: [{wait: 1s}]")), "nobody asks for anything"));
+  CHECK(says(read(with("steps: []")), "steps is an empty list"));
+  CHECK(says(read(with("invariants: []\nsteps: [{wait: 1s}]")), "invariants is an empty list"));
+  CHECK(says(read(with("workload: {mix: {place: 1}}\nsteps: [{wait: 1s}]")), "sends no requests"));
 }
 
 SCENARIO("what a fault is given has the range that every target takes") {
@@ -143,7 +143,7 @@ SCENARIO("what can never hold is an error") {
   CHECK(says(read(with("timeout: 5s\nsteps: [{wait: 4s}, {wait: 2s}]")), "may take 6s"));
   CHECK(says(read(with("timeout: 1s\nsteps: [{expect: [{connection: c1, within: 2s}]}]")), "may take 2s"));
   CHECK(says(read(with("timeout: 1s\nworkload: {operations: [{at: 2s}]}\nsteps: [{wait: 1s}]")), "may take 2s"));
-  CHECK(says(read(with("steady_state: {within: 1s, hold: 2s}\nsteps: [{wait: 1s}]")), "longer than is waited"));
+  CHECK(says(read(with("steady_state: {within: 1s, hold: 2s}\nsteps: [{wait: 1s}]")), "longer than the script waits"));
   CHECK(says(read(with("random: {for: 1s, every: 2s, faults: [{type: cut_link}]}")), "before the first fault"));
   CHECK(read(with("timeout: 6s\nsteps: [{wait: 4s}, {wait: 2s}]")).faults.empty());
 }
