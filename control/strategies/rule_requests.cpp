@@ -105,15 +105,21 @@ reading<Command> with_scope(api::request_body& fields, Command command, std::str
   return read;
 }
 
+/// Every bad name gets the whole rule. `text_kind::connection` alone would state its own, longer bound.
+std::string read_key_name(api::text_field& field) {
+  auto name = normalized(text_kind::connection, field.any_text());
+  if (name.empty() || name.size() > key_name_max || why_not(text_kind::connection, name) || name.front() < 'a')
+    field.forbid(fmt::format("must begin with a letter, and be at most {} letters, digits and '-'", key_name_max));
+  return name;
+}
+
 } // namespace
 
 reading<risk::command::create_key> read_new_key(std::string_view body) {
   api::create_key_request fields{body};
   risk::command::create_key wanted;
   auto& key = wanted.key;
-  key.name = fields.name.text(text_kind::connection);
-  if (key.name.size() > key_name_max || (!key.name.empty() && key.name.front() < 'a'))
-    fields.name.forbid(fmt::format("has to begin with a letter, and has at most {} characters", key_name_max));
+  key.name = read_key_name(fields.name);
   key.pools = fields.pools.texts(text_kind::connection, key_pools_max);
   key.may_trade = !fields.read_only.flag();
   key.label_is_id = fields.label_is_id.flag();

@@ -1,4 +1,5 @@
 #include "control/request_text.hpp"
+#include "control/strategies/rule_requests.hpp"
 #include "tests/control/orders/gate_rig.hpp"
 
 #include <doctest/doctest.h>
@@ -153,4 +154,16 @@ SCENARIO("a method that does not work here says in Allow which ones do") {
   CHECK(rig.ask("POST", "/livez")->response.headers == headers{{"Allow", "GET, HEAD"}});
   CHECK(rig.ask("GET", "/api/v1/connections/alpha/close")->response.headers == headers{{"Allow", "POST"}});
   CHECK(rig.ask("OPTIONS", "/metrics")->response.status == 405);
+}
+
+SCENARIO("every bad name of a new key is told the same rule") {
+  const auto read_name = [](const std::string& name) { return control::read_new_key(R"({"name":")" + name + R"("})"); };
+  for (const auto& name : std::vector<std::string>{"", "a_b", "7up", std::string(25, 'a'), std::string(65, 'a')}) {
+    CAPTURE(name);
+    const auto refused = read_name(name);
+    REQUIRE_FALSE(refused.has_value());
+    CHECK(refused.fault().message.find("begin with a letter, and be at most 24 letters") != std::string::npos);
+  }
+  CHECK(read_name("Maker-1").value().key.name == "maker-1");
+  CHECK(read_name(std::string(24, 'a')).has_value());
 }
