@@ -10,14 +10,50 @@ namespace cafnode::conf {
 
 namespace {
 
-/// What a copy from a web page or a chat leaves at or above a line, and nobody sees; empty: nothing.
-std::string_view pasted_debris(const source& from, std::uint32_t line) {
-  if (from.line(line).starts_with("```"))
-    return "this is a Markdown code fence: delete it, and its partner";
-  for (const auto number : {line, line - 1})
-    if (from.line(number).find("\xc2\xa0") != std::string_view::npos)
-      return "this line or the one above has a no-break space (U+00A0): replace it with a plain space";
-  return {};
+constexpr std::string_view code_fence = "```";
+constexpr std::string_view no_break_space = "\xc2\xa0";
+
+/// Shows only the fence and a known language: anything else behind it may be a secret.
+void point_at_code_fence(fault& about, std::string_view line) {
+  const auto language = line.substr(code_fence.size());
+  about.excerpt = language == "yaml" || language == "yml" || language == "json" ? line : code_fence;
+  about.caret = 1;
+  about.width = static_cast<std::uint32_t>(about.excerpt.size());
+  about.hint = "this is a Markdown code fence: delete it, and the other one of the pair";
+}
+
+/// The line is masked as it will be with plain spaces. As it stands, its keys are not recognized, and all is stars.
+void point_at_no_break_space(fault& about, const source& from, std::uint32_t number) {
+  std::string mended{from.line(number)};
+  const auto first = mended.find(no_break_space);
+  for (auto at = first; at != std::string::npos; at = mended.find(no_break_space, at))
+    mended.replace(at, no_break_space.size(), " ");
+  fault shown;
+  shown.code = fault_code::syntax;
+  shown.line = 1;
+  shown.column = static_cast<std::uint32_t>(first + 1);
+  add_excerpt(shown, source{from.name(), mended, from.is_open() ? source_kind::open : source_kind::guarded});
+  about.line = number;
+  about.column = shown.column;
+  about.excerpt = shown.excerpt;
+  about.caret = shown.caret;
+  about.width = shown.width;
+  about.hint = "this is a no-break space (U+00A0): replace each one with a plain space";
+}
+
+/// A copy from a web page or a chat leaves things that are easy to overlook. If one of them explains the fault, the
+/// fault points at it.
+void point_at_pasted_debris(fault& about, const source& from) {
+  const auto has_no_break_space = [&from](std::uint32_t number) {
+    const auto line = from.line(number);
+    return line.substr(0, line.find('#')).find(no_break_space) != std::string_view::npos;
+  };
+  if (from.line(about.line).starts_with(code_fence))
+    point_at_code_fence(about, from.line(about.line));
+  else if (has_no_break_space(about.line))
+    point_at_no_break_space(about, from, about.line);
+  else if (about.code == fault_code::syntax && has_no_break_space(about.line - 1)) // YAML often fails a line later
+    point_at_no_break_space(about, from, about.line - 1);
 }
 
 } // namespace
@@ -61,14 +97,13 @@ void fault_sink::add(fault_code code, position at, std::string path, std::string
     hint = "fix these first";
     path.clear();
   }
-  const bool is_misread = code == fault_code::syntax || code == fault_code::unknown_key;
-  if (const auto debris = pasted_debris(*from_, at.line); is_misread && !debris.empty())
-    hint = debris;
   constexpr std::size_t path_bytes_max = 256;
   path = printable(path, path_bytes_max);
   fault found{code, level, from_->name(), at.line, at.column, std::move(path), std::move(message), std::move(hint), {}};
   found.width = at.width;
   add_excerpt(found, *from_);
+  if (code == fault_code::syntax || code == fault_code::unknown_key)
+    point_at_pasted_debris(found, *from_);
   faults_.push_back(std::move(found));
 }
 

@@ -118,6 +118,17 @@ SCENARIO("old line ends are read, and what a paste leaves behind is named") {
   CHECK(only_error(node_with("log:\u00a0{}\nnode: {}")).find("no-break space") != std::string::npos);
 }
 
+SCENARIO("the excerpt shows a code fence or the line with a no-break space, and no secret") {
+  const auto fenced = load_text("f", "```yaml\nkind: Node\n```\n");
+  CHECK(fenced.faults.at(0).excerpt == "```yaml");
+  CHECK(load_text("f", "```SEKRET\nkind: Node\n```\n").faults.at(0).excerpt == "```");
+  const auto spaced = node_with("drain_timeout:\u00a03s\nnode: {}");
+  CHECK(spaced.faults.at(0).line == 4);
+  CHECK(spaced.faults.at(0).excerpt == "drain_timeout: 3s");
+  CHECK(spaced.faults.at(0).caret == 15);
+  CHECK(node_with("client_secret:\u00a0SEKRET\nnode: {}").faults.at(0).excerpt == "client_secret: ********");
+}
+
 SCENARIO("the short variables set region, address and the failure detector") {
   const auto read = with_variables({{"NODE_REGION", "TOKYO\r"},
                                     {"NODE_ADDRESS", "10.0.0.7:7701"},
