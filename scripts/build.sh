@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
 # Installs the packages that are missing (as root or with sudo), and builds targets in build/release.
 #
-#   scripts/build.sh TARGET...    `programs` is all that gets installed, and no test
+#   scripts/build.sh TARGET...    the target `programs` builds everything that gets installed, and no tests
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-USAGE="usage: scripts/build.sh [TARGET...]    such as caf-chaos; the default is all that gets installed"
+USAGE="usage: scripts/build.sh [TARGET...]    such as caf-chaos; the default is programs"
 for target in "$@"; do
   case $target in
-    --help | -h) printf '%s\n' "$USAGE" && exit 0 ;;
+    --help | -h) printf '%s\n\n' "$USAGE" && sed -n '2,/^[^#]/s/^# \?//p' scripts/build.sh && exit 0 ;;
     -*) printf "build.sh: there is no option '%s'\n%s\n" "$target" "$USAGE" >&2 && exit 2 ;;
   esac
 done

@@ -36,15 +36,16 @@ def read_arguments() -> argparse.Namespace:
     parser.add_argument("--libexec", type=pathlib.Path, help=argparse.SUPPRESS)
     parser.add_argument("--trial", help=argparse.SUPPRESS)  # a region, which caf-node has checked
     parser.add_argument("--dir", type=pathlib.Path, metavar="FOLDER",
-                        help="For state and logs; by default caf-node-demo-UID in the temporary folder")
-    parser.add_argument("--seed", type=int, default=1, metavar="N", help="Of the simulator's market")
+                        help="The folder for state and logs; by default caf-node-demo-UID in the temporary folder")
+    parser.add_argument("--seed", type=int, default=1, metavar="N", help="The random seed of the simulated markets")
     parser.add_argument("--etcd", action="store_true", help="Keep the cluster's log in an etcd that the demo starts")
     mode = parser.add_mutually_exclusive_group()
-    mode.add_argument("--nodes", type=node_count, metavar="N", help="1 to 15, over three regions; by default 3")
+    mode.add_argument("--nodes", type=node_count, metavar="N",
+                      help="The number of nodes, 1 to 15, spread over three regions; by default 3")
     mode.add_argument("--smoke", action="store_true",
-                      help="Unattended: break things on purpose, and end with 0 if they all heal")
+                      help="Unattended: inject faults, and exit with 0 if the nodes recover from all")
     mode.add_argument("--bad-day", action="store_true",
-                      help="Unattended: stops fail during an outage; end with 0 if all positions are closed in time")
+                      help="Unattended: stop orders fail in an outage; exit with 0 if all positions close in time")
     for name, what in TIMED_SCRIPTS.items():
         mode.add_argument(f"--{name}", dest=name, type=minutes, metavar="MINUTES", help=f"Unattended: {what}")
     arguments = parser.parse_args()

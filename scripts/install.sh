@@ -1,9 +1,13 @@
 #!/usr/bin/env bash
-# Builds the programs, without the tests, and installs them with all that the Debian package has.
+# Builds the programs, without the tests, and installs the same files as the Debian package.
 #
 #   scripts/install.sh [PREFIX]    by default /usr/local; uses sudo where the prefix cannot be written
 set -euo pipefail
 
+if [[ ${1:-} == --help || ${1:-} == -h ]]; then
+  sed -n '2,/^[^#]/s/^# \?//p' "$0"
+  exit 0
+fi
 if [[ $# -gt 1 || ${1:-} == -* ]]; then
   printf 'usage: scripts/install.sh [PREFIX]\n' >&2
   exit 2

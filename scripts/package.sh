@@ -3,7 +3,7 @@
 #
 #   scripts/package.sh                  installs what is missing, builds the programs, and packages them
 #   scripts/package.sh --from BUILD     packages a build folder as it is; installs and builds nothing
-#   scripts/package.sh --output FOLDER  instead of build/package
+#   scripts/package.sh --output FOLDER  writes the package to FOLDER instead of build/package
 #
 # DEBFULLNAME and DEBEMAIL name the package's maintainer.
 set -euo pipefail
@@ -12,6 +12,11 @@ usage() {
   printf 'usage: scripts/package.sh [--from BUILD] [--output FOLDER]\n' >&2
   exit 2
 }
+
+if [[ ${1:-} == --help || ${1:-} == -h ]]; then
+  sed -n '2,/^[^#]/s/^# \?//p' "$0"
+  exit 0
+fi
 
 root=$(realpath "$(dirname "$0")/..")
 build="" output=$root/build/package

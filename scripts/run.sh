@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Builds caf-node and runs `caf-node demo`: three nodes as far apart as Tokyo, Singapore and Frankfurt against
-# simulators of four exchanges on this machine, a pool at each with some order flow, and the map.
+# Builds caf-node and runs `caf-node demo` on this machine: three nodes with the latencies of Tokyo, Singapore and
+# Frankfurt, four simulated exchanges, some order flow, and the map.
 #
 #   scripts/run.sh            a cluster in three regions, until Ctrl-C; --nodes N for another number
-#   scripts/run.sh --etcd     the same with its log on an etcd, which must be installed
-#   scripts/run.sh --smoke    unattended: breaks things on purpose, waits until they heal, ends with 0 if all did
+#   scripts/run.sh --etcd     the same with the cluster's log on etcd, which must be installed
+#   scripts/run.sh --smoke    unattended: injects faults, and exits with 0 if the nodes recover from all
 #
 # Installs what is missing (as root or with sudo). State and logs are under var/.
 # With CAFNODE_BIN=FOLDER the programs in that folder are run, and nothing is installed or built.
@@ -21,7 +21,7 @@ case "${1:-}" in
     [[ $# -eq 2 ]] || { printf 'usage: scripts/run.sh %s MINUTES\n' "$1" >&2; exit 2; }
     programs+=(caf-chaos)
     ;;
-  --help | -h) printf '%s\n' "$USAGE" && exit 0 ;;
+  --help | -h) printf '%s\n\n' "$USAGE" && sed -n '2,/^[^#]/s/^# \?//p' scripts/run.sh && exit 0 ;;
   *) printf '%s\n' "$USAGE" >&2 && exit 2 ;;
 esac
 # The demo checks the range, but only after the build.

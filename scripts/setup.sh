@@ -10,7 +10,7 @@
 #   scripts/setup.sh --full   also clang with its sanitizers' runtime (fuzzing), Erlang (supervision beside OTP's)
 #                             and lintian
 #
-# Asks nothing, and changes nothing when all is there. As root, or with sudo.
+# It asks no questions, and changes nothing if no package is missing. It needs root or sudo to install.
 set -euo pipefail
 # shellcheck source=scripts/progress.sh
 source "$(dirname "${BASH_SOURCE[0]}")/progress.sh"
@@ -138,6 +138,7 @@ main() {
   case "${1:-}" in
     "") ;;
     --core | --test | --ci | --full) level=${1#--} ;;
+    --help | -h) sed -n '2,/^[^#]/s/^# \?//p' "${BASH_SOURCE[0]}" && exit 0 ;;
     *) say "usage: scripts/setup.sh [--core | --test | --ci | --full]"; exit 2 ;;
   esac
   command -v dpkg-query >/dev/null || die "this is not Debian or Ubuntu; CONTRIBUTING.md lists what to install by hand"

@@ -29,10 +29,14 @@ from desk_soak.plan import TRIAL, Broken, CannotRun, Plan  # noqa: E402
 from desk_soak.record import Record  # noqa: E402
 
 PROGRAMS = ("caf-node", "cafctl", "exchange-sim")
-HELP = {"minutes": "how long the days take together, if the machine keeps up; 1440 is 24 hours",
-        "days": "midnights and expiries", "options": "each has a bid and an offer", "keys": "strategies",
-        "fills": "in all", "replacements": "quotes that are cancelled and placed anew, in all", "edits": "in all",
-        "fault_minutes": "between two faults"}
+HELP = {"minutes": "how many minutes the whole run takes, if the machine keeps up; 1440 is 24 hours",
+        "days": "how many trading days to simulate, each with a midnight and an expiry",
+        "options": "how many options to quote, each with a bid and an offer",
+        "keys": "how many strategies trade, each with its own key",
+        "fills": "how many fills in the whole run",
+        "replacements": "how many quotes are cancelled and placed again in the whole run",
+        "edits": "how many edits in the whole run",
+        "fault_minutes": "how many minutes lie between two faults"}
 
 
 def read_arguments() -> argparse.Namespace:
@@ -45,8 +49,9 @@ def read_arguments() -> argparse.Namespace:
             parser.add_argument("--" + each.name.replace("_", "-"), type=each.type, metavar="N",
                                 help=f"{HELP[each.name]} ({each.default})")
     parser.add_argument("--busy-host", action="store_true", default=None,
-                        help="longer times before a node counts as lost, for a machine that is short of cores")
-    parser.add_argument("--trial", action="store_true", help="a small run; flatness and deliveries are not judged")
+                        help="wait longer before a node counts as lost, for a machine that is short of cores")
+    parser.add_argument("--trial", action="store_true",
+                        help="a small run, which checks neither growth over time nor the delivery of expired options")
     return parser.parse_args()
 
 

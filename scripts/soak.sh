@@ -1,11 +1,15 @@
 #!/usr/bin/env bash
-# Lets caf-node heal from faults for so many minutes (60 unless said).
+# Injects faults for MINUTES (60 by default), and checks that caf-node recovers from each.
 #
-#   scripts/soak.sh [MINUTES]            neither memory nor open files may grow: conf/chaos/soak.yaml; then a node is
-#                                        stopped a thousand times
-#   scripts/soak.sh --orders [MINUTES]   killed again and again, it accounts for each order: conf/chaos/orders.yaml
-#   scripts/soak.sh --cluster [MINUTES]  the same of a pool on three nodes: conf/chaos/pool-soak.yaml
+#   scripts/soak.sh [MINUTES]            checks that memory and open files do not grow (conf/chaos/soak.yaml),
+#                                        then stops a node a thousand times
+#   scripts/soak.sh --orders [MINUTES]   kills a node repeatedly, and checks every order (conf/chaos/orders.yaml)
+#   scripts/soak.sh --cluster [MINUTES]  the same for a pool on three nodes (conf/chaos/pool-soak.yaml)
 set -euo pipefail
+if [[ ${1:-} == --help || ${1:-} == -h ]]; then
+  sed -n '2,/^[^#]/s/^# \?//p' "$0"
+  exit 0
+fi
 here=$(dirname "$0")
 if [[ "${1:-}" == --orders ]]; then
   exec "$here/run.sh" --orders "${2:-60}"

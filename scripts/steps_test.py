@@ -111,6 +111,12 @@ class StepsTest(unittest.TestCase):
             self.assertRegex(self.shell(f"scripts/{command}", code), "usage: |is not a number")
         self.assertEqual([], list((self.root / "build").iterdir()))
 
+    def test_help_explains_each_script(self):
+        shutil.copy(ROOT / "scripts/setup.sh", self.root / "scripts")
+        for name in ("build", "install", "package", "run", "setup", "soak", "test"):
+            self.assertRegex(self.shell(f"scripts/{name}.sh --help", 0), rf"(?m)^  scripts/{name}.sh .*  \w")
+        self.assertEqual([], list((self.root / "build").iterdir()))
+
     def test_a_quota_limits_the_cores(self):
         for quota, wanted in (("50000", 500), ("max", 1000 * int(self.shell("nproc")))):
             self.write("cpu.max", f"{quota} 100000\n")

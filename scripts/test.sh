@@ -3,12 +3,13 @@
 #
 #   scripts/test.sh                  the core tests: unit tests, short simulations, and the main job end to end
 #   scripts/test.sh --ci             all quick tests (not labelled full), with warnings as errors; also linters, and
-#                                    sanitizers on what reads outside bytes
+#                                    sanitizers on the code that parses outside input
 #   scripts/test.sh --full           all parts, one after the other: long tests, sanitizers, fuzzers and more
 #   scripts/test.sh --full PART...   only these parts
-#   scripts/test.sh --list           the parts
+#   scripts/test.sh --list           list the parts
 #
-# CAFNODE_FUZZ_SECONDS changes a fuzzer's 30 s, CAFNODE_OTP_SCRIPTS the number of scripts that are compared with OTP.
+# CAFNODE_FUZZ_SECONDS sets how long each fuzzer runs; 30 by default.
+# CAFNODE_OTP_SCRIPTS sets how many supervision scripts are compared with Erlang/OTP.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/test_parts.sh
@@ -237,7 +238,7 @@ main() {
     --ci) run_ci ;;
     --full) run_full "${@:2}" ;;
     --list) list_parts ;;
-    --help | -h) printf '%s\n' "$USAGE" ;;
+    --help | -h) printf '%s\n\n' "$USAGE" && sed -n '2,/^[^#]/s/^# \?//p' scripts/test.sh ;;
     -*) refuse "there is no option '$1'" ;;
     *) refuse "the name of a part comes after --full, as in: --full $1" ;;
   esac
