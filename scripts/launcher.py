@@ -204,7 +204,7 @@ class launch:
         address = "" if is_found else f"CAF_ADDR={self.socket} "
         say(f"\nOpen the map:  {self.link}\n")
         say(f"log in again   {cafctl} {page_node}ui   (a link logs in once)")
-        say(f"ask it         {address}{cafctl} status | sup tree | conn ls | event tail; see the tutorial")
+        say(f"inspect it     {address}{cafctl} status | sup tree | conn ls | event tail; see the tutorial")
         if self.arguments.nodes > 1:
             say(f"ask any node   export CAF_ADDR={shlex.quote(','.join(map(str, self.sockets)))}")
         say(f"ports          control API {self.control}, gateway {self.cluster.gateway_ports[0]}")
@@ -212,7 +212,9 @@ class launch:
                                           for each, (port, control) in self.simulators.items()))
         if self.arguments.etcd:
             say(f"etcd           {self.node_environment['CAF_NODE_CLUSTER_ETCD_ENDPOINTS']}")
-        say(f"logs in        {demo_paths.shown(self.folder / 'log')}")
+        say(f"log files      {demo_paths.shown(self.folder / 'log')}")
+        if self.arguments.nodes > 1:
+            say("\nThe status below counts the connections and orders of one node. The map counts those of all nodes.")
         say()
 
     def wait_for_connections(self):
