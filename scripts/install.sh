@@ -22,3 +22,6 @@ if [[ $EUID -ne 0 ]] && ! { mkdir -p "$prefix" 2>/dev/null && [[ -w $prefix && $
 fi
 "${command[@]}" >build/install.log
 printf 'Installed in %s; build/install.log lists the files. Try: %s/bin/caf-node demo\n' "$prefix" "$prefix"
+if ! python3 -c 'import cafnode' 2>/dev/null; then
+  printf 'For strategies in Python: export PYTHONPATH=%q\n' "$prefix/share/caf-node/python"
+fi

@@ -22,6 +22,7 @@ target_compile_options(cafnode_client INTERFACE $<BUILD_INTERFACE:$<$<CXX_COMPIL
 if(CAFNODE_INSTALL)
   install(TARGETS cafnode_base ARCHIVE DESTINATION "${CMAKE_INSTALL_LIBDIR}" COMPONENT client
     FILE_SET HEADERS DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/cafnode" COMPONENT client)
+  install(DIRECTORY examples/ DESTINATION "${CMAKE_INSTALL_DATADIR}/cafnode/examples/client" COMPONENT client)
   cmake_path(ABSOLUTE_PATH CMAKE_INSTALL_LIBDIR BASE_DIRECTORY "/<prefix>" OUTPUT_VARIABLE folder)
   string(REPLACE "/<prefix>" "$<INSTALL_PREFIX>" folder "${folder}")
   target_link_libraries(cafnode_client INTERFACE "$<INSTALL_INTERFACE:${folder}/libcafnode_base.a>")

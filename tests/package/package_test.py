@@ -206,7 +206,7 @@ def client(args):
     moved = install_and_move(args, "client")  # that of the whole build is the same, and saves two minutes
     check_paths(args, moved)
     project = args.work / "user"
-    shutil.copytree(args.source / "clients/cpp/examples", project)
+    shutil.copytree(moved / "share/cafnode/examples/client", project)
     (project / "market_maker.cpp").write_text(page.split("```cpp\n")[1].split("```")[0])
     configure(args, project, project / "build", f"-DCMAKE_PREFIX_PATH={moved}", *needless)
     build(args, project / "build", project)
