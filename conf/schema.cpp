@@ -159,7 +159,7 @@ constexpr std::array keys{
       "the exchange."},
   key{node, "cluster.heartbeat.interval", form::duration, 0, 100, restart_node, owner, false,
       [](in o) -> field { return &o.node->cluster.heartbeat_interval; },
-      "Time between the failure detector's heartbeats to each other node. 0 is automatic: 1ms between nearby "
+      "Time between the failure detector's heartbeats to each other node. 0 is automatic: 3ms between nearby "
       "voters, otherwise 10ms."},
   key{node, "cluster.heartbeat.timeout", form::duration, 0, 1 * s, restart_node, owner, false,
       [](in o) -> field { return &o.node->cluster.heartbeat_timeout; },
