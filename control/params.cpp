@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t params_max = 64;
 
-/// Two names may have the same.
+/// A one-bit hash of a parameter's name. Two names may get the same bit.
 std::uint64_t bit_of(std::string_view name) noexcept {
   return std::uint64_t{1} << (name.empty() ? 0 : (5 * name.size() + static_cast<unsigned char>(name.front())) % 64);
 }

@@ -48,7 +48,7 @@ struct guarded_address {
     until = std::max(until, now + held.wait);
   }
 
-  /// Why the exchange's rules let nothing leave now. An exchange that publishes none leaves it to the proxy's cap.
+  /// Why the exchange's address limits allow no request now. If it publishes no limits, only the proxy's cap applies.
   [[nodiscard]] std::optional<hold_up> against_rules(const egress_state& state, address_use what,
                                                      base::time_point now) const {
     auto held = has_any(from.rules) ? state.addresses.hindrance(from, use(state, what), now) : std::nullopt;

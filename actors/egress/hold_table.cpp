@@ -45,7 +45,7 @@ hold_table::memory& hold_table::memory_of(const way_request& request, base::time
   return known;
 }
 
-/// A person ends the wait for a refused address by draining or removing its proxy. Nobody ends that for a ban.
+/// An operator can end the wait for a refused address by draining or removing its proxy. That does not end a ban.
 std::string hold_table::ban_to_wait_for(const memory& known, base::time_point now) const {
   const auto budget =
       bans_.find(known.last_budget, now) != nullptr ? known.last_budget : bans_.awaited_by(known.name, now);

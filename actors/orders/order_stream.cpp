@@ -25,7 +25,8 @@ void append_event(std::deque<shared_event>& to, const shared_event& event, std::
     to.pop_front();
 }
 
-/// Many busy keys would otherwise each keep `events_kept`. It drops more than come, and never many at once.
+/// Bounds the memory of all keys together: otherwise each busy key would keep `events_kept`. Each call drops up to two
+/// events, so the queue shrinks without a long pause.
 void drop_old_events(std::deque<shared_event>& events, std::uint64_t last_of_all) {
   constexpr std::size_t key_events_min = 1'000;
   constexpr std::uint64_t all_events_kept = 100'000;

@@ -10,7 +10,7 @@ namespace cafnode::orders {
 
 namespace {
 
-/// Its callers bound it: each waits for its work, or has a limit on its open requests.
+/// The queue needs no bound of its own: each caller waits for its work, or limits its open requests.
 struct work_queue {
   std::function<void()> wake;
   std::deque<std::function<void()>> waiting{};

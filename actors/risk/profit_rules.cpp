@@ -33,7 +33,7 @@ void add_trade(profit_tally& tally, numeric change, numeric price) {
   tally.size = after;
 }
 
-/// The names come from an exchange. No rate is known of the last one.
+/// An exchange chooses the currencies, so their number is capped. The rest is summed under a name that has no rate.
 void add_money(money& to, const std::string& currency, numeric amount) {
   constexpr std::size_t currencies_max = 4;
   if (!amount.is_zero())
@@ -119,7 +119,8 @@ void forget_oldest(profit_book& book, const std::string& besides) {
     forget_row(book, holder_name{oldest->first});
 }
 
-/// The day's loss needs today's rows, and a late funding payment yesterday's. Only one new row in many pays for a walk.
+/// Keeps today's rows for the day's loss, and yesterday's for a late funding payment. A walk through all rows is slow,
+/// so it is made only once in `walk_every` new rows.
 void forget_past(profit_book& book, const std::string& besides, std::int64_t today) {
   constexpr std::size_t walk_every = 64;
   if (book.rows.size() % walk_every != 0)

@@ -16,7 +16,8 @@ bool admits_holders(const rule_book& rules, const pool_holdings& retired, const 
   });
 }
 
-/// That is what a new name looks like. Its first orders may trade before the positions are handed over.
+/// Whether the pool may be a retired pool under a new name. It may already have fills, since its first orders can trade
+/// before the positions are handed over.
 bool is_new(const pool_holdings& pool, std::int64_t now_ms) {
   constexpr std::int64_t new_for_ms = 60'000;
   return std::ranges::all_of(pool.profits.rows, [now_ms](const auto& each) {

@@ -212,7 +212,7 @@ rule_result rule_book::apply(const command::any& what, const std::string& sender
   if (!result.refusal.empty())
     return result;
   ++version_;
-  if (!scope.empty()) // also if it has changed nothing: who repeats a halt means it anew
+  if (!scope.empty()) // even if nothing has changed: a repeated halt must also win over a resume that crosses it
     note_change(scope, version_);
   return result;
 }

@@ -9,7 +9,8 @@ namespace cafnode::session {
 
 namespace {
 
-/// A part may take long on a slow line. One of which nothing comes is lost, and markers wait for the list.
+/// A part of the list may take long on a slow link, so it counts as lost only after this long without progress. It must
+/// not hang for ever, since markers wait for the list.
 constexpr std::chrono::seconds part_stalls_after{10};
 constexpr std::uint64_t part_progress_min = 1024; // more than heartbeats bring
 

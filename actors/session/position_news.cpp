@@ -16,7 +16,8 @@ namespace cafnode::session {
 
 namespace {
 
-/// A code that is no key's own was a spare one, which only keys get that share their own with another.
+/// A label whose code is no key's usual code has a spare code. A key gets a spare code only if another key has the same
+/// usual code.
 bool may_be_of_key(const orders::label_shape& labels, const risk::rule_book& rules, const std::string& label,
                    const std::string& key) {
   const auto parts = labels.read(label);

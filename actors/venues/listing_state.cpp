@@ -29,7 +29,8 @@ std::optional<base::time_point> listing_state::whole_asked() const {
 }
 
 bool listing_state::begin_whole(base::time_point now) {
-  // With too many instruments, the answer spares nobody a list.
+  // Connections wait for a list of the whole account that is under way, since its answer names the instruments to
+  // list singly. With too many instruments each connection needs a whole list of its own, so none waits.
   if (whole_begun_ && now < *whole_begun_ + whole_awaited && instruments_.size() <= instruments_max)
     return false;
   whole_begun_ = now;

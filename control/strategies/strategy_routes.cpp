@@ -159,8 +159,8 @@ std::optional<Command> scoped(const api_call& call, reading<Command> read) {
   return fault ? std::nullopt : std::optional{std::move(read).value()};
 }
 
-/// A halt replaces the one of its scope, so one that lets more pass can lift a part of it. This node may not have read
-/// the latest halt, so the request alone decides.
+/// A halt replaces the earlier halt of its scope, so a weaker halt can lift part of a stricter one, and needs the scope
+/// `operate`. That holds even if no halt is known here, since this node may not have read the latest one.
 std::optional<api_fault> why_no_partial_halt(const api_call& call, const risk::command::halt& wanted) {
   if ((wanted.rule.mode == risk::halt_mode::halted && !wanted.rule.keeps_orders) || call.dashboard == nullptr)
     return std::nullopt;

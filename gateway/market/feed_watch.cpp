@@ -386,7 +386,8 @@ void feed_watch::look_at_trades(topic& trades, base::time_point now) {
     blame(trades, topic_fault::muted, "no trades come while the ticker's last price moves", now);
 }
 
-/// The witness must have moved after the suspect was last right: two channels that merely differ accuse nobody.
+/// Whether another channel of the instrument shows that `suspect` is stale. Different best prices are not enough: those
+/// of the other channel must have moved since the suspect's were last known to be right.
 bool feed_watch::is_contradicted(topic& suspect, topic_kind witness_kind, base::time_point now) {
   auto& health = suspect.health();
   const auto* witness = topics_.find({witness_kind, suspect.name().name});

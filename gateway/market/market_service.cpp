@@ -359,7 +359,7 @@ void market_service::tick() {
     session->topics.admit(std::bind_front(verdict_in, nullptr), session->source.is_live(), now);
     session->source.tick();
   }
-  // What is made anew has the configuration and the budget of then.
+  // Idle connections are dropped, so that the next reader gets one with the current configuration and budget.
   std::erase_if(markets_, [](const auto& each) { return each.second->is_idle(); });
   std::erase_if(accounts_, [](const auto& each) { return each.second->source.is_idle(); });
   reads_.forget_old(loop_.now()); // reads that began in this tick are younger than `now`

@@ -20,7 +20,7 @@ using shadow_responder = std::function<void(const rpc_reply&)>;
 constexpr auto forbidden_words = std::to_array<std::string_view>(
     {"withdraw", "transfer", "deposit", "address", "api_key", "subaccount", "block_", "move_positions", "margin_model",
      "exchange_token", "fork_token", "toggle_", "set_email", "set_self_trading", "set_disabled", "set_clearance"});
-/// Likewise of those that the ledger does not know.
+/// Parts of the names of methods for features that the ledger lacks.
 constexpr auto unsupported_words =
     std::to_array<std::string_view>({"quote", "mmp", "trigger", "combo", "get_transaction_log"});
 

@@ -209,7 +209,7 @@ private:
   bool is_complete_ = true;
 };
 
-/// The cluster's cancel-all knows neither labels nor types. It does for the limit orders of a key that has no stop.
+/// The cluster's cancel-all cannot filter by label or type. It still serves the type `limit` if the key has no stop.
 bool needs_single_cancels(const shadow_call& call, const order_selection& chosen) {
   if (chosen.label || chosen.type != "limit")
     return chosen.label || !chosen.type.empty();

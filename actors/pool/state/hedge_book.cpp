@@ -17,7 +17,7 @@ namespace {
 
 using rule_list = std::vector<conf::hedge_rule>;
 
-/// Whether amounts of one can stand in the balance of the other.
+/// Whether both rules hedge the same instrument in the same target, so that what one owes can pass to the other.
 bool has_same_ends(const conf::hedge_rule& one, const conf::hedge_rule& other) {
   return one.instrument == other.instrument && one.to_pool == other.to_pool && one.to_instrument == other.to_instrument;
 }
@@ -283,7 +283,7 @@ void hedge_book::follow_votes(const std::string& pool) {
     use_rules(pool, *best);
 }
 
-/// Another size begins another balance: what a wrong one has added up must not stay for ever.
+/// A rule whose `size` has changed starts a new balance, so that what a wrong size has added up is not owed for ever.
 void hedge_book::use_rules(const std::string& pool, const std::vector<conf::hedge_rule>& rules) {
   auto& hedges = tables_.hedges;
   for (auto& row : hedges.rows)

@@ -143,7 +143,7 @@ void admission_queue::unpark() {
   parked_in_.clear();
 }
 
-/// Whether this order is there by its id already; then it was answered, whatever stands against new ones now.
+/// Answers a repeated ID with the state of its order, even if a new order would be refused now. False: the ID is new.
 bool admission_queue::answer_if_known(const place_order& wanted, caf::response_promise& promise) const {
   const auto& book = core_.book();
   const auto known = wanted.id.empty() ? nullptr : book.peek(book.number_of_id(wanted.id));

@@ -269,7 +269,8 @@ void block_sweeper::take_open_or_trades(const order_news& news) {
   trades_.instruments += is_through ? 1 : 0;
 }
 
-/// What only this list has, has not traded. So a refusal for good does not hold the connection up.
+/// An order that shows only in the closed orders has not traded. So if the exchange refuses that list for good, the
+/// sweep goes on without it.
 void block_sweeper::take_closed(const order_news& news, const label_block& block) {
   const auto* failed = std::get_if<venues::request_failed>(&news.what);
   bool is_through = failed != nullptr && orders::is_final_refusal(failed->disposition);
@@ -305,7 +306,7 @@ bool block_sweeper::name_stray(const place_order& wanted) {
   if (!stray || core_.book().number_of_id(wanted.id) != 0 || CAFNODE_MUTANT(stray_unnamed))
     return true;
   const auto& is = stray->latest().report;
-  // Of one that only its trades tell of, less is known.
+  // An order that is known only by its trades has no amount or price to compare.
   const bool fits =
       is.instrument == wanted.instrument && is.side == wanted.side &&
       (is.amount.is_zero() || has_terms(is, wanted) || orders::is_keyed_id(wanted.id)); // a strategy's may be edited

@@ -24,7 +24,7 @@ std::size_t cancels_max(const session_config& config) {
   return config.gate.in_flight_max * (config.traits.cancel_batch_min != 0 ? 2 : 1);
 }
 
-/// Around the leaving of a label's cancel: within this span the end of that order is our own doing.
+/// An order that ends within this span around the sending of its cancel by label counts as cancelled by us.
 constexpr std::int64_t label_cancel_early_ms = 100;
 constexpr std::int64_t label_cancel_late_ms = 30'000;
 
@@ -66,7 +66,7 @@ order_outcome still_queued() {
   return refusal_of(refusal_reason::over_budget, "it waits for the rate budget");
 }
 
-/// What a user hears now, after the last try has brought `said`.
+/// The answer to the user's cancel, from the order's present state. `said` is the outcome of the last try.
 order_outcome answer_to_cancel(const orders::intent& one, const order_outcome& said) {
   auto answer = cancel_outcome(one);
   answer.sent = said.sent;
@@ -393,7 +393,7 @@ bool cancel_queue::replace(std::uint64_t intent, std::function<void()> answered)
 void cancel_queue::finish_try(std::uint64_t intent, const order_outcome& said) {
   if (is_unconfirmed(intent)) {
     const auto& which = core_.find_live(intent)->latest();
-    // What can arrive no more needs no further try, and those would take the credits of its marker.
+    // An order past its deadline cannot arrive any more. Further cancels would only use the credits for its marker.
     const auto late_ms = core_.context.exchange.ms(core_.now()) - which.valid_until_ms;
     const bool is_past = which.valid_until_ms != 0 && late_ms > core_.context.config.care.proof.lag_max_ms;
     unconfirmed_[intent].note(result_of(said), which.is_known() || is_past, core_.now().steady);

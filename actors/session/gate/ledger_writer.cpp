@@ -435,8 +435,8 @@ void ledger_writer::drop(std::uint64_t intent, const std::string& why) {
   core_.context.notify(std::move(dropped), core_.now(), why);
 }
 
-/// That the market has run through a quote, or that the position has closed meanwhile, is what the order's flags are
-/// for.
+/// A refused restoration raises an alarm, unless the order's own flag has caused the refusal: a post-only order would
+/// cross, or a reduce-only order has nothing left to reduce.
 void ledger_writer::tell_refused_restore(fact::order_alarm order, venues::refusal_reason why, std::string cause) const {
   if (why == venues::refusal_reason::would_cross || why == venues::refusal_reason::not_reducing)
     core_.context.notify(fact::order_dropped{order.label, order.order_id}, core_.now(), std::move(cause));

@@ -22,8 +22,8 @@ std::vector<venues::lane_spec> lanes_of(const connection& link) {
   return all;
 }
 
-/// Binance ends each socket after 24 hours. Connections that began together tell their end one after the other, from a
-/// fifth to a tenth of `renew_after` ahead.
+/// Binance ends each socket after 24 hours. Each connection renews at a random time between 80 % and 90 % of
+/// `renew_after`, so that connections which began together do not renew together.
 base::duration lifetime_of(const venues::machine_config& config) {
   const auto whole = config.own.binance.renew_after;
   const auto drawn = base::rng{config.nonce_seed}.next() % static_cast<std::uint64_t>(whole.count() / 10 + 1);
