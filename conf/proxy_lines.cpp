@@ -18,6 +18,7 @@ namespace cafnode::conf {
 namespace {
 
 constexpr std::size_t line_warnings_max = 20;
+constexpr std::uint32_t row_lines_max = 20;
 constexpr const char* proxy_line_forms = "write one proxy a line, as TYPE://USER:PASSWORD@HOST:PORT, "
                                          "HOST:PORT:USER:PASSWORD or HOST:PORT; in a URL, write a blank as %20";
 
@@ -102,7 +103,7 @@ public:
   proxy_list read() {
     for (std::uint32_t number = 1; number <= text_->lines() && !has_errors(list_.faults); ++number)
       if (const auto line = text_->line(number); !words_in(line).empty() && !is_filler_row(line) && !take_titles(line))
-        read_line(line, number);
+        number = read_row(number);
     if (left_out_ > line_warnings_max)
       add(list_fault(fault_code::too_many_faults,
                      fmt::format("{} more lines are left out", left_out_ - line_warnings_max)),
@@ -148,6 +149,22 @@ private:
           list_fault(fault_code::bad_value, "only an outgoing IP address may follow the proxy", proxy_line_forms)};
     const auto unquoted = line.starts_with('"') && words.size() == 1 ? split_row(line, ' ') : std::nullopt;
     return proxy_of_cells(unquoted.value_or(between_blanks), {"url", "address"}, *rules_);
+  }
+
+  /// A spreadsheet writes a note of several lines as one quoted cell. Returns the number of the row's last line.
+  std::uint32_t read_row(std::uint32_t first) {
+    std::string row{text_->line(first)};
+    if (!titles_.empty() && separator_ != ' ' && !split_row(row, separator_))
+      for (auto last = first + 1; last <= text_->lines() && last < first + row_lines_max; ++last) {
+        row.append("\n").append(text_->line(last));
+        // With an odd count, the open quote is a typing error, and must not swallow the proxies below it.
+        if (std::ranges::count(row, '"') % 2 == 0 && split_row(row, separator_)) {
+          read_line(row, first);
+          return last;
+        }
+      }
+    read_line(text_->line(first), first);
+    return first;
   }
 
   void read_line(std::string_view line, std::uint32_t number) {

@@ -195,6 +195,19 @@ SCENARIO("only a private file may hold passwords, and none may be writable by ev
   CHECK(load_egress(proxy_file{"http://a:1\n", 0666}.section).faults.at(0).code == fault_code::insecure);
 }
 
+SCENARIO("a quoted note may span lines, but a quote that is never closed costs only its own row") {
+  const auto noted = listed("host,port,note\na.test,1,\"paid\r\n\r\nuntil May\"\nb.test,2,\n");
+  CHECK(noted.faults.empty());
+  CHECK(noted.proxies.size() == 2);
+  const auto unclosed = listed("host,port,note\na.test,1,\"paid\nb.test,2,\"x\"\nc.test,3,\n");
+  CHECK(unclosed.faults.size() == 1);
+  REQUIRE(unclosed.proxies.size() == 2);
+  CHECK(unclosed.proxies[0].port == 2);
+  std::string endless = "host,port,note\na.test,1,\"paid";
+  endless.append(20, '\n').append("until May\"\nb.test,2,\n");
+  CHECK(listed(endless).proxies.size() == 1);
+}
+
 SCENARIO("a file that is missing, or lacks a group that is used, is an error and never a direct dial") {
   const auto errors_with = [](const egress_config& section) {
     auto read = load_built_in();
