@@ -120,7 +120,7 @@ board::outcome board::drain(std::string_view id, bool is_drained, bool by_force)
     std::size_t connections = 0;
     for (const auto& one : routes) {
       if (one->id() != id)
-        return base::failure{refusal{false, "a drain is of one proxy: give its id"}};
+        return base::failure{refusal{false, "only a single proxy can be drained: give its id"}};
       if (is_drained && !by_force && !one->set->has_ready(one.get()))
         return base::failure{
             refusal{false, fmt::format("no other proxy of the group {} is ready for {}; --force drains it anyway",

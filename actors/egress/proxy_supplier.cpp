@@ -122,7 +122,7 @@ void proxy_supplier::publish() {
       board.events.add(happened::recovered, "file", "the file of proxies is in force again", {}, true);
     for (const auto& [name, list] : plan_.lists)
       if (list.trouble.empty() && !before.lists[name].trouble.empty())
-        board.events.add(happened::recovered, name, "the list of the group " + name + " is of use again",
+        board.events.add(happened::recovered, name, "the list of the group " + name + " is usable again",
                          event_fields::egress_recovered{.group = name}, true);
       else if (!list.trouble.empty() && list.trouble != before.lists[name].trouble)
         board.events.add(happened::list_failed, name, "the group " + name + ": " + list.trouble,

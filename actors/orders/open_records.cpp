@@ -18,7 +18,7 @@ store::result<std::shared_ptr<order_records>> open_records(const journal_opener&
     return base::failure{journal.fault()};
   if (found->unreadable() > 0)
     return base::failure{store::fault{
-        std::to_string(found->unreadable()) + " records of orders cannot be read: a younger version wrote them",
+        std::to_string(found->unreadable()) + " records of orders cannot be read: a later version wrote them",
         "start that version, or move the folder away and look after open orders by hand"}};
   if (found->set_aside() > 0 && tell)
     tell(fmt::format("records of orders were set aside: {}; the first because {}. Compare the open orders and the "

@@ -134,8 +134,9 @@ void pool_log::read(std::shared_ptr<const consensus::changes> page, std::size_t 
     bytes += each.weight();
     if ((each.key.starts_with(pool_queue) && !take_entry(each)) ||
         (each.key.starts_with(queue_copies::prefix) && !take_copy(each)))
-      return at_.self.stop(process::make_reason(process::reason_code::peer_unavailable,
-                                                "this node was away for so long that it reads the pools anew"));
+      return at_.self.stop(
+          process::make_reason(process::reason_code::peer_unavailable,
+                               "this node was away for so long that it reloads the state of the pools"));
     if (at_.tables().agreed_level > orders::newest_level)
       throw std::runtime_error{"the log has entries on pools that a later version wrote: run that version here"};
   }

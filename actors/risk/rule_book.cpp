@@ -271,7 +271,7 @@ rule_result rule_book::editor::take(const command::set_limits& what) {
     book_.limits_.erase(what.scope);
   else if (rows > book_.bound(limit_rows_max) ||
            (known == book_.limits_.end() && book_.limits_.size() >= book_.bound(scopes_max)))
-    return {"there are as many limits as there may be: clear some first"};
+    return {"there is no room for more limits: clear some first"};
   else
     book_.limits_[what.scope] = std::move(next);
   return {{}, {{happened::limits_changed, what.scope, change_text(what)}}};
@@ -306,8 +306,8 @@ rule_result rule_book::editor::take(const command::create_key& what) {
   key.is_revoked = !limited.refusal.empty(); // never a key without the limits that were asked for
   return key.is_revoked
              ? limited
-             : rule_result{
-                   {}, {{happened::key_created, limits.scope, key.may_trade ? "it may trade" : "it may only look"}}};
+             : rule_result{{},
+                           {{happened::key_created, limits.scope, key.may_trade ? "it may trade" : "it is read-only"}}};
 }
 
 rule_result rule_book::editor::take(const command::revoke_key& what) {
@@ -328,7 +328,7 @@ rule_result rule_book::editor::take(const command::halt& what) {
   if (auto why = why_unknown(what.scope); !why.empty())
     return {std::move(why)};
   if (book_.halts_.size() >= book_.bound(scopes_max) && !book_.halts_.contains(what.scope) && what.scope != all_scope)
-    return {"there are as many halts as there may be: halt all instead"};
+    return {"there is no room for more halts: halt all instead"};
   const auto flatten = book_.flattens_.find(what.scope);
   const bool is_closing = flatten != book_.flattens_.end() && !flatten->second.is_over;
   if (is_closing)
@@ -521,7 +521,7 @@ rule_result rule_book::editor::take(const command::close_for_stop& what) {
       return std::pair{!each.second.is_over, each.second.number};
     });
     if (!oldest->second.is_over)
-      return {fmt::format("the rests of {} stops are being closed already", book_.bound(stop_targets_max))};
+      return {fmt::format("the remainders of {} stops are being closed already", book_.bound(stop_targets_max))};
     targets.erase(oldest);
   }
   targets[rest.name()] = {

@@ -124,7 +124,7 @@ void exchange_client::on_command(const order_command& command) {
     return tell_gate({command.token, *stopped});
   if (request == 0) {
     tell_gate({command.token, not_sent{is_deposed   ? "this node's lease has run out"
-                                       : is_expired ? "its deadline passed before it could leave"
+                                       : is_expired ? "its deadline passed before it could be sent"
                                        : may        ? "too many requests wait for their answers"
                                                     : "the connection is not live",
                                        is_expired}});

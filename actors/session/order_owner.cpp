@@ -35,10 +35,9 @@ order_owner::order_owner(owner_record known, std::function<void(const owner_reco
 
 std::optional<std::string> order_owner::take(const std::string& client_id, std::uint32_t orders, std::int64_t now_ms) {
   if (!id_.empty() && id_ != client_id && orders > 0)
-    return fmt::format(
-        "the client id is another one than that of its {} order{} open or in doubt: put that one back, or "
-        "push a change of this connection with --force",
-        orders, orders == 1 ? "" : "s");
+    return fmt::format("the client id differs from that of its {} order{} open or in doubt: put that one back, or push "
+                       "a change of this connection with --force",
+                       orders, orders == 1 ? "" : "s");
   id_ = client_id;
   if (known_.client_id != client_id) {
     known_ = {client_id, known_.client_id.empty() ? 0 : now_ms};

@@ -130,7 +130,7 @@ reading<held_order> find_order_in_care(const node_views& views, const std::strin
     return base::failure{api_fault{409, "no_connection",
                                    fmt::format("{} was taken out of the configuration, and nobody can reach its orders",
                                                found.value().holder.connection),
-                                   "cancel it at the exchange, or give the connection back"}};
+                                   "cancel it at the exchange, or add the connection to the configuration again"}};
   return found;
 }
 

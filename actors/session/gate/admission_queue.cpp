@@ -413,7 +413,7 @@ void admission_queue::expire_edit(std::uint64_t intent) {
     return edit.answer(refusal_of_replacement(refusal_reason::order_in_doubt));
   if (!is_lost || why_outdated(*one, edit)) {
     constexpr auto* in_doubt =
-        "what this order is now is being found out: nothing was sent; try again once it is known";
+        "this order's state is still being checked: nothing was sent; try again once it is known";
     return edit.answer(!core_.is_live                    ? refusal_for(gate_verdict::not_live)
                        : edits_in_line_.contains(intent) ? refusal_for(gate_verdict::over_rate)
                                                          : refusal_of(refusal_reason::order_in_doubt, in_doubt));

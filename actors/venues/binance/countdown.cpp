@@ -29,7 +29,7 @@ bool countdown::covers(std::string_view symbol) const {
 std::string countdown::why_not_set(base::time_point now) const {
   for (const auto& [symbol, of] : timers_)
     if (of.has_failed && (!of.confirmed || now >= *of.confirmed + 2 * period()))
-      return "no order leaves before the countdown of " + symbol.substr(0, 40) + " is set";
+      return "no order is sent before the countdown of " + symbol.substr(0, 40) + " is set";
   return {};
 }
 

@@ -66,7 +66,7 @@ void cancel_timer::on_answer(const rest_outcome& answer) {
   first_failure_ = failures_ == 0 ? now : first_failure_;
   if (now - first_failure_ >= 2 * period_of(link_.config())) // it has long fired, so no cancel needs the socket
     return link_.give_up(venues::give_up::unavailable,
-                         "no order can leave, since the cancel timer cannot be set: " + answer.failure->text);
+                         "no order can be sent, since the cancel timer cannot be set: " + answer.failure->text);
   ++failures_;
   last_failure_ = answer.failure->text;
   // OKX counts arrivals. The request that took this one's second may have arrived just before the refusal.
@@ -103,7 +103,7 @@ bool cancel_timer::covers_orders() {
 }
 
 std::string cancel_timer::why_not_set() const {
-  return "no order leaves before the cancel timer is set" +
+  return "no order is sent before the cancel timer is set" +
          (last_failure_.empty() ? std::string{} : ": " + last_failure_);
 }
 

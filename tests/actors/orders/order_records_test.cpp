@@ -350,7 +350,7 @@ SCENARIO("a journal of a later level is opened unless it has a command that this
   last[last.find(format_7_mark) + format_7_mark.size()] = 99;
   const auto opened = start_with(records, alarms);
   REQUIRE_FALSE(opened);
-  CHECK(opened.fault().message.find("a younger version wrote") != std::string::npos);
+  CHECK(opened.fault().message.find("a later version wrote") != std::string::npos);
   CHECK(alarms.empty());
 }
 

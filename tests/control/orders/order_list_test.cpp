@@ -141,7 +141,7 @@ SCENARIO("orders of a connection that was taken out of the configuration stay in
   CHECK(ids_in(*rig.ask("GET", "/api/v1/orders?after=" + next)) == words{"bravo-1"});
   const auto refused = rig.ask("DELETE", "/api/v1/orders?id=bravo-0");
   CHECK(refused->response.status == 409);
-  CHECK(refused->at("/error/hint") == "cancel it at the exchange, or give the connection back");
+  CHECK(refused->at("/error/hint") == "cancel it at the exchange, or add the connection to the configuration again");
 }
 
 SCENARIO("an order of which a part was filled is not rejected because the rest was, after a loss") {
