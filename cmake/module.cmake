@@ -130,6 +130,14 @@ function(cafnode_program name)
   endif()
 endfunction()
 
+# For a program that runs for weeks. A sanitizer brings its own allocator.
+function(cafnode_use_jemalloc program)
+  if(NOT CAFNODE_SANITIZE)
+    target_sources(${program} PRIVATE "${PROJECT_SOURCE_DIR}/runtime/base/allocator.cpp")
+    target_link_libraries(${program} PRIVATE "${JEMALLOC_LIBRARY}")
+  endif()
+endfunction()
+
 function(cafnode_test_program program)
   cmake_parse_arguments(arg "POINTS" "PRECOMPILED" "TESTS" ${ARGN})
   add_executable(${program})

@@ -12,3 +12,4 @@ cafnode_module(sim_server
   DEPS cafnode::base cafnode::sim_dialects cafnode::sim_host cafnode::sim_wire Threads::Threads)
 
 cafnode_program(exchange-sim COLD INSTALL node SOURCES sim_main.cpp DEPS cafnode::sim_server)
+cafnode_use_jemalloc(exchange-sim)

@@ -28,7 +28,4 @@ cafnode_module(daemon
   PRIVATE_DEPS cafnode::api_structs cafnode_version)
 
 cafnode_program(caf-node COLD INSTALL node SOURCES main.cpp ${caf_node_sources} DEPS cafnode::daemon)
-if(NOT CAFNODE_SANITIZE) # a sanitizer brings its own allocator
-  target_sources(caf-node PRIVATE allocator.cpp)
-  target_link_libraries(caf-node PRIVATE "${JEMALLOC_LIBRARY}")
-endif()
+cafnode_use_jemalloc(caf-node)

@@ -1,4 +1,4 @@
-// The node runs on jemalloc. Under a month's load, glibc's arenas grow while the live heap does not.
+// The settings of jemalloc, for the programs that link it. It is no part of the library `base`.
 
 /// A thread of jemalloc's gives freed pages back. So the trading thread never does, and the pages of a checkpoint do
 /// not stay with an idle worker. MALLOC_CONF in the environment overrides this.
