@@ -492,6 +492,8 @@ rule_result rule_book::editor::take(const command::flatten& what) {
 rule_result rule_book::editor::start_flatten(const command::flatten& what, halt_mode mode) {
   const auto known = book_.halts_.find(what.scope);
   halt_rule halt{mode, false, what.reason, what.at_ms};
+  if (known != book_.halts_.end() && !known->second.reason.empty()) // whoever resumes must still see why it was halted
+    halt.reason = known->second.reason + "; then " + what.reason;
   auto result = known == book_.halts_.end()    ? take(command::halt{what.scope, halt})
                 : !covers(known->second, halt) ? take(command::halt{what.scope, stricter_of(known->second, halt)})
                                                : rule_result{};

@@ -165,6 +165,13 @@ TEST_CASE_FIXTURE(flatten_rig, "a pool is flattened key by key, and only by what
   CHECK(flatten_warnings("pool:p", held).size() == 2);
 }
 
+TEST_CASE("a flatten at the end of a lease keeps the reason of an operator's halt") {
+  auto rules = book_with_flattening_key();
+  accept(rules, command::halt{"key:maker", {halt_mode::reduce_only, false, "audit"}});
+  accept(rules, command::release_lease{1});
+  CHECK(rules.halts().at("key:maker").reason == "audit; then its lease has ended");
+}
+
 TEST_CASE("a key that asks for it is flattened when its last lease ends, however it ends") {
   auto rules = book_with_flattening_key();
   accept(rules, command::hold_lease{"maker", "second", 1'000});
