@@ -66,8 +66,11 @@ void risk_board::publish(std::shared_ptr<orders::order_stream> stream) {
 
 void risk_board::report_position(command::position_moved what) {
   orders::on_trading_thread([&] {
+    // Each connection reports an expiry after its own ledger has dropped the instrument. Only the last report finds the
+    // position at zero, so none stands for another's.
     const auto is_alike = [&what](const command::position_moved& each) {
-      return each.account == what.account && each.instrument == what.instrument;
+      return each.instrument == what.instrument && each.account == what.account &&
+             (what.cause != position_cause::expiry || each.id == what.id);
     };
     if (reports_.size() < reports_max || std::ranges::none_of(reports_, is_alike))
       reports_.push_back(std::move(what));

@@ -210,7 +210,7 @@ void pool_keeper::review() {
   parts_->hedges.review();
   parts_->router.review();
   parts_->cancels.review();
-  parts_->rules.review();
+  parts_->rules.review(); // after the sessions: the report of an expiry must follow the records that drop it
   pools_changed news{parts_->lent, std::exchange(for_controller_, {}), may_decide || is_second, is_second};
   if (const auto controller = cluster::find_here(system(), controller_name))
     process::tell(*this, controller, std::move(news));

@@ -89,6 +89,8 @@ bool rule_writer::is_unguarded(const risk::command::any& what) const {
 }
 
 void rule_writer::review() {
+  if (at_.inputs.depot.risk)
+    write_position_reports();
   publish();
   for_commit_.clear();
   for (const auto& [ticket, one] : jobs_)
@@ -263,7 +265,6 @@ void rule_writer::tick() {
   if (at_.now() - std::exchange(ticked_at_, at_.now()) >= node_lease / 2)
     awake_since_ = at_.now();
   cancel_unwritten(write_local_halts());
-  write_position_reports();
   if (!at_.picture.has_caught_up || at_.tables().rules.version() == 0)
     return;
   if (at_.out.committed() >= timers_sent_)

@@ -32,7 +32,7 @@ public:
   void on_applied(const batch& entry, const pool_news& news);
   /// Gets on with the requests that are new, or have what they waited for.
   void settle();
-  /// The next `settle` looks at all requests.
+  /// Writes the reports of positions. The next `settle` looks at all requests.
   void review();
   void tick();
 

@@ -271,6 +271,15 @@ TEST_CASE("reports that wait for the log are bounded, and no instrument is left 
   CHECK(board.position_reports().front().instrument == "ETH");
 }
 
+TEST_CASE("each connection's report of an expiry waits for the log once, however long the chain is") {
+  risk::risk_board board;
+  constexpr auto options = 2 * risk::risk_board::reports_max;
+  for (const auto* id : {"expiry at q-1", "expiry at q-2", "expiry at q-2"})
+    for (std::size_t option = 0; option < options; ++option)
+      board.report_position({"deribit/main", std::to_string(option), risk::position_cause::expiry, id});
+  CHECK(board.position_reports().size() == 2 * options);
+}
+
 TEST_CASE_FIXTURE(two_pool_rig, "a liquidation that each connection reports is booked once, and a checkpoint has it") {
   trade("q-1", "long", 100);
   const auto booked = [this] { return state.tables().pools.at("q").profits.rows.at({"BTC", "maker"}); };
