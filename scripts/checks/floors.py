@@ -91,9 +91,9 @@ EDGES = {
     # No host: sockets, threads, disks and clocks are given to it, so that it runs in virtual time as well.
     ASSEMBLY: {BASE, OBSERVE, CONF, ORDERS, PROCESS, SUPERVISORS, CLUSTER, EGRESS, SESSION, POOL, TRADING, CONTROL,
                GATEWAY},
-    "apps": {BASE, JSON, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS, IDENTITY,
-             NET, CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY, EGRESS, ASSEMBLY,
-             TRADING, HISTORY},
+    "apps": {BASE, JSON, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
+             IDENTITY, NET, CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY,
+             EGRESS, ASSEMBLY, TRADING, HISTORY},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
     # The simulator writes its own encoders: it would prove nothing if it shared the node's. What an exchange does and

@@ -70,6 +70,8 @@ async def each_reader_gets_its_rows(binaries: pathlib.Path) -> None:
         await eventually("the day is valued", lambda: listed(nodes, "days --key other"), 40)
         days = (await other.call("history.days"))["days"]
         expect({row["key"] for row in days} == {"other"}, f"a key reads only its own profit: {days}")
+        within_day = (await other.call("history.days", from_ms=days[0]["at_ms"] + 1))["days"]
+        expect(len(within_day) == len(days), f"a time within a day stands for that day: {within_day}")
         async with Client(nodes.url(), "copy", nodes.key("copy", "--read-only")) as copy:
             fills = (await copy.history_fills(key="other")).rows
             expect([(fill.side, fill.amount) for fill in fills] == [("sell", Decimal(10))], f"{fills}")
@@ -88,6 +90,7 @@ async def a_bad_file_stops_no_order(binaries: pathlib.Path) -> None:
             await eventually("the lock is reported",
                              lambda: "history_failing 1" in nodes.call(TOKYO, "GET", "/metrics")[1])
             ends_with(nodes, TOKYO, "history fills", 1, "cannot write its history")
+            expect("the history cannot be written" in nodes.ask(TOKYO, "status")[1], "the status warns of it")
         await has_fills(nodes, 2)
 
         history_file(nodes).with_suffix(".sqlite-shm").write_bytes(b"")  # the node has it mapped
