@@ -297,7 +297,7 @@ void order_gate::on_stop(const caf::error& reason) {
     const auto& tenure = context_->outside.tenure; // its next owner sends them
     if (parts_->core.is_live && !parts_->cancels.empty() && !(tenure && tenure->leaves_orders))
       context_->notify(fact::order_alarm{}, now(),
-                       "the connection stops before all of its cancels have left: those orders rest until it is back, "
+                       "the connection stops before all of its cancels were sent: those orders rest until it is back, "
                        "here or on another node");
     stop(*stopping_);
   });

@@ -139,10 +139,10 @@ constexpr std::array alarm_claims{
     alarm_claim{"forgotten who cancelled it", &raised_alarm::stays_lost},
     alarm_claim{"cannot be placed again", &raised_alarm::stays_lost},
     alarm_claim{"no longer knows it", &raised_alarm::follows_exchange_fault},
-    alarm_claim{"tells some fills of this order no more", &raised_alarm::follows_exchange_fault},
+    alarm_claim{"no longer lists some fills of this order", &raised_alarm::follows_exchange_fault},
     alarm_claim{"the exchange refuses a query", &raised_alarm::follows_exchange_fault},
     alarm_claim{"a mass cancel got no answer", &raised_alarm::follows_any_fault},
-    alarm_claim{"before all of its cancels have left", &raised_alarm::follows_any_fault},
+    alarm_claim{"before all of its cancels were sent", &raised_alarm::follows_any_fault},
     alarm_claim{"taken out of the configuration", &raised_alarm::follows_any_fault},
 };
 

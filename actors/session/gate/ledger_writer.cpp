@@ -470,7 +470,7 @@ void ledger_writer::conclude(const orders::command::any& proven) {
   const auto& report = which->report;
   if (std::holds_alternative<orders::command::trades_lost>(proven))
     return context.notify(fact::order_alarm{taken.label, report.order_id}, core_.now(),
-                          "the exchange tells some fills of this order no more: compare the position");
+                          "the exchange no longer lists some fills of this order: compare the position");
   if (std::holds_alternative<orders::command::forgotten>(proven) && report.state != venues::order_state::filled)
     context.notify(fact::order_alarm{taken.label, report.order_id}, core_.now(),
                    "the exchange acknowledged this order and no longer knows it: it is over with the fills that are "
