@@ -72,10 +72,11 @@ def read_objects() -> list[Object]:
     return list(dict.fromkeys((*bodies, *(each for area in AREAS for each in area.also_reads))))
 
 
-def received_objects() -> list[Object]:
-    """Each object follows those that it uses."""
-    used = [each for area in AREAS for response in area.receives for each in objects_in(response)]
-    return list(dict.fromkeys(reversed(used)))
+def received_objects() -> dict[str, list[Object]]:
+    """By the name of an area's file, as they are written; and errors."""
+    areas = written_objects()
+    return {**{name: [*objects, *area.also_receives] for (name, objects), area in zip(areas.items(), AREAS)},
+            "errors": list(objects_in(ERROR))}
 
 
 require_unique("the route", (route.request for route in ROUTES))

@@ -121,5 +121,5 @@ class Area:
     # Objects that are no route's body, such as a WebSocket's messages. They get only their C++ structs.
     also_writes: Sequence[Object] = ()
     also_reads: Sequence[Object] = ()
-    # Responses of other routes or nodes that the handlers take apart.
-    receives: Sequence[Object] = ()
+    # Objects within a body that is not JSON, which clients take apart. They get only their C++ views.
+    also_receives: Sequence[Object] = ()

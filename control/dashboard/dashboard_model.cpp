@@ -1,11 +1,13 @@
 #include "control/dashboard/dashboard_model.hpp"
 
 #include "control/generated/dashboard.hpp"
-#include "control/generated/received.hpp"
+#include "control/generated/received/dashboard.hpp"
+#include "control/generated/received/pools.hpp"
 #include "runtime/exact_json/value.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <initializer_list>
 #include <set>
 #include <string_view>

@@ -2,11 +2,10 @@
 from ..common import IGNORED_TIMEOUT
 from ..model import (ANY, BOOLEAN, DECIMAL, INTEGER, NUMBER, TEXT, TIME, Area, Either, Field, ListOf, MapOf, Media,
                      Object, OrNull, Route, Words, optional)
-from .cluster import (BACKEND, CLUSTER_MEMBER, ETCD_STATUS, MASTER_STATUS, MEMBER_HEALTH, NODE_LINK, NODE_LIST, ROLE,
-                      SUFFRAGE)
+from .cluster import BACKEND, CLUSTER_MEMBER, ETCD_STATUS, MEMBER_HEALTH, NODE_LINK, NODE_LIST, ROLE, SUFFRAGE
 from .egress import PROXY
 from .node import ALARM_TALLY, NODE_HEALTH, PROXY_COUNTS, VERDICT
-from .pools import CONNECTION_STATE, POOL, POOL_CONNECTION_DETAIL, POOL_FORECAST, POOL_LIST
+from .pools import CONNECTION_STATE, POOL, POOL_CONNECTION_DETAIL, POOL_FORECAST
 from .tree import TREE_ROW
 
 VENUE = Words("deribit", "bybit", "okx", "binance")
@@ -269,5 +268,4 @@ AREA = Area("Dashboard", (
           {200: LOGIN_LINK}, query=(IGNORED_TIMEOUT,), body=LOGIN_LINK_REQUEST,
           notes="It needs the unix socket or any configured token; a session's token gets 403. The body may be empty. "
                 f"The node keeps the latest 64 unused links. {SAME_ORIGIN}"),
-), also_writes=STREAM_MESSAGES, also_reads=(STREAM_REQUEST,),
-    receives=(NODE_LIST, MASTER_STATUS, POOL_LIST, NODE_SUMMARY))
+), also_writes=STREAM_MESSAGES, also_reads=(STREAM_REQUEST,))

@@ -10,6 +10,7 @@ EVENT_PAGE = Object(
 EVENT_STREAM = Media(
     "application/x-ndjson",
     'with `follow`: an event on each line, blank lines to skip, and `{"lost":N}` where N events were left out')
+EVENTS_LOST = Object("events_lost", "A line of the stream in place of events.", Field("lost", INTEGER))
 
 EVENT_KIND_LIST = Object(
     "event_kind_list", "The kinds of events that a node knows.",
@@ -40,4 +41,4 @@ AREA = Area("Events", (
           query=(optional("who", TEXT, "your name: up to 64 letters, digits and `_-`; by default `somebody`"),
                  optional("why", TEXT, "a note"), IGNORED_TIMEOUT),
           notes="If there was an alarm, the node records `who` and `why` in the event `alarm_acknowledged`."),
-))
+), also_receives=(EVENTS_LOST,))

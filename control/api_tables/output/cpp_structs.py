@@ -1,6 +1,6 @@
 """The structs of responses and request bodies, built on control/api_value.hpp, api_request.hpp and api_received.hpp."""
 import json
-from typing import Iterable, Iterator
+from typing import Iterable, Iterator, Mapping
 
 from .. import catalogue
 from ..model import BOOLEAN, DECIMAL, INTEGER, TEXT, Either, Field, ListOf, MapOf, Object, OrNull, Scalar, Type, Words
@@ -109,14 +109,38 @@ def query_lines(handler: str) -> Iterator[str]:
     yield "}"
 
 
-def received_lines(of: Object) -> Iterator[str]:
-    yield f"struct {of.name};\ntemplate<>\nstruct received<{of.name}> : received_json {{"
-    yield "  using received_json::received_json;"
-    for each in of.fields:
+def view_lines(of: Object, space: str) -> Iterator[str]:
+    base = f"received<{space}::{of.base.name}>" if of.base else "received_json"
+    yield f"template<>\nstruct received<{space}::{of.name}> : {base} {{"
+    yield f"  using {base}::{base.partition('<')[0]};"
+    for each in of.own_fields:
         view = f"received<{type_of(each.type.item if isinstance(each.type, OrNull) else each.type)}>"
-        found = f'json()["{each.name}"]'
-        yield f"  auto {identifier(each.name)}() const {{ return {view}{{{found}}}; }}"
+        yield f'  {view} {identifier(each.name)}() const {{ return json()["{each.name}"]; }}'
     yield "};"
+
+
+def view_header(objects: list[Object], area_of: Mapping[Object, str], space: str) -> str:
+    """`space` is the namespace of the objects' structs. Each view follows those that it uses."""
+    used = list(dict.fromkeys(reversed([each for one in objects for each in catalogue.objects_in(one)])))
+    others = sorted({area_of[each] for each in used if each not in objects})
+    return "\n".join(("// Written from control/api_tables.\n#pragma once\n", '#include "control/api_received.hpp"',
+                      *(f'#include "control/generated/received/{name}.hpp"' for name in others),
+                      f"\nnamespace {space} {{", *(f"struct {each.name};" for each in objects), "}",
+                      "\nnamespace cafnode::control::api {\n",
+                      *("\n".join(view_lines(each, space)) + "\n" for each in used if each in objects),
+                      "} // namespace cafnode::control::api\n"))
+
+
+def view_files() -> dict[str, str]:
+    """A header for each area, so that the node reads only what it needs; one for events; and one with all."""
+    areas = catalogue.received_objects()
+    area_of = {each: name for name, objects in areas.items() for each in objects}
+    events = list(dict.fromkeys(each for one in catalogue.EVENTS if one.fields for each in catalogue.objects_in(one)))
+    parts = {f"received/{name}.hpp": view_header(objects, area_of, "cafnode::control::api")
+             for name, objects in areas.items()}
+    parts["received/event_fields.hpp"] = view_header(events, {}, "cafnode::event_fields")
+    includes = "".join(f'#include "control/generated/{name}"\n' for name in parts)
+    return {**parts, "received.hpp": f"// Written from control/api_tables.\n#pragma once\n\n{includes}"}
 
 
 def files() -> dict[str, str]:
@@ -129,7 +153,6 @@ def files() -> dict[str, str]:
             "requests.hpp": header("control/api_request.hpp",
                                    ("\n".join(request_lines(each)) for each in catalogue.read_objects())),
             "queries.hpp": header("control/request_reader.hpp", ("\n".join(query_lines(each)) for each in handlers)),
-            "received.hpp": header("control/api_received.hpp",
-                                   ("\n".join(received_lines(each)) for each in catalogue.received_objects())),
+            **view_files(),
             "writers.cpp": f"// Written from control/api_tables.\n{includes}\nnamespace cafnode::control::api {{\n\n"
                            f"{writers}\n\n}} // namespace cafnode::control::api\n"}
