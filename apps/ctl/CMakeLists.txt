@@ -9,7 +9,7 @@ cafnode_module(ctl
           position_views.hpp show.hpp tls_commands.hpp tree.hpp views.hpp words.hpp ui_command.hpp
           strategy_commands.hpp strategy_views.hpp cluster_config_views.hpp rollout_watch.hpp
           cluster_schema.hpp address_list.hpp alarm_commands.hpp
-          account_views.hpp ${ctl_headers} actor_lookup.hpp
+          account_views.hpp ${ctl_headers} actor_lookup.hpp received.hpp
   SOURCES chaos_commands.cpp client.cpp commands.cpp completion.cpp config_commands.cpp config_offline.cpp
           config_views.cpp fault.cpp file_offers.cpp fill_commands.cpp find.cpp grammar.cpp
           instrument_commands.cpp
@@ -19,9 +19,10 @@ cafnode_module(ctl
           all_nodes.cpp master_commands.cpp master_views.cpp pool_commands.cpp pool_views.cpp
     rolling_restart.cpp words.cpp cancel_all_command.cpp ui_command.cpp strategy_commands.cpp strategy_views.cpp
           cluster_config_views.cpp rollout_watch.cpp cluster_schema.cpp address_list.cpp alarm_commands.cpp
-          account_views.cpp ${ctl_sources} actor_lookup.cpp
-  DEPS cafnode::base cafnode::conf cafnode::identity cafnode::net cafnode::terminal Boost::json ${ctl_deps}
-  PRIVATE_DEPS fmt::fmt)
+          account_views.cpp ${ctl_sources} actor_lookup.cpp received.cpp
+  DEPS cafnode::base cafnode::conf cafnode::exact_json cafnode::identity cafnode::net cafnode::terminal Boost::json
+       fmt::fmt ${ctl_deps}
+  PRIVATE_DEPS cafnode::api_structs)
 
 
 cafnode_program(cafctl COLD INSTALL node

@@ -4,20 +4,22 @@
 
 namespace cafnode::ctl {
 
-/// Of `GET /accounts`, and of `GET /orders` for the live orders, which may be null.
+/// `orders` are the live orders, and may be null.
 /// `is_whole`: it has all pools, so they can be compared with the exchanges' positions.
-[[nodiscard]] std::string accounts_text(const value& accounts, const value& orders, const look& how, bool is_whole);
+[[nodiscard]] std::string accounts_text(received<api::accounts> accounts, received<api::order_page> orders,
+                                        const look& how, bool is_whole);
 
 /// Of the same two: the stops that exceed their position. The exchange holds them only to the account's.
-[[nodiscard]] std::string oversized_text(const value& accounts, const value& orders, const look& how);
+[[nodiscard]] std::string oversized_text(received<api::accounts> accounts, received<api::order_page> orders,
+                                         const look& how);
 
-/// Of `GET /strategies`: a line for each uncertain position that no limit restricts.
-[[nodiscard]] std::string uncertain_lines(const value& strategies, const look& how);
+/// A line for each uncertain position that no limit restricts.
+[[nodiscard]] std::string uncertain_lines(received<api::strategies> strategies, const look& how);
 
-/// Of `POST /flatten`. `whose` is "key maker".
-[[nodiscard]] std::string flatten_text(const value& result, const std::string& whose, const look& how);
+/// `whose` is "key maker".
+[[nodiscard]] std::string flatten_text(received<api::flatten_result> result, const std::string& whose, const look& how);
 
-/// "500 USDT, then flattened within 1%", of a key or pool that has a `loss_limit`; empty: it has none.
-[[nodiscard]] std::string loss_limit_text(const value& limited);
+/// "500 USDT, then flattened within 1%", or empty for a limit that is null.
+[[nodiscard]] std::string loss_limit_text(received<api::loss_limit> limit);
 
 } // namespace cafnode::ctl

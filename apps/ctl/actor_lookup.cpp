@@ -2,6 +2,7 @@
 
 #include "apps/ctl/all_nodes.hpp"
 #include "apps/ctl/views.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/actor_names.hpp"
 
 #include <fmt/format.h>
@@ -38,9 +39,9 @@ actor_search search_cluster(const options& chosen, std::string name) {
   for (const auto& node : nodes_of_cluster(chosen)) {
     std::vector<std::string> paths;
     if (node.is_self || node.state == "up" || node.state == "draining")
-      if (const auto tree = client_for(chosen, node).get_pages("/api/v1/tree", '?', "rows"))
-        for (const auto& row : list_at(tree.value(), "/rows"))
-          paths.push_back(text_at(row, "/path"));
+      if (const response<api::tree_page> tree = client_for(chosen, node).get_pages("/api/v1/tree", '?', "rows"))
+        for (const auto row : tree.body().rows())
+          paths.push_back(text_of(row.path()));
     if (paths.empty() && node.state != "left")
       found.silent_nodes.push_back(node.name);
     for (auto& path : base::resolve_actor_name(name, paths).matches)

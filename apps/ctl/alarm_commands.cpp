@@ -4,6 +4,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
 #include "apps/ctl/views.hpp"
+#include "control/generated/received.hpp"
 
 #include <fmt/format.h>
 
@@ -15,13 +16,11 @@ namespace cafnode::ctl {
 
 namespace {
 
-std::string acknowledged_text(const boost::json::value& done) {
-  const auto count = count_at(done, "/count");
-  auto out =
-      fmt::format("{}: {}\n", text_at(done, "/node"), count == 0 ? "no alarm" : fmt::format("{} acknowledged", count));
-  for (const auto& each : list_at(done, "/latest"))
-    out += fmt::format("  {}  {}  {}: {}\n", text_at(each, "/at"), text_at(each, "/kind"), text_at(each, "/subject"),
-                       text_at(each, "/cause"));
+std::string acknowledged_text(received<api::alarms_acknowledged> done) {
+  const auto count = done.count().get();
+  auto out = fmt::format("{}: {}\n", done.node(), count == 0 ? "no alarm" : fmt::format("{} acknowledged", count));
+  for (const auto each : done.latest())
+    out += fmt::format("  {}  {}  {}: {}\n", each.at(), each.kind(), each.subject(), each.cause());
   return out;
 }
 

@@ -2,9 +2,9 @@
 
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/standard_output.hpp"
 
-#include <boost/json/object.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -28,10 +28,10 @@ answer ask_node(options chosen, const known_node& node, const std::function<answ
   return get(client{chosen.where, chosen.timeout});
 }
 
-void add_of_node(boost::json::array& all, const boost::json::array& rows, const std::string& node) {
-  for (const value& each : rows)
+void add_of_node(std::vector<value>& all, const value& rows, const std::string& node) {
+  for (const auto& each : rows.list())
     if (each.is_object())
-      all.emplace_back(each).get_object()["node"] = node;
+      all.emplace_back(each).set("node", value::of_string(node));
 }
 
 /// The events of all nodes, each once.
@@ -41,12 +41,11 @@ public:
 
   /// Prints what is new, by the clocks of the nodes. A fault is one of the node that is asked.
   std::optional<ctl_fault> look(const std::vector<known_node>& nodes) {
-    boost::json::array all;
+    std::vector<value> all;
     for (const auto& node : nodes)
       if (auto fault = read(node, all); fault && node.is_self)
         return fault;
-    std::stable_sort(all.begin(), all.end(),
-                     [](const value& one, const value& other) { return text_at(one, "/at") < text_at(other, "/at"); });
+    std::ranges::stable_sort(all, {}, [](received<api::node_event> event) { return event.at().get(); });
     const auto shown = std::exchange(is_first_, false) ? std::min<std::size_t>(all.size(), filter_.count) : all.size();
     for (auto at = all.size() - shown; at < all.size(); ++at)
       put(chosen_.as_json ? json_line(all[at]) : event_line(all[at], chosen_.how));
@@ -60,7 +59,7 @@ private:
     bool is_missed = false;
   };
 
-  std::optional<ctl_fault> read(const known_node& node, boost::json::array& into) {
+  std::optional<ctl_fault> read(const known_node& node, std::vector<value>& into) {
     auto& at = places_[node.name];
     if (std::exchange(at.incarnation, node.incarnation) != node.incarnation && !is_first_)
       at.since = 0;
@@ -68,17 +67,16 @@ private:
                            : fmt::format("/api/v1/events?limit={}", filter_.count);
     if (!filter_.kind.empty())
       target += "&kind=" + percent_encoded(filter_.kind);
-    const answer page = ask_node(chosen_, node, [&](const client& there) { return there.get(target); });
+    const response<api::event_page> page =
+        ask_node(chosen_, node, [&](const client& there) { return there.get(target); });
     if (!std::exchange(at.is_missed, !page) && !page && !node.is_self)
       base::write_error(fmt::format("cafctl: no events of {}: {}\n", node.name, printable(page.fault().message)));
     if (!page)
       return page.fault();
-    if (const auto lost = count_at(page.value(), "/lost"); lost > 0 && at.since)
-      base::write_error(fmt::format("cafctl: {} events of {} came too fast and are not shown\n", lost, node.name));
-    const auto& events = list_at(page.value(), "/events");
+    const auto events = page.body().events();
     const bool has_more = at.since && events.size() == events_a_look;
-    at.since = has_more ? count_at(events.back(), "/seq") : count_at(page.value(), "/last_seq");
-    add_of_node(into, events, node.name);
+    at.since = has_more ? events.back().seq().get() : page.body().last_seq().get();
+    add_of_node(into, events.json(), node.name);
     return std::nullopt;
   }
 
@@ -92,12 +90,12 @@ private:
 
 std::vector<known_node> nodes_of_cluster(const options& chosen) {
   std::vector<known_node> all;
-  const answer nodes = client{chosen.where, chosen.timeout}.get("/api/v1/nodes");
-  if (nodes && is_so(nodes.value(), "/clustered"))
-    for (const value& each : list_at(nodes.value(), "/nodes"))
-      if (chosen.where.relay.empty() || is_so(each, "/self"))
-        all.push_back({text_at(each, "/name"), text_at(each, "/region"), text_at(each, "/state"),
-                       text_at(each, "/incarnation"), is_so(each, "/self")});
+  const response<api::node_list> nodes = client{chosen.where, chosen.timeout}.get("/api/v1/nodes");
+  if (nodes.body().clustered().get())
+    for (const auto each : nodes.body().nodes())
+      if (chosen.where.relay.empty() || each.self().get())
+        all.push_back({text_of(each.name()), text_of(each.region()), text_of(each.state()), text_of(each.incarnation()),
+                       each.self().get()});
   return all;
 }
 
@@ -107,13 +105,20 @@ answer connections_everywhere(const options& chosen) {
   const auto nodes = own && chosen.where.relay.empty() ? nodes_of_cluster(chosen) : std::vector<known_node>{};
   if (nodes.empty())
     return own;
-  boost::json::array all, missing;
-  for (const auto& node : nodes)
-    if (const answer list = node.is_self ? own : ask_node(chosen, node, get))
-      add_of_node(all, list_at(list.value(), "/connections"), node.name);
-    else if (node.state != "left")
-      missing.push_back(boost::json::object{{"node", node.name}, {"why", list.fault().message}});
-  return value(boost::json::object{{"connections", std::move(all)}, {"missing", std::move(missing)}});
+  value all{value::kind::array}, missing{value::kind::array};
+  for (const auto& node : nodes) {
+    if (const response<api::connection_page> page = node.is_self ? own : ask_node(chosen, node, get)) {
+      add_of_node(all.items, page.body().connections().json(), node.name);
+    } else if (node.state != "left") {
+      auto& entry = missing.items.emplace_back();
+      entry.set("node", value::of_string(node.name));
+      entry.set("why", value::of_string(page.fault().message));
+    }
+  }
+  value whole;
+  whole.set("connections", std::move(all));
+  whole.set("missing", std::move(missing));
+  return whole;
 }
 
 exit_code tail_everywhere(const options& chosen, const event_filter& filter, std::vector<known_node> nodes) {

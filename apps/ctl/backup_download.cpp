@@ -1,6 +1,7 @@
 #include "apps/ctl/backup_download.hpp"
 
 #include "apps/ctl/views.hpp"
+#include "control/generated/received.hpp"
 
 #include <fmt/format.h>
 
@@ -39,7 +40,7 @@ std::optional<ctl_fault> download_backup(const options& chosen, int descriptor, 
         "a backup holds the secrets of strategy keys, so a node gives it only over its own unix socket",
         "run this on the node's machine, as its user or root, without --node; --addr takes the socket's path"};
   const client node{where, std::max(chosen.timeout, taking_max)};
-  auto taken = node.change("POST", with_history ? "/api/v1/backup?history=1" : "/api/v1/backup");
+  response<api::backup_taken> taken = node.change("POST", with_history ? "/api/v1/backup?history=1" : "/api/v1/backup");
   if (!taken && with_history && taken.fault().word == "bad_request") // a release without a history
     taken = node.change("POST", "/api/v1/backup");
   if (!taken)
@@ -51,7 +52,7 @@ std::optional<ctl_fault> download_backup(const options& chosen, int descriptor, 
   call.headers.emplace_back("X-Caf-Node", "1");
   call.timeout = chosen.timeout;
   for (std::uint64_t offset = 0;;) {
-    call.target = fmt::format("/api/v1/backup/read?id={}&offset={}", text_at(taken.value(), "/id"), offset);
+    call.target = fmt::format("/api/v1/backup/read?id={}&offset={}", taken.body().id(), offset);
     const auto part = net::http_fetch(call);
     if (!part)
       return fault_of_failure(part.fault(), where.text());

@@ -4,6 +4,7 @@
 #include "apps/ctl/views.hpp"
 #include "runtime/identity/certificate.hpp"
 
+#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -72,7 +73,12 @@ boost::json::object backup_summary(const backup_state& saved, const std::string&
 }
 
 std::string backup_text(const boost::json::value& summary) {
-  const auto at = [&summary](const char* name) { return text_at(summary, std::string{"/"} + name); };
+  const auto at = [&summary](const char* name) {
+    const auto& field = summary.at_pointer(std::string{"/"} + name);
+    if (field.is_string())
+      return text_of(value::of_string(field.get_string()));
+    return boost::json::serialize(field);
+  };
   auto out = fmt::format("file        {}, format {}\ntaken       {} on {} in {}, version {}\n", at("file"),
                          at("format"), at("taken"), at("node"), at("region"), at("version"));
   if (summary.at("cluster").is_null())
@@ -83,7 +89,7 @@ std::string backup_text(const boost::json::value& summary) {
                        at("cluster"), at("epoch"), at("revision"), at("log_values"), at("log_values_of/pools"),
                        at("log_values_of/config"), at("log_values_of/user"));
   if (!summary.at("cluster").is_null())
-    out += at("pools") == "-"
+    out += summary.at("pools").is_null()
                ? "pools       in the log, but this cafctl cannot count their orders\n"
                : fmt::format("pools       {}, with {} live orders; {} keys, {} halts\n", at("pools/count"),
                              at("pools/orders_live"), at("pools/keys"), at("pools/halts"));
@@ -93,7 +99,7 @@ std::string backup_text(const boost::json::value& summary) {
   out += summary.at("history").is_null() ? "history     none\n"
                                          : fmt::format("history     {} fills, {} finished orders, {} rows of profit\n",
                                                        at("history/fills"), at("history/orders"), at("history/days"));
-  if (at("history/is_whole") == "no")
+  if (!summary.at("history").is_null() && summary.at("history").at("is_whole") == false)
     out += "warning     the node could not read all of its history: its log says why\n";
   if (summary.at("is_current") == false)
     out += "warning     no master confirmed it: the other nodes may have had a newer log\n";

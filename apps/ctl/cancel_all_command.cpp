@@ -2,6 +2,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
 #include "apps/ctl/views.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/standard_output.hpp"
 
 #include <fmt/format.h>
@@ -32,42 +33,42 @@ std::string counted_orders(std::int64_t count) {
   return fmt::format("{} order{}", count, count == 1 ? "" : "s");
 }
 
-std::string cancel_summary(const value& report, const cancel_filter& filter) {
-  const auto matched = count_at(report, "/matched");
-  const auto left = count_at(report, "/left");
-  if (matched == 0 && count_at(report, "/protective_left") > 0)
+std::string cancel_summary(received<api::cancel_all_report> report, const cancel_filter& filter) {
+  const auto matched = report.matched().get();
+  const auto left = report.left().get();
+  if (matched == 0 && report.protective_left().get() > 0)
     return "nothing was cancelled\n";
   if (matched == 0)
     return fmt::format("no live order {}: nothing was cancelled\n",
-                       cancel_query(filter).empty() || !is_so(report, "/complete") ? "was found" : "matches");
+                       cancel_query(filter).empty() || !report.complete().get() ? "was found" : "matches");
   if (left == 0)
     return fmt::format("{} cancelled, or filled meanwhile; {}\n", counted_orders(matched),
-                       is_so(report, "/durable") ? "none is left" : "that is not final yet");
+                       report.durable().get() ? "none is left" : "that is not final yet");
   std::string out = fmt::format("{} of {} may still live:\n", left, counted_orders(matched));
-  const auto& named = list_at(report, "/left_orders");
-  for (const value& each : named)
-    out += fmt::format("  {} on {}\n", text_at(each, "/id"), text_at(each, "/connection"));
+  const auto named = report.left_orders();
+  for (const auto each : named)
+    out += fmt::format("  {} on {}\n", each.id(), each.connection());
   if (const auto more = left - std::ssize(named); more > 0)
     out += fmt::format("  and {} more\n", more);
   return out;
 }
 
-exit_code tell_cancelled(const options& chosen, const value& report, const cancel_filter& filter) {
-  put(chosen.as_json ? json_line(report) : cancel_summary(report, filter));
-  if (const auto stops = count_at(report, "/protective_left"); stops > 0 && !chosen.as_json)
+exit_code tell_cancelled(const options& chosen, received<api::cancel_all_report> report, const cancel_filter& filter) {
+  put(chosen.as_json ? json_line(report.json()) : cancel_summary(report, filter));
+  if (const auto stops = report.protective_left().get(); stops > 0 && !chosen.as_json)
     put(fmt::format("{} protective {}; --protective cancels such stops too\n", stops,
                     stops == 1 ? "stop stays" : "stops stay"));
-  if (is_so(report, "/complete"))
+  if (report.complete().get())
     return exit_code::ok;
   if (chosen.as_json)
     return exit_code::timed_out;
-  for (const value& each : list_at(report, "/warnings"))
-    base::write_error(fmt::format("cafctl: {}\n", printable(text_at(each, "/message"))));
-  if (!is_so(report, "/durable"))
+  for (const auto each : report.warnings())
+    base::write_error(fmt::format("cafctl: {}\n", each.message()));
+  if (!report.durable().get())
     base::write_error(
         "cafctl: not every cancel is known to be written down: run this command again\n"
         "        a pool that has lost a node first searches the exchange: `cafctl pool show` says `sweeping`\n");
-  else if (count_at(report, "/left") > 0)
+  else if (report.left().get() > 0)
     base::write_error("cafctl: their cancels hold, and are sent as soon as they can be; `cafctl order ls` shows them, "
                       "with --node NAME those of another node's own connections\n");
   return exit_code::timed_out;
@@ -83,20 +84,21 @@ exit_code cancel_all_orders(const options& chosen, const cancel_filter& filter) 
   std::int64_t fewest = INT64_MAX;
   auto got_on = cancel_clock::now();
   for (bool is_durable = false;;) {
-    answer said = is_durable ? node.get(fmt::format("/api/v1/cancels?timeout_ms={}{}",
-                                                    std::max<std::int64_t>(1, round.count() * 9 / 10), query))
-                             : node.change("DELETE", "/api/v1/orders?all=true" + query);
+    response<api::cancel_all_report> said =
+        is_durable ? node.get(fmt::format("/api/v1/cancels?timeout_ms={}{}",
+                                          std::max<std::int64_t>(1, round.count() * 9 / 10), query))
+                   : node.change("DELETE", "/api/v1/orders?all=true" + query);
     if (!said || !said.value().is_object())
       return said ? exit_code::failed : fail(chosen, said.fault());
-    auto& report = said.value();
-    const auto left = count_at(report, "/left");
-    matched = std::max(matched, count_at(report, "/matched"));
-    report.get_object()["matched"] = matched;
-    is_durable = is_so(report, "/durable");
+    const auto report = said.body();
+    const auto left = report.left().get();
+    matched = std::max(matched, report.matched().get());
+    said.value().set("matched", value::of_integer(matched));
+    is_durable = report.durable().get();
     const bool has_progress = left < std::exchange(fewest, std::min(fewest, left));
     if (has_progress)
       got_on = cancel_clock::now();
-    const bool is_over = left == 0 && (is_durable || !list_at(report, "/warnings").empty());
+    const bool is_over = left == 0 && (is_durable || !report.warnings().empty());
     if (is_over || cancel_clock::now() - got_on >= chosen.timeout)
       return tell_cancelled(chosen, report, filter);
     if (!chosen.as_json && has_progress)

@@ -1,11 +1,8 @@
 #include "apps/ctl/client.hpp"
 
-#include "apps/ctl/views.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/spelling.hpp"
 
-#include <boost/json/array.hpp>
-#include <boost/json/object.hpp>
-#include <boost/json/parse.hpp>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -43,16 +40,15 @@ std::string_view take_host(std::string_view& text) {
   return host;
 }
 
-/// What a page holds beside its rows belongs to the whole as well.
-void add_other_lists(boost::json::object& merged, boost::json::object& page, std::string_view list) {
-  for (auto& [name, content] : page) {
-    if (name == list || !content.is_array())
+/// Appends each list of the page, not only its rows, to the list of that name in `whole`.
+void add_lists(value& whole, value& page) {
+  for (auto& list : page.items) {
+    if (!list.is_array())
       continue;
-    boost::json::value& whole = merged[name];
-    if (!whole.is_array())
-      whole.emplace_array();
-    for (boost::json::value& each : content.get_array())
-      whole.get_array().push_back(std::move(each));
+    if (const auto known = std::ranges::find(whole.items, list.name, &value::name); known != whole.items.end())
+      std::ranges::move(list.items, std::back_inserter(known->items));
+    else
+      whole.items.push_back(std::move(list));
   }
 }
 
@@ -111,15 +107,13 @@ node_reply ask_one_node(const node_address& node, const net::http_call& asked) {
     return {base::failure{fault_of_failure(answered.fault(), node.text())}, false};
   if (const auto status = answered.value().status; !is_success(status))
     return {base::failure{fault_of_answer(status, answered.value().body)}, status != 503 && status != 504};
-  boost::json::error_code bad;
-  boost::json::value parsed = boost::json::parse(answered.value().body, bad);
-  if (bad)
-    return {base::failure{ctl_fault{exit_code::failed, "broken_answer", "the answer is not JSON: " + bad.message(),
+  auto parsed = exact_json::parse_json(answered.value().body);
+  if (!parsed)
+    return {base::failure{ctl_fault{exit_code::failed, "broken_answer", "the answer cannot be read: " + parsed.fault(),
                                     fmt::format("is it caf-node that listens on {}?", node.text())}},
             false};
-  const auto* durable = asked.method == "GET" ? nullptr : parsed.find_pointer("/durable", bad);
-  const bool is_final = durable == nullptr || *durable != false;
-  return {std::move(parsed), is_final};
+  const bool is_final = asked.method == "GET" || !received<api::rule_change>{parsed.value()}.durable().is_false();
+  return {std::move(parsed).value(), is_final};
 }
 
 /// A halt, a cancel, and the wait for cancels: they mean the same at every node, and a second one does no harm.
@@ -284,8 +278,7 @@ answer client::change(const std::string& method, const std::string& target, std:
 }
 
 answer client::get_pages(const std::string& target, char separator, std::string_view list) const {
-  boost::json::object merged;
-  boost::json::array all;
+  value merged{value::kind::object};
   std::string after;
   for (std::size_t page = 0; page < pages_max; ++page) {
     const std::string here =
@@ -293,19 +286,15 @@ answer client::get_pages(const std::string& target, char separator, std::string_
     answer answered = get(here);
     if (!answered || !answered.value().is_object())
       return answered;
-    boost::json::object& body = answered.value().get_object();
-    boost::json::value* rows = body.if_contains(list);
-    if (rows != nullptr && rows->is_array())
-      for (boost::json::value& row : rows->get_array())
-        all.push_back(std::move(row));
-    add_other_lists(merged, body, list);
-    const boost::json::value* next = body.if_contains("next");
-    if (next == nullptr || !next->is_string())
+    add_lists(merged, answered.value());
+    const value& next = answered.value()["next"];
+    if (!next.is_string())
       break;
-    after = std::string{std::string_view{next->get_string()}};
+    after = next.string();
   }
-  merged[list] = std::move(all);
-  return boost::json::value(std::move(merged));
+  auto rows = merged.take(list);
+  merged.set(list, {value::kind::array, {}, {}, std::move(rows.items)});
+  return merged;
 }
 
 ctl_fault client::follow(const std::string& target, const std::function<void(std::string_view)>& on_line) const {

@@ -1,11 +1,10 @@
 #pragma once
 
 #include "apps/ctl/fault.hpp"
+#include "apps/ctl/received.hpp"
 #include "conf/node_config.hpp"
 #include "runtime/base/result.hpp"
 #include "runtime/base/secret.hpp"
-
-#include <boost/json/value.hpp>
 
 #include <chrono>
 #include <functional>
@@ -66,7 +65,19 @@ struct node_list {
 /// `text` for a place in a path or a query, percent-encoded (RFC 3986).
 [[nodiscard]] std::string percent_encoded(std::string_view text);
 
-using answer = base::result<boost::json::value, ctl_fault>;
+using answer = base::result<value, ctl_fault>;
+
+/// An answer whose body is an `Object` of control/api_tables.
+template<class Object>
+class response : public answer {
+public:
+  response(answer said) : answer{std::move(said)} {}
+
+  /// Null after a fault. The view refers to this response.
+  [[nodiscard]] received<Object> body() const& { return *this ? received<Object>{value()} : received<Object>{}; }
+
+  void body() const&& = delete;
+};
 
 /// Asks the control API of one node. If that node was chosen from a list, a halt or a cancel that it does not confirm
 /// is repeated at the others. No other change is ever sent twice.

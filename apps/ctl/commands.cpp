@@ -9,11 +9,10 @@
 #include "apps/ctl/pool_views.hpp"
 #include "apps/ctl/show.hpp"
 #include "apps/ctl/tree.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/json_text.hpp"
 #include "runtime/base/standard_output.hpp"
 
-#include <boost/json/parse.hpp>
-#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -23,8 +22,6 @@
 namespace cafnode::ctl {
 
 namespace {
-
-using boost::json::value;
 
 /// A command that changes something and says what came of it.
 exit_code change(const options& chosen, const std::string& method, const std::string& target, const std::string& body,
@@ -93,9 +90,9 @@ answer get_actor(const client& node, const std::string& name) {
 std::optional<ctl_fault> confirm_if_root(const options& chosen, const std::string& name) {
   if (!is_root(name))
     return std::nullopt;
-  const auto found = get_actor(client{chosen.where, chosen.timeout}, name);
+  const response<api::tree_detail> found = get_actor(client{chosen.where, chosen.timeout}, name);
   if (found)
-    return is_root(text_at(found.value(), "/row/path")) ? ask_about_root(name) : std::nullopt;
+    return is_root(text_of(found.body().row().path())) ? ask_about_root(name) : std::nullopt;
   const auto& fault = found.fault();
   if (fault.code == exit_code::not_found || fault.code == exit_code::conflict)
     return std::nullopt; // the kill looks at the other nodes, or says what is wrong with the name
@@ -136,12 +133,12 @@ exit_code change_actor(const options& chosen, const std::string& name, const std
   return exit_code::ok;
 }
 
-std::string config_drift_lines(const value& status, const look& how) {
+std::string config_drift_lines(received<api::cluster_config_status> status, const look& how) {
   std::string out;
-  for (const value& node : list_at(status, "/nodes"))
-    if (text_at(node, "/state") == "differs")
+  for (const auto node : status.nodes())
+    if (node.state() == "differs")
       out += fmt::format("{0} {1} differs from the cluster's configuration: cafctl --node {1} config status\n",
-                         tinted("warning:", tint::warn, how), text_at(node, "/node"));
+                         tinted("warning:", tint::warn, how), node.node());
   return out.empty() ? out : "\n" + out;
 }
 
@@ -151,15 +148,15 @@ exit_code show_status(const options& chosen) {
   const client node{chosen.where, chosen.timeout};
   const bool is_line = chosen.watch && !chosen.is_terminal;
   return show(chosen, [&](const look& how) -> seen {
-    const answer status = node.get("/api/v1/status");
+    const response<api::node_status> status = node.get("/api/v1/status");
     if (!status)
       return base::failure{status.fault()};
-    const exit_code code = text_at(status.value(), "/state") == "ok" ? exit_code::ok : exit_code::failed;
+    const exit_code code = status.body().state() == "ok" ? exit_code::ok : exit_code::failed;
     if (chosen.as_json || is_line)
       return sight{chosen.as_json ? json_line(status.value()) : status_line(status.value()), code};
-    const answer connections = node.get("/api/v1/connections?limit=40");
-    auto text = status_text(status.value(), connections ? connections.value() : value{}, how);
-    if (const answer nodes = node.get("/api/v1/nodes"); nodes && is_so(nodes.value(), "/clustered")) {
+    const response<api::connection_page> connections = node.get("/api/v1/connections?limit=40");
+    auto text = status_text(status.value(), connections.body(), how);
+    if (const response<api::node_list> nodes = node.get("/api/v1/nodes"); nodes.body().clustered().get()) {
       if (const answer pools = node.get("/api/v1/pools"))
         text += pool_connections_text(pools.value(), how);
       text += "\n" + nodes_text(nodes.value(), how);
@@ -184,8 +181,8 @@ exit_code show_tree(const options& asked, const tree_part& wanted) {
                                 name.empty() ? "" : "&path=" + percent_encoded(name),
                                 part.after.empty() ? "" : "&after=" + percent_encoded(part.after)));
   };
-  return show_actor(chosen, part.path, get, [&wanted](const value& tree, const look& how) {
-    const std::string next = text_at(tree, "/next");
+  return show_actor(chosen, part.path, get, [&wanted](received<api::tree_page> tree, const look& how) {
+    const std::string next = text_of(tree.next());
     return tree_text(tree, how) + (next == "-" ? "" : "there is more: " + next_command(wanted, next) + "\n");
   });
 }
@@ -208,10 +205,11 @@ exit_code kill_path(const options& chosen, const std::string& path, bool ask, bo
   if (!sure)
     if (const auto why_not = confirm_if_root(there, name))
       return fail(chosen, *why_not);
-  return change_actor(there, name, "/api/v1/tree/kill", ask ? "stop" : "kill", [&](const value& done) {
-    const auto whole = text_at(done, "/path");
-    return fmt::format("{} {}\n", ask ? "asked to stop:" : "killed:", whole == "-" ? printable(name) : whole);
-  });
+  return change_actor(
+      there, name, "/api/v1/tree/kill", ask ? "stop" : "kill", [&](received<api::tree_kill_result> done) {
+        const auto whole = text_of(done.path());
+        return fmt::format("{} {}\n", ask ? "asked to stop:" : "killed:", whole == "-" ? printable(name) : whole);
+      });
 }
 
 exit_code list_connections(const options& chosen) {
@@ -253,11 +251,10 @@ exit_code tail_events(const options& chosen, const event_filter& filter) {
   if (filter.follow)
     target += "&follow=1";
   const auto show_line = [&chosen](std::string_view line) {
-    boost::json::error_code bad;
-    const value event = boost::json::parse(line, bad);
-    if (line.empty() || bad)
+    const value event = exact_json::parse_or_null(line);
+    if (event.is_null())
       return;
-    if (const std::int64_t lost = count_at(event, "/lost"); lost > 0 && !chosen.as_json)
+    if (const std::int64_t lost = received<api::events_lost>{event}.lost().get(); lost > 0 && !chosen.as_json)
       base::write_error(fmt::format("cafctl: {} events came too fast and are not shown\n", lost));
     else
       put(chosen.as_json ? base::harmless_json(line) + "\n" : event_line(event, chosen.how));
@@ -265,14 +262,11 @@ exit_code tail_events(const options& chosen, const event_filter& filter) {
   const client node{chosen.where, chosen.timeout};
   if (filter.follow)
     return fail(chosen, node.follow(target, show_line));
-  const answer events = node.get(target);
+  const response<api::event_page> events = node.get(target);
   if (!events)
     return fail(chosen, events.fault());
-  boost::json::error_code none;
-  const value* list = events.value().find_pointer("/events", none);
-  if (list != nullptr && list->is_array())
-    for (const value& event : list->get_array())
-      put(chosen.as_json ? json_line(event) : event_line(event, chosen.how));
+  for (const auto event : events.body().events())
+    put(chosen.as_json ? json_line(event.json()) : event_line(event, chosen.how));
   return exit_code::ok;
 }
 

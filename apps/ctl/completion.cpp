@@ -1,8 +1,8 @@
 #include "apps/ctl/completion.hpp"
 
 #include "apps/ctl/views.hpp"
+#include "control/generated/received.hpp"
 
-#include <boost/json/array.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -35,34 +35,55 @@ std::vector<offer> options_of(const completion_point& here) {
   return out;
 }
 
-/// The words at `pointer` of each row of a list.
-std::vector<offer> words_in(const answer& document, std::string_view list, std::string_view word,
-                            std::string_view about) {
+/// An offer of each row: `describe` gives its word, and what that is.
+std::vector<offer> offers_in(auto rows, auto describe) {
   std::vector<offer> out;
-  if (!document)
-    return out;
-  for (const value& row : list_at(document.value(), list)) {
-    if (out.size() == offers_max)
-      break;
-    const std::string text = word.empty() ? text_at(row, "") : text_at(row, word);
-    if (text != "-")
-      out.push_back({text, about.empty() ? std::string{} : text_at(row, about)});
-  }
+  for (const auto row : rows)
+    if (offer one = describe(row); one.word != "-" && out.size() < offers_max)
+      out.push_back(std::move(one));
   return out;
+}
+
+offer offer_of(api::received_scalar word, api::received_scalar about) {
+  return {text_of(word), text_of(about)};
+}
+
+std::vector<offer> connection_offers(const response<api::connection_page>& page) {
+  return offers_in(page.body().connections(), [](auto each) { return offer_of(each.name(), each.phase()); });
+}
+
+std::vector<offer> node_offers(const response<api::node_list>& list) {
+  return offers_in(list.body().nodes(), [](auto each) { return offer_of(each.name(), each.state()); });
+}
+
+std::vector<offer> pool_offers(const response<api::pool_list>& list) {
+  return offers_in(list.body().pools(), [](auto each) { return offer_of(each.name(), each.state()); });
+}
+
+std::vector<offer> kind_offers(const response<api::event_kind_list>& list) {
+  return offers_in(list.body().kinds(), [](auto each) { return offer{text_of(each), {}}; });
+}
+
+std::vector<offer> instrument_offers(const response<api::instrument_page>& page) {
+  return offers_in(page.body().instruments(), [](auto each) { return offer_of(each.name(), each.kind()); });
 }
 
 std::vector<offer> paths_below(const completion_point& here, const client& node) {
   const std::string above = here.word.substr(0, here.word.rfind('/') == std::string::npos ? 0 : here.word.rfind('/'));
   const std::string part = above.empty() ? above : "&path=" + percent_encoded(above);
-  return words_in(node.get(fmt::format("/api/v1/tree?limit={}{}", offers_max, part)), "/rows", "/path", "/state");
+  const response<api::tree_page> tree = node.get(fmt::format("/api/v1/tree?limit={}{}", offers_max, part));
+  return offers_in(tree.body().rows(), [](auto row) { return offer_of(row.path(), row.state()); });
 }
 
 std::vector<offer> proxies_and_groups(const completion_point& here, const client& node) {
-  const answer egress = node.get(fmt::format("/api/v1/egress?limit={}", offers_max));
-  auto names = words_in(egress, "/proxies", "/id", "/state");
+  const response<api::egress_status> egress = node.get(fmt::format("/api/v1/egress?limit={}", offers_max));
+  auto names = offers_in(egress.body().proxies(), [](auto each) { return offer_of(each.id(), each.state()); });
   if (!here.at.path.back()->name.ends_with("drain"))
-    for (auto& group : words_in(egress, "/groups", "/name", ""))
-      names.push_back({std::move(group.word), "group"});
+    std::ranges::move(offers_in(egress.body().groups(),
+                                [](auto each) {
+                                  return offer{text_of(each.name()), "group"};
+                                }),
+                      std::back_inserter(names));
   return names;
 }
 
@@ -130,28 +151,28 @@ std::vector<offer> offers_of_node(const completion_point& here, const client& no
   if (what == "PATH")
     return paths_below(here, node);
   if (what == "NAME" || what == "CONNECTION")
-    return words_in(node.get("/api/v1/connections?" + limit), "/connections", "/name", "/phase");
+    return connection_offers(node.get("/api/v1/connections?" + limit));
   if (what == "NODE")
-    return words_in(node.get("/api/v1/nodes"), "/nodes", "/name", "/state");
+    return node_offers(node.get("/api/v1/nodes"));
   if (what == "POOL")
-    return words_in(node.get("/api/v1/pools"), "/pools", "/name", "/state");
+    return pool_offers(node.get("/api/v1/pools"));
   if (what == "PROXY")
     return proxies_and_groups(here, node);
   if (what == "KIND")
-    return words_in(node.get("/api/v1/events/kinds"), "/kinds", "", "");
+    return kind_offers(node.get("/api/v1/events/kinds"));
   if (what != "ORDER" && what != "INSTRUMENT")
     return {};
   // Orders are made for what is listed, and looked up by what there are orders for.
   if (what == "INSTRUMENT" && here.at.path.back()->name != "ls" && here.at.path.back()->name != "export")
-    return words_in(node.get(fmt::format("/api/v1/instruments?{}{}", limit,
-                                         here.word.empty() ? "" : "&name=" + percent_encoded(here.word))),
-                    "/instruments", "/name", "/kind");
+    return instrument_offers(node.get(fmt::format("/api/v1/instruments?{}{}", limit,
+                                                  here.word.empty() ? "" : "&name=" + percent_encoded(here.word))));
   const bool any = here.at.path.back()->name == "show"; // the others are about what is not over
-  const answer orders = node.get(fmt::format("/api/v1/orders?{}{}", any ? "" : "state=live&", limit));
+  const response<api::order_page> page = node.get(fmt::format("/api/v1/orders?{}{}", any ? "" : "state=live&", limit));
+  const auto orders = page.body().orders();
   if (what == "INSTRUMENT")
-    return words_in(orders, "/orders", "/instrument", "");
-  auto names = words_in(orders, "/orders", "/id", "/instrument");
-  for (auto& label : words_in(orders, "/orders", "/label", "/instrument"))
+    return offers_in(orders, [](auto each) { return offer{text_of(each.instrument()), {}}; });
+  auto names = offers_in(orders, [](auto each) { return offer_of(each.id(), each.instrument()); });
+  for (auto& label : offers_in(orders, [](auto each) { return offer_of(each.label(), each.instrument()); }))
     names.push_back(std::move(label));
   return names;
 }

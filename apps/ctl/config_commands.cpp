@@ -6,6 +6,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/rollout_watch.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/spelling.hpp"
 #include "runtime/base/standard_output.hpp"
 
@@ -69,9 +70,9 @@ std::string config_path(bool cluster, std::string_view rest) {
 
 /// Whoever forgets --cluster changes one node, by that node's own version numbers.
 void warn_of_cluster(const options& chosen, std::string_view outcome) {
-  const answer status =
+  const response<api::cluster_config_status> status =
       chosen.as_json ? answer{value{}} : client{chosen.where, chosen.timeout}.get(config_path(true, ""));
-  if (status && count_at(status.value(), "/version") != 0)
+  if (status.body().version().get() != 0)
     base::write_error(fmt::format("note: only this node {}; --cluster changes all nodes\n", outcome));
 }
 
@@ -80,19 +81,20 @@ std::optional<ctl_fault> why_no_lone_rollback(const options& chosen, const apply
   if (how.cluster || how.is_sure || ::isatty(STDIN_FILENO) != 1 || ::isatty(STDERR_FILENO) != 1)
     return std::nullopt;
   const client node{chosen.where, chosen.timeout};
-  const answer nodes = node.get("/api/v1/nodes");
+  const response<api::node_list> nodes = node.get("/api/v1/nodes");
   if (!nodes && nodes.fault().code != exit_code::not_found) // a release without clusters has no such route
     return nodes.fault();
-  if (!nodes || !is_so(nodes.value(), "/clustered"))
+  if (!nodes.body().clustered().get())
     return std::nullopt;
   std::string name = "this node";
-  for (const value& each : list_at(nodes.value(), "/nodes"))
-    name = is_so(each, "/self") ? text_at(each, "/name") : name;
-  const answer kept = node.get(target{"/api/v1/config/version"}.add("version", how.version).text());
-  const auto why = kept ? text_at(kept.value(), "/why") : "";
-  const auto about = kept ? fmt::format("from {}{}", text_at(kept.value(), "/at"),
-                                        why.empty() || why == "-" ? "" : fmt::format(", \"{}\"", why))
-                          : "not known: " + kept.fault().message;
+  for (const auto each : nodes.body().nodes())
+    name = each.self().get() ? text_of(each.name()) : name;
+  const response<api::config_version_text> kept =
+      node.get(target{"/api/v1/config/version"}.add("version", how.version).text());
+  const auto why = kept.body().why();
+  const auto about = kept
+                         ? fmt::format("from {}{}", kept.body().at(), is_given(why) ? fmt::format(", \"{}\"", why) : "")
+                         : "not known: " + kept.fault().message;
   base::write_error(fmt::format("Without --cluster this changes {0} alone, and {1} is that node's own number, not the "
                                 "cluster's.\nIts version {1} is {2}.\nRoll back {0} alone? [y/N] ",
                                 printable(name), how.version, printable(about)));
@@ -107,8 +109,9 @@ std::optional<ctl_fault> why_no_lone_rollback(const options& chosen, const apply
 
 /// The node's own version; 0: it is not known, or not needed.
 std::int64_t running_version(const options& chosen) {
-  const answer status = chosen.as_json ? answer{value{}} : client{chosen.where, chosen.timeout}.get("/api/v1/config");
-  return status ? count_at(status.value(), "/version") : 0;
+  const response<api::config_status> status =
+      chosen.as_json ? answer{value{}} : client{chosen.where, chosen.timeout}.get("/api/v1/config");
+  return status.body().version().get();
 }
 
 /// The note on proxies for what has changed since a version.
@@ -130,24 +133,25 @@ exit_code send_to_cluster(const options& chosen, target where, const apply_optio
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status --cluster\n"};
   auto with = patient(chosen);
   const auto own_version = how.settings.empty() ? running_version(chosen) : 0;
-  answer done = client{with.where, with.timeout}.change("POST", where.add("wait_ms", "1000").text(), std::move(body));
-  if (done && !chosen.as_json && is_so(done.value(), "/plan/ok"))
-    put(settings_plan_text(done.value().at("plan"), chosen.how) + egress_change_text(done.value().at("plan")));
+  response<api::cluster_config_result> done =
+      client{with.where, with.timeout}.change("POST", where.add("wait_ms", "1000").text(), std::move(body));
+  if (const auto plan = done.body().plan(); !chosen.as_json && plan.ok().get())
+    put(cluster_settings_plan_text(plan, chosen.how) + cluster_egress_change_text(plan));
   if (chosen.timeout == options{}.timeout) // the longest that a stage may take
     with.timeout += 2 * parse_span(how.healthy_within).value_or(std::chrono::seconds{30});
-  if (done && text_at(done.value(), "/result") == "rolling")
+  if (done.body().result() == "rolling")
     done = await_rollout(with, std::move(done).value());
   if (!done)
     return fail(chosen, with_hint_on_set(done.fault()));
   put(chosen.as_json ? json_line(done.value()) : cluster_report_text(done.value()));
-  if (chosen.as_json || text_at(done.value(), "/result") == "unchanged")
+  if (chosen.as_json || done.body().result() == "unchanged")
     return exit_code::ok;
   if (how.settings.empty()) {
     // The cluster's first version has none before it, and a section may concern other nodes alone.
     const auto note = egress_note_since(chosen, false, own_version);
-    put(note.empty() ? egress_note_since(chosen, true, count_at(done.value(), "/version") - 1) : note);
+    put(note.empty() ? egress_note_since(chosen, true, done.body().version().get() - 1) : note);
   } else {
-    put(fmt::format("to undo it: cafctl config rollback {} --cluster\n", count_at(done.value(), "/version") - 1));
+    put(fmt::format("to undo it: cafctl config rollback {} --cluster\n", done.body().version().get() - 1));
   }
   return exit_code::ok;
 }
@@ -163,7 +167,8 @@ exit_code send(const options& chosen, target where, const apply_options& how, st
   const auto own_version = running_version(chosen);
   const auto with = patient(chosen);
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status\n"};
-  const answer done = client{with.where, with.timeout}.change("POST", where.text(), std::move(body));
+  const response<api::config_result> done =
+      client{with.where, with.timeout}.change("POST", where.text(), std::move(body));
   if (!done)
     return fail(chosen, done.fault());
   put(chosen.as_json ? json_line(done.value()) : config_report_text(done.value()));
@@ -173,7 +178,7 @@ exit_code send(const options& chosen, target where, const apply_options& how, st
     put(status ? config_waiting_text(status.value(), chosen.how)
                : "whether some of it waits for a restart: cafctl config status\n");
   }
-  warn_of_cluster(chosen, text_at(done.value(), "/result") == "applied" ? "was changed" : "was asked");
+  warn_of_cluster(chosen, done.body().result() == "applied" ? "was changed" : "was asked");
   return exit_code::ok;
 }
 
@@ -186,10 +191,10 @@ exit_code show_config(const options& chosen) {
 
 exit_code show_cluster_config(const options& chosen) {
   return show(chosen, [&chosen](const look& how) -> seen {
-    const answer status = client{chosen.where, chosen.timeout}.get(config_path(true, ""));
+    const response<api::cluster_config_status> status = client{chosen.where, chosen.timeout}.get(config_path(true, ""));
     if (!status)
       return base::failure{status.fault()};
-    const bool is_well = count_at(status.value(), "/version") == 0 || is_cluster_synced(status.value());
+    const bool is_well = status.body().version().get() == 0 || is_cluster_synced(status.value());
     return sight{chosen.as_json ? json_line(status.value()) : cluster_status_text(status.value(), how),
                  is_well ? exit_code::ok : exit_code::failed};
   });
@@ -212,7 +217,7 @@ exit_code plan_config(const options& chosen, const std::string& file, bool clust
   if (cluster) {
     put(chosen.as_json ? json_line(plan.value())
                        : cluster_plan_text(plan.value(), shell_word(file) + (force ? " --force" : ""), chosen.how));
-    return is_so(plan.value(), "/ok") ? exit_code::ok : exit_code::failed;
+    return received<api::cluster_config_plan>{plan.value()}.ok().get() ? exit_code::ok : exit_code::failed;
   }
   warn_of_cluster(chosen, "is in this plan");
   put(chosen.as_json ? json_line(plan.value()) : config_plan_text(plan.value(), file, chosen.how));
@@ -240,7 +245,9 @@ exit_code set_config(const options& chosen, const apply_options& how) {
       return fail(chosen, with_hint_on_set(plan.fault()));
     if (const auto refusals = cluster_refusals_text(plan.value()); !refusals.empty())
       return fail(chosen, {exit_code::failed, "unavailable", refusals, "nothing was changed on any node"});
-    put(chosen.as_json ? json_line(plan.value()) : settings_plan_text(plan.value(), chosen.how));
+    put(chosen.as_json ? json_line(plan.value())
+        : how.cluster  ? cluster_settings_plan_text(plan.value(), chosen.how)
+                       : settings_plan_text(plan.value(), chosen.how));
     if (how.only_plans)
       return exit_code::ok;
   }
@@ -264,16 +271,10 @@ exit_code show_config_history(const options& chosen, bool cluster) {
 exit_code print_config_version(const options& chosen, const std::string& version, bool cluster) {
   target where{config_path(cluster, "/version")};
   where.add("version", version);
-  const answer found = client{chosen.where, chosen.timeout}.get(where.text());
+  const response<api::config_version_text> found = client{chosen.where, chosen.timeout}.get(where.text());
   if (!found)
     return fail(chosen, found.fault());
-  if (chosen.as_json) {
-    put(json_line(found.value()));
-    return exit_code::ok;
-  }
-  boost::json::error_code none;
-  const value* text = found.value().find_pointer("/text", none);
-  put(text != nullptr && text->is_string() ? std::string_view{text->get_string()} : std::string_view{});
+  put(chosen.as_json ? json_line(found.value()) : found.body().text().get());
   return exit_code::ok;
 }
 

@@ -1,5 +1,6 @@
 #include "apps/ctl/config_views.hpp"
 
+#include "control/generated/received.hpp"
 #include "runtime/terminal/table.hpp"
 
 #include <fmt/format.h>
@@ -14,19 +15,17 @@ namespace {
 // More children of one kind for one reason are one line.
 constexpr std::size_t names_shown = 4;
 
-std::string change_line(const value& change, const look& how) {
-  const auto kind = text_at(change, "/kind");
-  const auto path = text_at(change, "/path");
+std::string change_line(received<api::config_change> change, const look& how) {
+  const auto kind = text_of(change.kind());
+  const auto path = text_of(change.path());
   if (kind == "changed")
-    return wrapped(fmt::format("  ~ {}: {} -> {}", path, text_at(change, "/before"), text_at(change, "/after")), 6,
-                   how) +
-           "\n";
+    return wrapped(fmt::format("  ~ {}: {} -> {}", path, change.before(), change.after()), 6, how) + "\n";
   return fmt::format("  {} {}\n", kind == "added" ? "+" : "-", path);
 }
 
-std::string changes_text(const value& from, std::string_view pointer, std::string_view title, const look& how) {
+std::string changes_text(received<api::list<api::config_change>> changes, std::string_view title, const look& how) {
   std::string out;
-  for (const value& each : list_at(from, pointer))
+  for (const auto each : changes)
     out += change_line(each, how);
   return out.empty() ? out : fmt::format("{}\n{}", title, out);
 }
@@ -36,17 +35,16 @@ std::string counted(std::int64_t count, std::string_view noun) {
 }
 
 /// What the file says and does not hold, for a flag or a variable of the node wins.
-std::string overridden_text(const value& plan, const look& how) {
+std::string overridden_text(received<api::config_plan> plan, const look& how) {
   std::string out;
-  for (const value& each : list_at(plan, "/overridden"))
-    out += wrapped(fmt::format("  {}: {} in the file, and {} by a {} of this node, which wins", text_at(each, "/path"),
-                               text_at(each, "/in_file"), text_at(each, "/in_force"),
-                               text_at(each, "/by") == "env" ? "variable" : "flag"),
+  for (const auto each : plan.overridden())
+    out += wrapped(fmt::format("  {}: {} in the file, and {} by a {} of this node, which wins", each.path(),
+                               each.in_file(), each.in_force(), each.by() == "env" ? "variable" : "flag"),
                    6, how) +
            "\n";
-  for (const value& each : list_at(plan, "/tunings"))
-    if (count_at(each, "/supervisors") == 0)
-      out += fmt::format("  supervisors.{} matches no supervisor of this node\n", text_at(each, "/name"));
+  for (const auto each : plan.tunings())
+    if (each.supervisors().get() == 0)
+      out += fmt::format("  supervisors.{} matches no supervisor of this node\n", each.name());
   return out.empty() ? out : "without effect:\n" + out;
 }
 
@@ -74,26 +72,26 @@ struct child_group {
   std::size_t count = 0;
 };
 
-std::vector<child_group> groups_of(const value& plan) {
+std::vector<child_group> groups_of(received<api::config_plan> plan) {
   std::vector<child_group> out;
   std::map<std::string, std::size_t> places;
-  for (const value& child : list_at(plan, "/children")) {
+  for (const auto child : plan.children()) {
     child_group here;
-    here.effect = text_at(child, "/effect");
-    for (const value& line : list_at(child, "/why"))
-      here.why += (here.why.empty() ? "" : "; ") + text_at(line, "");
+    here.effect = text_of(child.effect());
+    for (const auto line : child.why())
+      here.why += (here.why.empty() ? "" : "; ") + text_of(line);
     const auto [place, is_new] = places.emplace(here.effect + "\n" + here.why, out.size());
     if (is_new)
       out.push_back(std::move(here));
     auto& group = out[place->second];
-    group.open += count_at(child, "/orders_open");
-    group.doubted += count_at(child, "/orders_in_doubt");
-    if (text_at(child, "/cancels_orders") == "yes" && text_at(child, "/live") == "yes")
-      group.cancelled += count_at(child, "/orders_open");
-    if (text_at(child, "/orders_known") == "no")
+    group.open += child.orders_open().get();
+    group.doubted += child.orders_in_doubt().get();
+    if (child.cancels_orders().get() && child.live().get())
+      group.cancelled += child.orders_open().get();
+    if (child.orders_known().is_false())
       ++group.with_unknown;
     if (++group.count <= names_shown)
-      group.names.push_back(text_at(child, "/path"));
+      group.names.push_back(text_of(child.path()));
   }
   return out;
 }
@@ -125,42 +123,41 @@ std::string group_text(const child_group& group, const look& how) {
   return out;
 }
 
-std::string pool_remarks(const value& pool, const look& how) {
+std::string pool_remarks(received<api::planned_pool> pool, const look& how) {
   std::string out;
   const auto add = [&](const std::string& text) { out += wrapped("      " + text, 6, how) + "\n"; };
-  for (const value& line : list_at(pool, "/why"))
-    add(text_at(line, ""));
-  if (text_at(pool, "/checks_login") == "yes")
+  for (const auto line : pool.why())
+    add(text_of(line));
+  if (pool.checks_login().get())
     add("its login is tried at the exchange first");
-  if (const auto obstacle = text_at(pool, "/obstacle"); obstacle != "-")
+  if (const auto obstacle = text_of(pool.obstacle()); obstacle != "-")
     add("needs --force: " + obstacle);
   return out;
 }
 
 /// When the change of a pool takes effect; empty: at once.
-std::string pool_delay(const value& pool) {
-
-  if (text_at(pool, "/effect") == "remove")
+std::string pool_delay(received<api::planned_pool> pool) {
+  if (pool.effect() == "remove")
     return "; it ends when no node has it";
-  return text_at(pool, "/needs_majority") == "yes" ? "; the cluster follows when most nodes have it" : "";
+  return pool.needs_majority().get() ? "; the cluster follows when most nodes have it" : "";
 }
 
-std::string pool_line(const value& pool) {
-  if (const auto waits = text_at(pool, "/waits"); waits != "-")
-    return fmt::format("pool {}: waits, since {}", text_at(pool, "/name"), waits);
-  const auto effect = text_at(pool, "/effect");
-  const auto here = counted(count_at(pool, "/connections_here"), "connection");
+std::string pool_line(received<api::planned_pool> pool) {
+  if (const auto waits = text_of(pool.waits()); waits != "-")
+    return fmt::format("pool {}: waits, since {}", pool.name(), waits);
+  const auto effect = text_of(pool.effect());
+  const auto here = counted(pool.connections_here().get(), "connection");
   const auto said = effect == "add"      ? "added"
                     : effect == "remove" ? "removed from this node"
                     : effect == "renew"  ? here + " here renewed, orders kept in place"
                                          : "changed in place";
-  return fmt::format("pool {}: {}{}", text_at(pool, "/name"), said, pool_delay(pool));
+  return fmt::format("pool {}: {}{}", pool.name(), said, pool_delay(pool));
 }
 
-std::string planned_pools_text(const value& plan, const look& how) {
+std::string planned_pools_text(received<api::config_plan> plan, const look& how) {
   std::string out;
-  for (const value& each : list_at(plan, "/pools")) {
-    const auto effect = text_at(each, "/effect");
+  for (const auto each : plan.pools()) {
+    const auto effect = text_of(each.effect());
     const auto* mark = effect == "add" ? "+" : effect == "remove" ? "-" : effect == "renew" ? "-/+" : "~";
     out += wrapped(fmt::format("  {:<3} {}", mark, pool_line(each)), 6, how) + "\n" + pool_remarks(each, how);
   }
@@ -174,18 +171,15 @@ bool is_egress_path(std::string_view path) {
          (is_in_section && path.find(".egress.") != std::string_view::npos);
 }
 
-bool has_egress_change(const boost::json::array& changes) {
-  return std::ranges::any_of(changes, [](const value& each) { return is_egress_path(text_at(each, "/path")); });
+bool has_egress_change(received<api::list<api::config_change>> changes) {
+  return std::ranges::any_of(changes, [](auto each) { return is_egress_path(text_of(each.path())); });
 }
 
-/// The changes of connections and pools are in their reasons, as "PATH: BEFORE -> AFTER".
-bool plans_egress_change(const value& plan) {
-  for (const char* list : {"/children", "/pools"})
-    for (const value& each : list_at(plan, list))
-      for (const value& reason : list_at(each, "/why"))
-        if (const auto line = text_at(reason, ""); is_egress_path(line.substr(0, line.find(':'))))
-          return true;
-  return has_egress_change(list_at(plan, "/node_changes"));
+bool plans_egress_change(received<api::config_plan> plan) {
+  for (const auto& line : plan_reasons(plan))
+    if (is_egress_path(line.substr(0, line.find(':'))))
+      return true;
+  return has_egress_change(plan.node_changes());
 }
 
 constexpr const char* egress_change_note =
@@ -194,103 +188,115 @@ constexpr const char* egress_change_note =
 
 } // namespace
 
-std::string config_status_text(const value& status, const look& how) {
+std::string config_status_text(received<api::config_status> status, const look& how) {
   std::string out =
-      fmt::format("version {} ({}), applied {} by {}\n", tinted(text_at(status, "/version"), tint::bold, how),
-                  text_at(status, "/state"), text_at(status, "/at"), text_at(status, "/who"));
+      fmt::format("version {} ({}), applied {} by {}\n", tinted(text_of(status.version()), tint::bold, how),
+                  status.state(), status.at(), status.who());
   const auto line = [&](std::string_view title, const std::string& text) {
-    if (!text.empty() && text != "-")
+    if (text != "-")
       out += wrapped(fmt::format("  {:<9}{}", title, text), 11, how) + "\n";
   };
-  line("why", text_at(status, "/why"));
-  line("source", text_at(status, "/source"));
-  line("hash", text_at(status, "/hash"));
-  line("kept in", text_at(status, "/store") == "-" || text_at(status, "/store").empty()
-                      ? "memory only: after a restart the file holds (--state keeps versions)"
-                      : text_at(status, "/store"));
-  line("file", text_at(status, "/file"));
-  line("drift", text_at(status, "/drift"));
-  line("trouble", text_at(status, "/trouble"));
-  if (text_at(status, "/stage") != "idle")
-    line("now", fmt::format("version {}: {}", text_at(status, "/proposed"), text_at(status, "/stage")));
+  line("why", text_of(status.why()));
+  line("source", text_of(status.source()));
+  line("hash", text_of(status.hash()));
+  line("kept in", !is_given(status.store()) ? "memory only: after a restart the file holds (--state keeps versions)"
+                                            : text_of(status.store()));
+  line("file", text_of(status.file()));
+  line("drift", text_of(status.drift()));
+  line("trouble", text_of(status.trouble()));
+  if (status.stage() != "idle")
+    line("now", fmt::format("version {}: {}", status.proposed(), status.stage()));
   return out + config_waiting_text(status, how);
 }
 
-std::string config_waiting_text(const value& status, const look& how) {
-  return changes_text(status, "/after_restart", "waits for a restart of the node:", how);
+std::string config_waiting_text(received<api::config_status> status, const look& how) {
+  return changes_text(status.after_restart(), "waits for a restart of the node:", how);
 }
 
-std::string config_plan_text(const value& plan, const std::string& file, const look& how) {
-  std::string out = fmt::format("{}: version {} would change\n", text_at(plan, "/node"), text_at(plan, "/index"));
-  if (text_at(plan, "/changes") != "yes")
-    return fmt::format("{}: nothing changes: version {} is this\n", text_at(plan, "/node"), text_at(plan, "/index")) +
+std::string config_plan_text(received<api::config_plan> plan, const std::string& file, const look& how) {
+  std::string out = fmt::format("{}: version {} would change\n", plan.node(), plan.index());
+  if (!plan.changes().get())
+    return fmt::format("{}: nothing changes: version {} is this\n", plan.node(), plan.index()) +
            overridden_text(plan, how);
   for (const auto& group : groups_of(plan))
     out += group_text(group, how);
-  if (const auto left = count_at(plan, "/children_left_out"); left > 0)
+  if (const auto left = plan.children_left_out().get(); left > 0)
     out += fmt::format("  and {} more {}\n", left, left == 1 ? "connection" : "connections");
   out += planned_pools_text(plan, how);
-  out += changes_text(plan, "/node_changes", "the node, at once:", how);
-  out += changes_text(plan, "/after_restart", "only after a restart of the node:", how);
+  out += changes_text(plan.node_changes(), "the node, at once:", how);
+  out += changes_text(plan.after_restart(), "only after a restart of the node:", how);
   out += overridden_text(plan, how);
   out += fmt::format("{} to start, {} to stop, {} to restart, {} changed in place, {} untouched\n",
-                     count_at(plan, "/counts/start"), count_at(plan, "/counts/stop"),
-                     count_at(plan, "/counts/restart") + count_at(plan, "/counts/replace"),
-                     count_at(plan, "/counts/change"), count_at(plan, "/counts/unchanged"));
-  out += fmt::format(
-      "interrupts {} ({} live) with {}, {} in doubt\n",
-      counted(count_at(plan, "/disruption/connections"), "connection"), count_at(plan, "/disruption/live"),
-      counted(count_at(plan, "/disruption/orders_open"), "open order"), count_at(plan, "/disruption/orders_in_doubt"));
+                     plan.counts().start().get(), plan.counts().stop().get(),
+                     plan.counts().restart().get() + plan.counts().replace().get(), plan.counts().change().get(),
+                     plan.counts().unchanged().get());
+  out += fmt::format("interrupts {} ({} live) with {}, {} in doubt\n",
+                     counted(plan.disruption().connections().get(), "connection"), plan.disruption().live().get(),
+                     counted(plan.disruption().orders_open().get(), "open order"),
+                     plan.disruption().orders_in_doubt().get());
   if (plans_egress_change(plan))
     out += egress_change_note;
   return out + fmt::format("do it: cafctl config apply {} --node {} --index {} \\\n           --hash {}\n", file,
-                           text_at(plan, "/node"), text_at(plan, "/index"), text_at(plan, "/hash"));
+                           plan.node(), plan.index(), plan.hash());
 }
 
-std::string config_report_text(const value& report) {
-  if (text_at(report, "/result") == "unchanged")
-    return fmt::format("nothing to do: version {} is this\n", text_at(report, "/version"));
+std::string config_report_text(received<api::config_result> report) {
+  if (report.result() == "unchanged")
+    return fmt::format("nothing to do: version {} is this\n", report.version());
   std::string pools;
-  for (const value& each : list_at(report, "/pools"))
+  for (const auto each : report.pools())
     pools += pool_line(each) + "\n";
   return fmt::format("version {} runs after {}: {} started, {} stopped, {} restarted, {} changed in place, {} "
                      "untouched\n",
-                     text_at(report, "/version"), micro_text(count_at(report, "/took_us")),
-                     count_at(report, "/connections/started"), count_at(report, "/connections/stopped"),
-                     count_at(report, "/connections/restarted"), count_at(report, "/connections/changed"),
-                     count_at(report, "/connections/unchanged")) +
+                     report.version(), micro_text(report.took_us().get()), report.connections().started().get(),
+                     report.connections().stopped().get(), report.connections().restarted().get(),
+                     report.connections().changed().get(), report.connections().unchanged().get()) +
          pools;
 }
 
-std::string egress_change_text(const value& changes) {
-  for (const value& node : list_at(changes, "/nodes")) // of a cluster's plan
-    if (is_so(node, "/plan/changes") && plans_egress_change(node.at("plan")))
-      return egress_change_note;
-  return has_egress_change(list_at(changes, "/changes")) ? egress_change_note : "";
+std::vector<std::string> plan_reasons(received<api::config_plan> plan) {
+  std::vector<std::string> reasons;
+  const auto add = [&reasons](auto changed) {
+    for (const auto each : changed)
+      for (const auto why : each.why())
+        reasons.push_back(text_of(why));
+  };
+  add(plan.children());
+  add(plan.pools());
+  return reasons;
 }
 
-std::string config_history_text(const value& history, const look& how) {
+std::string egress_change_text(received<api::config_diff> changes) {
+  return has_egress_change(changes.changes()) ? egress_change_note : "";
+}
+
+std::string cluster_egress_change_text(received<api::cluster_config_plan> plan) {
+  const auto has_one = [](auto node) { return node.plan().changes().get() && plans_egress_change(node.plan()); };
+  return std::ranges::any_of(plan.nodes(), has_one) ? egress_change_note : "";
+}
+
+std::string config_history_text(received<api::config_history> history, const look& how) {
   table rows{{{"VERSION", align::right},
               {"STATE"},
               {"AT", align::left, 80},
               {"WHO", align::left, 60, 12},
               {"SOURCE", align::left, 50},
               {"WHY", align::left, essential, 16}}};
-  for (const value& each : list_at(history, "/versions")) {
-    const auto undone = text_at(each, "/undone_why");
-    rows.add({{text_at(each, "/version")},
-              {text_at(each, "/state"), text_at(each, "/state") == "undone" ? tint::bad : tint::none},
-              {text_at(each, "/at")},
-              {text_at(each, "/who")},
-              {text_at(each, "/source")},
-              {undone == "-" ? text_at(each, "/why") : undone}});
+  for (const auto each : history.versions()) {
+    const auto undone = text_of(each.undone_why());
+    rows.add({{text_of(each.version())},
+              {text_of(each.state()), each.state() == "undone" ? tint::bad : tint::none},
+              {text_of(each.at())},
+              {text_of(each.who())},
+              {text_of(each.source())},
+              {undone == "-" ? text_of(each.why()) : undone}});
   }
   return rows.text(how);
 }
 
-std::string config_diff_text(const value& changes, const look& how) {
+std::string config_diff_text(received<api::config_diff> changes, const look& how) {
   std::string out;
-  for (const value& each : list_at(changes, "/changes"))
+  for (const auto each : changes.changes())
     out += change_line(each, how);
   return out.empty() ? "no difference\n" : out;
 }

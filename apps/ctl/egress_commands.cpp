@@ -5,6 +5,7 @@
 #include "apps/ctl/egress_views.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 
 #include <boost/json/serialize.hpp>
 #include <fmt/format.h>
@@ -36,8 +37,8 @@ answer post_egress(const options& chosen, const std::string& command, const egre
 }
 
 /// The target as the node spells it.
-std::string target_in(const value& begun) {
-  const auto target = text_at(begun, "/target");
+std::string target_in(received<api::egress_result> begun) {
+  const auto target = text_of(begun.target());
   return target == "-" ? "" : target;
 }
 
@@ -53,9 +54,9 @@ bool poll_egress(const egress_request& request, const std::function<bool()>& is_
 }
 
 /// Prints the node's answer with one more member, or `text`.
-void put_outcome(const options& chosen, value begun, std::string_view key, const value& rows, const std::string& text) {
-  if (auto* fields = begun.if_object())
-    (*fields)[key] = rows;
+void put_outcome(const options& chosen, value begun, std::string_view key, const boost::json::value& rows,
+                 const std::string& text) {
+  begun.set(key, exact_json::parse_or_null(serialize(rows)));
   put(chosen.as_json ? json_line(begun) : text);
 }
 
@@ -175,10 +176,10 @@ exit_code check_egress(const options& chosen, const egress_request& request) {
 
 exit_code rotate_egress(const options& chosen, const egress_request& request) {
   const auto before = read_egress(chosen);
-  const auto begun = before ? post_egress(chosen, "rotate", request) : before;
+  const response<api::egress_moves> begun = before ? post_egress(chosen, "rotate", request) : before;
   if (!begun)
     return fail(chosen, begun.fault());
-  const auto asked = static_cast<std::size_t>(count_at(begun.value(), "/connections"));
+  const auto asked = static_cast<std::size_t>(begun.body().connections().get());
   move_tracker tracker;
   tracker.add(chosen, {}, before.value());
   std::vector<proxy_move> moves;
@@ -222,8 +223,9 @@ exit_code drain_egress(const options& chosen, const egress_request& request) {
   text +=
       fmt::format("{0} is {1}; `cafctl egress drain {0} --undo` puts it back\n", id, is_empty ? "drained" : "draining");
   value outcome = begun.value();
-  if (auto* fields = outcome.if_object())
-    (*fields)["missing"] = boost::json::array(silent.begin(), silent.end());
+  value missing{value::kind::array};
+  std::ranges::transform(silent, std::back_inserter(missing.items), value::of_string);
+  outcome.set("missing", std::move(missing));
   put_outcome(chosen, outcome, "moves", moves_json(moves), text);
   return is_empty ? exit_code::ok
                   : end_unfinished(

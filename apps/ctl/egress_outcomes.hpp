@@ -2,6 +2,8 @@
 
 #include "apps/ctl/views.hpp"
 
+#include <boost/json/value.hpp>
+
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -19,9 +21,10 @@ struct proxy_check {
   std::string detail;
 };
 
-[[nodiscard]] std::vector<proxy_check> check_results(const value& before, const value& now);
+[[nodiscard]] std::vector<proxy_check> check_results(received<api::egress_status> before,
+                                                     received<api::egress_status> now);
 [[nodiscard]] std::string checks_text(const std::vector<proxy_check>& checks, const look& how);
-[[nodiscard]] value checks_json(const std::vector<proxy_check>& checks);
+[[nodiscard]] boost::json::value checks_json(const std::vector<proxy_check>& checks);
 
 /// Where a connection is that was on the proxy `from`.
 struct proxy_move {
@@ -35,9 +38,9 @@ struct proxy_move {
 };
 
 /// One for each connection that was on `target`: a proxy, a group, or empty for all.
-[[nodiscard]] std::vector<proxy_move> proxy_moves(const value& before, const value& now, const std::string& target,
-                                                  const std::string& node);
+[[nodiscard]] std::vector<proxy_move> proxy_moves(received<api::egress_status> before, received<api::egress_status> now,
+                                                  const std::string& target, const std::string& node);
 [[nodiscard]] std::string moves_text(const std::vector<proxy_move>& moves);
-[[nodiscard]] value moves_json(const std::vector<proxy_move>& moves);
+[[nodiscard]] boost::json::value moves_json(const std::vector<proxy_move>& moves);
 
 } // namespace cafnode::ctl

@@ -1,5 +1,6 @@
 #include "apps/ctl/egress_views.hpp"
 
+#include "control/generated/received.hpp"
 #include "runtime/terminal/table.hpp"
 
 #include <fmt/format.h>
@@ -13,63 +14,60 @@ namespace {
 
 constexpr std::size_t proxy_notes_max = 12;
 
-cell proxy_state_cell(const value& proxy) {
-  if (text_at(proxy, "/exchange") == "-")
+cell proxy_state_cell(received<api::proxy> proxy) {
+  if (!is_given(proxy.exchange()))
     return {"unused", tint::dim};
-  const auto state = text_at(proxy, "/state");
+  const auto state = text_of(proxy.state());
   const bool is_bad = state == "ejected" || state == "banned" || state == "refused";
   return {state, state == "ready" ? tint::good : is_bad ? tint::bad : tint::warn};
 }
 
-std::string proxy_percent(const value& proxy, std::string_view pointer) {
-  return fmt::format("{}%", (count_at(proxy, pointer) + 5) / 10);
+std::string proxy_percent(received<api::integer> permille) {
+  return fmt::format("{}%", (permille.get() + 5) / 10);
 }
 
-bool is_proxy_measured(const value& proxy) {
-  return count_at(proxy, "/latency_us") != 0 || count_at(proxy, "/checks") != 0 || count_at(proxy, "/failures") != 0;
+bool is_proxy_measured(received<api::proxy> proxy) {
+  return proxy.latency_us().get() != 0 || proxy.checks().get() != 0 || proxy.failures().get() != 0;
 }
 
-std::string proxy_score(const value& proxy, std::string_view pointer) {
-  return is_proxy_measured(proxy) ? fmt::format("{:.2f}", static_cast<double>(count_at(proxy, pointer)) / 1000) : "-";
+std::string proxy_score(received<api::proxy> proxy, received<api::integer> permille) {
+  return is_proxy_measured(proxy) ? fmt::format("{:.2f}", static_cast<double>(permille.get()) / 1000) : "-";
 }
 
-std::string proxy_success(const value& proxy) {
-  return is_proxy_measured(proxy) ? proxy_percent(proxy, "/success_permille") : "-";
+std::string proxy_success(received<api::proxy> proxy) {
+  return is_proxy_measured(proxy) ? proxy_percent(proxy.success_permille()) : "-";
 }
 
-std::string proxy_latency(const value& proxy) {
-  return count_at(proxy, "/latency_us") == 0 ? "-" : micro_text(count_at(proxy, "/latency_us"));
+std::string proxy_latency(received<api::proxy> proxy) {
+  return proxy.latency_us().get() == 0 ? "-" : micro_text(proxy.latency_us().get());
 }
 
-std::string names_at(const value& proxy, std::string_view pointer) {
-  std::string out;
-  for (const value& name : list_at(proxy, pointer))
-    out += (out.empty() ? "" : ", ") + text_at(name, "");
-  return out.empty() ? "none" : out;
+std::string names_or_none(received<api::list<api::text>> names) {
+  return names.empty() ? "none" : comma_list(names);
 }
 
 /// "ejected, 4s left: connection refused".
-std::string proxy_state_text(const value& proxy) {
-  const auto left_ms = count_at(proxy, "/left_ms");
-  const auto cause = text_at(proxy, "/cause");
+std::string proxy_state_text(received<api::proxy> proxy) {
+  const auto left_ms = proxy.left_ms().get();
+  const auto cause = text_of(proxy.cause());
   const auto state = proxy_state_cell(proxy).text;
   return state + (left_ms > 0 ? ", " + span_text(left_ms) + " left" : "") +
          (cause == "-" ? "" : (state == "ready" ? "; last failure: " : ": ") + cause);
 }
 
-std::string proxy_advice(const value& proxy) {
+std::string proxy_advice(received<api::proxy> proxy) {
   const auto state = proxy_state_cell(proxy).text;
   if (state == "banned")
-    return "its connections wait until the ban ends; find out what else uses " + text_at(proxy, "/address");
+    return "its connections wait until the ban ends; find out what else uses " + text_of(proxy.address());
   if (state == "refused")
-    return "its connections wait; ask the exchange whether it serves " + text_at(proxy, "/address");
+    return "its connections wait; ask the exchange whether it serves " + text_of(proxy.address());
   if (state == "draining")
-    return fmt::format("`cafctl egress drain {} --undo` puts it back", text_at(proxy, "/id"));
+    return fmt::format("`cafctl egress drain {} --undo` puts it back", proxy.id());
   if (state == "unused")
-    return fmt::format("nothing on this node uses group {}, so it is not checked", text_at(proxy, "/group"));
-  if (!list_at(proxy, "/logins_refused").empty())
+    return fmt::format("nothing on this node uses group {}, so it is not checked", proxy.group());
+  if (!proxy.logins_refused().empty())
     return fmt::format("add {} to the allow-list of the key of {}, then run `cafctl egress check {}` on each node",
-                       text_at(proxy, "/address"), names_at(proxy, "/logins_refused"), text_at(proxy, "/id"));
+                       proxy.address(), names_or_none(proxy.logins_refused()), proxy.id());
   return {};
 }
 
@@ -78,17 +76,17 @@ std::string egress_note(const std::string& what, const std::string& advice, tint
          (advice.empty() ? "" : wrapped("  " + advice, 2, how) + "\n");
 }
 
-std::string proxy_notes(const value& egress, const look& how) {
+std::string proxy_notes(received<api::egress_status> egress, const look& how) {
   std::string out;
   std::size_t count = 0;
-  for (const value& proxy : list_at(egress, "/proxies")) {
+  for (const auto proxy : egress.proxies()) {
     const auto state = proxy_state_cell(proxy);
-    const bool refuses_key = !list_at(proxy, "/logins_refused").empty();
-    const bool is_new = state.text == "checking" && text_at(proxy, "/cause") == "-";
+    const bool refuses_key = !proxy.logins_refused().empty();
+    const bool is_new = state.text == "checking" && !is_given(proxy.cause());
     if (((state.text == "ready" || is_new) && !refuses_key) || state.text == "unused" || ++count > proxy_notes_max)
       continue;
     const auto what = state.text == "ready" ? "a login through it was refused" : proxy_state_text(proxy);
-    out += egress_note(text_at(proxy, "/id") + ": " + what, proxy_advice(proxy),
+    out += egress_note(text_of(proxy.id()) + ": " + what, proxy_advice(proxy),
                        state.with == tint::bad ? tint::bad : tint::warn, how);
   }
   return count <= proxy_notes_max
@@ -97,48 +95,47 @@ std::string proxy_notes(const value& egress, const look& how) {
 }
 
 /// A proxy's ban is among the notes on proxies.
-std::string direct_ban_notes(const value& egress, const look& how) {
+std::string direct_ban_notes(received<api::egress_status> egress, const look& how) {
   std::string out;
-  for (const value& ban : list_at(egress, "/bans"))
-    if (text_at(ban, "/proxy") == "-")
-      out += egress_note(text_at(ban, "/cause"), span_text(count_at(ban, "/left_ms")) + " left", tint::bad, how);
+  for (const auto ban : egress.bans())
+    if (!is_given(ban.proxy()))
+      out += egress_note(text_of(ban.cause()), span_text(ban.left_ms().get()) + " left", tint::bad, how);
   return out;
 }
 
-std::string group_line(const value& group) {
-  const auto at = [&group](const char* pointer) { return text_at(group, pointer); };
-  if (at("/exchange") == "-")
-    return fmt::format("group {}: nothing on this node uses it\n", at("/name"));
-  return fmt::format("group {} for {}: {} of {} ready{}{}, rotations: {}\n", at("/name"), at("/exchange"), at("/ready"),
-                     at("/proxies"), count_at(group, "/size") == 0 ? "" : ", " + at("/size") + " wanted",
-                     count_at(group, "/waiting") == 0 ? "" : ", connections waiting: " + at("/waiting"),
-                     at("/rotations"));
+std::string group_line(received<api::proxy_group> group) {
+  if (!is_given(group.exchange()))
+    return fmt::format("group {}: nothing on this node uses it\n", group.name());
+  return fmt::format(
+      "group {} for {}: {} of {} ready{}{}, rotations: {}\n", group.name(), group.exchange(), group.ready(),
+      group.proxies(), group.size().get() == 0 ? "" : ", " + text_of(group.size()) + " wanted",
+      group.waiting().get() == 0 ? "" : ", connections waiting: " + text_of(group.waiting()), group.rotations());
 }
 
-std::string group_notes(const value& egress, const look& how) {
+std::string group_notes(received<api::egress_status> egress, const look& how) {
   std::string out;
   std::set<std::string> lists; // a group has a row for each exchange, and one list
-  for (const value& group : list_at(egress, "/groups")) {
-    const auto name = text_at(group, "/name");
+  for (const auto group : egress.groups()) {
+    const auto name = text_of(group.name());
     out += group_line(group);
-    if (const auto trouble = text_at(group, "/trouble"); trouble != "-" && text_at(group, "/exchange") != "-")
+    if (const auto trouble = text_of(group.trouble()); trouble != "-" && is_given(group.exchange()))
       out += egress_note(
           trouble.starts_with("no proxy of the group ") ? trouble
                                                         : fmt::format("group {} cannot serve: {}", name, trouble),
           fmt::format("new connections wait; repair or add a proxy, then run `cafctl egress check {}`", name),
           tint::bad, how);
-    if (const auto trouble = text_at(group, "/list_trouble"); trouble != "-" && lists.insert(name).second)
+    if (const auto trouble = text_of(group.list_trouble()); trouble != "-" && lists.insert(name).second)
       out +=
           egress_note(fmt::format("the list of group {} needs attention: {}", name, trouble),
                       "the group goes on with the proxies that it can use; fix its file or command", tint::warn, how);
   }
-  if (const auto trouble = text_at(egress, "/file_trouble"); trouble != "-")
+  if (const auto trouble = text_of(egress.file_trouble()); trouble != "-")
     out += egress_note("the file of proxies is not usable: " + trouble,
-                       "its last good content stays in force; fix " + text_at(egress, "/file"), tint::warn, how);
+                       "its last good content stays in force; fix " + text_of(egress.file()), tint::warn, how);
   return out;
 }
 
-std::string proxy_table(const value& egress, const look& how) {
+std::string proxy_table(received<api::egress_status> egress, const look& how) {
   table rows{{{"PROXY"},
               {"GROUP", align::left, 30},
               {"EXCHANGE", align::left, 20},
@@ -151,70 +148,70 @@ std::string proxy_table(const value& egress, const look& how) {
               {"SOCKETS", align::right, 50},
               {"REQUESTS", align::right, 40},
               {"ADDRESS", align::left, 60, 15}}};
-  for (const value& proxy : list_at(egress, "/proxies")) {
-    const auto connections = list_at(proxy, "/connections").size();
-    rows.add({{text_at(proxy, "/id"), tint::bold},
-              {text_at(proxy, "/group")},
-              {text_at(proxy, "/exchange")},
+  for (const auto proxy : egress.proxies()) {
+    const auto connections = proxy.connections().size();
+    rows.add({{text_of(proxy.id()), tint::bold},
+              {text_of(proxy.group())},
+              {text_of(proxy.exchange())},
               proxy_state_cell(proxy),
               connections != 0 ? cell{fmt::format("yes ({})", connections), tint::good}
-                               : cell{text_at(proxy, "/role") == "backup" ? "backup" : "no", tint::dim},
-              {proxy_score(proxy, "/score/total")},
+                               : cell{proxy.role() == "backup" ? "backup" : "no", tint::dim},
+              {proxy_score(proxy, proxy.score().total())},
               {proxy_latency(proxy)},
               {proxy_success(proxy)},
-              {proxy_percent(proxy, "/budget_used_permille"),
-               count_at(proxy, "/budget_used_permille") >= 900 ? tint::warn : tint::none},
-              {text_at(proxy, "/sockets") + "/" + text_at(proxy, "/sockets_max")},
-              {text_at(proxy, "/requests")},
-              {text_at(proxy, "/address")}});
+              {proxy_percent(proxy.budget_used_permille()),
+               proxy.budget_used_permille().get() >= 900 ? tint::warn : tint::none},
+              {text_of(proxy.sockets()) + "/" + text_of(proxy.sockets_max())},
+              {text_of(proxy.requests())},
+              {text_of(proxy.address())}});
   }
   return rows.text(how);
 }
 
-std::string proxy_details(const value& proxy, const std::string& share_percent, const look& how) {
-  const auto at = [&proxy](const char* pointer) { return text_at(proxy, pointer); };
-  auto out = fmt::format("{}  {} {}  {} in group {}{}{}\n", tinted(at("/id"), tint::bold, how), at("/type"),
-                         at("/endpoint"), at("/role"), at("/group"), is_so(proxy, "/listed") ? ", from its list" : "",
-                         is_so(proxy, "/residential") ? ", residential" : "");
+std::string proxy_details(received<api::proxy> proxy, const std::string& share_percent, const look& how) {
+  auto out = fmt::format("{}  {} {}  {} in group {}{}{}\n", tinted(text_of(proxy.id()), tint::bold, how), proxy.type(),
+                         proxy.endpoint(), proxy.role(), proxy.group(), proxy.listed().get() ? ", from its list" : "",
+                         proxy.residential().get() ? ", residential" : "");
   const auto line = [&out, &how](std::string_view title, const std::string& text, tint with = tint::none) {
     out += tinted(wrapped(fmt::format("{:<13}{}", title, text), 13, how), with, how) + "\n";
   };
   line("state", proxy_state_text(proxy), proxy_state_cell(proxy).with);
   if (const auto advice = proxy_advice(proxy); !advice.empty())
     line("", advice);
-  if (at("/exchange") == "-")
+  if (!is_given(proxy.exchange()))
     return out;
-  line("address", fmt::format("{} at {}{}", at("/address"), at("/exchange"),
-                              count_at(proxy, "/nodes") > 1 ? ", shared by " + at("/nodes") + " nodes" : ""));
-  line("score", fmt::format("{}: latency {}, success {}, budget {}", proxy_score(proxy, "/score/total"),
-                            proxy_score(proxy, "/score/latency"), proxy_score(proxy, "/score/success"),
-                            proxy_score(proxy, "/score/budget")));
+  line("address", fmt::format("{} at {}{}", proxy.address(), proxy.exchange(),
+                              proxy.nodes().get() > 1 ? ", shared by " + text_of(proxy.nodes()) + " nodes" : ""));
+  line("score", fmt::format("{}: latency {}, success {}, budget {}", proxy_score(proxy, proxy.score().total()),
+                            proxy_score(proxy, proxy.score().latency()), proxy_score(proxy, proxy.score().success()),
+                            proxy_score(proxy, proxy.score().budget())));
   line("measured", fmt::format("latency {}, success {}", proxy_latency(proxy), proxy_success(proxy)));
   line("budget", fmt::format("{} in use; {} of {} sockets; at most {} requests a minute",
-                             proxy_percent(proxy, "/budget_used_permille"), at("/sockets"), at("/sockets_max"),
-                             at("/requests_per_minute_max")));
+                             proxy_percent(proxy.budget_used_permille()), proxy.sockets(), proxy.sockets_max(),
+                             proxy.requests_per_minute_max()));
   line("", fmt::format("all nodes together keep to {}% of the exchange's limits: {} sockets", share_percent,
-                       at("/sockets_shared")));
-  line("counts", fmt::format("{} requests, {} checks, {} failures", at("/requests"), at("/checks"), at("/failures")));
-  line("connections", names_at(proxy, "/connections"));
-  line("logins", fmt::format("accepted: {}; refused: {}", names_at(proxy, "/logins_accepted"),
-                             names_at(proxy, "/logins_refused")));
+                       proxy.sockets_shared()));
+  line("counts",
+       fmt::format("{} requests, {} checks, {} failures", proxy.requests(), proxy.checks(), proxy.failures()));
+  line("connections", names_or_none(proxy.connections()));
+  line("logins", fmt::format("accepted: {}; refused: {}", names_or_none(proxy.logins_accepted()),
+                             names_or_none(proxy.logins_refused())));
   return out;
 }
 
 } // namespace
 
-std::string egress_text(const value& egress, const look& how) {
+std::string egress_text(received<api::egress_status> egress, const look& how) {
   const auto notes = direct_ban_notes(egress, how) + group_notes(egress, how) + proxy_notes(egress, how);
-  if (!list_at(egress, "/proxies").empty())
+  if (!egress.proxies().empty())
     return proxy_table(egress, how) + "\n" + notes;
   return notes.empty() ? "this node has no proxies: the section `egress` or PROXY_CONFIG_FILE gives it some\n" : notes;
 }
 
-std::string proxy_text(const value& egress, const look& how) {
+std::string proxy_text(received<api::egress_status> egress, const look& how) {
   std::string out;
-  for (const value& proxy : list_at(egress, "/proxies"))
-    out += proxy_details(proxy, text_at(egress, "/share_percent"), how) + "\n";
+  for (const auto proxy : egress.proxies())
+    out += proxy_details(proxy, text_of(egress.share_percent()), how) + "\n";
   return out + group_notes(egress, how);
 }
 

@@ -2,10 +2,9 @@
 
 #include "apps/ctl/views.hpp"
 #include "conf/fault.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/json_text.hpp"
 
-#include <boost/json/parse.hpp>
-#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -33,36 +32,31 @@ exit_code code_of_status(int status) {
   }
 }
 
-std::string or_empty(std::string text) {
-  return text == "-" ? std::string{} : text;
+std::string or_empty(received<api::text> text) {
+  return is_given(text) ? text_of(text) : "";
 }
 
 /// The faults of a configuration as the node found them; nothing of it can steer a terminal.
 std::vector<conf::fault> config_faults(std::string_view details) {
   std::vector<conf::fault> out;
-  boost::json::error_code bad;
-  const value parsed = boost::json::parse(details, bad);
-  const auto number = [](const value& from, std::string_view pointer) {
+  const value parsed = exact_json::parse_or_null(details);
+  const auto number = [](received<api::integer> field) {
     constexpr std::int64_t most = 1'000'000'000;
-    return static_cast<std::uint32_t>(std::clamp<std::int64_t>(count_at(from, pointer), 0, most));
+    return static_cast<std::uint32_t>(std::clamp<std::int64_t>(field.get(), 0, most));
   };
-  const auto text = [](const value& from, std::string_view pointer) {
-    return printable(or_empty(text_at(from, pointer)));
-  };
-  if (!bad)
-    for (const value& each : list_at(parsed, "")) {
-      conf::fault found;
-      found.severity = text_at(each, "/severity") == "warning" ? conf::severity::warning : conf::severity::error;
-      found.file = text(each, "/file");
-      found.line = number(each, "/line");
-      found.column = number(each, "/column");
-      found.message = text(each, "/message");
-      found.hint = text(each, "/hint");
-      found.excerpt = text(each, "/excerpt");
-      found.caret = number(each, "/caret");
-      found.width = number(each, "/width");
-      out.push_back(std::move(found));
-    }
+  for (const auto each : received<api::list<api::config_fault>>{parsed}) {
+    conf::fault found;
+    found.severity = each.severity() == "warning" ? conf::severity::warning : conf::severity::error;
+    found.file = or_empty(each.file());
+    found.line = number(each.line());
+    found.column = number(each.column());
+    found.message = or_empty(each.message());
+    found.hint = or_empty(each.hint());
+    found.excerpt = or_empty(each.excerpt());
+    found.caret = number(each.caret());
+    found.width = number(each.width());
+    out.push_back(std::move(found));
+  }
   return out;
 }
 
@@ -71,20 +65,17 @@ std::vector<conf::fault> config_faults(std::string_view details) {
 ctl_fault fault_of_answer(int status, std::string_view body) {
   ctl_fault fault{code_of_status(status), "failed", fmt::format("the node answered with status {}", status),
                   "is it caf-node that answers there? --addr or CAF_ADDR says where"};
-  boost::json::error_code bad;
-  const value answer = boost::json::parse(body, bad);
-  const value* word = bad ? nullptr : answer.find_pointer("/error/code", bad);
-  if (word == nullptr || !word->is_string() || text_at(answer, "/error/message") == "-")
+  const value answer = exact_json::parse_or_null(body);
+  const auto error = received<api::error_response>{answer}.error();
+  if (!error.code().json().is_string() || !is_given(error.message()))
     return fault;
-  fault.word = text_at(answer, "/error/code");
-  fault.message = text_at(answer, "/error/message");
-  fault.hint = or_empty(text_at(answer, "/error/hint"));
+  fault.word = text_of(error.code());
+  fault.message = text_of(error.message());
+  fault.hint = or_empty(error.hint());
   if (fault.word == "bad_config")
     fault.code = exit_code::bad_config;
-  boost::json::error_code none;
-  if (const value* details = answer.find_pointer("/error/details", none);
-      details != nullptr && details->is_structured())
-    fault.details = base::harmless_json(boost::json::serialize(*details));
+  if (const value& details = error.details().json(); details.is_object() || details.is_array())
+    fault.details = base::harmless_json(details.written());
   return fault;
 }
 

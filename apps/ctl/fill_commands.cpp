@@ -2,6 +2,7 @@
 #include "apps/ctl/order_views.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/standard_output.hpp"
 #include "runtime/terminal/screen.hpp"
 
@@ -35,22 +36,22 @@ public:
   /// Shows those behind the last one that was shown.
   std::optional<ctl_fault> read() {
     while (true) {
-      const answer page =
+      const response<api::fill_page> page =
           node_.get("/api/v1/fills?" + own_ + (after_.empty() ? fmt::format("limit={}", count_) : "after=" + after_));
       if (!page)
         return page.fault();
       if (begins_anew(page.value()))
         continue;
       take(page.value());
-      if (text_at(page.value(), "/next") == "-")
+      if (!is_given(page.body().next()))
         return std::nullopt;
     }
   }
 
 private:
   /// A node without a state folder counts from the beginning in each of its lives.
-  bool begins_anew(const value& page) {
-    const std::string since = text_at(page, "/numbered_since_ms");
+  bool begins_anew(received<api::fill_page> page) {
+    const std::string since = text_of(page.numbered_since_ms());
     const std::string before = std::exchange(since_, since);
     if (before.empty() || before == since)
       return false;
@@ -59,27 +60,27 @@ private:
     return true;
   }
 
-  void take(const value& page) {
-    if (text_at(page, "/missed") == "yes" && count_at(page, "/last") < number_of(after_))
+  void take(received<api::fill_page> page) {
+    if (page.missed().get() && page.last().get() < number_of(after_))
       base::write_error(fmt::format("cafctl: there is no fill with number {}: the latest has number {}; a node without "
                                     "--state counts from 1 each time that it is started\n",
-                                    after_, text_at(page, "/last")));
-    else if (text_at(page, "/missed") == "yes" && count_at(page, "/first") <= number_of(after_))
+                                    after_, page.last()));
+    else if (page.missed().get() && page.first().get() <= number_of(after_))
       base::write_error(fmt::format("cafctl: some fills behind number {} are missing at this node\n", after_));
-    else if (text_at(page, "/missed") == "yes")
+    else if (page.missed().get())
       base::write_error(
           fmt::format("cafctl: not all fills behind number {} are there any more: the node has {} to {}\n", after_,
-                      text_at(page, "/first"), text_at(page, "/last")));
-    if (count_at(page, "/own_last") != 0 && !std::exchange(has_told_of_own_, true))
+                      page.first(), page.last()));
+    if (page.own_last().get() != 0 && !std::exchange(has_told_of_own_, true))
       base::write_error("cafctl: these are the fills of pools; --own shows those of this node's own connections\n");
     std::string lines;
-    for (const value& each : list_at(page, "/fills")) {
-      lines += chosen_.as_json ? json_line(each) : fill_line(each, chosen_.how);
-      after_ = text_at(each, "/number");
+    for (const auto each : page.fills()) {
+      lines += chosen_.as_json ? json_line(each.json()) : fill_line(each, chosen_.how);
+      after_ = text_of(each.number());
     }
     put(lines);
-    if (list_at(page, "/fills").empty() && (after_.empty() || text_at(page, "/missed") == "yes"))
-      after_ = text_at(page, "/last");
+    if (page.fills().empty() && (after_.empty() || page.missed().get()))
+      after_ = text_of(page.last());
   }
 
   const options& chosen_;

@@ -1,9 +1,9 @@
 #include "apps/ctl/find.hpp"
 
 #include "apps/ctl/address_list.hpp"
-#include "apps/ctl/views.hpp"
 #include "conf/loopback.hpp"
 #include "conf/secret_source.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/net/local_folders.hpp"
 #include "runtime/net/local_socket.hpp"
 #include "runtime/net/tls_context.hpp"
@@ -161,12 +161,12 @@ struct local_view {
 
 local_view view_from(const std::string& socket, std::chrono::milliseconds timeout) {
   local_view view{socket};
-  const auto listed = client{at_socket(socket), timeout}.get("/api/v1/nodes");
+  const response<api::node_list> listed = client{at_socket(socket), timeout}.get("/api/v1/nodes");
   if (!listed)
     return view;
-  for (const auto& row : list_at(listed.value(), "/nodes")) {
-    local_view::member named{text_at(row, "/name"), text_at(row, "/address")};
-    if (is_so(row, "/self"))
+  for (const auto row : listed.body().nodes()) {
+    local_view::member named{text_of(row.name()), text_of(row.address())};
+    if (row.self().get())
       view.self = std::move(named);
     else
       view.peers.push_back(std::move(named));

@@ -3,6 +3,7 @@
 #include "apps/ctl/history_views.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -36,7 +37,7 @@ base::result<std::string, ctl_fault> history_target(const std::string& kind, con
 }
 
 std::string history_page_text(const options& chosen, const std::string& kind, bool as_csv,
-                              const boost::json::array& rows) {
+                              std::span<const value> rows) {
   if (!as_csv && !chosen.as_json)
     return rows.empty() ? "" : history_table(kind, rows, chosen.how);
   std::string lines;
@@ -66,21 +67,22 @@ exit_code list_history(const options& chosen, const std::string& kind, const his
   std::set<std::string> gaps; // of all pages: a gap may be filled behind the page that is read
   bool has_rows = false;
   for (std::string after; after != "-";) {
-    const auto page = node.get(target.value() + "&after=" + percent_encoded(after));
+    // The pages of all kinds have the same `gaps` and `next`.
+    const response<api::history_fill_page> page = node.get(target.value() + "&after=" + percent_encoded(after));
     if (!page)
       return fail(chosen, page.fault());
     if (request.as_csv && after.empty())
       put(history_csv_head(kind));
-    const auto& rows = list_at(page.value(), "/" + kind);
+    const auto rows = page.value()[kind].list();
     put(history_page_text(chosen, kind, request.as_csv, rows));
     has_rows = has_rows || !rows.empty();
-    for (const auto& gap : list_at(page.value(), "/gaps")) {
-      const auto reason = text_at(gap, "/reason");
+    for (const auto gap : page.body().gaps()) {
+      const auto reason = text_of(gap.reason());
       // Who names no start wants all that is kept. A pending gap grows with each page, so it is told once.
       if (reason == "expired" ? !request.from.empty() : reason != "pending" || after.empty())
         gaps.insert(history_gap_text(kind, gap));
     }
-    after = text_at(page.value(), "/next");
+    after = text_of(page.body().next());
   }
   if (!has_rows && !request.as_csv && !chosen.as_json)
     put(no_rows_text(kind, request));

@@ -1,12 +1,13 @@
 #include "apps/ctl/history_views.hpp"
 
 #include "apps/ctl/order_views.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/spelling.hpp"
 #include "runtime/terminal/table.hpp"
 
 #include <fmt/format.h>
 
-#include <array>
+#include <algorithm>
 #include <charconv>
 #include <span>
 
@@ -18,76 +19,80 @@ constexpr std::int64_t history_day_ms = 86'400'000;
 
 struct history_column {
   std::string_view title;
-  int importance = 0;       // in a table; 0: only in CSV
-  std::string_view field{}; // empty: the title
+  std::string text;   // empty: there is no value
+  int importance = 0; // in a table; 0: only in CSV
 };
 
-constexpr std::array<history_column, 19> history_fill_columns{{{"time", essential, "at_ms"},
-                                                               {"key", 90},
-                                                               {"pool", 50},
-                                                               {"instrument", essential},
-                                                               {"side", essential},
-                                                               {"amount", essential},
-                                                               {"price", essential},
-                                                               {"fee", 70},
-                                                               {"fee_currency", 60},
-                                                               {"maker", 30},
-                                                               {"id", 80},
-                                                               {"label"},
-                                                               {"trade_id", 40},
-                                                               {"order_id"},
-                                                               {"exchange_order_id"},
-                                                               {"exchange_label"},
-                                                               {"connection"},
-                                                               {"source"},
-                                                               {"number"}}};
-
-constexpr std::array<history_column, 20> history_order_columns{{{"time", essential, "at_ms"},
-                                                                {"key", 90},
-                                                                {"pool", 50},
-                                                                {"instrument", essential},
-                                                                {"side", essential},
-                                                                {"type"},
-                                                                {"amount", essential},
-                                                                {"price", essential},
-                                                                {"trigger_price"},
-                                                                {"filled", 95},
-                                                                {"average_price", 40},
-                                                                {"status", essential},
-                                                                {"reason", 60},
-                                                                {"id", 80},
-                                                                {"label"},
-                                                                {"placed", 0, "placed_ms"},
-                                                                {"order_id"},
-                                                                {"exchange_order_id"},
-                                                                {"connection"},
-                                                                {"source"}}};
-
-constexpr std::array<history_column, 7> history_day_columns{{{"day", essential, "at_ms"},
-                                                             {"key", essential},
-                                                             {"pool", essential},
-                                                             {"instrument", essential},
-                                                             {"profit", essential},
-                                                             {"currency", essential},
-                                                             {"as_of", 50, "as_of_ms"}}};
-
-std::span<const history_column> history_columns(std::string_view kind) {
-  if (kind == "fills")
-    return history_fill_columns;
-  return kind == "orders" ? std::span<const history_column>{history_order_columns} : history_day_columns;
+std::string text_cell(api::received_scalar field) {
+  return field.json().text.empty() ? "" : text_of(field);
 }
 
-/// Empty: there is no value.
-std::string history_cell(const value& row, const history_column& column) {
-  const auto pointer = fmt::format("/{}", column.field.empty() ? column.title : column.field);
-  boost::json::error_code absent;
-  const auto* found = row.find_pointer(pointer, absent);
-  if (found == nullptr || found->is_null() || *found == "")
-    return {};
-  if (!pointer.ends_with("_ms"))
-    return text_at(row, pointer);
-  const auto moment = moment_text(count_at(row, pointer));
-  return column.title == "day" ? moment.substr(0, moment.find(' ')) : moment;
+std::string moment_cell(received<api::integer> unix_ms) {
+  return unix_ms.is_null() ? "" : moment_text(unix_ms.get());
+}
+
+std::string day_cell(received<api::integer> unix_ms) {
+  const auto moment = moment_cell(unix_ms);
+  return moment.substr(0, moment.find(' '));
+}
+
+std::vector<history_column> fill_columns(received<api::history_fill> row) {
+  return {{"time", moment_cell(row.at_ms()), essential},
+          {"key", text_cell(row.key()), 90},
+          {"pool", text_cell(row.pool()), 50},
+          {"instrument", text_cell(row.instrument()), essential},
+          {"side", text_cell(row.side()), essential},
+          {"amount", text_cell(row.amount()), essential},
+          {"price", text_cell(row.price()), essential},
+          {"fee", text_cell(row.fee()), 70},
+          {"fee_currency", text_cell(row.fee_currency()), 60},
+          {"maker", text_cell(row.maker()), 30},
+          {"id", text_cell(row.id()), 80},
+          {"label", text_cell(row.label())},
+          {"trade_id", text_cell(row.trade_id()), 40},
+          {"order_id", text_cell(row.order_id())},
+          {"exchange_order_id", text_cell(row.exchange_order_id())},
+          {"exchange_label", text_cell(row.exchange_label())},
+          {"connection", text_cell(row.connection())},
+          {"source", text_cell(row.source())},
+          {"number", text_cell(row.number())}};
+}
+
+std::vector<history_column> order_columns(received<api::history_order> row) {
+  return {{"time", moment_cell(row.at_ms()), essential},
+          {"key", text_cell(row.key()), 90},
+          {"pool", text_cell(row.pool()), 50},
+          {"instrument", text_cell(row.instrument()), essential},
+          {"side", text_cell(row.side()), essential},
+          {"type", text_cell(row.type())},
+          {"amount", text_cell(row.amount()), essential},
+          {"price", text_cell(row.price()), essential},
+          {"trigger_price", text_cell(row.trigger_price())},
+          {"filled", text_cell(row.filled()), 95},
+          {"average_price", text_cell(row.average_price()), 40},
+          {"status", text_cell(row.status()), essential},
+          {"reason", text_cell(row.reason()), 60},
+          {"id", text_cell(row.id()), 80},
+          {"label", text_cell(row.label())},
+          {"placed", moment_cell(row.placed_ms())},
+          {"order_id", text_cell(row.order_id())},
+          {"exchange_order_id", text_cell(row.exchange_order_id())},
+          {"connection", text_cell(row.connection())},
+          {"source", text_cell(row.source())}};
+}
+
+std::vector<history_column> day_columns(received<api::history_day> row) {
+  return {{"day", day_cell(row.at_ms()), essential},      {"key", text_cell(row.key()), essential},
+          {"pool", text_cell(row.pool()), essential},     {"instrument", text_cell(row.instrument()), essential},
+          {"profit", text_cell(row.profit()), essential}, {"currency", text_cell(row.currency()), essential},
+          {"as_of", moment_cell(row.as_of_ms()), 50}};
+}
+
+/// Without a row, for the titles.
+std::vector<history_column> history_columns(std::string_view kind, const value& row = {}) {
+  if (kind == "fills")
+    return fill_columns(row);
+  return kind == "orders" ? order_columns(row) : day_columns(row);
 }
 
 /// The digits at that place; 0 if the text ends before it.
@@ -134,7 +139,7 @@ std::optional<time_span> parse_day_or_moment(std::string_view text, std::int64_t
   return time_span{start_ms, text.size() == 10 ? start_ms + history_day_ms : start_ms};
 }
 
-std::string history_table(std::string_view kind, const boost::json::array& rows, const look& how) {
+std::string history_table(std::string_view kind, std::span<const value> rows, const look& how) {
   std::vector<column> titles;
   for (const auto& shown : history_columns(kind)) {
     std::string title{shown.title};
@@ -146,9 +151,9 @@ std::string history_table(std::string_view kind, const boost::json::array& rows,
   table lines{std::move(titles)};
   for (const auto& row : rows) {
     std::vector<cell> cells;
-    for (const auto& shown : history_columns(kind))
-      if (auto text = history_cell(row, shown); shown.importance != 0)
-        cells.push_back({text.empty() ? "-" : std::move(text)});
+    for (const auto& shown : history_columns(kind, row))
+      if (shown.importance != 0)
+        cells.push_back({shown.text.empty() ? "-" : shown.text});
     lines.add(std::move(cells));
   }
   return lines.text(how);
@@ -164,16 +169,16 @@ std::string history_csv_head(std::string_view kind) {
 
 std::string history_csv_line(std::string_view kind, const value& row) {
   std::string line;
-  for (const auto& shown : history_columns(kind))
-    line.append(csv_cell(history_cell(row, shown))) += ',';
+  for (const auto& shown : history_columns(kind, row))
+    line.append(csv_cell(shown.text)) += ',';
   line.pop_back();
   return line + "\r\n";
 }
 
-std::string history_gap_text(std::string_view kind, const value& gap) {
-  const auto reason = text_at(gap, "/reason");
-  const auto from_ms = count_at(gap, "/from_ms");
-  const auto until = moment_text(count_at(gap, "/to_ms"));
+std::string history_gap_text(std::string_view kind, received<api::history_gap> gap) {
+  const auto reason = text_of(gap.reason());
+  const auto from_ms = gap.from_ms().get();
+  const auto until = moment_text(gap.to_ms().get());
   return fmt::format("{} may be missing {} UTC: {}", kind,
                      from_ms == 0 ? "before " + until : "from " + moment_text(from_ms) + " to " + until,
                      reason == "expired"   ? "they are older than history.keep_days"

@@ -3,6 +3,7 @@
 #include "apps/ctl/views.hpp"
 
 #include <optional>
+#include <span>
 
 // The history's pages as text, and times as people type them. `kind` is "fills", "orders" or "days". Pure.
 namespace cafnode::ctl {
@@ -17,13 +18,13 @@ struct time_span {
 /// milliseconds and a Z may follow.
 [[nodiscard]] std::optional<time_span> parse_day_or_moment(std::string_view text, std::int64_t now_ms);
 
-[[nodiscard]] std::string history_table(std::string_view kind, const boost::json::array& rows, const look& how);
+[[nodiscard]] std::string history_table(std::string_view kind, std::span<const value> rows, const look& how);
 
 /// Lines of comma-separated values (RFC 4180).
 [[nodiscard]] std::string history_csv_head(std::string_view kind);
 [[nodiscard]] std::string history_csv_line(std::string_view kind, const value& row);
 
 /// A sentence, without its end.
-[[nodiscard]] std::string history_gap_text(std::string_view kind, const value& gap);
+[[nodiscard]] std::string history_gap_text(std::string_view kind, received<api::history_gap> gap);
 
 } // namespace cafnode::ctl

@@ -1,6 +1,7 @@
 #include "apps/ctl/commands.hpp"
 #include "apps/ctl/instrument_views.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 
 #include <fmt/format.h>
 

@@ -6,10 +6,8 @@
 
 namespace cafnode::ctl {
 
-/// `instruments` is the body of /api/v1/instruments.
-[[nodiscard]] std::string instruments_text(const value& instruments, const look& how);
+[[nodiscard]] std::string instruments_text(received<api::instrument_page> instruments, const look& how);
 
-/// One of them.
-[[nodiscard]] std::string instrument_text(const value& instrument, const look& how);
+[[nodiscard]] std::string instrument_text(received<api::instrument_detail> instrument, const look& how);
 
 } // namespace cafnode::ctl

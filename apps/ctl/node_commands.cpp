@@ -1,6 +1,9 @@
 #include "apps/ctl/commands.hpp"
 #include "apps/ctl/node_views.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
+
+#include <algorithm>
 
 namespace cafnode::ctl {
 
@@ -18,17 +21,14 @@ exit_code list_nodes(const options& chosen) {
 
 exit_code show_node(const options& chosen, const std::string& name) {
   const auto find = [&name](const client& node) -> answer {
-    auto all = get_nodes(node);
-    if (all)
-      for (const value& each : list_at(all.value(), "/nodes"))
-        if (text_at(each, "/name") == name)
-          return all;
-    return all ? answer{base::failure{ctl_fault{exit_code::not_found, "not_found", "no node has the name " + name,
-                                                "`cafctl node ls` shows all"}}}
-               : all;
+    response<api::node_list> all = get_nodes(node);
+    if (!all || std::ranges::any_of(all.body().nodes(), [&name](auto each) { return each.name() == name; }))
+      return all;
+    return base::failure{
+        ctl_fault{exit_code::not_found, "not_found", "no node has the name " + name, "`cafctl node ls` shows all"}};
   };
   return show_document(chosen, find,
-                       [name](const value& nodes, const look& how) { return node_text(nodes, name, how); });
+                       [name](received<api::node_list> nodes, const look& how) { return node_text(nodes, name, how); });
 }
 
 exit_code show_link_matrix(const options& chosen) {

@@ -3,10 +3,10 @@
 #include "apps/ctl/order_views.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/json_text.hpp"
 #include "runtime/base/standard_output.hpp"
 
-#include <boost/json/parse.hpp>
 #include <fmt/format.h>
 
 namespace cafnode::ctl {
@@ -53,26 +53,26 @@ std::string order_body(const new_order& order) {
 }
 
 ctl_fault with_trigger_hint(ctl_fault fault) {
-  boost::json::error_code unreadable;
-  if (text_at(boost::json::parse(fault.details, unreadable), "/reason") == "trigger_passed")
+  const value details = exact_json::parse_or_null(fault.details);
+  if (received<api::refusal_details>{details}.reason() == "trigger_passed")
     fault.hint =
         "trigger_passed: the market is beyond this trigger already; a take-profit is placed with --trigger take_profit";
   return fault;
 }
 
 /// Shows what came of an order request.
-exit_code tell(const options& chosen, const value& outcome, bool is_cancel = false) {
-  put(chosen.as_json ? json_line(outcome) : order_outcome_text(outcome, chosen.how));
-  if (const auto warning = text_at(outcome, "/warning"); warning != "-" && !chosen.as_json)
+exit_code tell(const options& chosen, received<api::order_outcome> outcome, bool is_cancel = false) {
+  put(chosen.as_json ? json_line(outcome.json()) : order_outcome_text(outcome, chosen.how));
+  if (const auto warning = text_of(outcome.warning()); warning != "-" && !chosen.as_json)
     base::write_error(fmt::format("cafctl: warning: {}\n", warning));
-  if (text_at(outcome, "/outcome") != "in_doubt")
+  if (outcome.outcome() != "in_doubt")
     return exit_code::ok;
-  const std::string id = text_at(outcome, "/id");
+  const std::string id = text_of(outcome.id());
   if (!chosen.as_json)
     base::write_error(fmt::format("cafctl: {}\n        cafctl order show {} tells what becomes of it\n",
                                   is_cancel ? "the cancel holds, but it is not known yet whether the order is gone"
                                             : "it is not known yet whether this happened",
-                                  id == "-" ? text_at(outcome, "/order/label") : id));
+                                  id == "-" ? text_of(outcome.order().label()) : id));
   return exit_code::timed_out;
 }
 
@@ -93,8 +93,8 @@ exit_code list_orders(const options& chosen, const order_filter& filter) {
   const char separator = target.find('?') == std::string::npos ? '?' : '&';
   return show_document(
       chosen, [&](const client& node) { return node.get_pages(target, separator, "orders"); },
-      [&](const value& orders, const look& how) {
-        const bool says_so = hides_some && list_at(orders, "/orders").empty();
+      [&](received<api::order_page> orders, const look& how) {
+        const bool says_so = hides_some && orders.orders().empty();
         return orders_text(orders, how) +
                (says_so ? "no live order matches; --all shows those that are over, too\n" : "");
       });
@@ -165,17 +165,17 @@ exit_code export_orders(const options& chosen, const order_filter& filter, bool 
   for (std::string after;;) {
     auto here = target;
     add(here, "after", after);
-    const answer page = node.get(here);
+    const response<api::order_page> page = node.get(here);
     if (!page) {
       auto fault = page.fault();
       fault.message += after.empty() ? "" : "; what was written is not all";
       return fail(chosen, fault);
     }
     std::string lines;
-    for (const value& each : list_at(page.value(), "/orders"))
-      lines += as_csv ? order_csv_line(each) : json_line(each);
+    for (const auto each : page.body().orders())
+      lines += as_csv ? order_csv_line(each) : json_line(each.json());
     put(lines);
-    after = text_at(page.value(), "/next");
+    after = text_of(page.body().next());
     if (after == "-")
       return exit_code::ok;
   }

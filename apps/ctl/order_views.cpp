@@ -1,12 +1,12 @@
 #include "apps/ctl/order_views.hpp"
 
+#include "control/generated/received.hpp"
 #include "runtime/base/numeric.hpp"
 #include "runtime/terminal/table.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <set>
 #include <string_view>
@@ -17,11 +17,11 @@ namespace cafnode::ctl {
 namespace {
 
 /// The connections that are not live: what lives of their orders is what it was when they were.
-std::set<std::string> down_in(const value& orders) {
+std::set<std::string> down_in(received<api::order_page> orders) {
   std::set<std::string> names;
-  for (const value& each : list_at(orders, "/connections"))
-    if (const std::string phase = text_at(each, "/phase"); phase != "live" && phase != "removed")
-      names.insert(text_at(each, "/name"));
+  for (const auto each : orders.connections())
+    if (const std::string phase = text_of(each.phase()); phase != "live" && phase != "removed")
+      names.insert(text_of(each.name()));
   return names;
 }
 
@@ -29,27 +29,28 @@ tint tint_of(const std::string& state) {
   return state == "cancelled" ? tint::dim : state_tint(state);
 }
 
-std::string price_text(const value& order) {
-  const auto price = text_at(order, "/price");
-  const auto trigger = text_at(order, "/trigger_price");
+std::string price_text(auto order) {
+  const auto price = text_of(order.price());
+  const auto trigger = text_of(order.trigger_price());
   if (trigger == "-") // an exchange gives a market order the edge of its price band, or 0
-    return text_at(order, "/type") == "market" ? "market" : price;
-  return fmt::format("{} {}{}", text_at(order, "/trigger") == "take_profit" ? "take" : "stop", trigger,
-                     text_at(order, "/type") == "market" ? "" : ", limit " + price);
+    return order.type() == "market" ? "market" : price;
+  return fmt::format("{} {}{}", order.trigger() == "take_profit" ? "take" : "stop", trigger,
+                     order.type() == "market" ? "" : ", limit " + price);
 }
 
-std::vector<cell> order_cells(const value& order, const std::string& state) {
-  return {{name_of(order), tint::bold},
-          {text_at(order, "/label")},
-          {text_at(order, "/order_id")},
-          {text_at(order, "/connection")},
-          {text_at(order, "/instrument")},
-          {text_at(order, "/side")},
-          {text_at(order, "/type")},
-          {text_at(order, "/amount")},
+/// `order` is an api::order or an api::order_report, which has no name, connection or protection of its own.
+std::vector<cell> order_cells(auto order, const std::string& name, received<api::text> connection, cell state) {
+  return {{name, tint::bold},
+          {text_of(order.label())},
+          {text_of(order.order_id())},
+          {text_of(connection)},
+          {text_of(order.instrument())},
+          {text_of(order.side())},
+          {text_of(order.type())},
+          {text_of(order.amount())},
           {price_text(order)},
-          {text_at(order, "/filled")},
-          {state + (is_so(order, "/protective") ? ", protective" : ""), tint_of(state)}};
+          {text_of(order.filled())},
+          std::move(state)};
 }
 
 table order_table() {
@@ -67,18 +68,18 @@ table order_table() {
 }
 
 /// What is known of the orders of a connection that is down may have changed since.
-std::string not_live_text(const value& orders, const look& how) {
+std::string not_live_text(received<api::order_page> orders, const look& how) {
   std::string out;
   std::set<std::string> told; // each page names those of its orders
-  for (const value& each : list_at(orders, "/connections")) {
-    const std::string name = text_at(each, "/name"), phase = text_at(each, "/phase");
+  for (const auto each : orders.connections()) {
+    const std::string name = text_of(each.name()), phase = text_of(each.phase());
     if (phase == "live" || !told.insert(name + phase).second)
       continue;
     const auto text = phase == "removed" ? removed_text(name)
                       : phase == "cut_off"
                           ? "this node does not reach a master: the orders of " + name + " may have changed"
                           : fmt::format("{} is {} for {}: its orders are shown as they were last known", name, phase,
-                                        span_text(count_at(each, "/in_phase_ms")));
+                                        span_text(each.in_phase_ms().get()));
     out += tinted(wrapped(text, 2, how), tint::warn, how) + "\n";
   }
   return out;
@@ -102,50 +103,46 @@ std::string quoted(const std::string& text) {
   return out + "\"";
 }
 
-struct csv_column {
-  std::string_view title, pointer;
-  bool is_time = false;
-};
-
-constexpr std::array csv_columns{
-    csv_column{"id", "/id"},
-    csv_column{"label", "/label"},
-    csv_column{"order_id", "/order_id"},
-    csv_column{"connection", "/connection"},
-    csv_column{"instrument", "/instrument"},
-    csv_column{"side", "/side"},
-    csv_column{"type", "/type"},
-    csv_column{"tif", "/tif"},
-    csv_column{"amount", "/amount"},
-    csv_column{"price", "/price"},
-    csv_column{"filled", "/filled"},
-    csv_column{"remainder", "/remainder"},
-    csv_column{"state", "/state"},
-    csv_column{"in_doubt", "/in_doubt"},
-    csv_column{"wanted", "/wanted"},
-    csv_column{"after_loss", "/after_loss"},
-    csv_column{"placed", "/placed_ms", true},
-    csv_column{"updated", "/updated_ms", true},
-    csv_column{"cancel_reason", "/cancel_reason"},
-    csv_column{"note", "/note"},
-    csv_column{"average_price", "/average_price"},
-    csv_column{"trigger_price", "/trigger_price"},
-    csv_column{"trigger", "/trigger"},
-    csv_column{"trigger_by", "/trigger_by"},
-    csv_column{"protective", "/protective"},
-    csv_column{"fired", "/fired"},
-    csv_column{"pair_with", "/pair_with"},
-};
+/// Each column's title and text.
+std::vector<std::pair<std::string_view, std::string>> csv_columns(received<api::order> order) {
+  return {{"id", text_of(order.id())},
+          {"label", text_of(order.label())},
+          {"order_id", text_of(order.order_id())},
+          {"connection", text_of(order.connection())},
+          {"instrument", text_of(order.instrument())},
+          {"side", text_of(order.side())},
+          {"type", text_of(order.type())},
+          {"tif", text_of(order.tif())},
+          {"amount", text_of(order.amount())},
+          {"price", text_of(order.price())},
+          {"filled", text_of(order.filled())},
+          {"remainder", text_of(order.remainder())},
+          {"state", text_of(order.state())},
+          {"in_doubt", text_of(order.in_doubt())},
+          {"wanted", text_of(order.wanted())},
+          {"after_loss", text_of(order.after_loss())},
+          {"placed", moment_text(order.placed_ms().get())},
+          {"updated", moment_text(order.updated_ms().get())},
+          {"cancel_reason", text_of(order.cancel_reason())},
+          {"note", text_of(order.note())},
+          {"average_price", text_of(order.average_price())},
+          {"trigger_price", text_of(order.trigger_price())},
+          {"trigger", text_of(order.trigger())},
+          {"trigger_by", text_of(order.trigger_by())},
+          {"protective", text_of(order.protective())},
+          {"fired", text_of(order.fired())},
+          {"pair_with", text_of(order.pair_with())}};
+}
 
 } // namespace
 
-std::string name_of(const value& order) {
-  const std::string id = text_at(order, "/id");
-  return id == "-" ? text_at(order, "/label") : id;
+std::string name_of(received<api::order> order) {
+  const std::string id = text_of(order.id());
+  return id == "-" ? text_of(order.label()) : id;
 }
 
-bool is_order_over(const value& order) {
-  const std::string state = text_at(order, "/state");
+bool is_order_over(received<api::order> order) {
+  const std::string state = text_of(order.state());
   return state == "filled" || state == "cancelled" || state == "rejected";
 }
 
@@ -154,17 +151,17 @@ std::string removed_text(const std::string& connection) {
                       "exchange, or give the node its connection back";
 }
 
-std::string order_state(const value& order) {
-  const std::string waits_for = text_at(order, "/waits_for"), refusal = text_at(order, "/refusal");
-  if (is_so(order, "/deserted") && (!is_order_over(order) || waits_for != "-"))
+std::string order_state(received<api::order> order) {
+  const std::string waits_for = text_of(order.waits_for()), refusal = text_of(order.refusal());
+  if (order.deserted().get() && (!is_order_over(order) || waits_for != "-"))
     return "unknown, deserted";
-  if (is_so(order, "/in_doubt"))
+  if (order.in_doubt().get())
     return "in doubt";
   if (waits_for == "answer")
     return "sent";
   if (waits_for == "place_again")
     return "lost, to be placed again";
-  const std::string state = text_at(order, "/state");
+  const std::string state = text_of(order.state());
   if (state == "cancelled" && refusal != "-")
     return "lost, the rest refused: " + refusal;
   return state + (waits_for == "cancel" ? ", being cancelled" : "");
@@ -183,45 +180,43 @@ std::string moment_text(std::int64_t unix_ms) {
                      ms / 60'000 % 60, ms / 1000 % 60, ms % 1000);
 }
 
-std::string orders_text(const value& orders, const look& how) {
+std::string orders_text(received<api::order_page> orders, const look& how) {
   const auto down = down_in(orders);
   table rows = order_table();
   for (const bool is_certain : {false, true})
-    for (const value& each : list_at(orders, "/orders")) {
-      const bool is_old = !is_order_over(each) && down.contains(text_at(each, "/connection"));
-      const bool in_doubt = is_so(each, "/in_doubt");
-      if (is_certain != (is_old || in_doubt))
-        rows.add(order_cells(each, order_state(each) + (is_old && !in_doubt ? " when last known" : "")));
+    for (const auto each : orders.orders()) {
+      const bool is_old = !is_order_over(each) && down.contains(text_of(each.connection()));
+      const bool in_doubt = each.in_doubt().get();
+      if (is_certain == (is_old || in_doubt))
+        continue;
+      const auto state = order_state(each) + (is_old && !in_doubt ? " when last known" : "");
+      rows.add(order_cells(each, name_of(each), each.connection(),
+                           {state + (each.protective().get() ? ", protective" : ""), tint_of(state)}));
     }
   return rows.text(how) + not_live_text(orders, how);
 }
 
-std::string order_outcome_text(const value& outcome, const look& how) {
-  const std::string text = text_at(outcome, "/text");
+std::string order_outcome_text(received<api::order_outcome> outcome, const look& how) {
+  const std::string text = text_of(outcome.text());
   const std::string said = text == "-" ? std::string{} : wrapped(text, 2, how) + "\n";
-  if (text_at(outcome, "/order/label") == "-")
-    return said.empty() ? text_at(outcome, "/outcome") + "\n" : said;
-  boost::json::error_code none;
-  const value& order = *outcome.find_pointer("/order", none);
-  auto cells = order_cells(order, text_at(outcome, "/outcome") == "in_doubt" ? "in doubt" : text_at(order, "/state"));
-  if (const std::string id = text_at(outcome, "/id"); id != "-")
-    cells.front().text = id;
-  cells[3].text = text_at(outcome, "/connection");
+  if (!is_given(outcome.order().label()))
+    return said.empty() ? text_of(outcome.outcome()) + "\n" : said;
+  const auto order = outcome.order();
+  const auto state = outcome.outcome() == "in_doubt" ? "in doubt" : text_of(order.state());
   table rows = order_table();
-  rows.add(std::move(cells));
-  const auto why = text_at(outcome, "/why_there");
+  rows.add(order_cells(order, text_of(is_given(outcome.id()) ? outcome.id() : order.label()), outcome.connection(),
+                       {state, tint_of(state)}));
+  const auto why = text_of(outcome.why_there());
   return rows.text(how) + (why == "-" ? "" : wrapped(why, 2, how) + "\n") + said;
 }
 
-std::string fill_line(const value& fill, const look& how) {
-  const std::string id = text_at(fill, "/id");
-  return fmt::format("{}  {}  {} {} {} at {}  {}  {}\n", text_at(fill, "/number"),
-                     moment_text(count_at(fill, "/at_ms")), text_at(fill, "/side") == "buy" ? "bought" : "sold",
-                     tinted(text_at(fill, "/amount"), tint::bold, how), text_at(fill, "/instrument"),
-                     text_at(fill, "/price"), id == "-" ? text_at(fill, "/label") : id,
-                     tinted(fmt::format("fee {} {}  trade {}", text_at(fill, "/fee"), text_at(fill, "/fee_currency"),
-                                        text_at(fill, "/trade_id")),
-                            tint::dim, how));
+std::string fill_line(received<api::numbered_fill> fill, const look& how) {
+  const std::string id = text_of(fill.id());
+  return fmt::format(
+      "{}  {}  {} {} {} at {}  {}  {}\n", fill.number(), moment_text(fill.at_ms().get()),
+      fill.side() == "buy" ? "bought" : "sold", tinted(text_of(fill.amount()), tint::bold, how), fill.instrument(),
+      fill.price(), id == "-" ? text_of(fill.label()) : id,
+      tinted(fmt::format("fee {} {}  trade {}", fill.fee(), fill.fee_currency(), fill.trade_id()), tint::dim, how));
 }
 
 std::string csv_cell(const std::string& text) {
@@ -230,17 +225,16 @@ std::string csv_cell(const std::string& text) {
 
 std::string order_csv_head() {
   std::string out;
-  for (const auto& each : csv_columns)
-    out += (out.empty() ? "" : ",") + std::string{each.title};
+  for (const auto& [title, text] : csv_columns({}))
+    out += (out.empty() ? "" : ",") + std::string{title};
   return out + "\r\n";
 }
 
-std::string order_csv_line(const value& order) {
+std::string order_csv_line(received<api::order> order) {
   std::string out;
-  for (const auto& each : csv_columns) {
-    const std::string text = each.is_time ? moment_text(count_at(order, each.pointer)) : text_at(order, each.pointer);
-    out += (&each == &csv_columns.front() ? "" : ",") + (text == "-" ? std::string{} : csv_cell(text));
-  }
+  for (const auto& [title, text] : csv_columns(order))
+    out += (text == "-" ? std::string{} : csv_cell(text)) + ",";
+  out.pop_back();
   return out + "\r\n";
 }
 

@@ -5,31 +5,31 @@
 namespace cafnode::ctl {
 
 /// Orders as rows; first those of which nobody knows for sure what they are now.
-[[nodiscard]] std::string orders_text(const value& orders, const look& how);
+[[nodiscard]] std::string orders_text(received<api::order_page> orders, const look& how);
 
 /// What its user calls an order; else its label.
-[[nodiscard]] std::string name_of(const value& order);
+[[nodiscard]] std::string name_of(received<api::order> order);
 
-[[nodiscard]] bool is_order_over(const value& order);
+[[nodiscard]] bool is_order_over(received<api::order> order);
 
 /// What to do about the orders of a connection that was taken out of the configuration.
 [[nodiscard]] std::string removed_text(const std::string& connection);
 
 /// What an order is, in a word or two: what is under way says more than what the exchange last said.
-[[nodiscard]] std::string order_state(const value& order);
+[[nodiscard]] std::string order_state(received<api::order> order);
 
 /// What came of an order request.
-[[nodiscard]] std::string order_outcome_text(const value& outcome, const look& how);
+[[nodiscard]] std::string order_outcome_text(received<api::order_outcome> outcome, const look& how);
 
 /// The whole story of one order: what was wanted, what happened when, and what it waits for.
-[[nodiscard]] std::string order_text(const value& order, const look& how);
+[[nodiscard]] std::string order_text(received<api::order_detail> order, const look& how);
 
 /// One fill in one line.
-[[nodiscard]] std::string fill_line(const value& fill, const look& how);
+[[nodiscard]] std::string fill_line(received<api::numbered_fill> fill, const look& how);
 
 /// The names of the columns of an export, and one order of it, as lines of comma-separated values (RFC 4180).
 [[nodiscard]] std::string order_csv_head();
-[[nodiscard]] std::string order_csv_line(const value& order);
+[[nodiscard]] std::string order_csv_line(received<api::order> order);
 
 /// One such value. A spreadsheet takes it for a number or a text, never for a formula.
 [[nodiscard]] std::string csv_cell(const std::string& text);

@@ -3,6 +3,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/pool_views.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 
 #include <fmt/format.h>
 
@@ -10,7 +11,8 @@ namespace cafnode::ctl {
 
 namespace {
 
-exit_code show_each(const options& chosen, const std::string& name, std::string (*text)(const value&, const look&)) {
+exit_code show_each(const options& chosen, const std::string& name,
+                    std::string (*text)(received<api::pool>, const look&)) {
   return show_document(
       chosen,
       [&name](const client& node) {
@@ -20,7 +22,7 @@ exit_code show_each(const options& chosen, const std::string& name, std::string 
         if (!name.empty())
           return text(found, how);
         std::string out;
-        for (const value& each : list_at(found, "/pools"))
+        for (const auto each : received<api::pool_list>{found}.pools())
           out += (out.empty() ? "" : "\n") + text(each, how);
         return out.empty() ? pools_text(found, how) : out;
       });
@@ -43,18 +45,20 @@ exit_code explain_pool(const options& chosen, const std::string& name) {
 
 exit_code show_fitness(const options& chosen, const std::string& node) {
   const auto find = [&node](const client& asked) -> answer {
-    const auto all = asked.get("/api/v1/pools");
+    const response<api::pool_list> all = asked.get("/api/v1/pools");
     if (!all)
       return all;
-    boost::json::array found;
-    for (const value& pool : list_at(all.value(), "/pools"))
-      for (const value& each : list_at(pool, "/nodes"))
-        if (text_at(each, "/name") == node)
-          found.emplace_back(each).as_object()["pool"] = text_at(pool, "/name");
-    if (found.empty())
+    value found{value::kind::array};
+    for (const auto pool : all.body().pools())
+      for (const auto each : pool.nodes())
+        if (text_of(each.name()) == node)
+          found.items.emplace_back(each.json()).set("pool", pool.name().json());
+    if (found.items.empty())
       return base::failure{ctl_fault{exit_code::not_found, "not_found", "no pool knows a node " + node,
                                      "see `cafctl node ls` and `cafctl pool ls`"}};
-    return value(boost::json::object{{"fitness", std::move(found)}});
+    value whole;
+    whole.set("fitness", std::move(found));
+    return whole;
   };
   return show_document(chosen, find, fitness_text);
 }
@@ -62,30 +66,30 @@ exit_code show_fitness(const options& chosen, const std::string& node) {
 exit_code rotate_keys(const options& chosen, const std::string& name, bool by_force) {
   constexpr std::chrono::milliseconds patience_min{60'000}; // connections are renewed one at a time
   const client node{chosen.where, std::max(chosen.timeout, patience_min)};
-  const auto all = node.get("/api/v1/pools" + (name.empty() ? "" : "/" + percent_encoded(name)));
+  const response<api::pool_list> all = node.get("/api/v1/pools" + (name.empty() ? "" : "/" + percent_encoded(name)));
   if (!all)
     return fail(chosen, all.fault());
-  const auto pools = name.empty() ? list_at(all.value(), "/pools") : boost::json::array(1, all.value());
+  const auto pools = name.empty() ? all.body().pools().get() : std::vector<received<api::pool>>{all.value()};
   if (pools.empty())
     return fail(chosen, {exit_code::not_found, "not_found", "there is no pool", "see `cafctl pool ls`"});
-  for (const value& each : pools) {
-    const auto pool = text_at(each, "/name");
-    const auto done =
+  for (const auto each : pools) {
+    const auto pool = text_of(each.name());
+    const response<api::key_rotation> done =
         node.change("POST", fmt::format("/api/v1/pools/{}/rotate?force={}", percent_encoded(pool), by_force));
     if (!done)
       return fail(chosen, done.fault());
-    put(chosen.as_json ? json_line(done.value()) : fmt::format("{}: {}\n", pool, text_at(done.value(), "/text")));
+    put(chosen.as_json ? json_line(done.value()) : fmt::format("{}: {}\n", pool, done.body().text()));
   }
   return exit_code::ok;
 }
 
 exit_code move_connection(const options& chosen, const std::string& name, const std::string& node, bool by_force) {
-  const auto done = client{chosen.where, chosen.timeout}.change(
+  const response<api::connection_move_result> done = client{chosen.where, chosen.timeout}.change(
       "POST", fmt::format("/api/v1/connections/{}/move?force={}{}", percent_encoded(name), by_force,
                           node.empty() ? "" : "&to=" + percent_encoded(node)));
   if (!done)
     return fail(chosen, done.fault());
-  put(chosen.as_json ? json_line(done.value()) : text_at(done.value(), "/text") + "\n");
+  put(chosen.as_json ? json_line(done.value()) : text_of(done.body().text()) + "\n");
   return exit_code::ok;
 }
 

@@ -1,6 +1,7 @@
 #include "apps/ctl/commands.hpp"
 #include "apps/ctl/position_views.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 
 namespace cafnode::ctl {
 

@@ -1,6 +1,7 @@
 #include "apps/ctl/position_views.hpp"
 
 #include "apps/ctl/order_views.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/terminal/table.hpp"
 
 #include <algorithm>
@@ -10,23 +11,23 @@ namespace cafnode::ctl {
 namespace {
 
 /// Since when both agree, as far as anybody knows.
-cell agreement_of(const value& each) {
-  if (text_at(each, "/compared_ms") == "-")
+cell agreement_of(received<api::position> each) {
+  if (!is_given(each.compared_ms()))
     return {"not compared", tint::dim};
-  if (const auto cause = text_at(each, "/outdated_by"); cause != "-")
+  if (const auto cause = text_of(each.outdated_by()); cause != "-")
     return {"outdated by a " + cause, tint::warn};
-  if (text_at(each, "/agree") != "yes")
+  if (!each.agree().get())
     return {"they differ", tint::warn};
-  return {moment_text(count_at(each, "/agree_since_ms"))};
+  return {moment_text(each.agree_since_ms().get())};
 }
 
-cell age_of(const value& each) {
-  return {text_at(each, "/compared_ago_ms") == "-" ? "-" : span_text(count_at(each, "/compared_ago_ms")) + " ago"};
+cell age_of(received<api::position> each) {
+  return {!is_given(each.compared_ago_ms()) ? "-" : span_text(each.compared_ago_ms().get()) + " ago"};
 }
 
 } // namespace
 
-std::string positions_text(const value& positions, const look& how) {
+std::string positions_text(received<api::position_list> positions, const look& how) {
   table rows{{{"INSTRUMENT"},
               {"ACCOUNT", align::left, 40},
               {"OURS", align::right},
@@ -34,16 +35,16 @@ std::string positions_text(const value& positions, const look& how) {
               {"EXCHANGE", align::right},
               {"COMPARED", align::right},
               {"AGREE SINCE", align::left, 70}}};
-  for (const value& each : list_at(positions, "/positions"))
-    rows.add({{text_at(each, "/instrument"), tint::bold},
-              {text_at(each, "/account")},
-              {text_at(each, "/ours")},
-              {text_at(each, "/beside")},
-              {text_at(each, "/exchange")},
+  for (const auto each : positions.positions())
+    rows.add({{text_of(each.instrument()), tint::bold},
+              {text_of(each.account())},
+              {text_of(each.ours())},
+              {text_of(each.beside())},
+              {text_of(each.exchange())},
               age_of(each),
               agreement_of(each)});
-  const auto& all = list_at(positions, "/positions");
-  const auto was_compared = [](const value& each) { return text_at(each, "/compared_ms") != "-"; };
+  const auto all = positions.positions();
+  const auto was_compared = [](auto each) { return is_given(each.compared_ms()); };
   auto out = rows.text(how);
   if (std::ranges::all_of(all, was_compared))
     return out;

@@ -6,7 +6,6 @@
 
 namespace cafnode::ctl {
 
-/// `positions` is the body of /api/v1/positions.
-[[nodiscard]] std::string positions_text(const value& positions, const look& how);
+[[nodiscard]] std::string positions_text(received<api::position_list> positions, const look& how);
 
 } // namespace cafnode::ctl

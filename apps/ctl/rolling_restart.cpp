@@ -3,6 +3,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/pool_commands.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/standard_output.hpp"
 
 #include <fmt/format.h>
@@ -40,13 +41,13 @@ std::string run_shell(std::string command, std::chrono::milliseconds time_max) {
 }
 
 /// A node's own connections place orders only while it is master. True where the node cannot be asked.
-bool may_have_own_connections(const options& chosen, const value& log) {
+bool may_have_own_connections(const options& chosen, received<api::master_status> log) {
   auto there = chosen.where;
-  if (text_at(log, "/master") != text_at(log, "/node"))
-    there.relay = text_at(log, "/master");
-  const auto all = client{there, chosen.timeout}.get("/api/v1/connections");
-  return !all || std::ranges::any_of(list_at(all.value(), "/connections"), [](const value& each) {
-    return !text_at(each, "/path").starts_with("cluster/") && !text_at(each, "/name").ends_with("-probe");
+  if (text_of(log.master()) != text_of(log.node()))
+    there.relay = text_of(log.master());
+  const response<api::connection_page> all = client{there, chosen.timeout}.get("/api/v1/connections");
+  return !all || std::ranges::any_of(all.body().connections(), [](auto each) {
+    return !text_of(each.path()).starts_with("cluster/") && !text_of(each.name()).ends_with("-probe");
   });
 }
 
@@ -87,7 +88,8 @@ public:
   [[nodiscard]] std::string make_master(const std::string& name) const {
     announce(name, "making it master again, for its own connections");
     return until([&]() -> std::string {
-      if (const auto log = node_.get("/api/v1/master"); log && text_at(log.value(), "/master") == name)
+      if (const response<api::master_status> log = node_.get("/api/v1/master");
+          log && text_of(log.body().master()) == name)
         return {};
       const auto done = node_.change("POST", "/api/v1/master/transfer?to=" + name);
       return done ? "" : done.fault().message;
@@ -95,15 +97,14 @@ public:
   }
 
   /// What would stop it half way; each drain looks again for orders that it would cancel.
-  [[nodiscard]] std::string why_not_begun(const value& log) const {
-    if (std::ranges::count_if(list_at(log, "/seats"),
-                              [](const value& each) { return text_at(each, "/suffrage") == "voter"; }) < 2)
+  [[nodiscard]] std::string why_not_begun(received<api::master_status> log) const {
+    if (std::ranges::count_if(log.seats(), [](auto each) { return each.suffrage() == "voter"; }) < 2)
       return "the only voter has nobody to hand over to: `cafctl node promote` two others first";
     std::int64_t bound = 0;
-    if (const auto pools = node_.get("/api/v1/pools"); pools && !by_force_)
-      for (const value& pool : list_at(pools.value(), "/pools"))
-        for (const value& each : list_at(pool, "/connections"))
-          bound += count_at(each, "/ends_with_session");
+    if (const response<api::pool_list> pools = node_.get("/api/v1/pools"); pools && !by_force_)
+      for (const auto pool : pools.body().pools())
+        for (const auto each : pool.connections())
+          bound += each.ends_with_session().get();
     return bound == 0 ? why_unwell({})
                       : fmt::format("that would cancel the orders that are to end with their sessions (after_loss: "
                                     "cancel), {} now; --force does it",
@@ -112,31 +113,31 @@ public:
 
   /// Every node is heard and can take connections, and all of these are live, on others than `emptied`.
   [[nodiscard]] std::string why_unwell(const std::string& emptied) const {
-    const auto pools = node_.get("/api/v1/pools"), log = node_.get("/api/v1/master");
+    const response<api::pool_list> pools = node_.get("/api/v1/pools");
+    const response<api::master_status> log = node_.get("/api/v1/master");
     if (!pools || !log)
-      return (pools ? log : pools).fault().message;
-    if (const auto master = text_at(log.value(), "/master");
-        master == "-" || master == emptied || text_at(pools.value(), "/behind") != "-")
+      return (pools ? log.fault() : pools.fault()).message;
+    if (const auto master = text_of(log.body().master());
+        master == "-" || master == emptied || is_given(pools.body().behind()))
       return "there is no stable master";
-    for (const value& each : list_at(log.value(), "/seats"))
-      if (!is_so(each, "/heard") || is_so(each, "/installing"))
-        return text_at(each, "/node") + " is not heard, or lacks the log";
-    for (const value& pool : list_at(pools.value(), "/pools")) {
-      if (text_at(pool, "/next_node") == "-" &&
-          (by_force_ || count_at(pool, "/open") + count_at(pool, "/in_doubt") == 0))
+    for (const auto each : log.body().seats())
+      if (!each.heard().get() || each.installing().get())
+        return text_of(each.node()) + " is not heard, or lacks the log";
+    for (const auto pool : pools.body().pools()) {
+      if (!is_given(pool.next_node()) && (by_force_ || pool.open().get() + pool.in_doubt().get() == 0))
         continue;
-      for (const value& each : list_at(pool, "/connections"))
-        if (text_at(each, "/state") != "live" || text_at(each, "/node") == emptied)
+      for (const auto each : pool.connections())
+        if (each.state() != "live" || text_of(each.node()) == emptied)
           return fmt::format(
-              "{} is {} on {}{}", text_at(each, "/name"), text_at(each, "/state"), text_at(each, "/node"),
-              text_at(pool, "/next_node") == "-"
+              "{} is {} on {}{}", each.name(), each.state(), each.node(),
+              !is_given(pool.next_node())
                   ? ", and no node can take it (`pool explain`): cancel the orders of its pool, or --force"
                   : "");
-      for (const value& each : list_at(pool, "/nodes"))
-        if (const auto why = text_at(each, "/why_not");
-            text_at(each, "/name") != emptied &&
+      for (const auto each : pool.nodes())
+        if (const auto why = text_of(each.why_not());
+            text_of(each.name()) != emptied &&
             (why.starts_with("is not") || why.starts_with("is being") || why.starts_with("does not reach")))
-          return text_at(each, "/name") + " " + why;
+          return text_of(each.name()) + " " + why;
     }
     return {};
   }
@@ -148,20 +149,20 @@ private:
   }
 
   [[nodiscard]] std::string incarnation_of(const std::string& name) const {
-    if (const auto all = node_.get("/api/v1/nodes"))
-      for (const value& each : list_at(all.value(), "/nodes"))
-        if (text_at(each, "/name") == name)
-          return text_at(each, "/incarnation");
+    if (const response<api::node_list> all = node_.get("/api/v1/nodes"))
+      for (const auto each : all.body().nodes())
+        if (text_of(each.name()) == name)
+          return text_of(each.incarnation());
     return {};
   }
 
   /// What the restarted nodes have now does not work, such as a secret: the others are not to get it.
   [[nodiscard]] std::string why_in_vain() const {
-    if (const auto pools = node_.get("/api/v1/pools"))
-      for (const value& pool : list_at(pools.value(), "/pools"))
-        for (const value& each : list_at(pool, "/nodes"))
-          if (restarted_.contains(text_at(each, "/name")) && text_at(each, "/setback") != "-")
-            return text_at(each, "/name") + " does not work since its restart: " + text_at(each, "/setback") +
+    if (const response<api::pool_list> pools = node_.get("/api/v1/pools"))
+      for (const auto pool : pools.body().pools())
+        for (const auto each : pool.nodes())
+          if (restarted_.contains(text_of(each.name())) && is_given(each.setback()))
+            return text_of(each.name()) + " does not work since its restart: " + text_of(each.setback()) +
                    "; undo the change there";
     return {};
   }
@@ -191,20 +192,20 @@ exit_code roll_nodes(const options& chosen, const std::string& command, bool by_
   const auto stop = [&chosen](const std::string& text) {
     return fail(chosen, {exit_code::conflict, "stopped", text, "see `cafctl node ls` and `cafctl pool show`"});
   };
-  const auto log = client{chosen.where, chosen.timeout}.get("/api/v1/master");
+  const response<api::master_status> log = client{chosen.where, chosen.timeout}.get("/api/v1/master");
   if (!log)
     return fail(chosen, log.fault());
   const last_words at_interrupt{"cafctl: a node may still be marked as drained: cafctl node ls\n"};
   roller nodes{chosen, by_force, step_max};
   if (const auto why = nodes.why_not_begun(log.value()); !why.empty())
     return stop("nothing was restarted: " + why);
-  const auto master = text_at(log.value(), "/master");
+  const auto master = text_of(log.body().master());
   const bool hands_back = may_have_own_connections(chosen, log.value());
   const auto own_orders_wait =
       fmt::format("the orders of {0}'s own connections wait until it is master: `cafctl master transfer {0}`", master);
   std::vector<std::string> names;
-  for (const value& each : list_at(log.value(), "/seats")) // the master last: it hands over once
-    names.insert(text_at(each, "/role") == "MASTER" ? names.end() : names.begin(), text_at(each, "/node"));
+  for (const auto each : log.body().seats()) // the master last: it hands over once
+    names.insert(each.role() == "MASTER" ? names.end() : names.begin(), text_of(each.node()));
   for (const auto& name : names) {
     if (name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
       return stop("a node has a name that is not for a shell");
@@ -213,7 +214,7 @@ exit_code roll_nodes(const options& chosen, const std::string& command, bool by_
       return stop(
           fmt::format("stopped at {}: {}{}", name, why, hands_back && name == master ? "; " + own_orders_wait : ""));
     const auto ms = (std::chrono::steady_clock::now() - begun) / std::chrono::milliseconds{1};
-    put(chosen.as_json ? json_line({{"node", name}, {"took_ms", ms}})
+    put(chosen.as_json ? json_line(boost::json::object{{"node", name}, {"took_ms", ms}})
                        : fmt::format("{} is drained, restarted and back after {} ms\n", name, ms));
   }
   if (const auto why = hands_back ? nodes.make_master(master) : ""; !why.empty())

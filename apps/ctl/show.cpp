@@ -38,6 +38,10 @@ exit_code fail(const options& chosen, const ctl_fault& fault) {
 }
 
 std::string json_line(const value& content) {
+  return base::harmless_json(content.written()) + "\n";
+}
+
+std::string json_line(const boost::json::value& content) {
   return base::harmless_json(boost::json::serialize(content)) + "\n";
 }
 

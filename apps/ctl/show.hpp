@@ -3,6 +3,8 @@
 #include "apps/ctl/commands.hpp"
 #include "apps/ctl/views.hpp"
 
+#include <boost/json/value.hpp>
+
 #include <functional>
 #include <string>
 
@@ -22,6 +24,8 @@ using look_function = std::function<seen(const look& how)>;
 [[nodiscard]] exit_code fail(const options& chosen, const ctl_fault& fault);
 
 [[nodiscard]] std::string json_line(const value& content);
+/// For a document of cafctl's own.
+[[nodiscard]] std::string json_line(const boost::json::value& content);
 
 /// Shows what `look_at` gives, again and again where that was asked for.
 [[nodiscard]] exit_code show(const options& chosen, const look_function& look_at);

@@ -4,6 +4,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
 #include "apps/ctl/strategy_views.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/spelling.hpp"
 #include "runtime/base/standard_output.hpp"
 
@@ -69,9 +70,10 @@ exit_code tell_change(const options& chosen, const answer& said, const std::stri
   put(chosen.as_json ? json_line(said.value()) : text);
   if (chosen.as_json)
     return exit_code::ok;
-  for (const auto& each : list_at(said.value(), "/warnings"))
-    base::write_error(fmt::format("cafctl: warning: {}\n", text_at(each, "")));
-  if (!is_so(said.value(), "/durable"))
+  const received<api::limit_change> change{said.value()}; // any change of the rules, with warnings or without
+  for (const auto each : change.warnings())
+    base::write_error(fmt::format("cafctl: warning: {}\n", each));
+  if (!change.durable().get())
     base::write_error("cafctl: this node has no state folder (--state), so a restart forgets this\n");
   return exit_code::ok;
 }
@@ -102,7 +104,8 @@ std::string market_query(const market_options& wanted) {
          (wanted.exchange.empty() ? "" : "&exchange=" + percent_encoded(wanted.exchange));
 }
 
-exit_code show_route(const options& chosen, const std::string& target, std::string (*text)(const value&, const look&)) {
+exit_code show_route(const options& chosen, const std::string& target,
+                     const std::function<std::string(const value&, const look&)>& text) {
   return show_document(
       chosen, [&target](const client& node) { return node.get(target); }, text);
 }
@@ -133,8 +136,8 @@ exit_code create_key(const options& chosen, const key_options& wanted) {
     return fail(chosen,
                 {exit_code::failed, "bad_file", fmt::format("{} cannot be made: {}", path, std::strerror(errno)),
                  "no key was made; name a file that is not there yet"});
-  auto made = post_rule(chosen, "/api/v1/keys", key_fields(wanted));
-  const auto secret = made ? text_at(made.value(), "/secret") + "\n" : std::string{};
+  response<api::new_key> made = post_rule(chosen, "/api/v1/keys", key_fields(wanted));
+  const auto secret = made ? text_of(made.body().secret()) + "\n" : std::string{};
   const bool is_saved =
       made && file >= 0 && ::write(file, secret.data(), secret.size()) == std::ssize(secret) && ::fsync(file) == 0;
   if (file >= 0)
@@ -146,8 +149,8 @@ exit_code create_key(const options& chosen, const key_options& wanted) {
                 {exit_code::failed, "bad_file", "the key was made, but its secret could not be written to " + path,
                  "revoke the key, and create it again"});
   if (is_saved) {
-    made.value().as_object().erase("secret");
-    made.value().as_object()["secret_file"] = path;
+    made.value().take("secret");
+    made.value().set("secret_file", value::of_string(path));
   }
   return tell_change(chosen, made, made ? new_key_text(made.value()) : std::string{});
 }
@@ -199,13 +202,13 @@ exit_code halt_trading(const options& chosen, const halt_options& wanted) {
 }
 
 exit_code resume_trading(const options& chosen, const rule_scope& scope) {
-  const auto said = post_rule(chosen, "/api/v1/resume", scope_fields(scope));
+  const response<api::resume_result> said = post_rule(chosen, "/api/v1/resume", scope_fields(scope));
   if (!said)
     return fail(chosen, said.fault());
-  const auto others = halt_lines(said.value(), chosen.how);
+  const auto others = halt_lines(said.body().halts(), said.body().restrictions(), chosen.how);
   return tell_change(chosen, said,
                      fmt::format("{} {}\n{}{}", scope_name(scope),
-                                 is_so(said.value(), "/was_halted") ? "is resumed" : "had no halt of its own",
+                                 said.body().was_halted().get() ? "is resumed" : "had no halt of its own",
                                  others.empty() ? "" : "still in force:\n", others));
 }
 
@@ -219,16 +222,16 @@ exit_code set_position(const options& chosen, const position_options& wanted) {
                                    std::pair{"was", wanted.was}, std::pair{"price", wanted.price}})
     if (!text.empty())
       body[name] = text;
-  const auto said = post_rule(chosen, "/api/v1/positions", body);
+  const response<api::position_change> said = post_rule(chosen, "/api/v1/positions", body);
   if (!said)
     return fail(chosen, said.fault());
-  const auto& done = said.value();
-  const auto others = halt_lines(done, chosen.how);
-  const auto stops = chosen.as_json ? "" : stops_beyond(chosen, wanted.key, text_at(done, "/pool"));
+  const auto done = said.body();
+  const auto others = halt_lines(done.halts(), done.restrictions(), chosen.how);
+  const auto stops = chosen.as_json ? "" : stops_beyond(chosen, wanted.key, text_of(done.pool()));
   return tell_change(chosen, said,
                      fmt::format("{} has {} {} in {}, and had {}\n{}{}{}", scope_name({wanted.key, wanted.pool}),
-                                 text_at(done, "/size"), text_at(done, "/instrument"), text_at(done, "/pool"),
-                                 text_at(done, "/was"), stops, others.empty() ? "" : "still in force:\n", others));
+                                 done.size(), done.instrument(), done.pool(), done.was(), stops,
+                                 others.empty() ? "" : "still in force:\n", others));
 }
 
 exit_code flatten_positions(const options& chosen, const flatten_options& wanted) {
@@ -239,16 +242,16 @@ exit_code flatten_positions(const options& chosen, const flatten_options& wanted
   body["slippage_percent"] = without_sign(wanted.slippage, '%');
   if (!wanted.reason.empty())
     body["reason"] = on_one_line(wanted.reason);
-  const auto said = client{chosen.where, chosen.timeout + for_trading}.change("POST", "/api/v1/flatten",
-                                                                              boost::json::serialize(body));
+  const response<api::flatten_result> said = client{chosen.where, chosen.timeout + for_trading}.change(
+      "POST", "/api/v1/flatten", boost::json::serialize(body));
   if (!said)
     return fail(chosen, said.fault());
-  const auto& result = said.value();
-  put(chosen.as_json ? json_line(result) : flatten_text(result, scope_name(wanted.scope), chosen.how));
+  const auto result = said.body();
+  put(chosen.as_json ? json_line(said.value()) : flatten_text(result, scope_name(wanted.scope), chosen.how));
   if (!chosen.as_json)
-    for (const auto& each : list_at(result, "/warnings"))
-      base::write_error(fmt::format("cafctl: warning: {}\n", text_at(each, "")));
-  return is_so(result, "/flat") ? exit_code::ok : is_so(result, "/running") ? exit_code::timed_out : exit_code::failed;
+    for (const auto each : result.warnings())
+      base::write_error(fmt::format("cafctl: warning: {}\n", each));
+  return result.flat().get() ? exit_code::ok : result.running().get() ? exit_code::timed_out : exit_code::failed;
 }
 
 exit_code show_accounts(const options& chosen, const account_options& wanted) {
@@ -258,30 +261,30 @@ exit_code show_accounts(const options& chosen, const account_options& wanted) {
     if (!text.empty())
       query += fmt::format("{}{}={}", query.empty() ? '?' : '&', name, percent_encoded(text));
   // The node asks the exchanges only once somebody looks.
-  const auto get_loaded = [&](const client& node) {
+  const auto get_loaded = [&](const client& node) -> answer {
     constexpr std::chrono::milliseconds pause{100};
     for (auto left = chosen.timeout;; left -= pause) {
-      auto said = node.get("/api/v1/accounts" + query);
-      if (!said || !is_so(said.value(), "/loading") || left < pause)
+      response<api::accounts> said = node.get("/api/v1/accounts" + query);
+      if (!said.body().loading().get() || left < pause)
         return said;
       std::this_thread::sleep_for(pause);
     }
   };
-  return show_document(chosen, get_loaded, [&](const value& accounts, const look& how) {
+  return show_document(chosen, get_loaded, [&](received<api::accounts> accounts, const look& how) {
     return accounts_text(accounts, live_orders_of(chosen, wanted.key), how, wanted.key.empty() && wanted.pool.empty());
   });
 }
 
 exit_code set_leverage(const options& chosen, const account_options& wanted) {
-  const auto said = post_rule(
+  const response<api::leverage> said = post_rule(
       chosen, "/api/v1/leverage",
       {{"pool", wanted.pool}, {"instrument", wanted.instrument}, {"leverage", without_sign(wanted.leverage, 'x')}});
   if (!said)
     return fail(chosen, said.fault());
-  const auto& done = said.value();
-  put(chosen.as_json ? json_line(done)
-                     : fmt::format("the leverage of {} is {}, for the whole account of {}\n",
-                                   text_at(done, "/instrument"), text_at(done, "/leverage"), text_at(done, "/pool")));
+  const auto done = said.body();
+  put(chosen.as_json ? json_line(said.value())
+                     : fmt::format("the leverage of {} is {}, for the whole account of {}\n", done.instrument(),
+                                   done.leverage(), done.pool()));
   return exit_code::ok;
 }
 

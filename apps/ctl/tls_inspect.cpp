@@ -89,7 +89,7 @@ std::string inspected_text(const inspected& one, base::wall_time now, const look
   return out;
 }
 
-value inspected_json(const inspected& one, base::wall_time now) {
+boost::json::value inspected_json(const inspected& one, base::wall_time now) {
   const certificate& shown = one.shown;
   const auto names = names_of(shown);
   return boost::json::object{{"names", boost::json::array(names.begin(), names.end())},

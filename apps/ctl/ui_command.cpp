@@ -2,6 +2,7 @@
 
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/base/standard_output.hpp"
 
 #include <fmt/format.h>
@@ -12,7 +13,6 @@
 #include <fcntl.h>
 #include <spawn.h>
 #include <unistd.h>
-#include <vector>
 
 namespace cafnode::ctl {
 
@@ -40,12 +40,12 @@ bool start_browser(std::string url) {
 }
 
 /// Over TCP the address that reached the node is the one that a browser here needs too: it may be a tunnel's.
-std::string login_url(const node_address& where, const value& link) {
+std::string login_url(const node_address& where, received<api::login_link> link) {
   if (!where.socket.empty())
-    return text_at(link, "/url");
+    return text_of(link.url());
   const auto host = where.host.find(':') == std::string::npos ? where.host : "[" + where.host + "]";
   return fmt::format("{}://{}:{}/#login={}", where.encrypted ? "https" : "http", host, where.port,
-                     percent_encoded(text_at(link, "/code")));
+                     percent_encoded(text_of(link.code())));
 }
 
 } // namespace
@@ -55,24 +55,21 @@ exit_code open_dashboard(const options& chosen, const ui_options& wanted) {
     return fail(chosen, {exit_code::usage, "usage", "a login link is made by the node that serves the page",
                          "choose it with --addr; every node shows the whole cluster"});
   const auto body = fmt::format(R"({{"read_only":{},"valid_ms":{}}})", wanted.read_only, wanted.valid_for.count());
-  auto made = client{chosen.where, chosen.timeout}.change("POST", "/api/v1/ui/links", body);
+  response<api::login_link> made = client{chosen.where, chosen.timeout}.change("POST", "/api/v1/ui/links", body);
   if (!made)
     return fail(chosen, made.fault());
-  auto& link = made.value();
+  const auto link = made.body();
   const auto url = login_url(chosen.where, link);
   if (!link.is_object() || !url.starts_with("http"))
     return fail(chosen, {exit_code::failed, "bad_answer", "the node answered with no link", {}});
-  link.get_object()["url"] = url;
-  put(chosen.as_json ? json_line(link) : url + "\n");
+  made.value().set("url", value::of_string(url));
+  put(chosen.as_json ? json_line(made.value()) : url + "\n");
   if (chosen.as_json || wanted.print_only)
     return exit_code::ok;
-  std::vector<std::string> scopes;
-  for (const auto& each : list_at(link, "/scopes"))
-    scopes.push_back(text_at(each, ""));
   base::write_error(fmt::format("{} It works once, within {} s, and may {}.\n",
                                 start_browser(url) ? "Opening this link." : "Open this link in a browser.",
                                 std::chrono::ceil<std::chrono::seconds>(wanted.valid_for).count(),
-                                fmt::join(scopes, ", ")));
+                                comma_list(link.scopes())));
   return exit_code::ok;
 }
 

@@ -3,11 +3,12 @@ cafnode_test(ctl_tests
           ctl/history_views_test.cpp ctl/order_program_test.cpp ctl/order_views_test.cpp ctl/position_views_test.cpp
           ctl/program_test.cpp ctl/tls_program_test.cpp ctl/tree_test.cpp
           ctl/address_list_test.cpp ctl/views_test.cpp ctl/words_test.cpp program_run.cpp trace/program_test.cpp
-  DEPS cafnode::conf cafnode::ctl fmt::fmt
+  DEPS cafnode::api_structs cafnode::conf cafnode::ctl fmt::fmt
   LABELS unit)
 
 cafnode_test(ctl_egress_tests
-  SOURCES ctl/egress_test.cpp ctl/fake_node.cpp program_run.cpp DEPS cafnode::ctl fmt::fmt LABELS unit)
+  SOURCES ctl/egress_test.cpp ctl/fake_node.cpp program_run.cpp
+  DEPS cafnode::api_structs cafnode::ctl fmt::fmt LABELS unit)
 
 cafnode_test(setup_tests SOURCES setup/exchange_check_test.cpp setup/findings_test.cpp setup/host_list_test.cpp
   DEPS cafnode::exchange_check cafnode::setup LABELS unit)

@@ -92,7 +92,8 @@ std::string report_json(const check_report& report, const exchange_check::check_
   for (const auto& each : report.orders)
     if (!each.is_over)
       left.push_back(boost::json::object{
-          {"label", each.label}, {"order_id", each.order_id.empty() ? value() : value(printable(each.order_id))}});
+          {"label", each.label},
+          {"order_id", each.order_id.empty() ? boost::json::value() : boost::json::value(printable(each.order_id))}});
   const auto advice = advice_of(report, settings.exchange);
   return json_line(boost::json::object{{"ok", is_ok},
                                        {"exchange", settings.exchange.name},

@@ -165,10 +165,11 @@ std::string outcome_json(const std::string& folder, const std::vector<std::strin
   for (const auto& step : next_steps(folder, checked))
     for (const auto& command : step.commands)
       commands.emplace_back(command);
-  return json_line(boost::json::object{{"folder", folder},
-                                       {"files", boost::json::array(files.begin(), files.end())},
-                                       {"check", checked == nullptr ? value() : boost::json::parse(checked->report)},
-                                       {"next", std::move(commands)}});
+  return json_line(
+      boost::json::object{{"folder", folder},
+                          {"files", boost::json::array(files.begin(), files.end())},
+                          {"check", checked == nullptr ? boost::json::value() : boost::json::parse(checked->report)},
+                          {"next", std::move(commands)}});
 }
 
 } // namespace

@@ -77,7 +77,7 @@ std::string install_folder_of(const cluster_layout& cluster) {
   return folder.substr(0, folder.size() - entry.name.size()).append(setup::node_placeholder);
 }
 
-value hosts_json(const cluster_layout& cluster, std::size_t first, const std::string& folder) {
+boost::json::value hosts_json(const cluster_layout& cluster, std::size_t first, const std::string& folder) {
   boost::json::array hosts;
   for (auto place = first; place < cluster.hosts.size(); ++place) {
     const auto& host = cluster.hosts[place];

@@ -36,13 +36,14 @@ std::string findings_text(const setup::findings& found, const look& how) {
                             count_of(found, verdict::fail));
 }
 
-value findings_json(const setup::findings& found) {
+boost::json::value findings_json(const setup::findings& found) {
   boost::json::array list;
   for (const auto& each : found)
-    list.push_back(boost::json::object{{"check", each.check},
-                                       {"result", to_string(each.verdict)},
-                                       {"message", printable(each.message)},
-                                       {"advice", each.advice.empty() ? value() : value(printable(each.advice))}});
+    list.push_back(boost::json::object{
+        {"check", each.check},
+        {"result", to_string(each.verdict)},
+        {"message", printable(each.message)},
+        {"advice", each.advice.empty() ? boost::json::value() : boost::json::value(printable(each.advice))}});
   return boost::json::object{{"ok", count_of(found, verdict::fail) == 0}, {"findings", std::move(list)}};
 }
 

@@ -1,19 +1,23 @@
 #include "apps/ctl/setup/node_probe.hpp"
 
 #include "conf/loader.hpp"
+#include "control/generated/received.hpp"
 #include "runtime/net/http_client.hpp"
 #include "runtime/net/local_folders.hpp"
 #include "runtime/net/local_socket.hpp"
 
-#include <boost/json/parse.hpp>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <unistd.h>
 
 namespace cafnode::setup {
 
 namespace {
+
+namespace api = control::api;
+using api::received;
 
 std::vector<std::string> socket_paths(const conf::node_config& config) {
   if (!config.control.socket.empty())
@@ -26,79 +30,53 @@ std::vector<std::string> socket_paths(const conf::node_config& config) {
 }
 
 /// Null where the node gave no good answer.
-boost::json::value ask_node(const examined_host& host, const char* target) {
+exact_json::value ask_node(const examined_host& host, const char* target) {
   net::http_call call;
   call.socket = host.node->socket;
   call.target = target;
   call.timeout = host.timeout;
   const auto answer = net::http_fetch(call);
-  boost::json::error_code bad;
-  return answer && answer.value().status == 200 ? boost::json::parse(answer.value().body, bad) : nullptr;
+  return answer && answer.value().status == 200 ? exact_json::parse_or_null(answer.value().body) : exact_json::value{};
 }
 
-std::string string_at(const boost::json::value& from, std::string_view pointer) {
-  boost::json::error_code none;
-  const auto* found = from.find_pointer(pointer, none);
-  return found != nullptr && found->is_string() ? std::string{std::string_view{found->get_string()}} : std::string{};
+/// As the node has sent it: a finding is made printable when it is shown.
+std::string raw_text(received<api::text> text) {
+  return std::string{text.get()};
 }
 
-std::vector<link_facts> links_of(const examined_host& host) {
-  const auto answer = ask_node(host, "/api/v1/nodes");
-  boost::json::error_code none;
-  const auto* rows = answer.find_pointer("/nodes", none);
+std::vector<link_facts> links_in(received<api::node_list> members, const std::string& own_name) {
   std::vector<link_facts> links;
-  if (rows != nullptr && rows->is_array())
-    for (const auto& row : rows->get_array())
-      if (auto name = string_at(row, "/name"); name != host.config.name)
-        links.push_back({std::move(name), string_at(row, "/state"), string_at(row, "/link/heartbeats_by") == "tcp"});
+  for (const auto row : members.nodes())
+    if (row.name() != own_name)
+      links.push_back({raw_text(row.name()), raw_text(row.state()), row.link().heartbeats_by() == "tcp"});
   return links;
 }
 
-std::vector<proxy_facts> proxies_in(const boost::json::value& egress) {
-  boost::json::error_code none;
-  const auto* rows = egress.find_pointer("/proxies", none);
+std::vector<proxy_facts> proxies_in(received<api::egress_status> egress) {
   std::vector<proxy_facts> proxies;
-  if (rows != nullptr && rows->is_array())
-    for (const auto& row : rows->get_array())
-      proxies.push_back({string_at(row, "/id"), string_at(row, "/exchange"), string_at(row, "/address"),
-                         string_at(row, "/state"), string_at(row, "/cause"), string_at(row, "/logins_refused/0")});
+  for (const auto row : egress.proxies())
+    proxies.push_back({raw_text(row.id()), raw_text(row.exchange()), raw_text(row.address()), raw_text(row.state()),
+                       raw_text(row.cause()), raw_text(row.logins_refused().front())});
   return proxies;
 }
 
-std::vector<std::string> troubles_in(const boost::json::value& status) {
-  std::vector<std::string> troubles;
-  for (auto next = string_at(status, "/why/0"); !next.empty();
-       next = string_at(status, fmt::format("/why/{}", troubles.size())))
-    troubles.push_back(std::move(next));
-  return troubles;
-}
-
-std::vector<std::string> order_waits_in(const boost::json::value& pools, const std::string& node) {
+std::vector<std::string> order_waits_in(received<api::pool_list> pools, const std::string& node) {
   std::vector<std::string> waits;
-  for (std::size_t pool = 0; !string_at(pools, fmt::format("/pools/{}/name", pool)).empty(); ++pool) {
-    const auto of_pool = [&](std::string_view rest) {
-      return string_at(pools, fmt::format("/pools/{}/{}", pool, rest));
-    };
-    for (std::size_t each = 0; !of_pool(fmt::format("nodes/{}/name", each)).empty(); ++each)
-      if (const auto text = of_pool(fmt::format("nodes/{}/order_wait/text", each));
-          !text.empty() && of_pool(fmt::format("nodes/{}/name", each)) == node)
-        waits.push_back(fmt::format("from here, an order in {} (durability {}) waits for {}", of_pool("name"),
-                                    of_pool("durability"), text));
-  }
+  for (const auto pool : pools.pools())
+    for (const auto each : pool.nodes())
+      if (const auto text = each.order_wait().text().get(); !text.empty() && each.name() == node)
+        waits.push_back(fmt::format("from here, an order in {} (durability {}) waits for {}", pool.name().get(),
+                                    pool.durability().get(), text));
   return waits;
 }
 
 /// The troubles that would begin only with a loss, which `status` therefore leaves out.
-std::vector<std::string> takeover_warnings_in(const boost::json::value& pools) {
+std::vector<std::string> takeover_warnings_in(received<api::pool_list> pools) {
   std::vector<std::string> warnings;
-  for (std::size_t pool = 0; !string_at(pools, fmt::format("/pools/{}/name", pool)).empty(); ++pool) {
-    const auto trouble_at = [&](std::size_t place) {
-      return string_at(pools, fmt::format("/pools/{}/troubles/{}", pool, place));
-    };
-    for (std::size_t place = 0; !trouble_at(place).empty(); ++place)
-      if (const auto text = trouble_at(place); text.starts_with("if "))
-        warnings.push_back(fmt::format("the pool {}: {}", string_at(pools, fmt::format("/pools/{}/name", pool)), text));
-  }
+  for (const auto pool : pools.pools())
+    for (const auto trouble : pool.troubles())
+      if (trouble.get().starts_with("if "))
+        warnings.push_back(fmt::format("the pool {}: {}", pool.name().get(), trouble.get()));
   return warnings;
 }
 
@@ -124,15 +102,18 @@ finding probe_node(examined_host& host, const std::string& named_socket) {
   if (version.is_null())
     return {"node", verdict::fail, fmt::format("{} runs, but does not answer at {}", name, host.node->socket),
             "check whether it is stopped or overloaded, and run this as its user"};
-  const auto status = ask_node(host, "/api/v1/status");
-  if (auto its_name = string_at(status, "/node/name"); !its_name.empty())
+  const auto status_json = ask_node(host, "/api/v1/status");
+  const received<api::node_status> status{status_json};
+  if (auto its_name = raw_text(status.node().name()); !its_name.empty())
     host.config.name = std::move(its_name);
-  host.node->links = links_of(host);
-  const auto egress = ask_node(host, "/api/v1/egress");
+  host.node->links = links_in(ask_node(host, "/api/v1/nodes"), host.config.name);
+  const auto egress_json = ask_node(host, "/api/v1/egress");
+  const received<api::egress_status> egress{egress_json};
   host.node->proxies = proxies_in(egress);
-  auto in_force = conf::load_text("the running configuration", string_at(version, "/text"));
+  auto in_force =
+      conf::load_text("the running configuration", raw_text(received<api::config_version_text>{version}.text()));
   // The node's environment may name a file of proxies that its text does not.
-  if (const auto file = string_at(egress, "/file"); !file.empty()) {
+  if (const auto file = raw_text(egress.file()); !file.empty()) {
     conf::apply_overrides(in_force, {{"egress.file", file, conf::origin::env, "the running node"}});
     host.config.egress.file = file;
   }
@@ -141,14 +122,15 @@ finding probe_node(examined_host& host, const std::string& named_socket) {
             "the file's exchanges are checked instead; use the node's own cafctl"};
   host.config.exchanges = in_force.config.exchanges;
   host.config.egress = in_force.config.egress;
-  if (const auto refusal = string_at(status, "/config_refused"); !refusal.empty())
+  if (const auto refusal = raw_text(status.config_refused()); !refusal.empty())
     return {"node", verdict::fail, fmt::format("{} runs, but {}", name, refusal),
             "give this host what is missing; the node tries again by itself"};
-  const auto master = ask_node(host, "/api/v1/master");
-  if (const auto trouble = string_at(master, "/trouble"); !trouble.empty() && string_at(master, "/backend") == "etcd")
-    return {"node", string_at(master, "/master").empty() ? verdict::fail : verdict::warn,
+  const auto master_json = ask_node(host, "/api/v1/master");
+  const received<api::master_status> master{master_json};
+  if (const auto trouble = raw_text(master.trouble()); !trouble.empty() && master.backend() == "etcd")
+    return {"node", master.master().get().empty() ? verdict::fail : verdict::warn,
             name + " runs, and has trouble with its log", trouble};
-  host.node->troubles = troubles_in(status);
+  std::ranges::transform(status.why(), std::back_inserter(host.node->troubles), raw_text);
   const auto pools = ask_node(host, "/api/v1/pools");
   host.node->order_waits = order_waits_in(pools, host.config.name);
   host.node->takeover_warnings = takeover_warnings_in(pools);

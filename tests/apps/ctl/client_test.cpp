@@ -3,7 +3,6 @@
 #include "runtime/net/local_socket.hpp"
 #include "tests/apps/ctl/fake_node.hpp"
 
-#include <boost/json/serialize.hpp>
 #include <doctest/doctest.h>
 
 #include <arpa/inet.h>
@@ -134,7 +133,7 @@ SCENARIO("a list is fetched to its last page") {
   node.answers("GET /list", 200, R"({"rows":[1,2],"next":null})");
   const auto whole = client_of(node).get_pages("/list", '?', "rows");
   REQUIRE(whole.has_value());
-  CHECK(boost::json::serialize(whole.value()) == R"({"rows":[1,2]})");
+  CHECK(whole.value().written() == R"({"rows":[1,2]})");
 }
 
 SCENARIO("a node that always names a next page is left in the end") {
@@ -142,7 +141,7 @@ SCENARIO("a node that always names a next page is left in the end") {
   node.answers("GET /list", 200, R"({"rows":[1],"next":"b"})");
   const auto whole = client_of(node).get_pages("/list", '?', "rows");
   REQUIRE(whole.has_value());
-  CHECK(whole.value().at("rows").as_array().size() == 1000);
+  CHECK(whole.value()["rows"].list().size() == 1000);
   CHECK(node.heard() == "GET /list?after=b ");
 }
 

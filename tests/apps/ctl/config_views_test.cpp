@@ -1,18 +1,20 @@
 #include "apps/ctl/config_views.hpp"
+#include "control/generated/received.hpp"
+#include "tests/apps/ctl/json_of.hpp"
 
-#include <boost/json/parse.hpp>
 #include <doctest/doctest.h>
 
+using cafnode::test::json_of;
 using namespace cafnode::ctl;
 
 namespace {
 
 std::string plan_of(const std::string& children, const std::string& more = "") {
   return config_plan_text(
-      boost::json::parse(R"({"node":"tokyo-1","index":41,"hash":"ab12","changes":true,"counts":{"start":0,"stop":1,)"
-                         R"("restart":1,"replace":0,"change":6,"unchanged":2},"disruption":{"connections":2,"live":2,)"
-                         R"("orders_open":3,"orders_in_doubt":1},"children_left_out":0,"children":[)" +
-                         children + "]" + more + "}"),
+      json_of(R"({"node":"tokyo-1","index":41,"hash":"ab12","changes":true,"counts":{"start":0,"stop":1,)"
+              R"("restart":1,"replace":0,"change":6,"unchanged":2},"disruption":{"connections":2,"live":2,)"
+              R"("orders_open":3,"orders_in_doubt":1},"children_left_out":0,"children":[)" +
+              children + "]" + more + "}"),
       "node.yaml", {});
 }
 
@@ -47,10 +49,9 @@ SCENARIO("a plan says what a restart costs, and where orders are not known") {
 
 SCENARIO("one is told as one") {
   const auto text = config_plan_text(
-      boost::json::parse(
-          R"({"node":"n","index":1,"hash":"h","changes":true,"disruption":{"connections":1,"live":1,)"
-          R"("orders_open":1,"orders_in_doubt":0},"children_left_out":1,"children":[{"effect":"restart",)"
-          R"("path":"a/b/c","orders_open":1,"orders_in_doubt":0,"why":["w"]}]})"),
+      json_of(R"({"node":"n","index":1,"hash":"h","changes":true,"disruption":{"connections":1,"live":1,)"
+              R"("orders_open":1,"orders_in_doubt":0},"children_left_out":1,"children":[{"effect":"restart",)"
+              R"("path":"a/b/c","orders_open":1,"orders_in_doubt":0,"why":["w"]}]})"),
       "node.yaml", {});
   CHECK(text.find("      1 order open, 0 in doubt\n") != std::string::npos);
   CHECK(text.find("interrupts 1 connection (1 live) with 1 open order, 0 in doubt\n") != std::string::npos);
@@ -63,7 +64,7 @@ SCENARIO("a plan tells what a flag or a variable of the node keeps from having a
   const auto told = "without effect:\n  control.port: 7602 in the file, and 7601 by a flag of this node, which wins\n"
                     "  log.level: info in the file, and debug by a variable of this node, which wins\n";
   CHECK(plan_of("", "," + over).find(told) != std::string::npos);
-  CHECK(config_plan_text(boost::json::parse(R"({"node":"n","index":3,"changes":false,)" + over + "}"), "f", {}) ==
+  CHECK(config_plan_text(json_of(R"({"node":"n","index":3,"changes":false,)" + over + "}"), "f", {}) ==
         std::string{"n: nothing changes: version 3 is this\n"} + told);
 }
 
@@ -76,16 +77,15 @@ SCENARIO("a plan tells what waits for a restart of the node, and what it changes
 }
 
 SCENARIO("a plan without changes says so, and offers nothing to do") {
-  const auto text = config_plan_text(boost::json::parse(R"({"node":"n","index":3,"changes":false})"), "node.yaml", {});
+  const auto text = config_plan_text(json_of(R"({"node":"n","index":3,"changes":false})"), "node.yaml", {});
   CHECK(text == "n: nothing changes: version 3 is this\n");
 }
 
 SCENARIO("the status tells what runs, what differs, and what is under way") {
   const auto text = config_status_text(
-      boost::json::parse(
-          R"({"version":42,"state":"stable","at":"2026-11-30T17:00:00Z","who":"jane over the unix socket",)"
-          R"("why":"more channels","source":"pushed","hash":"ab","store":"","file":"/etc/node.yaml",)"
-          R"("drift":"2 differences","trouble":"","stage":"look_at_health","proposed":43})"),
+      json_of(R"({"version":42,"state":"stable","at":"2026-11-30T17:00:00Z","who":"jane over the unix socket",)"
+              R"("why":"more channels","source":"pushed","hash":"ab","store":"","file":"/etc/node.yaml",)"
+              R"("drift":"2 differences","trouble":"","stage":"look_at_health","proposed":43})"),
       {});
   CHECK(text.find("version 42 (stable)") != std::string::npos);
   CHECK(text.find("2 differences") != std::string::npos);
@@ -97,11 +97,11 @@ SCENARIO("the status tells what runs, what differs, and what is under way") {
 SCENARIO("an answer of an unexpected shape shows as dashes and ends nothing") {
   for (const char* odd : {"null", "[]", "{}", "{\"children\":3,\"changes\":true}", "{\"versions\":[1]}"}) {
     CAPTURE(odd);
-    const auto parsed = boost::json::parse(odd);
-    CHECK_FALSE(config_plan_text(parsed, "f", {}).empty());
-    CHECK_FALSE(config_status_text(parsed, {}).empty());
-    CHECK_FALSE(config_report_text(parsed).empty());
-    CHECK_FALSE(config_history_text(parsed, {}).empty());
-    CHECK_FALSE(config_diff_text(parsed, {}).empty());
+    const auto body = json_of(odd);
+    CHECK_FALSE(config_plan_text(body, "f", {}).empty());
+    CHECK_FALSE(config_status_text(body, {}).empty());
+    CHECK_FALSE(config_report_text(body).empty());
+    CHECK_FALSE(config_history_text(body, {}).empty());
+    CHECK_FALSE(config_diff_text(body, {}).empty());
   }
 }

@@ -1,35 +1,36 @@
 #include "apps/ctl/config_views.hpp"
 #include "apps/ctl/egress_outcomes.hpp"
 #include "apps/ctl/egress_views.hpp"
+#include "control/generated/received.hpp"
 #include "tests/apps/ctl/fake_node.hpp"
+#include "tests/apps/ctl/json_of.hpp"
 #include "tests/apps/program_run.hpp"
 
-#include <boost/json/parse.hpp>
-#include <boost/json/serialize.hpp>
 #include <doctest/doctest.h>
 
+using cafnode::test::json_of;
 using namespace cafnode::ctl;
 
 namespace {
 
 /// A ready proxy, but for `changes`.
 value proxy_row(const std::string& id, const std::string& changes = "{}") {
-  auto row = boost::json::parse(R"({"group":"default","exchange":"deribit","type":"socks5","endpoint":"10.0.0.1:1080",
+  auto row = json_of(R"({"group":"default","exchange":"deribit","type":"socks5","endpoint":"10.0.0.1:1080",
     "address":"203.0.113.100","role":"primary","state":"ready","cause":"","left_ms":0,"check_due":false,
     "score":{"total":930,"latency":980,"success":1000,"budget":670},"latency_us":1200,"success_permille":1000,
     "requests":120,"failures":0,"checks":9,"budget_used_permille":333,"sockets":2,"sockets_max":6,"sockets_shared":6,
     "requests_per_minute_max":240,"nodes":1,"connections":[],"logins_accepted":[],"logins_refused":[]})");
-  row.as_object()["id"] = id;
-  const auto changed = boost::json::parse(changes);
-  for (const auto& each : changed.as_object())
-    row.as_object()[each.key()] = each.value();
+  row.set("id", value::of_string(id));
+  const auto changed = json_of(changes);
+  for (const auto& each : changed.items)
+    row.set(each.name, each);
   return row;
 }
 
 value egress_of(const std::vector<value>& proxies, const std::string& groups = "[]") {
-  return boost::json::object{{"share_percent", 20},
-                             {"groups", boost::json::parse(groups)},
-                             {"proxies", boost::json::array(proxies.begin(), proxies.end())}};
+  auto egress = json_of(R"({"share_percent":20,"groups":)" + groups + "}");
+  egress.set("proxies", {value::kind::array, {}, {}, proxies});
+  return egress;
 }
 
 bool mentions(const std::string& text, std::string_view part) {
@@ -115,7 +116,7 @@ SCENARIO("a connection has moved only when its old proxy no longer has it") {
 
 SCENARIO("check, rotate and drain stop waiting when their time is over, and say what is left") {
   cafnode::test::fake_node node;
-  const auto stuck = serialize(egress_of({proxy_row("p1", R"({"check_due":true,"connections":["a"]})")}));
+  const auto stuck = egress_of({proxy_row("p1", R"({"check_due":true,"connections":["a"]})")}).written();
   node.answers("GET /api/v1/egress", 200, stuck);
   node.answers("GET /api/v1/egress/p1", 200, stuck);
   for (const std::string command : {"check", "rotate", "drain"}) {
@@ -136,7 +137,7 @@ SCENARIO("check, rotate and drain stop waiting when their time is over, and say 
 
 SCENARIO("a shell is offered proxies and groups, but no group to drain") {
   cafnode::test::fake_node node;
-  node.answers("GET /api/v1/egress", 200, serialize(egress_of({proxy_row("p1")}, R"([{"name":"g"}])")));
+  node.answers("GET /api/v1/egress", 200, egress_of({proxy_row("p1")}, R"([{"name":"g"}])").written());
   const auto offers = [&node](const char* command) {
     return cafnode::test::run_program({CAFNODE_CAFCTL, "__complete", "--addr", node.address(), "egress", command, ""},
                                       {})
@@ -148,13 +149,13 @@ SCENARIO("a shell is offered proxies and groups, but no group to drain") {
 
 SCENARIO("a plan and a diff tell what a change of proxies does to sessions, and only then") {
   const auto is_noted = [](const std::string& members) {
-    return mentions(config_plan_text(boost::json::parse(R"({"changes":true,)" + members + "}"), "node.yaml", {}),
+    return mentions(config_plan_text(json_of(R"({"changes":true,)" + members + "}"), "node.yaml", {}),
                     "connections may change their proxy");
   };
   CHECK(is_noted(R"("node_changes":[{"path":"egress.proxies.p1","kind":"added"}])"));
   CHECK(is_noted(R"("children":[{"why":["exchanges.x.egress: none -> default"]}])"));
   CHECK(is_noted(R"("pools":[{"why":["exchanges.x.connections.q.egress: a -> b"]}])"));
   CHECK_FALSE(is_noted(R"("node_changes":[{"path":"log.level"}],"pools":[{"why":["a.b: c -> d.egress"]}])"));
-  CHECK_FALSE(egress_change_text(boost::json::parse(R"({"changes":[{"path":"nodes.n.egress.file"}]})")).empty());
-  CHECK(egress_change_text(boost::json::parse(R"({"changes":[{"path":"log.level"}]})")).empty());
+  CHECK_FALSE(egress_change_text(json_of(R"({"changes":[{"path":"nodes.n.egress.file"}]})")).empty());
+  CHECK(egress_change_text(json_of(R"({"changes":[{"path":"log.level"}]})")).empty());
 }

@@ -1,7 +1,9 @@
 #include "apps/ctl/history_views.hpp"
+#include "tests/apps/ctl/json_of.hpp"
 
 #include <doctest/doctest.h>
 
+using cafnode::test::json_of;
 using namespace cafnode;
 
 TEST_CASE("a day spans until the next, a moment has no length, and what is neither is refused") {
@@ -19,8 +21,7 @@ TEST_CASE("a day spans until the next, a moment has no length, and what is neith
 }
 
 TEST_CASE("in the history's CSV a loss stays a number, and a user's text is never a formula") {
-  const boost::json::object day{{"at_ms", 1'799'020'800'000},   {"key", "-a+b"},    {"pool", ""},
-                                {"instrument", "=1;2"},         {"profit", "-1.5"}, {"currency", nullptr},
-                                {"as_of_ms", 1'799'020'800'001}};
+  const auto day = json_of(R"({"at_ms":1799020800000,"key":"-a+b","pool":"","instrument":"=1;2","profit":"-1.5",
+    "currency":null,"as_of_ms":1799020800001})");
   CHECK(ctl::history_csv_line("days", day) == "2027-01-04,'-a+b,,\"'=1;2\",-1.5,,2027-01-04 00:00:00.001\r\n");
 }

@@ -1,12 +1,14 @@
 #include "apps/ctl/order_views.hpp"
+#include "control/generated/received.hpp"
+#include "tests/apps/ctl/json_of.hpp"
 
-#include <boost/json/parse.hpp>
 #include <doctest/doctest.h>
 
+using cafnode::test::json_of;
 using namespace cafnode::ctl;
 
 SCENARIO("orders are a table, by what their users call them, with those in doubt first") {
-  const value orders = boost::json::parse(
+  const value orders = json_of(
       R"({"orders":[{"id":"","label":"a.1","order_id":"7","connection":"a","instrument":"I","side":"buy",)"
       R"("type":"limit","amount":"10","price":"50000","filled":"0","state":"open","in_doubt":false},)"
       R"({"id":"hedge-7","label":"b.1","order_id":"","connection":"b","instrument":"I","side":"buy","type":"limit",)"
@@ -21,7 +23,7 @@ SCENARIO("orders are a table, by what their users call them, with those in doubt
 
 SCENARIO("the state of an order says what is under way with it") {
   const auto state = [](const std::string& members) {
-    const auto text = orders_text(boost::json::parse(R"({"orders":[{"state":"open",)" + members + "}]}"), {});
+    const auto text = orders_text(json_of(R"({"orders":[{"state":"open",)" + members + "}]}"), {});
     return text.substr(text.rfind("  ") + 2);
   };
   CHECK(state(R"("waits_for":"answer")") == "sent\n");
@@ -32,31 +34,29 @@ SCENARIO("the state of an order says what is under way with it") {
 }
 
 SCENARIO("of an order that a loss took in part, the rest of which was refused, both are said") {
-  const auto text = orders_text(
-      boost::json::parse(R"({"orders":[{"state":"cancelled","filled":"4","refusal":"not_enough_funds"}]})"), {});
+  const auto text =
+      orders_text(json_of(R"({"orders":[{"state":"cancelled","filled":"4","refusal":"not_enough_funds"}]})"), {});
   CHECK(text.ends_with("4  lost, the rest refused: not_enough_funds\n"));
 }
 
 SCENARIO("what to do about the orders of a connection that was removed stands below them") {
-  const auto text =
-      orders_text(boost::json::parse(R"({"orders":[],"connections":[{"name":"b","phase":"removed"}]})"), {});
+  const auto text = orders_text(json_of(R"({"orders":[],"connections":[{"name":"b","phase":"removed"}]})"), {});
   CHECK(text.find("b was taken out of the configuration") != std::string::npos);
   CHECK(text.find("cancel them at the exchange, or give the node its connection back") != std::string::npos);
 }
 
 SCENARIO("what was open when its connection went down is not said to be open now, and stands first") {
-  const auto text =
-      orders_text(boost::json::parse(
-                      R"({"orders":[{"label":"a.1","connection":"a","state":"open"},{"label":"b.1","connection":"b",)"
-                      R"("state":"filled"},{"label":"b.2","connection":"b","state":"open"}],)"
-                      R"("connections":[{"name":"a","phase":"live"},{"name":"b","phase":"dialing"}]})"),
-                  {});
+  const auto text = orders_text(
+      json_of(R"({"orders":[{"label":"a.1","connection":"a","state":"open"},{"label":"b.1","connection":"b",)"
+              R"("state":"filled"},{"label":"b.2","connection":"b","state":"open"}],)"
+              R"("connections":[{"name":"a","phase":"live"},{"name":"b","phase":"dialing"}]})"),
+      {});
   CHECK(text.find("open when last known\n") < text.find("a.1"));
   CHECK(text.find("filled\n") != std::string::npos);
 }
 
 SCENARIO("the story of an order is told by time, and what it waits for at the end") {
-  const value order = boost::json::parse(
+  const value order = json_of(
       R"({"id":"hedge-7","connection":"a","side":"buy","instrument":"I","type":"limit","amount":"10","price":"100",)"
       R"("filled":"4","remainder":"6","state":"unknown","in_doubt":true,"after_loss":"restore","wanted":true,)"
       R"("waits_for":"evidence","note":"","placed_ms":1000,"asked":{"amount":"10","price":"99"},)"
@@ -87,7 +87,7 @@ SCENARIO("the story of an order is told by time, and what it waits for at the en
 
 SCENARIO("an order that is not wanted is called cancelled only if it was") {
   const auto says = [](const char* state, const char* words) {
-    const value order{{"wanted", false}, {"state", state}};
+    const value order = json_of(fmt::format(R"({{"wanted":false,"state":"{}"}})", state));
     return order_text(order, {}).find(words) != std::string::npos;
   };
   CHECK(says("cancelled", "it was cancelled"));
@@ -97,7 +97,7 @@ SCENARIO("an order that is not wanted is called cancelled only if it was") {
 }
 
 SCENARIO("the node's own cancel by label is no lost connection, and comes before the order that follows it") {
-  const auto text = order_text(boost::json::parse(R"({"cancelled_as_absent":["77"],"attempts":[
+  const auto text = order_text(json_of(R"({"cancelled_as_absent":["77"],"attempts":[
     {"order_id":"77","cancel_reason":"cancel_on_disconnect","ended_by":"told","over":true,"updated_ms":3000},
     {"order_id":"78","planned_ms":3000}],"wanted":true})"),
                                {});
@@ -106,33 +106,31 @@ SCENARIO("the node's own cancel by label is no lost connection, and comes before
 }
 
 SCENARIO("a split order whose parts are not all placed is not told as changed") {
-  const auto text =
-      order_text(boost::json::parse(
-                     R"({"id":"big","type":"limit","amount":"5","price":"9","asked":{"amount":"10","price":"9"},)"
-                     R"("note":"distributed, and one part is told here: big::1 open","attempts":[{"label":"a.1"}]})"),
-                 {});
+  const auto text = order_text(
+      json_of(R"({"id":"big","type":"limit","amount":"5","price":"9","asked":{"amount":"10","price":"9"},)"
+              R"("note":"distributed, and one part is told here: big::1 open","attempts":[{"label":"a.1"}]})"),
+      {});
   CHECK(text.find("split: 10 at 9, and one part sent as a.1") != std::string::npos);
   CHECK(text.find("changed since then") == std::string::npos);
 }
 
 SCENARIO("what came of a request is shown with the words that came with it") {
-  const value again = boost::json::parse(R"({"outcome":"done","text":"this order was placed before","id":"hedge-7",)"
-                                         R"("connection":"a","order":{"label":"a.1","state":"open"}})");
+  const value again = json_of(R"({"outcome":"done","text":"this order was placed before","id":"hedge-7",)"
+                              R"("connection":"a","order":{"label":"a.1","state":"open"}})");
   const auto text = order_outcome_text(again, {});
   CHECK(text.find("hedge-7  a.1") != std::string::npos);
   CHECK(text.ends_with("open\nthis order was placed before\n"));
 }
 
 SCENARIO("a value with a comma or a quote stands in quotes in a spreadsheet") {
-  const auto line =
-      order_csv_line(boost::json::parse(R"({"id":"a","note":"say \"no\", then go","average_price":"59999.4"})"));
+  const auto line = order_csv_line(json_of(R"({"id":"a","note":"say \"no\", then go","average_price":"59999.4"})"));
   CHECK(line.starts_with("a,,"));
   CHECK(line.ends_with(",\"say \"\"no\"\", then go\",59999.4,,,,,,\r\n"));
 }
 
 SCENARIO("no cell of the export is a formula, and a negative price stays a number") {
-  const auto line = order_csv_line(boost::json::parse(
-      R"({"id":"-A1","label":"@x","order_id":" +1","price":"-5.5","cancel_reason":"=1+1","note":"a;=1"})"));
+  const auto line = order_csv_line(
+      json_of(R"({"id":"-A1","label":"@x","order_id":" +1","price":"-5.5","cancel_reason":"=1+1","note":"a;=1"})"));
   CHECK(line.starts_with("'-A1,'@x,' +1,"));
   CHECK(line.find(",-5.5,") != std::string::npos);
   CHECK(line.ends_with(",'=1+1,\"a;=1\",,,,,,,\r\n"));

@@ -1,12 +1,14 @@
 #include "apps/ctl/position_views.hpp"
+#include "control/generated/received.hpp"
+#include "tests/apps/ctl/json_of.hpp"
 
-#include <boost/json/parse.hpp>
 #include <doctest/doctest.h>
 
+using cafnode::test::json_of;
 using namespace cafnode::ctl;
 
 SCENARIO("a position shows since when both agree, that they differ, or that nobody has compared them") {
-  const auto text = positions_text(boost::json::parse(R"({"positions":[
+  const auto text = positions_text(json_of(R"({"positions":[
     {"account":"deribit/main","instrument":"A","ours":"24","beside":"100","exchange":"124","agree":true,
      "agree_since_ms":1797832849361,"compared_ms":1797832849999,"compared_ago_ms":42000},
     {"account":"deribit/main","instrument":"B","ours":"1","beside":"0","exchange":"2","agree":false,
@@ -22,13 +24,13 @@ SCENARIO("a position shows since when both agree, that they differ, or that nobo
 }
 
 SCENARIO("an agreement from before a known liquidation is not shown") {
-  const auto text = positions_text(boost::json::parse(R"({"positions":[
+  const auto text = positions_text(json_of(R"({"positions":[
     {"agree":true,"agree_since_ms":1,"compared_ms":2,"outdated_by":"liquidation"}]})"),
                                    {});
   CHECK(text.ends_with("outdated by a liquidation\n"));
 }
 
 SCENARIO("a node that has compared no position points to the others") {
-  const auto text = positions_text(boost::json::parse(R"({"positions":[{"instrument":"A","compared_ms":null}]})"), {});
+  const auto text = positions_text(json_of(R"({"positions":[{"instrument":"A","compared_ms":null}]})"), {});
   CHECK(text.ends_with("ask another with --node\n"));
 }

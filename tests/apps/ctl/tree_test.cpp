@@ -1,13 +1,15 @@
 #include "apps/ctl/tree.hpp"
+#include "control/generated/received.hpp"
+#include "tests/apps/ctl/json_of.hpp"
 
-#include <boost/json/parse.hpp>
 #include <doctest/doctest.h>
 
+using cafnode::test::json_of;
 using namespace cafnode::ctl;
 
 namespace {
 
-const value tree = boost::json::parse(R"({"rows":[
+const value tree = json_of(R"({"rows":[
   {"path":"tokyo","type":"supervisor","strategy":"one_for_one","children":1,"state":"running","in_state_ms":5000,
    "restarts":0,"restarts_in_window":0,"restarts_allowed":10,"window_ms":60000,"mailbox":null,"last_end":null},
   {"path":"tokyo/deribit","type":"supervisor","strategy":"one_for_one","children":2,"state":"running",
@@ -18,7 +20,7 @@ const value tree = boost::json::parse(R"({"rows":[
   {"path":"tokyo/deribit/beta","type":"worker","state":"running","in_state_ms":20,"restarts":1,"mailbox":14,
    "ready":false,"last_end":{"reason":"killed","text":"killed"}}],"next":null})");
 
-const value detail = boost::json::parse(R"({
+const value detail = json_of(R"({
   "row":{"path":"tokyo/deribit/alpha","type":"worker","state":"waiting","since":"t0","in_state_ms":20,"incarnation":3,
     "restarts":2,"restart_in_ms":180,"circuit":"closed","zombies":1,"mailbox":null,
     "last_end":{"reason":"crashed","text":"bad things"}},
@@ -45,7 +47,7 @@ SCENARIO("the tree is drawn with its branches, limits, back-offs, mailboxes and 
 }
 
 SCENARIO("a part of the tree starts with its own path") {
-  const value part = boost::json::parse(R"({"rows":[{"path":"tokyo/deribit","type":"supervisor"},
+  const value part = json_of(R"({"rows":[{"path":"tokyo/deribit","type":"supervisor"},
                                                    {"path":"tokyo/deribit/alpha","type":"worker"}]})");
   const std::string text = tree_text(part, {});
   CHECK(text.find("\ntokyo/deribit ") != std::string::npos);
@@ -53,7 +55,7 @@ SCENARIO("a part of the tree starts with its own path") {
 }
 
 SCENARIO("what is not below a row that is shown has its whole path, on a page in the middle") {
-  const value page = boost::json::parse(R"({"rows":[{"path":"t/a/x"},{"path":"t/a/y"},{"path":"t/b"},{"path":"t/b/z"},
+  const value page = json_of(R"({"rows":[{"path":"t/a/x"},{"path":"t/a/y"},{"path":"t/b"},{"path":"t/b/z"},
                                                     {"path":"t/bb"}]})");
   const std::string text = tree_text(page, {});
   for (const char* shown : {"\nt/a/x ", "\nt/a/y ", "\nt/b ", "\n`- z ", "\nt/bb "}) {
@@ -89,14 +91,14 @@ SCENARIO("no line of a page is wider than the terminal, and the wide page has al
 }
 
 SCENARIO("a child that has nothing to run after its restart is said to be stopped") {
-  CHECK(restart_text(boost::json::parse(R"({"path":"t/a","outcome":"ignored"})")).starts_with("stopped: t/a;"));
+  CHECK(restart_text(json_of(R"({"path":"t/a","outcome":"ignored"})")).starts_with("stopped: t/a;"));
 }
 
 SCENARIO("a tree of any shape is shown with dashes and ends nothing") {
   for (const char* body : {"null", "[]", "7", R"("x")", "{}", R"({"rows":{},"row":7,"records":7})",
                            R"({"rows":[7,null,[]],"supervisor":[],"records":[7],"events":[[]]})"}) {
     CAPTURE(body);
-    const value odd = boost::json::parse(body);
+    const value odd = json_of(body);
     CHECK_FALSE(tree_text(odd, {}).empty());
     CHECK_FALSE(tree_detail_text(odd, {}).empty());
     CHECK_FALSE(restart_text(odd).empty());

@@ -1,15 +1,17 @@
 #include "apps/ctl/instrument_views.hpp"
 #include "apps/ctl/order_views.hpp"
 #include "apps/ctl/views.hpp"
+#include "control/generated/received.hpp"
+#include "tests/apps/ctl/json_of.hpp"
 
-#include <boost/json/parse.hpp>
 #include <doctest/doctest.h>
 
+using cafnode::test::json_of;
 using namespace cafnode::ctl;
 
 namespace {
 
-const value status = boost::json::parse(R"({
+const value status = json_of(R"({
   "state":"degraded","why":["1 of 4 connections are not live"],
   "node":{"name":"tokyo-1","region":"tokyo","version":"0.1.0","pid":42,"started":"t","uptime_ms":192000},
   "connections":{"total":4,"live":3},
@@ -23,7 +25,7 @@ const value status = boost::json::parse(R"({
     {"at":"t3","kind":"unexpected","receiver":"tokyo/c","content":"int"},
     {"at":"t4","kind":"fenced","receiver":"tokyo/d","content":"std::string"}]}})");
 
-const value connections = boost::json::parse(R"({"connections":[
+const value connections = json_of(R"({"connections":[
   {"name":"alpha","exchange":"deribit","phase":"live","in_phase_ms":62000,"frames_in":420,"lives":2,
    "heartbeats":{"asked":6,"answered":6,"missed":0,"answer_us":{"p50":128,"p99":2048}},
    "last_close":{"cause":"reset","code":0,"text":"","at":"t"}},
@@ -47,7 +49,7 @@ SCENARIO("the status of a node fits one screen") {
 }
 
 SCENARIO("the status quotes the last alarm") {
-  const auto alarmed = boost::json::parse(R"({"alarm":{"count":2,"last":{"at":"t1","cause":"gone"}}})");
+  const auto alarmed = json_of(R"({"alarm":{"count":2,"last":{"at":"t1","cause":"gone"}}})");
   CHECK(status_text(alarmed, {}, {}).find("alarms       2 on this node, the last at t1: gone") != std::string::npos);
 }
 
@@ -63,7 +65,7 @@ SCENARIO("connections are a table with one line each") {
 }
 
 SCENARIO("an event is one line whatever its text holds") {
-  const value event = boost::json::parse(R"({"seq":7,"at":"2026-03-01T12:00:00.000001Z","kind":"phase_changed",
+  const value event = json_of(R"({"seq":7,"at":"2026-03-01T12:00:00.000001Z","kind":"phase_changed",
     "subject":"tokyo/deribit/alpha","cause":"the link\nwas \u001b[2Jreset",
     "fields":{"type":"x","from":"live","took_ms":12,"x":""}})");
   CHECK(event_line(event, {}) ==
@@ -72,7 +74,7 @@ SCENARIO("an event is one line whatever its text holds") {
 }
 
 SCENARIO("a transition of a supervisor is told without what all of them tell alike") {
-  const value event = boost::json::parse(R"({"at":"t","kind":"circuit_opened","subject":"tokyo/a","cause":"bad things",
+  const value event = json_of(R"({"at":"t","kind":"circuit_opened","subject":"tokyo/a","cause":"bad things",
     "fields":{"supervisor":"tokyo","strategy":"one_for_one","children":3,"restarts_in_window":1,"restarts_allowed":5,
     "window_ms":60000,"child":"a","type":"worker","state":"waiting","circuit":"open","delay_ms":30000}})");
   CHECK(event_line(event, {}) == "t  circuit_opened  tokyo/a  bad things  restarts_in_window=1  state=waiting"
@@ -80,7 +82,7 @@ SCENARIO("a transition of a supervisor is told without what all of them tell ali
 }
 
 SCENARIO("an instrument is shown with the rules that orders are held to") {
-  const value option = boost::json::parse(
+  const value option = json_of(
       R"({"exchange":"deribit","name":"BTC-25DEC26-76000-C","kind":"option","state":"open","currency":"BTC",)"
       R"("tick":"0.0001","tick_steps":[{"above":"0.005","tick":"0.0005"}],"amount_min":"0.1","amount_step":"0.1",)"
       R"("contract":"1","expires_ms":1798185600000})");
@@ -89,27 +91,26 @@ SCENARIO("an instrument is shown with the rules that orders are held to") {
                                        "amounts   0.1 at least, in steps of 0.1; a contract is 1\n"
                                        "currency  BTC\n"
                                        "expires   2026-12-25 08:00\n");
-  const value none = boost::json::parse(R"({"instruments":[],"exchanges":[{"name":"deribit","read_ms_ago":null}]})");
+  const value none = json_of(R"({"instruments":[],"exchanges":[{"name":"deribit","read_ms_ago":null}]})");
   CHECK(instruments_text(none, {}).find("what deribit lists is not known yet") != std::string::npos);
 }
 
 SCENARIO("an instrument is shown for each exchange that lists it, with its least value") {
-  const auto text =
-      instrument_text(boost::json::parse(R"({"exchange":"lin","name":"BTCUSDT","value_min":"5",)"
-                                         R"("elsewhere":[{"exchange":"spot","name":"BTCUSDT","value_min":"1"}]})"),
-                      {});
+  const auto text = instrument_text(json_of(R"({"exchange":"lin","name":"BTCUSDT","value_min":"5",)"
+                                            R"("elsewhere":[{"exchange":"spot","name":"BTCUSDT","value_min":"1"}]})"),
+                                    {});
   CHECK(text.starts_with("BTCUSDT  lin"));
   CHECK(text.find("value     5 at least") < text.find("\n\nBTCUSDT  spot"));
   CHECK(text.find("value     1 at least") != std::string::npos);
 }
 
 SCENARIO("an instrument whose tick does not fit is not said to have multiples of 0") {
-  const auto text = instrument_text(boost::json::parse(R"({"name":"TINY","tick":"0","unusable":"too fine"})"), {});
+  const auto text = instrument_text(json_of(R"({"name":"TINY","tick":"0","unusable":"too fine"})"), {});
   CHECK(text.find("prices    no tick is known\n") != std::string::npos);
 }
 
 SCENARIO("one connection is shown in full") {
-  const std::string text = connection_text(connections.at("connections").at(0), {});
+  const std::string text = connection_text(connections["connections"].at(0), {});
   CHECK(text.starts_with("alpha  deribit  live for 1m 2s\n"));
   CHECK(text.find("heartbeats   6 asked, 6 answered, 0 missed, - answered by the client\n") != std::string::npos);
   CHECK(text.find("answer time  p50 128us, p99 2.0ms, max -\n") != std::string::npos);
@@ -119,7 +120,7 @@ SCENARIO("an answer of any shape is shown with dashes and ends nothing") {
   for (const char* body : {"null", "[]", "7", "\"x\"", "{}", R"({"connections":7,"rows":{},"orders":null})",
                            R"({"connections":[7,null,[]],"rows":[7,null],"orders":[[]],"fields":[]})"}) {
     CAPTURE(body);
-    const value odd = boost::json::parse(body);
+    const value odd = json_of(body);
     CHECK_FALSE(status_text(odd, odd, {}).empty());
     CHECK_FALSE(connections_text(odd, {}).empty());
     CHECK_FALSE(connection_text(odd, {}).empty());
