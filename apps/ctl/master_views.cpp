@@ -51,19 +51,19 @@ bool lacks_a_voter(received<api::master_status> master, received<api::voter_plac
 
 std::string_view region_loss_text(received<api::master_status> master, received<api::voter_placement> placement) {
   if (!placement.survives_region().get())
-    return "may cost data and a person";
-  return lacks_a_voter(master, placement) ? "may stop trading while a voter is down" : "costs nothing";
+    return "a lost region may lose data, and need a recovery by hand";
+  return lacks_a_voter(master, placement) ? "a lost region may stop trading while a voter is down"
+                                          : "survives the loss of any region";
 }
 
 std::string price_text(received<api::master_status> master, received<api::voter_placement> placement) {
   const std::string use = placement.in_use().get() ? "in use: " : "would be: ";
   if (const auto why = text_of(placement.why_not()); why != "-")
     return (placement.in_use().get() ? use : "") + why;
-  return fmt::format("{}{} voting, commit {}, {}; a lost region {}", use, placement.voters().size(),
-                     micro_text(placement.commit_us().get()),
-                     !is_given(placement.takeover_us()) ? "no takeover"
-                                                        : "takeover " + micro_text(placement.takeover_us().get()),
-                     region_loss_text(master, placement));
+  return fmt::format(
+      "{}{} voting, commit {}, {}; {}", use, placement.voters().size(), micro_text(placement.commit_us().get()),
+      !is_given(placement.takeover_us()) ? "no takeover" : "takeover " + micro_text(placement.takeover_us().get()),
+      region_loss_text(master, placement));
 }
 
 std::string waterfall_text(received<api::master_takeover> takeover) {

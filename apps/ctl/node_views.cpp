@@ -156,6 +156,14 @@ std::string trouble_text(received<api::node_list> nodes, const look& how) {
   return out;
 }
 
+/// Only a cluster measures the other columns.
+std::string lone_node_text(received<api::cluster_member> node, const look& how) {
+  table rows{{{"NODE"}, {"REGION"}, {"STATE"}}};
+  const auto state = text_of(node.state());
+  rows.add({{text_of(node.name()), tint::bold}, {text_of(node.region())}, {state, tint_of(state)}});
+  return rows.text(how) + "this node is in no cluster; `cafctl status` shows its connections\n";
+}
+
 /// On etcd no node votes.
 std::string suffrage_text(received<api::node_list> nodes, received<api::cluster_member> node) {
   return nodes.backend() == "etcd" ? "member" : text_of(node.suffrage());
@@ -164,6 +172,8 @@ std::string suffrage_text(received<api::node_list> nodes, received<api::cluster_
 } // namespace
 
 std::string nodes_text(received<api::node_list> nodes, const look& how) {
+  if (nodes.clustered().is_false())
+    return lone_node_text(nodes.nodes().front(), how);
   table rows{{{"NODE"},
               {"REGION"},
               {"STATE"},

@@ -127,22 +127,34 @@ std::string resting_text(received<api::pool> pool, const look& how) {
 
 std::string losses_text(received<api::pool> pool, const look& how) {
   const bool adopts = pool.orders_outlive_node().get();
-  table rows{{{"IF LOST"}, {"PROVEN", align::right}, {adopts ? "ADOPTED" : "LIVE AGAIN", align::right}, {"AT WORST"}}};
+  const std::string recovered = adopts ? "ADOPTED" : "LIVE AGAIN";
+  table rows{{{"IF LOST"},
+              {"PROVEN", align::right},
+              {"AT WORST", align::right},
+              {recovered, align::right},
+              {"AT WORST", align::right}}};
+  std::string remarks;
   for (const auto each : pool.losses()) {
-    const auto why = text_of(each.why_not());
-    const auto span = [&](received<api::integer> milliseconds) {
-      return why == "-" ? fmt::format("{:.2f} s", static_cast<double>(milliseconds.get()) / 1000) : "-";
+    const auto lost = fmt::format("{} {}", each.of(), each.name());
+    const bool is_predicted = !is_given(each.why_not());
+    const auto span = [is_predicted](received<api::integer> milliseconds) {
+      return cell{is_predicted ? fmt::format("{:.2f} s", static_cast<double>(milliseconds.get()) / 1000) : "-"};
     };
-    rows.add({{text_of(each.of()) + " " + text_of(each.name())},
-              {span(each.proven_ms())},
-              {span(each.live_again_ms())},
-              why == "-" ? cell{span(each.proven_at_worst_ms()) + " and " + span(each.live_again_at_worst_ms())}
-                         : cell{why, tint::bad}});
+    rows.add({{lost},
+              span(each.proven_ms()),
+              span(each.proven_at_worst_ms()),
+              span(each.live_again_ms()),
+              span(each.live_again_at_worst_ms())});
+    if (!is_predicted)
+      remarks += tinted(fmt::format("If {} is lost: {}", lost, each.why_not()), tint::bad, how) + "\n";
   }
-  return pool.losses().empty()
-             ? ""
-             : "\n" + rows.text(how) + (adopts ? resting_text(pool, how) : "") +
-                   tinted("At worst: no credits are left, and a request was on its way.", tint::dim, how) + "\n";
+  const auto legend =
+      fmt::format("The predicted time until the orders are reconciled (PROVEN), and until they are {}.\n"
+                  "At worst, the account has no saved credits, and a request is in flight.",
+                  adopts ? "adopted" : "live again");
+  return pool.losses().empty() ? ""
+                               : "\n" + rows.text(how) + remarks + (adopts ? resting_text(pool, how) : "") +
+                                     tinted(legend, tint::dim, how) + "\n";
 }
 
 std::string home_state_text(received<api::pool> pool, const look& how) {
@@ -197,16 +209,18 @@ std::string waits_text(received<api::pool> pool, const look& how) {
       rows.add({{text_of(each.name()), tint::bold},
                 {whole_percent_text(each.order_share_permille())},
                 {measured_text(each.order_wait().total_us())},
-                {text}});
+                // The time of a single part would repeat the total, rounded otherwise.
+                {text.starts_with("only ") ? text.substr(0, text.rfind(" (")) : text}});
     }
   std::string remark;
   for (const auto each : pool.nodes())
     if (text_of(each.name()) == text_of(pool.home()) && each.order_wait().log_us().get() == 0 &&
         each.order_wait().commit_us().get() != 0)
-      remark = tinted(fmt::format("That is for strategies. Through the log, an order at the home takes {} longer.",
-                                  measured_text(each.order_wait().commit_us())),
-                      tint::dim, how) +
-               "\n";
+      remark =
+          tinted(fmt::format("These times are for strategies. An order through the log takes {} longer at the home.",
+                             measured_text(each.order_wait().commit_us())),
+                 tint::dim, how) +
+          "\n";
   return has_rows ? "\n" + rows.text(how) + remark : "";
 }
 
@@ -214,7 +228,7 @@ std::string log_format_text(received<api::pool> pool, const look& how) {
   const auto level = text_of(pool.format().level()), newest = text_of(pool.format().newest());
   if (level == "-") // an older node does not say
     return {};
-  auto out = "log       level " + level + (level == newest ? ", the newest of this release" : " of " + newest);
+  auto out = "format    level " + level + (level == newest ? ", the newest of this release" : " of " + newest);
   if (const auto older = comma_list(pool.format().held_back_by()); !older.empty())
     out += "; the switch waits for " + older;
   if (const auto stalled = comma_list(pool.format().not_reading()); !stalled.empty())

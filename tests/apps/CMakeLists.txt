@@ -1,7 +1,7 @@
 cafnode_test(ctl_tests
   SOURCES ctl/client_test.cpp ctl/config_test.cpp ctl/config_views_test.cpp ctl/fake_node.cpp ctl/fault_test.cpp
           ctl/history_views_test.cpp ctl/order_program_test.cpp ctl/order_views_test.cpp ctl/position_views_test.cpp
-          ctl/program_test.cpp ctl/tls_program_test.cpp ctl/tree_test.cpp
+          ctl/cluster_views_test.cpp ctl/program_test.cpp ctl/tls_program_test.cpp ctl/tree_test.cpp
           ctl/address_list_test.cpp ctl/views_test.cpp ctl/words_test.cpp program_run.cpp trace/program_test.cpp
   DEPS cafnode::api_structs cafnode::conf cafnode::ctl fmt::fmt
   LABELS unit)

@@ -82,7 +82,7 @@ def what_an_operator_does(binaries, market):
 def the_status_warns_of_a_dead_voter(binaries, market):
     with ground(binaries, market) as one:
         start_all(one)
-        says(one, TOKYO, "status", "3 of 3 nodes up", "a lost region costs nothing")
+        says(one, TOKYO, "status", "3 of 3 nodes up", "survives the loss of any region")
         end(one, SINGAPORE)
         says(one, TOKYO, "status", "1 not up", "a lost region may stop trading")
 
