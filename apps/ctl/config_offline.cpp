@@ -11,6 +11,9 @@
 #include "conf/schema.hpp"
 #include "conf/section_merge.hpp"
 #include "runtime/base/spelling.hpp"
+#include "runtime/terminal/text.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -67,6 +70,26 @@ bool is_meant_for_cluster(const conf::source& text) {
          (nodes != nullptr && !nodes->members.empty() && nodes->members.front().value.kind == conf::node_kind::map);
 }
 
+/// Not by its ID if it has a host: the ID of a list's line is a hash.
+std::string proxy_label(const conf::proxy_config& proxy) {
+  const auto host = proxy.host.find(':') == std::string::npos ? proxy.host : "[" + proxy.host + "]";
+  return terminal::printable(host.empty() ? proxy.id : fmt::format("{}:{}", host, proxy.port));
+}
+
+/// Says what was understood, since a line that is read as a title or a comment is no fault.
+std::string proxies_read_text(const conf::egress_config& egress) {
+  constexpr std::size_t named_max = 10;
+  const auto count = egress.proxies.size();
+  auto out = fmt::format("{} {}", count, count == 1 ? "proxy" : "proxies");
+  for (std::size_t i = 0; i < std::min(count, named_max); ++i)
+    out += (i == 0 ? ": " : ", ") + proxy_label(egress.proxies[i]);
+  if (count > named_max)
+    out += fmt::format(" and {} more", count - named_max);
+  for (const auto& group : egress.groups)
+    out += fmt::format("; the group {} takes more from its list", terminal::printable(group.name));
+  return out + "\n";
+}
+
 } // namespace
 
 exit_code validate_config(const std::string& file, bool as_json) {
@@ -83,8 +106,9 @@ exit_code validate_config(const std::string& file, bool as_json) {
   if (as_json)
     put(conf::faults_to_json(read.faults) + "\n");
   else if (is_of_proxies)
-    put(conf::format_faults(read.faults) + file + (read.usable() ? ": ok" : ": not usable") +
-        " as a file of proxies\n");
+    put(conf::format_faults(read.faults) +
+        (read.usable() ? proxies_read_text(conf::load_egress(read.config.egress).config) : "") + file +
+        (read.usable() ? ": ok" : ": not usable") + " as a file of proxies\n");
   else
     put(conf::format_faults(read.faults) + (read.usable() ? file + ": ok\n" : ""));
   return read.usable() ? exit_code::ok : exit_code::bad_config;

@@ -123,6 +123,7 @@ SCENARIO("a file of proxies is validated as one, in each of its forms, and no pa
     CHECK(validate("proxies", text, false).status == 78);
   }
   CHECK(validate("proxies", "u SEKRET at p.test 1\n").out.find("HOST:PORT:USER:PASSWORD") != std::string::npos);
+  CHECK(validate("proxies", "a.test:1\nb.test:2:u:SEKRET\n").out.starts_with("2 proxies: a.test:1, b.test:2\n"));
   const auto joined = validate("p.yaml", "- {host: p.test, port: 1, username: u, password:SEKRET}\n");
   CHECK(joined.status == 78);
   CHECK(joined.out.find("':' and a space") != std::string::npos);
