@@ -298,16 +298,25 @@ std::optional<conf::fault> conflict_of(const host_entry& host, const host_entry&
   return std::nullopt;
 }
 
+std::string take_line(std::string_view& text) {
+  const auto end = std::min(text.find_first_of("\r\n"), text.size());
+  std::string line{text.substr(0, end)};
+  text.remove_prefix(std::min(text.size(), end + (text.substr(end).starts_with("\r\n") ? 2 : 1)));
+  return line;
+}
+
 class host_file_reader {
 public:
   explicit host_file_reader(std::string file) : file_{std::move(file)} {}
 
   host_list read(std::string_view text) {
     for (std::uint32_t number = 1; !text.empty() && list_.faults.size() < faults_max && !is_stopped_; ++number) {
-      const auto end = std::min(text.find_first_of("\r\n"), text.size());
-      if (const auto line = plain_line(text.substr(0, end)); !conf::is_filler_row(line))
-        read_line(line, place(file_, number));
-      text.remove_prefix(std::min(text.size(), end + (text.substr(end).starts_with("\r\n") ? 2 : 1)));
+      const auto host = place(file_, number);
+      auto row = take_line(text);
+      for (; has_open_quote(row) && goes_on_with_note(text); ++number)
+        row += " " + take_line(text);
+      if (const auto line = plain_line(row); !conf::is_filler_row(line))
+        read_line(line, host);
     }
     if (at_.titles == 0 && list_.faults.empty() && may_begin_with_titles())
       list_.faults.push_back(
@@ -319,10 +328,26 @@ public:
   }
 
 private:
+  /// Only a table with titles has notes, which may have line breaks. A long row is not searched again and again.
+  [[nodiscard]] bool has_open_quote(const std::string& row) const {
+    constexpr std::size_t row_bytes_max = 4'096;
+    return at_.titles != 0 && row.size() <= row_bytes_max && !conf::split_row(plain_line(row), at_.separator);
+  }
+
+  /// False before a line that looks like a host: a stray quote must not swallow hosts.
+  [[nodiscard]] bool goes_on_with_note(std::string_view text) const {
+    if (text.empty())
+      return false;
+    auto line = plain_line(take_line(text));
+    std::erase(line, '"');
+    const auto cells = split_host_row(line, at_.separator).value_or(host_row{}).cells;
+    return cells.size() <= std::max({at_.name, at_.region, at_.address}) || !looks_like_address(cells[at_.address]);
+  }
+
   void read_line(const std::string& line, const host_entry& host) {
     const auto row = split_host_row(line, at_.titles == 0 ? conf::separator_of(line) : at_.separator);
     if (!row)
-      return stop(host, "a quote is not closed on this line", "take the line break out of the cell");
+      return stop(host, "a quote is not closed on this line", "close it, or take the line break out of the cell");
     const auto titles = read_titles(*row);
     if (!titles) {
       has_seen_address_ = has_seen_address_ || std::ranges::any_of(row->cells, looks_like_address);

@@ -43,6 +43,15 @@ SCENARIO("a list of hosts is read as people and spreadsheets write it") {
     CHECK(outcome_of(parse_host_arguments(words)) == "a/x/10.0.0.7:7700 b/x/10.0.0.8:7700 ");
 }
 
+SCENARIO("a quoted note may have line breaks, and a stray quote swallows no host") {
+  const std::string first = "name,region,address,notes\r\na,x,10.0.0.7,";
+  CHECK(file_outcome(first + "\"rack #4,\r\n\r\nsee wiki.example.com\"\r\nb,x,10.0.0.8,\r\n") ==
+        "a/x/10.0.0.7:7700 b/x/10.0.0.8:7700 ");
+  CHECK(file_outcome(first + "\"two\nlines\"\nb_1,x,10.0.0.8,").starts_with("hosts:4:"));
+  for (const char* rest : {"\"open\nb,x,10.0.0.8,closed\"", "\"open\nto the end"})
+    CHECK(file_outcome(first + rest).starts_with("hosts:2:1: error: a quote is not closed"));
+}
+
 SCENARIO("a bad line and a duplicate are named with their place") {
   for (const auto& [line, said] :
        std::vector<std::pair<std::string, std::string>>{{"b x", "this has 2"},
