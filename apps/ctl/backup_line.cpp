@@ -8,7 +8,7 @@
 namespace cafnode::ctl {
 
 void add_backup(CLI::App& app, line& said) {
-  CLI::App* backup = add_group(app, "backup", "The cluster's log, a node's own orders and its history, in one file");
+  CLI::App* backup = add_group(app, "backup", "Save or restore the cluster's log, and a node's own orders and history");
   const auto request = std::make_shared<backup_request>();
   const auto add_command = [&](const char* name, const char* what, auto* run) {
     CLI::App* command = add(
@@ -24,18 +24,19 @@ void add_backup(CLI::App& app, line& said) {
   CLI::App* restore =
       add_command("restore", "Make a node's state folder from a backup; no node is asked", restore_backup);
   add_offline(*restore, said);
-  restore->add_option("--state", request->state_folder, "The node's state folder: empty, or not there")
+  restore->add_option("--state", request->state_folder, "The node's state folder, which must be empty or absent")
       ->required()
       ->check(check_text);
   restore->add_option("--config", request->config_file, "The node's configuration, which tells its name and cluster")
       ->check(check_text);
-  restore->add_option("--cluster", request->cluster, "Refuse a backup of another cluster than this")->check(check_text);
-  restore->add_option("--name", request->node, "The node that is restored; by default the one that saved it")
+  restore->add_option("--cluster", request->cluster, "Refuse the backup unless it is of this cluster")
+      ->check(check_text);
+  restore->add_option("--name", request->node, "The node to restore; by default the node that saved the backup")
       ->check(check_text);
   restore->add_flag("--orders-only", request->is_orders_only,
-                    "Only the node's own orders, beside what else the folder has");
+                    "Restore only the node's own orders, and keep the rest of the folder");
   restore->add_flag("--halted", request->is_halted,
-                    "Send no order until `cafctl resume --all`; orders that rest are kept");
+                    "Send no order until `cafctl resume --all`; resting orders are kept");
 }
 
 } // namespace cafnode::ctl

@@ -5,9 +5,9 @@
 namespace cafnode::ctl {
 
 void add_chaos(CLI::App& app, line& said) {
-  CLI::App* chaos = add_group(app, "chaos", "Faults that were asked for (caf-node --allow-chaos)");
+  CLI::App* chaos = add_group(app, "chaos", "Faults injected for tests; the node must run with --allow-chaos");
   CLI::App* list = add(
-      *chaos, "ls", "The active faults, and who started them",
+      *chaos, "ls", "List the active faults, and the runs that started them",
       [](const line& with) { return list_faults(with.chosen); }, said);
   add_watch(*list, said);
   CLI::App* heal = add(

@@ -17,22 +17,22 @@ void add_egress(CLI::App& app, line& said) {
     return command;
   };
   const char* any = "A proxy or a group; by default all";
-  add_watch(
-      *add_command("ls", "State, score, latency and budget of each, and which are active", list_egress, any, false),
-      said);
-  add_watch(*add_command("show", "One in full: its score by factor, connections and logins", show_egress,
+  add_watch(*add_command("ls", "List the proxies with their state, score, latency and request budget", list_egress, any,
+                         false),
+            said);
+  add_watch(*add_command("show", "Show a proxy's score by factor, its connections and its logins", show_egress,
                          "A proxy or a group", true),
             said);
-  CLI::App* check = add_command("check", "Check them now; ends with 1 if one fails", check_egress, any, false);
+  CLI::App* check = add_command("check", "Check proxies now; exits with 1 if a check fails", check_egress, any, false);
   CLI::App* rotate =
       add_command("rotate", "Move market data connections to other proxies now", rotate_egress, any, false);
-  CLI::App* drain = add_command("drain", "Move all connections off one, on every node, and keep it out of use",
-                                drain_egress, "The proxy", true);
-  drain->add_flag("--undo", request->is_undo, "Put it back into use");
-  drain->add_flag("--force", request->by_force, "Even if no other proxy of its group is ready");
+  CLI::App* drain = add_command("drain", "Move all nodes' connections off a proxy, and stop using it", drain_egress,
+                                "The proxy", true);
+  drain->add_flag("--undo", request->is_undo, "Use the proxy again");
+  drain->add_flag("--force", request->by_force, "Go on even if no other proxy of its group is ready");
   add_command("undrain", "The same as `drain --undo`", undrain_egress, "The proxy", true);
   add(
-      *egress, "lift", "End the wait for this node's banned addresses, on all nodes that share them",
+      *egress, "lift", "Stop waiting for an exchange's ban of this node's addresses, on all nodes that share them",
       [request](const line& with) { return lift_egress(with.chosen, *request); }, said)
       ->add_option("NAME", request->target, "An exchange or a proxy; by default all")
       ->check(check_text);

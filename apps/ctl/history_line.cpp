@@ -21,11 +21,11 @@ void add_history(CLI::App& app, line& said) {
     list->add_option("--key", request->key, "Only this strategy key")->check(check_text);
     list->add_option("--pool", request->pool, "Only this pool")->check(check_text);
     list->add_option("--instrument", request->instrument, "Only this instrument")->check(check_text);
-    list->add_flag("--csv", request->as_csv, "Comma-separated values, for a spreadsheet");
+    list->add_flag("--csv", request->as_csv, "Print CSV, for a spreadsheet");
   };
-  add_list("fills", "The fills; by default today's");
-  add_list("orders", "The finished orders; by default today's");
-  add_list("days", "Each day's profit of each key, of each pool and of all");
+  add_list("fills", "List fills; by default today's");
+  add_list("orders", "List finished orders; by default today's");
+  add_list("days", "List each day's profit by key, by pool and in total");
 }
 
 } // namespace cafnode::ctl

@@ -20,7 +20,7 @@ std::string check_span(const std::string& text) {
 }
 
 void add_watch(CLI::App& command, line& said) {
-  command.add_option("-w,--watch", said.watch, "Show it again and again, every second or as often as said")
+  command.add_option("-w,--watch", said.watch, "Refresh the output every second, or at this interval")
       ->expected(0, 1)
       ->default_str("1s")
       ->check(check_span);

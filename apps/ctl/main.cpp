@@ -25,20 +25,21 @@ namespace {
 
 void add_globals(CLI::App& app, line& said) {
   app.add_option("--addr", said.wish.address,
-                 "The node: its unix socket, its name, or HOST:PORT; of several, with commas, the first that answers. "
-                 "By default the one that runs here")
+                 "The node to ask: its unix socket, its name, or HOST:PORT. With a list, the first that answers. "
+                 "By default the node on this machine")
       ->envname("CAF_ADDR")
       ->check([](const std::string& text) {
         const auto all = addresses_in(text);
         return all ? std::string{} : all.fault();
       });
-  app.add_option("--token-file", said.wish.token_file, "A file of mode 0600 with a token, for what TCP does not allow")
+  app.add_option("--token-file", said.wish.token_file,
+                 "A file of mode 0600 with an API token; the unix socket needs none")
       ->envname("CAF_TOKEN_FILE")
       ->check(check_text);
   app.add_option("--ca-file", said.wish.ca_file, "PEM file with the authorities to trust, for https://HOST:PORT")
       ->envname("CAF_CA_FILE")
       ->check(check_text);
-  app.add_option("--node", said.wish.node, "Look at this node of the cluster, through the one that is asked")
+  app.add_option("--node", said.wish.node, "Pass the request on to this node of the cluster")
       ->envname("CAF_NODE")
       ->check(check_text);
   app.add_option("-o,--output", said.output, "table, wide (all columns, nothing cut) or json")
@@ -50,44 +51,49 @@ void add_globals(CLI::App& app, line& said) {
 }
 
 void add_sup(CLI::App& app, line& said) {
-  CLI::App* sup = add_group(app, "sup", "Supervisors and what they look after");
+  CLI::App* sup = add_group(app, "sup", "The supervision tree: show, restart or kill actors");
   CLI::App* tree = add(
-      *sup, "tree", "The tree, or a part of it", [](const line& with) { return show_tree(with.chosen, with.tree); },
-      said);
+      *sup, "tree", "Show the tree, or a part of it",
+      [](const line& with) { return show_tree(with.chosen, with.tree); }, said);
   tree->add_option("PATH", said.tree.path,
-                   "The part to show, for example tokyo/deribit; NODE or NODE/... of another node")
+                   "The part to show, such as tokyo/deribit; begin with NODE/ for another node's tree")
       ->check(check_text);
-  tree->add_option("--limit", said.tree.limit, "How many rows at most; the last line says how to get the next")
+  tree->add_option("--limit", said.tree.limit, "The most rows to show; the last line says how to get more")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
   tree->add_option("--after", said.tree.after, "Continue after this path")->check(check_text);
   add_watch(*tree, said);
   CLI::App* show = add(
-      *sup, "show", "One supervisor or child: how it is, its last restarts, what happened to it",
+      *sup, "show", "Show one actor's state, latest restarts and events",
       [](const line& with) { return show_path(with.chosen, with.path); }, said);
-  show->add_option("PATH", said.path, "Its path, or the end of it: quotes-2/order_gate")->required()->check(check_text);
+  show->add_option("PATH", said.path, "The actor's path, or its last parts, such as quotes-2/order_gate")
+      ->required()
+      ->check(check_text);
   add_watch(*show, said);
   CLI::App* restart = add(
-      *sup, "restart", "Have a child restarted by its supervisor, as planned: it costs nothing of the intensity",
+      *sup, "restart", "Restart an actor; this does not count towards its supervisor's restart limit",
       [](const line& with) {
         return restart_path(with.chosen, with.path, with.renew ? "make_before_break" : "default");
       },
       said);
-  restart->add_option("PATH", said.path, "Its path, or the end of it: quotes-2/order_gate")
+  restart->add_option("PATH", said.path, "The actor's path, or its last parts, such as quotes-2/order_gate")
       ->required()
       ->check(check_text);
-  restart->add_flag("--make-before-break", said.renew, "Start the new one, and stop the old one when that is ready");
+  restart->add_flag("--make-before-break", said.renew,
+                    "Start the new actor first, and stop the old actor when the new one is ready");
   CLI::App* kill = add(
-      *sup, "kill", "Kill an actor, to see it come back (a debugging tool)",
+      *sup, "kill", "Kill an actor, to test that its supervisor restarts it",
       [](const line& with) { return kill_path(with.chosen, with.path, with.ask, with.sure); }, said);
-  kill->add_option("PATH", said.path, "Its path, or the end of it: quotes-2/order_gate")->required()->check(check_text);
-  kill->add_flag("--asked,--ask", said.ask, "Ask it to stop instead");
-  kill->add_flag("-y,--yes", said.sure, "Do not ask, even if it is the root with all that runs");
+  kill->add_option("PATH", said.path, "The actor's path, or its last parts, such as quotes-2/order_gate")
+      ->required()
+      ->check(check_text);
+  kill->add_flag("--asked,--ask", said.ask, "Ask the actor to stop, instead of killing it");
+  kill->add_flag("-y,--yes", said.sure, "Do not ask before killing the tree's root, which ends the node");
 }
 
 void add_views(CLI::App& app, line& said) {
   CLI::App* status = add(
-      app, "status", "The node at a glance; ends with 1 when it is not well",
+      app, "status", "Show the node's state; exits with 1 unless it is ok",
       [](const line& with) { return show_status(with.chosen); }, said);
   add_watch(*status, said);
 
@@ -106,20 +112,21 @@ void add_connections(CLI::App& app, line& said) {
   show->add_option("NAME", said.name, "The connection")->required()->check(check_text);
   add_watch(*show, said);
   CLI::App* close = add(
-      *conn, "close", "Close a connection; its supervisor dials again",
+      *conn, "close", "Close a connection; its supervisor then reconnects it",
       [](const line& with) { return close_connection(with.chosen, with.name); }, said);
   close->add_option("NAME", said.name, "The connection")->required()->check(check_text);
 }
 
 void add_events(CLI::App& app, line& said) {
-  CLI::App* event = add_group(app, "event", "What happened");
+  CLI::App* event = add_group(app, "event", "Events: what has happened on the nodes");
   CLI::App* tail = add(
-      *event, "tail", "The latest events, of all nodes",
+      *event, "tail", "Show the latest events of all nodes",
       [](const line& with) { return tail_events(with.chosen, with.filter); }, said);
-  tail->add_option("-n", said.filter.count, "How many of the latest")
+  tail->add_option("-n", said.filter.count, "How many events to show")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
-  tail->add_option("--since", said.filter.since, "One node's events after this sequence number, oldest first")
+  tail->add_option("--since", said.filter.since,
+                   "Show only this node's events after this sequence number, oldest first")
       ->check(check_sequence);
   tail->add_option("--kind", said.filter.kind, "Only this kind, for example phase_changed")->check(check_text);
   tail->add_flag("-f,--follow", said.filter.follow, "Keep printing new events");
@@ -127,13 +134,13 @@ void add_events(CLI::App& app, line& said) {
 
 void add_completion(CLI::App& app, line& said) {
   CLI::App* completion = add(
-      app, "completion", "Print the script that makes a shell complete cafctl's commands and the node's names",
+      app, "completion", "Print a shell's script for tab completion",
       [](const line& with) {
         put(completion_script(with.shell));
         return exit_code::ok;
       },
       said);
-  completion->add_option("SHELL", said.shell, "bash: source <(cafctl completion bash)")
+  completion->add_option("SHELL", said.shell, "For bash, load it with: source <(cafctl completion bash)")
       ->required()
       ->check(CLI::IsMember({"bash", "zsh", "fish"}));
   add_offline(*completion, said); // the script is the same for all nodes
@@ -291,7 +298,7 @@ int parse_and_run(CLI::App& app, line& said, int count, char** words) {
 
 int run(int count, char** words) {
   line said;
-  CLI::App app{"Talks to a running caf-node.\n\nEnds with 0 ok, 1 failed, 2 usage, 3 unreachable, 4 not allowed, "
+  CLI::App app{"Talks to a running caf-node.\n\nExit codes: 0 ok, 1 failed, 2 usage, 3 unreachable, 4 not allowed, "
                "5 not found, 6 conflict, 7 timed out, 8 order left open, 78 bad configuration, 130 interrupted.",
                "cafctl"};
   app.require_subcommand(1);

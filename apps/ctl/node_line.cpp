@@ -8,7 +8,7 @@ namespace cafnode::ctl {
 
 namespace {
 
-constexpr const char* by_force = "Even if that cancels orders that end with their session";
+constexpr const char* by_force = "Go on even if that cancels orders with `after_loss: cancel`";
 
 exit_code drain_node(const line& with) {
   return change_node(with.chosen, with.name, with.sure ? "drain?force" : "drain");
@@ -39,30 +39,31 @@ void add_drains(CLI::App& nodes, line& said) {
 } // namespace
 
 void add_pools(CLI::App& app, line& said) {
-  CLI::App* pools = add_group(app, "pool", "Connections that belong to the cluster");
-  add_watch(
-      *add(
-          *pools, "ls", "All pools, and their health", [](const line& with) { return list_pools(with.chosen); }, said),
-      said);
-  for (CLI::App* each : {add(
-                             *pools, "show", "Where its connections are, and how long a loss would take",
-                             [](const line& with) { return show_pool(with.chosen, with.name); }, said),
-                         add(
-                             *pools, "explain", "Why there: the fitness and the share of each node",
-                             [](const line& with) { return explain_pool(with.chosen, with.name); }, said)}) {
-    each->add_option("NAME", said.name, "The pool; by default each")->check(check_text);
+  CLI::App* pools = add_group(app, "pool", "Pools: exchange connections that the cluster places on its nodes");
+  add_watch(*add(
+                *pools, "ls", "List all pools and their health",
+                [](const line& with) { return list_pools(with.chosen); }, said),
+            said);
+  for (CLI::App* each :
+       {add(
+            *pools, "show", "Show a pool's connections, order latency and predicted recovery times",
+            [](const line& with) { return show_pool(with.chosen, with.name); }, said),
+        add(
+            *pools, "explain", "Show why connections are on their nodes: each node's fitness and share",
+            [](const line& with) { return explain_pool(with.chosen, with.name); }, said)}) {
+    each->add_option("NAME", said.name, "The pool; by default all pools")->check(check_text);
     add_watch(*each, said);
   }
   CLI::App* rotate = add(
-      *pools, "rotate", "Use the key that its files hold now, on all nodes; no order is lost",
+      *pools, "rotate", "Switch all nodes to the exchange key that is now in the pool's key files; no order is lost",
       [](const line& with) { return rotate_keys(with.chosen, with.name, with.sure); }, said);
-  rotate->add_option("NAME", said.name, "The pool; by default each")->check(check_text);
+  rotate->add_option("NAME", said.name, "The pool; by default all pools")->check(check_text);
   rotate->add_flag("--force", said.sure, by_force);
   CLI::App* move = add(
       *app.get_subcommand("conn"), "move", "Move a pool's connection to another node; its orders keep their places",
       [](const line& with) { return move_connection(with.chosen, with.name, with.to, with.sure); }, said);
   move->add_option("NAME", said.name, "The connection")->required()->check(check_text);
-  move->add_option("NODE", said.to, "By default the fittest")->check(check_text);
+  move->add_option("NODE", said.to, "The new node; by default the one with the best fitness")->check(check_text);
   move->add_flag("--force", said.sure, by_force);
 }
 
@@ -75,7 +76,7 @@ void add_nodes(CLI::App& app, line& said) {
       *nodes, "show", "Show a node's state, and how the other nodes see it",
       [](const line& with) { return (with.fitness ? show_fitness : show_node)(with.chosen, with.name); }, said);
   show->add_option("NAME", said.name, "The node")->required()->check(check_text);
-  show->add_flag("--fitness", said.fitness, "Instead: how fit it is for each pool, factor by factor");
+  show->add_flag("--fitness", said.fitness, "Show instead the node's fitness for each pool, by factor");
   add_watch(*show, said);
   const auto add_change = [&](const char* name, const char* what) {
     CLI::App* change = add(
@@ -83,19 +84,19 @@ void add_nodes(CLI::App& app, line& said) {
     change->add_option("NAME", said.name, "The node")->required()->check(check_text);
   };
   add_drains(*nodes, said);
-  add_change("undrain", "End a drain");
+  add_change("undrain", "Let a drained node take connections and the master's role again");
   add_change("kill", "End a node as a crash would; it must run with --allow-chaos");
-  add_change("promote", "Give a learner a vote");
-  add_change("demote", "Make a voter a learner");
-  add_change("forget", "Remove a node that is down or has left from the cluster, for good");
+  add_change("promote", "Make a node a voter, which counts towards the log's majority");
+  add_change("demote", "Make a voter a learner, which copies the log and has no vote");
+  add_change("forget", "Remove a node from the cluster for good; it must be down, or have left");
 
   CLI::App* links = add_group(app, "link", "The links between nodes");
   CLI::App* all = add(
-      *links, "ls", "How each node sees each other one", [](const line& with) { return list_links(with.chosen); },
-      said);
+      *links, "ls", "List the state and round trip of each link",
+      [](const line& with) { return list_links(with.chosen); }, said);
   add_watch(*all, said);
   CLI::App* matrix = add(
-      *links, "matrix", "The same as a square: round trips, or what is wrong",
+      *links, "matrix", "Show the links as a matrix of round trips",
       [](const line& with) { return show_link_matrix(with.chosen); }, said);
   add_watch(*matrix, said);
 }

@@ -8,7 +8,8 @@
 namespace cafnode::ctl {
 
 void add_positions(CLI::App& app, line& said) {
-  CLI::App* positions = add_group(app, "position", "What is held, by our fills and by the exchange's word");
+  CLI::App* positions =
+      add_group(app, "position", "Positions, as the nodes count them and as the exchange reports them");
   CLI::App* list = add(
       *positions, "ls", "List the positions of all accounts, and since when node and exchange agree",
       [](const line& with) { return list_positions(with.chosen); }, said);
@@ -18,16 +19,17 @@ void add_positions(CLI::App& app, line& said) {
       *positions, "set", "Correct the position of a key or a pool, as after a liquidation",
       [wanted](const line& with) { return set_position(with.chosen, *wanted); }, said);
   set->add_option("INSTRUMENT", wanted->instrument, "For example BTC-PERPETUAL")->required()->check(check_text);
-  set->add_option("SIZE", wanted->size, "What it holds now; short is negative")->required()->check(check_text);
+  set->add_option("SIZE", wanted->size, "The true position; short is negative")->required()->check(check_text);
   auto* whose = set->add_option_group("whose position", "One or both of");
-  whose->add_option("--key", wanted->key, "The position of a strategy")->check(check_text);
-  whose->add_option("--pool", wanted->pool, "The pool of the key's position; alone, the pool's own position")
+  whose->add_option("--key", wanted->key, "The position of this strategy key")->check(check_text);
+  whose
+      ->add_option("--pool", wanted->pool, "With --key, the pool of that position; without it, the pool's own position")
       ->check(check_text);
   whose->require_option(1, 2);
-  set->add_option("--reason", wanted->reason, "Why; the log keeps it")->required()->check(check_text);
-  set->add_option("--was", wanted->was, "Change nothing unless this is what the nodes count")->check(check_text);
+  set->add_option("--reason", wanted->reason, "The reason, which the log keeps")->required()->check(check_text);
+  set->add_option("--was", wanted->was, "Change nothing unless the nodes count this position now")->check(check_text);
   set->add_option("--price", wanted->price, "Book the difference at this price")->check(check_text);
-  set->add_option("--by", wanted->by, "Who does it; your user name unless given")->check(check_text);
+  set->add_option("--by", wanted->by, "Who makes the correction; by default your user name")->check(check_text);
 }
 
 } // namespace cafnode::ctl

@@ -47,8 +47,10 @@ void add_init(CLI::App& app, line& said) {
       ->check(check_text);
   init->add_option("--id-file", request->id_file, "A file of mode 0600 with the key's ID, instead of asking")
       ->check(check_text);
-  init->add_option("--secret-file", request->secret_file, "The same for its secret")->check(check_text);
-  init->add_option("--passphrase-file", request->passphrase_file, "The same for the passphrase of an OKX key")
+  init->add_option("--secret-file", request->secret_file, "A file of mode 0600 with the key's secret")
+      ->check(check_text);
+  init->add_option("--passphrase-file", request->passphrase_file,
+                   "A file of mode 0600 with the passphrase of an OKX key")
       ->check(check_text);
   init->add_flag("--no-check", request->skips_check, "Only write the files, for example to add proxies first");
   add_offline(*init, said);
@@ -56,29 +58,29 @@ void add_init(CLI::App& app, line& said) {
 
 void add_cluster(CLI::App& app, line& said) {
   const auto request = std::make_shared<cluster_request>();
-  CLI::App* cluster = add_group(app, "cluster", "The files that set a cluster up; no node is asked");
+  CLI::App* cluster = add_group(app, "cluster", "Make the files for a new cluster; no node is asked");
   CLI::App* init = add(
       *cluster, "init", "Make a folder with each host's identity, certificate, tokens and configuration",
       [request](const line& with) { return init_cluster(with.chosen, *request); }, said);
-  init->add_option("CLUSTER", request->name, "Its name: a-z, 0-9 and '-'")
+  init->add_option("CLUSTER", request->name, "The cluster's name: a-z, 0-9 and '-'")
       ->required()
       ->check([](const std::string& text) {
-        return identity::is_part(text) ? "" : "not a name: 1 to 32 of a-z, 0-9 and '-', the first no '-'";
+        return identity::is_part(text) ? "" : "not a name: 1 to 32 of a-z, 0-9 and '-', not beginning with '-'";
       });
   add_host_options(*init, *request);
   init->add_option("--folder", request->folder, "The folder to make; by default ./CLUSTER")->check(check_text);
   init->add_option("--voters", request->voters, "How many nodes vote; by default 3, or 1 with fewer hosts")
       ->check(CLI::Range(std::uint32_t{1}, std::uint32_t{7}));
-  init->add_option("--venue", request->venues, "The exchanges whose testnets cluster.yaml begins with, as in bybit,okx")
+  init->add_option("--venue", request->venues, "The exchanges whose testnets go into cluster.yaml, such as bybit,okx")
       ->allow_extra_args(false)
       ->delimiter(',')
       ->check(check_text)
       ->default_str("deribit");
   add_offline(*init, said);
   CLI::App* extend = add(
-      *cluster, "add", "Add the files of further hosts to such a folder",
+      *cluster, "add", "Add more hosts to a folder that `cluster init` made",
       [request](const line& with) { return extend_cluster(with.chosen, *request); }, said);
-  extend->add_option("FOLDER", request->folder, "What `cluster init` made")->required()->check(check_text);
+  extend->add_option("FOLDER", request->folder, "The folder that `cluster init` made")->required()->check(check_text);
   add_host_options(*extend, *request);
   add_offline(*extend, said);
 }
@@ -87,7 +89,7 @@ void add_doctor(CLI::App& app, line& said) {
   const auto config_file = std::make_shared<std::string>("/etc/caf-node/node.yaml");
   const auto state_folder = std::make_shared<std::string>();
   CLI::App* doctor = add(
-      app, "doctor", "Check this host for a node, before or while it runs; ends with 1 when a check fails",
+      app, "doctor", "Check that this host can run a node; exits with 1 if a check fails",
       [config_file, state_folder](const line& with) {
         auto chosen = with.chosen;
         chosen.where = parse_address(with.wish.address).value_or(node_address{});
@@ -103,7 +105,8 @@ void add_doctor(CLI::App& app, line& said) {
       ->envname(conf::config_variable)
       ->check(check_text)
       ->capture_default_str();
-  doctor->add_option("--state", *state_folder, "Its state folder; by default the one that `cluster init` proposes")
+  doctor
+      ->add_option("--state", *state_folder, "The node's state folder; by default the one that `cluster init` proposes")
       ->envname(conf::state_variable)
       ->check(check_text);
   add_offline(*doctor, said);

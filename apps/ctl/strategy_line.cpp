@@ -30,36 +30,42 @@ std::string check_rate(const std::string& text) {
 void add_limit_options(CLI::App& command, limit_options& limits) {
   command
       .add_option("--instrument", limits.instrument,
-                  "The limits are for this instrument; without it, for each one that has none of its own")
+                  "The limits' instrument; by default each instrument without limits of its own")
       ->check(check_text);
-  command.add_option("--max-amount", limits.amount, "Of one order, in the instrument's unit; `off` lifts any limit")
+  command
+      .add_option("--max-amount", limits.amount,
+                  "The largest order, in the instrument's unit; `off` removes this or any other limit")
       ->check(check_text);
-  command.add_option("--max-value", limits.value, "Of one order, in the quote currency")->check(check_text);
-  command.add_option("--collar", limits.collar, "How many percent a price may be from the mark price")
+  command.add_option("--max-value", limits.value, "The largest value of an order, in the quote currency")
+      ->check(check_text);
+  command.add_option("--collar", limits.collar, "How far an order's price may be from the mark price, in percent")
       ->check(check_text);
   command
       .add_option("--max-position", limits.position,
-                  "In the instrument's unit, long or short, if all open orders of one side trade")
+                  "The largest long or short position, in the instrument's unit, counting open orders")
       ->check(check_text);
-  command.add_option("--max-rate", limits.rate, "Orders and edits per second, over all instruments")->check(check_rate);
-  auto* loss = command
-                   .add_option("--max-loss", limits.loss,
-                               "Of a day in UTC, over all instruments; beyond it only reduce-only orders pass")
-                   ->check(check_text);
+  command.add_option("--max-rate", limits.rate, "The most orders and edits per second, over all instruments")
+      ->check(check_rate);
+  auto* loss =
+      command
+          .add_option("--max-loss", limits.loss,
+                      "The largest loss in a UTC day, over all instruments; beyond it only reduce-only orders pass")
+          ->check(check_text);
   command.add_option("--loss-currency", limits.loss_currency, "The currency of --max-loss, such as USDT")
       ->check(check_text)
       ->needs(loss);
   command
       .add_option("--flatten-on-loss", limits.flatten_on_loss,
-                  "Beyond --max-loss, flatten within so many percent of the mark price")
+                  "Beyond --max-loss, flatten within this percentage of the mark price")
       ->check(check_text)
       ->needs(loss);
 }
 
 void add_scope_options(CLI::App& command, rule_scope& scope, bool allows_all) {
   auto* whose = command.add_option_group("whose orders", "Exactly one of");
-  whose->add_option("--key", scope.key, "The orders of a strategy")->check(check_text);
-  whose->add_option("--pool", scope.pool, "All of a pool, or of a node's own connection")->check(check_text);
+  whose->add_option("--key", scope.key, "The orders of this strategy key")->check(check_text);
+  whose->add_option("--pool", scope.pool, "All orders of this pool, or of this connection outside a pool")
+      ->check(check_text);
   if (allows_all)
     whose->add_flag("--all", scope.is_all, "All orders on all nodes");
   whose->require_option(1);
@@ -67,77 +73,81 @@ void add_scope_options(CLI::App& command, rule_scope& scope, bool allows_all) {
 
 void add_keys(CLI::App& app, line& said) {
   const auto wanted = std::make_shared<key_options>();
-  auto* keys = add_group(app, "key", "The keys with which strategies log in, good on all nodes");
+  auto* keys = add_group(app, "key", "The keys with which strategies log in at any node");
   auto* create = add(
       *keys, "create", "Make a key, and show its secret once",
       [wanted](const line& with) { return create_key(with.chosen, *wanted); }, said);
-  create->add_option("KEY", wanted->name, "Its name: letters, digits and '-'")->required()->check(check_text);
+  create->add_option("KEY", wanted->name, "The key's name: letters, digits and '-'")->required()->check(check_text);
   create
-      ->add_option(
-          "--pool", wanted->pools,
-          "A pool that it may trade in, or a single node's connection; all unless given; the first is its default")
+      ->add_option("--pool", wanted->pools,
+                   "The pools, or a single node's connections, in which it may trade; by default all. Orders go "
+                   "to the first unless they name another")
       ->delimiter(',')
       ->allow_extra_args(false);
-  create->add_flag("--read-only", wanted->is_read_only, "It may not trade, and sees all orders of its pools");
+  create->add_flag("--read-only", wanted->is_read_only, "The key may not trade, and sees all orders of its pools");
   create
       ->add_option("--lease", wanted->lease,
-                   "The longest lease that a strategy may ask for: 30s unless given, or `off`. Our clients ask for 5 s")
+                   "The longest that a strategy may be silent before its orders are cancelled: 30s by default, "
+                   "or `off`. The client libraries ask for 5s")
       ->check(check_lease);
   create
       ->add_option("--restore-within", wanted->restore_within,
-                   "A lost order is placed again only within this time: 30s unless given")
+                   "Place a lost order again only within this time; by default 30s")
       ->check(check_span_or_off);
-  create->add_flag("--label-is-id", wanted->label_is_id, "In Deribit's API, equal labels are the same order");
+  create->add_flag("--label-is-id", wanted->label_is_id,
+                   "In the Deribit-compatible API, take equal labels for the same order");
   create
       ->add_option("--secret-file", wanted->secret_file,
                    "Write the secret to this new private file, and do not show it")
       ->check(check_text);
-  create->add_flag("--may-set-leverage", wanted->may_set_leverage, "It may set the leverage of its pools' accounts");
-  create->add_option("--max-leverage", wanted->max_leverage, "It may set the leverage up to this")->check(check_text);
+  create->add_flag("--may-set-leverage", wanted->may_set_leverage,
+                   "The key may set the leverage of its pools' accounts");
+  create->add_option("--max-leverage", wanted->max_leverage, "The key may set the leverage up to this value")
+      ->check(check_text);
   create
       ->add_option("--flatten-on-lease-end", wanted->flatten_on_lease_end,
-                   "When its last lease ends, flatten within so many percent of the mark price")
+                   "When the key's last strategy lease ends, flatten within this percentage of the mark price")
       ->check(check_text);
   add_limit_options(*create, wanted->limits);
 
   add_watch(*add(
-                *keys, "ls", "All keys, and where their strategies are",
+                *keys, "ls", "List all keys, and the nodes at which their strategies are logged in",
                 [](const line& with) { return list_keys(with.chosen); }, said),
             said);
   auto* revoke = add(
-      *keys, "revoke", "End a key: its sockets are closed, and its orders cancelled",
+      *keys, "revoke", "Revoke a key: close its sockets, and cancel its orders",
       [](const line& with) { return revoke_key(with.chosen, with.key); }, said);
-  revoke->add_option("KEY", said.key, "Its name")->required()->check(check_text);
+  revoke->add_option("KEY", said.key, "The key's name")->required()->check(check_text);
 }
 
 void add_limits(CLI::App& app, line& said) {
   const auto wanted = std::make_shared<std::pair<rule_scope, limit_options>>();
-  auto* limits = add_group(app, "limit", "What the orders of a key or a pool are held to");
+  auto* limits = add_group(app, "limit", "Risk limits of keys and pools");
   add_watch(*add(
-                *limits, "ls", "All limits, and how much of them is used",
+                *limits, "ls", "List all limits, and how much of each is used",
                 [](const line& with) { return list_limits(with.chosen); }, said),
             said);
   auto* set = add(
-      *limits, "set", "Change the limits that are given; `off` lifts one",
+      *limits, "set", "Change the given limits, and keep the others; `off` removes a limit",
       [wanted](const line& with) { return change_limits(with.chosen, wanted->first, wanted->second, false); }, said);
   add_scope_options(*set, wanted->first, false);
   add_limit_options(*set, wanted->second);
   auto* clear = add(
-      *limits, "clear", "Drop all limits of a key or a pool",
+      *limits, "clear", "Remove all limits of a key or a pool",
       [wanted](const line& with) { return change_limits(with.chosen, wanted->first, wanted->second, true); }, said);
   add_scope_options(*clear, wanted->first, false);
-  clear->add_option("--instrument", wanted->second.instrument, "Only those of this instrument")->check(check_text);
+  clear->add_option("--instrument", wanted->second.instrument, "Only the limits of this instrument")->check(check_text);
 }
 
 void add_halts(CLI::App& app, line& said) {
   const auto wanted = std::make_shared<halt_options>();
   auto* halt = add(
-      app, "halt", "Stop new orders and edits, and cancel what rests, until `resume`",
+      app, "halt", "Cancel resting orders, and refuse new orders and edits until `resume`",
       [wanted](const line& with) { return halt_trading(with.chosen, *wanted); }, said);
   add_scope_options(*halt, wanted->scope, true);
-  halt->add_flag("--reduce-only", wanted->is_reduce_only, "Reduce-only orders still pass");
-  halt->add_flag("--keep-orders", wanted->keeps_orders, "Cancel nothing");
-  halt->add_option("--reason", wanted->reason, "Shown in each refusal")->check(check_text);
+  halt->add_flag("--reduce-only", wanted->is_reduce_only, "Still allow reduce-only orders");
+  halt->add_flag("--keep-orders", wanted->keeps_orders, "Do not cancel resting orders");
+  halt->add_option("--reason", wanted->reason, "The reason, which is shown with each refused order")->check(check_text);
   auto* resume = add(
       app, "resume", "Lift a halt", [wanted](const line& with) { return resume_trading(with.chosen, wanted->scope); },
       said);
@@ -147,26 +157,27 @@ void add_halts(CLI::App& app, line& said) {
 void add_flatten(CLI::App& app, line& said) {
   const auto wanted = std::make_shared<flatten_options>();
   auto* flatten = add(
-      app, "flatten", "Halt, cancel, close the positions, and say what is left",
+      app, "flatten", "Halt, cancel orders, close positions, and report what is left open",
       [wanted](const line& with) { return flatten_positions(with.chosen, *wanted); }, said);
   add_scope_options(*flatten, wanted->scope, true);
-  flatten->add_option("--slippage", wanted->slippage, "How many percent from the mark price it may trade")
+  flatten->add_option("--slippage", wanted->slippage, "How far from the mark price it may trade, in percent")
       ->check(check_text)
       ->capture_default_str();
   flatten->add_flag("--account", wanted->closes_account,
-                    "Also close what the accounts held before these nodes, or got from others");
-  flatten->add_option("--reason", wanted->reason, "Shown in each refusal")->check(check_text);
+                    "Also close the accounts' positions that these nodes did not open");
+  flatten->add_option("--reason", wanted->reason, "The reason, which is shown with each refused order")
+      ->check(check_text);
 }
 
 void add_accounts(CLI::App& app, line& said) {
   const auto wanted = std::make_shared<account_options>();
   auto* accounts = add_group(app, "account", "Profit and loss, margin and leverage");
   auto* show = add(
-      *accounts, "show", "Positions, their stops, profit and margin, by key, pool and account",
+      *accounts, "show", "Show positions, their stops, profit and margin, by key, pool and account",
       [wanted](const line& with) { return show_accounts(with.chosen, *wanted); }, said);
-  show->add_option("--key", wanted->key, "Only this strategy")->check(check_text);
+  show->add_option("--key", wanted->key, "Only this strategy key")->check(check_text);
   show->add_option("--pool", wanted->pool, "Only this pool")->check(check_text);
-  show->add_option("--currency", wanted->currency, "Of the sums: the positions' quote currency unless given")
+  show->add_option("--currency", wanted->currency, "The currency of the sums; by default the positions' quote currency")
       ->check(check_text);
   add_watch(*show, said);
   auto* leverage = add(
@@ -183,19 +194,19 @@ void add_market(CLI::App& app, line& said) {
   const auto wanted = std::make_shared<market_options>();
   auto* market = add_group(app, "market", "Market data, as strategies get it from this node");
   auto* ticker = add(
-      *market, "ticker", "Best prices, last, mark and index",
+      *market, "ticker", "Show the best bid and ask, and the last, mark and index prices",
       [wanted](const line& with) { return show_ticker(with.chosen, *wanted); }, said);
   auto* book = add(
-      *market, "book", "The best levels of the order book",
+      *market, "book", "Show the best levels of the order book",
       [wanted](const line& with) { return show_book(with.chosen, *wanted); }, said);
   book->add_option("--depth", wanted->depth, "Levels on each side")->check(CLI::Range(1, 1'000))->capture_default_str();
   for (auto* each : {ticker, book}) {
     each->add_option("INSTRUMENT", wanted->instrument, "For example BTC-PERPETUAL")->required()->check(check_text);
-    each->add_option("--exchange", wanted->exchange, "Needed if the node has several")->check(check_text);
+    each->add_option("--exchange", wanted->exchange, "The exchange; needed if the node has several")->check(check_text);
     add_watch(*each, said);
   }
   add_watch(*add(
-                app, "gateway", "Where strategies connect to this node, and its market data",
+                app, "gateway", "Show the addresses for strategies, and the state of market data",
                 [](const line& with) { return show_gateway(with.chosen); }, said),
             said);
 }

@@ -8,7 +8,7 @@ namespace cafnode::ctl {
 namespace {
 
 std::string check_part(const std::string& text) {
-  return identity::is_part(text) ? "" : "not a name: 1 to 32 of a-z, 0-9 and '-', the first no '-'";
+  return identity::is_part(text) ? "" : "not a name: 1 to 32 of a-z, 0-9 and '-', not beginning with '-'";
 }
 
 void add_ca_key(CLI::App& command, line& said) {
@@ -19,7 +19,7 @@ void add_ca_key(CLI::App& command, line& said) {
 
 void add_days(CLI::App& command, line& said, const char* usual) {
   constexpr std::uint32_t most = 7'300;
-  command.add_option("--days", said.tls.days, "How long it is good for")
+  command.add_option("--days", said.tls.days, "How many days it is valid")
       ->check(CLI::Range(std::uint32_t{1}, most))
       ->default_str(usual);
 }
@@ -28,12 +28,16 @@ void add_days(CLI::App& command, line& said, const char* usual) {
 
 void add_tls(CLI::App& app, line& said) {
   CLI::App* tls = add_group(app, "tls", "Certificates for the nodes of a cluster; no node is asked");
-  CLI::App* ca = add_group(*tls, "ca", "The authority that vouches for a cluster's nodes");
+  CLI::App* ca = add_group(*tls, "ca", "The certificate authority that signs the certificates of a cluster's nodes");
   CLI::App* authority = add(
       *ca, "create", "Make an authority: ca.key, which stays off the nodes, and ca.crt, which every node gets",
       [](const line& with) { return create_authority(with.chosen, with.tls); }, said);
-  authority->add_option("CLUSTER", said.tls.cluster, "Its name: a-z, 0-9 and '-'")->required()->check(check_part);
-  authority->add_option("--folder", said.tls.folder, "Where to; it must be there, and closed to others")
+  authority->add_option("CLUSTER", said.tls.cluster, "The cluster's name: a-z, 0-9 and '-'")
+      ->required()
+      ->check(check_part);
+  authority
+      ->add_option("--folder", said.tls.folder,
+                   "The folder for both files; it must exist, and be closed to other users")
       ->check(check_text)
       ->capture_default_str();
   add_days(*authority, said, "3650");
@@ -47,20 +51,19 @@ void add_tls(CLI::App& app, line& said) {
   create->add_option("NODE", said.tls.node, "The node's name, as its configuration has it")
       ->required()
       ->check(check_part);
-  create->add_option("--out-file", said.tls.file, "Where to; by default NODE.pem")->check(check_text);
+  create->add_option("--out-file", said.tls.file, "The file to write; by default NODE.pem")->check(check_text);
   add_ca_key(*create, said);
   add_days(*create, said, "365");
   CLI::App* inspect = add(
-      *tls, "inspect", "What a file says, and what is wrong with it; ends with 1 when something is, or will be soon",
+      *tls, "inspect", "Show and check a certificate; exits with 1 if it has a problem, or expires soon",
       [](const line& with) { return inspect_certificate(with.chosen, with.tls); }, said);
   inspect->add_option("FILE", said.tls.file, "A certificate, with or without its key")->required()->check(check_text);
-  inspect->add_option("--ca-cert-file", said.tls.ca_cert_file, "Whether nodes that have this ca.crt would take it")
+  inspect->add_option("--ca-cert-file", said.tls.ca_cert_file, "Also check that nodes with this ca.crt would accept it")
       ->check(check_text);
   CLI::App* renew = add(
-      *tls, "renew",
-      "Give the same node a new key and more time, in the same file; the old file is kept under a hidden name",
+      *tls, "renew", "Replace a node's key and certificate; the old file is kept under a hidden name",
       [](const line& with) { return renew_certificate(with.chosen, with.tls); }, said);
-  renew->add_option("FILE", said.tls.file, "The node's file")->required()->check(check_text);
+  renew->add_option("FILE", said.tls.file, "The node's certificate file")->required()->check(check_text);
   add_ca_key(*renew, said);
   add_days(*renew, said, "365");
   for (CLI::App* each : {authority, create, inspect, renew})

@@ -4,12 +4,13 @@
 namespace cafnode::ctl {
 
 void add_topology(CLI::App& app, line& said) {
-  CLI::App* topology = add_group(app, "topology", "Where connections, voters and master give the least order latency");
+  CLI::App* topology =
+      add_group(app, "topology", "Place connections, voters and the master for the lowest order latency");
   add(
       *topology, "plan", "Show the best placement, what it gains and the steps that lead there",
       [](const line& with) { return show_topology_plan(with.chosen); }, said);
   add(
-      *topology, "apply", "Take those steps; resting orders keep their places",
+      *topology, "apply", "Make a plan and carry it out; resting orders keep their places",
       [](const line& with) { return apply_topology_plan(with.chosen); }, said);
 }
 

@@ -12,11 +12,11 @@ void add_ui(CLI::App& app, line& said) {
   CLI::App* ui = add(
       app, "ui", "Open the dashboard in a browser, logged in by a link that works once",
       [wanted](const line& with) { return open_dashboard(with.chosen, *wanted); }, said);
-  ui->add_flag("--read-only", wanted->read_only, "The page may only look");
+  ui->add_flag("--read-only", wanted->read_only, "Allow no changes from the dashboard");
   ui->add_flag("--print", wanted->print_only, "Only print the link");
   ui->add_option_function<std::string>(
         "--valid-for", [wanted](const std::string& span) { wanted->valid_for = *parse_span(span); },
-        "How long the link waits to be used: 2m unless said, at most 24h")
+        "How long the unused link is valid: 2m by default, at most 24h")
       ->check([](const std::string& span) {
         return parse_span(span) ? "" : "not a time of at most 24h, such as 90s or 8h";
       });
