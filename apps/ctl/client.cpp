@@ -14,7 +14,7 @@ namespace cafnode::ctl {
 namespace {
 
 constexpr std::size_t pages_max = 1'000; // a node that always names a next page must not hold us for ever
-constexpr const char* https_hint = ". If that port has TLS, nothing has: write https:// before the address";
+constexpr const char* https_hint = ". If that port has TLS, nothing has happened: write https:// before the address";
 constexpr std::chrono::milliseconds probe_patience{1'000}; // TCP, TLS and a request, half around the world
 
 template<class Number>

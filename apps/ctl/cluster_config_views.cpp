@@ -180,7 +180,7 @@ std::string cluster_report_text(received<api::cluster_config_result> report) {
       remarks += fmt::format("{} ({}): {}\n", node.node(), node.state(), remark);
   }
   if (report.result() == "unchanged")
-    return fmt::format("nothing to do: cluster version {} is this\n{}", report.version(), remarks);
+    return fmt::format("nothing to do: cluster version {} is the same\n{}", report.version(), remarks);
   return fmt::format("cluster version {} runs on {} of {} nodes after {}\n{}", report.version(), running, nodes.size(),
                      micro_text(report.took_us().get()), remarks);
 }

@@ -54,7 +54,7 @@ std::string_view mark_of(std::string_view effect) {
 
 std::string_view said_of(std::string_view effect) {
   if (effect == "change")
-    return "taken over as it runs";
+    return "changed while it runs";
   if (effect == "replace")
     return "replaced by another: its orders are not known any more";
   return effect == "restart" ? "restarted" : effect == "start" ? "started" : "stopped";
@@ -113,7 +113,7 @@ std::string group_text(const child_group& group, const look& how) {
     out += wrapped("      " + group.why, 6, how) + "\n";
   if (group.open + group.doubted > 0)
     out += fmt::format("      {} open, {} in doubt{}\n", counted(group.open, "order"), group.doubted,
-                       with == tint::bad ? ": nobody would look after them, and apply wants --force for it" : "");
+                       with == tint::bad ? ": the node would no longer manage them, so apply needs --force" : "");
   if (group.cancelled > 0)
     out += fmt::format("      the exchange cancels {} (cancel_on_disconnect): --force is needed\n",
                        counted(group.cancelled, "open order"));
@@ -199,7 +199,7 @@ std::string config_status_text(received<api::config_status> status, const look& 
   line("why", text_of(status.why()));
   line("source", text_of(status.source()));
   line("hash", text_of(status.hash()));
-  line("kept in", !is_given(status.store()) ? "memory only: after a restart the file holds (--state keeps versions)"
+  line("kept in", !is_given(status.store()) ? "memory only: a restart goes back to the file (--state keeps versions)"
                                             : text_of(status.store()));
   line("file", text_of(status.file()));
   line("drift", text_of(status.drift()));
@@ -216,7 +216,7 @@ std::string config_waiting_text(received<api::config_status> status, const look&
 std::string config_plan_text(received<api::config_plan> plan, const std::string& file, const look& how) {
   std::string out = fmt::format("{}: version {} would change\n", plan.node(), plan.index());
   if (!plan.changes().get())
-    return fmt::format("{}: nothing changes: version {} is this\n", plan.node(), plan.index()) +
+    return fmt::format("{}: nothing changes: version {} is the same\n", plan.node(), plan.index()) +
            overridden_text(plan, how);
   for (const auto& group : groups_of(plan))
     out += group_text(group, how);
@@ -242,7 +242,7 @@ std::string config_plan_text(received<api::config_plan> plan, const std::string&
 
 std::string config_report_text(received<api::config_result> report) {
   if (report.result() == "unchanged")
-    return fmt::format("nothing to do: version {} is this\n", report.version());
+    return fmt::format("nothing to do: version {} is the same\n", report.version());
   std::string pools;
   for (const auto each : report.pools())
     pools += pool_line(each) + "\n";

@@ -66,11 +66,10 @@ private:
                                     "--state counts from 1 each time that it is started\n",
                                     after_, page.last()));
     else if (page.missed().get() && page.first().get() <= number_of(after_))
-      base::write_error(fmt::format("cafctl: some fills behind number {} are missing at this node\n", after_));
+      base::write_error(fmt::format("cafctl: some fills after number {} are missing at this node\n", after_));
     else if (page.missed().get())
-      base::write_error(
-          fmt::format("cafctl: not all fills behind number {} are there any more: the node has {} to {}\n", after_,
-                      page.first(), page.last()));
+      base::write_error(fmt::format("cafctl: some fills after number {} are no longer kept: the node has {} to {}\n",
+                                    after_, page.first(), page.last()));
     if (page.own_last().get() != 0 && !std::exchange(has_told_of_own_, true))
       base::write_error("cafctl: these are the fills of pools; --own shows those of this node's own connections\n");
     std::string lines;

@@ -93,7 +93,7 @@ exit_code get_value(const options& chosen, const value_wish& wanted) {
 exit_code change_value(const options& chosen, const value_wish& wanted, bool removes) {
   if (!base::is_utf8(wanted.text))
     return fail(chosen, {exit_code::usage, "bad_value", "a value is text, and this is not UTF-8: nothing was written",
-                         "encode it, with base64 for one"});
+                         "encode it, for example with base64"});
   const auto body = removes ? "" : R"({"value":)" + base::json_string(wanted.text) + "}";
   return tell_answer(
       chosen, client{chosen.where, chosen.timeout}.change(removes ? "DELETE" : "POST", value_target(wanted), body),
@@ -112,8 +112,7 @@ exit_code watch_values(const options& chosen, const value_wish& wanted) {
       return fail(chosen, page.fault());
     const bool has_gap = page.body().gap().get();
     if (!std::exchange(is_in_gap, has_gap || after == "0") && has_gap) // who begins at nothing has missed nothing
-      base::write_error("cafctl: of what was replaced or removed after revision " + after +
-                        ", not all is known any more\n");
+      base::write_error("cafctl: some changes after revision " + after + " are no longer known\n");
     const auto changes = page.body().changes();
     for (const auto each : changes)
       put(chosen.as_json ? json_line(each.json())

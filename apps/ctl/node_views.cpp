@@ -63,7 +63,7 @@ std::string exchanges_text(received<api::cluster_member> node) {
 std::string health_text(received<api::cluster_member> node) {
   std::string out = fact_line("connections", fmt::format("{} total, {} live, {} failed", node.health().connections(),
                                                          node.health().live(), node.health().failed()));
-  out += fact_line("heartbeats", fmt::format("of exchanges answered in: mean {}, p99 {}",
+  out += fact_line("heartbeats", fmt::format("time to answer the exchanges: mean {}, p99 {}",
                                              micro_text(node.health().answer_mean_us().get()),
                                              micro_text(node.health().answer_p99_us().get())));
   out += fact_line("cpu", percent_text(node.health().cpu_permille()) + " of a core");
@@ -146,9 +146,11 @@ std::string trouble_text(received<api::node_list> nodes, const look& how) {
            "\n";
   for (const auto each : nodes.nodes())
     if (each.link().heartbeats_by() == "tcp" && is_fresh(each))
-      out += tinted(text_of(each.name()) + ": its datagrams do not come, so its end is noticed later; let UDP through",
-                    tint::warn, how) +
-             "\n";
+      out +=
+          tinted(text_of(each.name()) +
+                     ": its UDP heartbeats do not arrive, so its failure would be noticed later; open the port for UDP",
+                 tint::warn, how) +
+          "\n";
   if (const auto trouble = text_of(nodes.trouble()); trouble != "-")
     out += tinted(trouble, tint::bad, how) + "\n";
   for (const auto each : nodes.unreached())
@@ -223,13 +225,13 @@ std::string node_text(received<api::node_list> nodes, const std::string& name, c
       return out + "it is in no cluster\n" + exchanges_text(each);
     for (const auto by : each.seen_by())
       out += fact_line("seen by", text_of(by.node()) + " as " + sight_text(by.how()));
-    out += fact_line("role", !is_given(each.role()) ? "none: it has no seat in a log"
+    out += fact_line("role", !is_given(each.role()) ? "none: it is neither a voter nor a learner"
                                                     : fmt::format("{} in epoch {}, {}", each.role(), each.epoch(),
                                                                   suffrage_text(nodes, each)));
     out += fact_line("address", text_of(each.address()));
     out += fact_line("version", text_of(each.version()) + ", incarnation " + text_of(each.incarnation()));
     out += is_self ? detector_text(nodes) : link_text(each);
-    return out + (is_fresh(each) ? "" : "what it has said last:\n") + health_text(each) + trouble_text(nodes, how);
+    return out + (is_fresh(each) ? "" : "its last report:\n") + health_text(each) + trouble_text(nodes, how);
   }
   return fmt::format("no node has the name {}\n", printable(name));
 }

@@ -95,8 +95,7 @@ exit_code list_orders(const options& chosen, const order_filter& filter) {
       chosen, [&](const client& node) { return node.get_pages(target, separator, "orders"); },
       [&](received<api::order_page> orders, const look& how) {
         const bool says_so = hides_some && orders.orders().empty();
-        return orders_text(orders, how) +
-               (says_so ? "no live order matches; --all shows those that are over, too\n" : "");
+        return orders_text(orders, how) + (says_so ? "no live order matches; --all shows finished orders too\n" : "");
       });
 }
 
@@ -116,8 +115,8 @@ exit_code place_order(const options& chosen, const new_order& order) {
   auto fault = with_trigger_hint(done.fault());
   if (fault.code == exit_code::timed_out)
     fault.hint = order.id.empty()
-                     ? "it may have been placed: cafctl order ls shows it; with --id it could be asked for again"
-                     : "the same command again is safe: what has the id " + order.id + " is placed once";
+                     ? "it may have been placed: cafctl order ls shows it; with --id, a repeat would be safe"
+                     : "it is safe to repeat the command: an order with the id " + order.id + " is placed once";
   return fail(chosen, fault);
 }
 

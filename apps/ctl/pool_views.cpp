@@ -102,7 +102,7 @@ std::string hedges_text(received<api::pool> pool, const look& how) {
   return pool.hedges().empty()
              ? ""
              : "\n" + rows.text(how) + remarks +
-                   tinted("Sells are negative. What is too little for an order stays owed.", tint::dim, how) + "\n";
+                   tinted("Sells are negative. An amount below the smallest order stays owed.", tint::dim, how) + "\n";
 }
 
 std::string forecasts_text(received<api::pool_candidate> node, const look& how) {
@@ -350,7 +350,7 @@ std::string fitness_text(const value& node, const look& how) {
     }
     const auto why = text_of(each.why_not());
     out += fmt::format(
-        "{}{} for {}: fitness {}{}\nnoise {}: a node like it has to be {} fitter to be given its connections\n\n{}",
+        "{}{} for {}: fitness {}{}\nnoise {}: a similar node has to be {} fitter to take over its connections\n\n{}",
         out.empty() ? "" : "\n", tinted(text_of(each.name()), tint::bold, how), text_of(each.json()["pool"]),
         fraction_text(each.fitness_permille()), why == "-" ? "" : "; it " + why,
         whole_percent_text(each.noise_permille()), whole_percent_text(each.margin_permille()), rows.text(how));

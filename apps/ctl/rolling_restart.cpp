@@ -208,7 +208,7 @@ exit_code roll_nodes(const options& chosen, const std::string& command, bool by_
     names.insert(each.role() == "MASTER" ? names.end() : names.begin(), text_of(each.node()));
   for (const auto& name : names) {
     if (name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
-      return stop("a node has a name that is not for a shell");
+      return stop("a node's name has characters that are not safe in a shell command");
     const auto begun = std::chrono::steady_clock::now();
     if (const auto why = nodes.roll(name, command); !why.empty())
       return stop(

@@ -101,8 +101,9 @@ std::string connection_rows(received<api::connection_page> connections, const lo
   }
   std::string out = rows.text(how);
   for (const auto& each : missing.list())
-    out +=
-        tinted(fmt::format("not those of {}: {}", text_of(each["node"]), text_of(each["why"])), tint::warn, how) + "\n";
+    out += tinted(fmt::format("the connections of {} are missing: {}", text_of(each["node"]), text_of(each["why"])),
+                  tint::warn, how) +
+           "\n";
   return out;
 }
 
@@ -247,7 +248,7 @@ std::string connection_text(received<api::connection> each, const look& how) {
   line("orders", fmt::format("{} sent, {} open, {} in doubt", each.orders().sent(), each.orders().open(),
                              each.orders().in_doubt()));
   if (const auto within = each.orders().restored_within_ms().get(); within > 0)
-    line("after a loss", fmt::format("all are there again {} after the exchange lets it in", span_text(within)));
+    line("after a loss", fmt::format("all orders are live again {} after the login", span_text(within)));
   line("budget", fmt::format("{} matching requests, {} credits left", each.orders().matching_left(),
                              each.orders().credits_left()));
   return out;

@@ -78,7 +78,7 @@ def what_must_not_be_taken(one):
 def a_frozen_node(one):
     one.signal(FRANKFURT, signal.SIGSTOP)
     one.wait((TOKYO, SINGAPORE), {FRANKFURT: "suspect"})
-    says(one, "conn ls", "not those of frankfurt-1: it is suspect")
+    says(one, "conn ls", "the connections of frankfurt-1 are missing: it is suspect")
     one.signal(FRANKFURT, signal.SIGCONT)
     everybody_is_up(one)
 

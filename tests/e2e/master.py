@@ -180,7 +180,7 @@ def a_majority_lost_for_ever(binaries, market):
         ends_with(one, TOKYO, "master show", 1, "log recover")
         ends_with(one, TOKYO, "log recover --accept-loss", 0)
         says(one, TOKYO, "log get user/a", "precious")
-        says(one, TOKYO, "log watch --after 1000", "not all is known")
+        says(one, TOKYO, "log watch --after 1000", "are no longer known")
         says(one, TOKYO, "status", "has only 1 of them")
         one.start(SINGAPORE)
         expect(settled(one, (TOKYO, SINGAPORE)) == TOKYO, "who comes back all the same follows")

@@ -37,7 +37,7 @@ def story(site):
     expect("checking as caf-node" in first.run(f"{CAFCTL} doctor"), "the doctor sees what root may read")
     drop(first, "meta l4proto udp")
     wait(first, third, "up", "tcp")
-    expect("let UDP through" in first.run(f"{CAFCTL} node ls"), "nobody is told that UDP is closed")
+    expect("open the port for UDP" in first.run(f"{CAFCTL} node ls"), "nobody is told that UDP is closed")
     expect("heartbeats go by TCP" in first.run(f"{CAFCTL} doctor"), "nor by the doctor")
     drop(first, f"ip saddr {third.address}")
     wait(first, third, "unreachable")

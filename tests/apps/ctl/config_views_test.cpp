@@ -28,7 +28,7 @@ SCENARIO("a plan tells what becomes of each connection and why, those alike in o
   children +=
       R"({"effect":"restart","path":"tokyo/deribit/main","orders_open":3,"orders_in_doubt":1,"why":["a: 1 -> 2"]})";
   const auto text = plan_of(children);
-  CHECK(text.find("tokyo/deribit/c4 and 2 more  taken over as it runs") != std::string::npos);
+  CHECK(text.find("tokyo/deribit/c4 and 2 more  changed while it runs") != std::string::npos);
   CHECK(text.find("tokyo/deribit/c5") == std::string::npos);
   CHECK(text.find("exchanges.deribit.orders.valid_for: 5s -> 2s") != std::string::npos);
   CHECK(text.find("-/+ tokyo/deribit/main  restarted") != std::string::npos);
@@ -65,7 +65,7 @@ SCENARIO("a plan tells what a flag or a variable of the node keeps from having a
                     "  log.level: info in the file, and debug by a variable of this node, which wins\n";
   CHECK(plan_of("", "," + over).find(told) != std::string::npos);
   CHECK(config_plan_text(json_of(R"({"node":"n","index":3,"changes":false,)" + over + "}"), "f", {}) ==
-        std::string{"n: nothing changes: version 3 is this\n"} + told);
+        std::string{"n: nothing changes: version 3 is the same\n"} + told);
 }
 
 SCENARIO("a plan tells what waits for a restart of the node, and what it changes at once") {
@@ -78,7 +78,7 @@ SCENARIO("a plan tells what waits for a restart of the node, and what it changes
 
 SCENARIO("a plan without changes says so, and offers nothing to do") {
   const auto text = config_plan_text(json_of(R"({"node":"n","index":3,"changes":false})"), "node.yaml", {});
-  CHECK(text == "n: nothing changes: version 3 is this\n");
+  CHECK(text == "n: nothing changes: version 3 is the same\n");
 }
 
 SCENARIO("the status tells what runs, what differs, and what is under way") {

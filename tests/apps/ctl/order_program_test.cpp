@@ -29,7 +29,7 @@ SCENARIO("an order may have its user's own id, and whoever got no answer may ask
   node.answers("POST /api/v1/orders", 504, R"({"error":{"code":"timed_out","message":"no answer"}})");
   const auto lost = cafctl(words);
   CHECK(lost.status == 7);
-  CHECK(lost.err.find("the same command again is safe") != std::string::npos);
+  CHECK(lost.err.find("it is safe to repeat the command") != std::string::npos);
 }
 
 SCENARIO("an order is changed, cancelled and shown by its name alone") {
@@ -115,7 +115,7 @@ SCENARIO("fills are shown once each, and what is missing before them is said") {
   CHECK(run.status == 0);
   CHECK(node.heard() == "GET /api/v1/fills?after=3 ");
   CHECK(run.out.starts_with("9  -  bought 4 I at 7  hedge-7"));
-  CHECK(run.err.find("not all fills behind number 3") != std::string::npos);
+  CHECK(run.err.find("some fills after number 3 are no longer kept") != std::string::npos);
   const auto following =
       run_program({"/bin/sh", "-c", std::string{"timeout 2 "} + CAFNODE_CAFCTL + " fills -f --addr " + node.address()});
   CHECK(following.status == 124); // it was still at it

@@ -261,7 +261,7 @@ SCENARIO("orders are listed without a name, with filters, and prices may be belo
   const auto run = cafctl({"order", "ls", "--addr", node.address()});
   CHECK(run.status == 0);
   CHECK(node.heard() == "GET /api/v1/orders?state=live ");
-  CHECK(run.out.find("--all shows those that are over") != std::string::npos);
+  CHECK(run.out.find("--all shows finished orders") != std::string::npos);
   cafctl({"order", "ls", "-a", "--addr", node.address()});
   CHECK(node.heard() == "GET /api/v1/orders ");
   CHECK(run.out.find("a is closed for") != std::string::npos);
