@@ -73,6 +73,9 @@ private:
       base::write_error(fmt::format("cafctl: no events of {}: {}\n", node.name, printable(page.fault().message)));
     if (!page)
       return page.fault();
+    if (page.body().gap().get() && at.since)
+      base::write_error(
+          fmt::format("cafctl: some events of {} are not shown: the node no longer has them\n", node.name));
     const auto events = page.body().events();
     const bool has_more = at.since && events.size() == events_a_look;
     at.since = has_more ? events.back().seq().get() : page.body().last_seq().get();

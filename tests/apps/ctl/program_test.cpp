@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 
+#include <future>
 #include <netinet/in.h>
 #include <sys/socket.h>
 
@@ -378,6 +379,19 @@ SCENARIO("events that were lost are told apart from those that are shown") {
   const auto run = cafctl({"event", "tail", "-f", "--addr", node.address()});
   CHECK(run.out.empty());
   CHECK(run.err.starts_with("cafctl: 7 events came too fast"));
+}
+
+SCENARIO("who follows a cluster's events is told of a gap in those of a node") {
+  fake_node node;
+  node.answers("GET /api/v1/nodes", 200, R"({"clustered":true,"nodes":[{"name":"n","state":"up","self":true}]})");
+  node.answers("GET /api/v1/events", 200, R"({"events":[],"last_seq":9,"gap":true})");
+  auto run = std::async(std::launch::async, [&node] {
+    return cafctl({"event", "tail", "-f", "--addr", node.address()});
+  });
+  while (node.heard().find("since=9") == std::string::npos)
+    REQUIRE(run.wait_for(std::chrono::milliseconds{5}) == std::future_status::timeout);
+  node.answers("GET /api/v1/events", 500, "{}"); // ends the command
+  CHECK(run.get().err.starts_with("cafctl: some events of n are not shown"));
 }
 
 SCENARIO("help and version end with 0 and say how commands end") {
