@@ -36,6 +36,7 @@ SCENARIO("a single node keeps every position of a chain that expires at once, to
   const stopped_clock clock;
   const own_rules_inputs inputs{"a", &clock, std::make_shared<session::board>(), std::make_shared<risk::risk_board>(),
                                 std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>())};
+  inputs.records->open("deribit/alpha", {"alpha", "desk", 64, "._-", 1000});
   own_rules rules{inputs};
   constexpr std::size_t options = 500;
   for (std::size_t option = 0; option < options; ++option) {
@@ -43,6 +44,7 @@ SCENARIO("a single node keeps every position of a chain that expires at once, to
     expiry.account = "deribit/main";
     expiry.instrument = expiry.id = "BTC-1JAN27-" + std::to_string(option) + "-C";
     expiry.cause = risk::position_cause::expiry;
+    expiry.pools = {"alpha"};
     expiry.holders = {{risk::pool_scope("alpha"), "alpha"}};
     inputs.risk->report_position(expiry);
   }

@@ -61,7 +61,7 @@ TEST_CASE_FIXTURE(toy_command, "a sweep names each failing seed, and says once f
   CHECK(out == "seed 2: crashed\nsignal 9 (Killed)\n  again: caf-chaos toy --replay 2 --mutant drops_sum\n"
                "seed 5: sum\n  again: caf-chaos toy --replay 5 --mutant drops_sum\n"
                "seed 6: sum\n"
-               "5 runs, 2 of them twice, 19 seeds\nRED: 1 lives: crashed\n"
+               "5 runs, 2 of them twice, 19 seeds\nRED: 1 runs: crashed\n"
                "3 broke a rule; the command after `again:` tells the story of one\n");
 }
 

@@ -156,7 +156,7 @@ SCENARIO("a root is not restarted, nor a supervisor beside itself, nor what is n
   const auto refuse = [&wired](const std::string& body) { return wired.ask("POST", "/api/v1/tree/restart", body); };
   const auto root = refuse(R"({"path":"tokyo"})");
   CHECK(root->response.status == 409);
-  CHECK(root->at("/error/message") == "nobody looks after 'tokyo': it is the root of its tree");
+  CHECK(root->at("/error/message") == "'tokyo' has no supervisor: it is the root of its tree");
   CHECK(refuse(R"({"path":"tokyo/deribit","how":"make_before_break"})")->response.status == 409);
   CHECK(refuse(R"({"path":"tokyo/nobody"})")->response.status == 404);
   CHECK(refuse(R"({"path":"tokyo/deribit","how":"softly"})")->response.status == 400);
