@@ -1,5 +1,6 @@
 #include "actors/session/obstacle_watch.hpp"
 
+#include "actors/orders/account_positions.hpp"
 #include "actors/session/session_context.hpp"
 #include "runtime/base/points.hpp"
 
@@ -53,7 +54,7 @@ std::string obstacle_watch::find_obstacle(base::time_point now) const {
     return "the exchange refuses its requests: " + refusal_;
   if (const auto& budget = context_.outside.budget; budget && budget->is_held(now))
     return "requests that got no answer hold this node's whole quota for orders";
-  if (context_.awaits_positions)
+  if (context_.awaits_positions && context_.positions->lacks_baseline()) // an idle gate clears its flag late
     return "the exchange has not told the account's positions yet";
   const auto trouble = context_.orders->records().trouble();
   return trouble.empty() ? trouble : "orders cannot be written down: " + trouble;

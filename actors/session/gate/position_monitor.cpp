@@ -58,8 +58,13 @@ position_monitor::position_monitor(gate_core& core, ledger_writer& writer) : cor
   core_.context.awaits_positions = core_.context.positions != nullptr && core_.context.config.care.proof.needs_marker;
 }
 
-void position_monitor::read_baseline() {
+/// Another connection of the account may have read the positions, while this one has had no request.
+void position_monitor::note_baseline() {
   core_.context.awaits_positions = core_.context.awaits_positions && core_.context.positions->lacks_baseline();
+}
+
+void position_monitor::read_baseline() {
+  note_baseline();
   if (core_.context.awaits_positions)
     compare();
 }
@@ -92,6 +97,7 @@ void position_monitor::hurry() {
 }
 
 void position_monitor::compare() {
+  note_baseline();
   const auto at = core_.now().steady;
   const auto credits = core_.context.config.query_credits;
   const bool may_ask =

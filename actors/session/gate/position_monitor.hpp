@@ -38,6 +38,8 @@ public:
   void forget_refusals() { refusals_ = {}; }
 
 private:
+  void note_baseline();
+
   /// A time in which this connection has heard nothing.
   struct outage {
     std::int64_t compared_ms = 0; // the last comparison before it; 0: unknown

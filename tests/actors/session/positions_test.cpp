@@ -190,6 +190,19 @@ SCENARIO("a connection that waits for the account's positions says that it can s
   CHECK(one.record->view().obstacle.empty());
 }
 
+SCENARIO("an idle connection stops waiting for the positions when another connection has read them") {
+  desk one;
+  one.world.pass(3s);
+  REQUIRE_FALSE(one.record->view().obstacle.empty());
+  auto& shared = *one.context->positions;
+  const int other = 0;
+  const auto later = one.world.now().steady + 1min;
+  REQUIRE(shared.next(&other, later, true));
+  shared.listed(&other, {{}, 1'000, [](std::string_view) { return true; }}, later);
+  one.world.pass(3s);
+  CHECK(one.record->view().obstacle.empty());
+}
+
 SCENARIO("a node that is started again goes on from what the account held before") {
   desk one;
   one.list(100);
