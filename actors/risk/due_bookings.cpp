@@ -69,8 +69,12 @@ private:
     return pool_.is_here || period_of(now_ms_) - period_of(stored_ms) >= 2;
   }
 
+  [[nodiscard]] bool is_round_full() const {
+    return due_.values.contracts.size() + due_.values.prices.size() >= booked_values_max;
+  }
+
   void add_values(const std::string& instrument, const instrument_positions& positions) {
-    if (due_.values.contracts.size() + due_.values.prices.size() >= booked_values_max)
+    if (is_round_full())
       return;
     const auto* stored = entry_of(stored_.contracts, instrument);
     // Nodes read the instrument list at different times, so only one of them may change stored terms.
@@ -126,7 +130,8 @@ private:
         due_.changes.push_back({pool_.name, instrument, now_ms_, mark});
       return;
     }
-    if (!positions.is_closed || due_.values.prices.contains(instrument))
+    // A full round has not looked for its delivery price.
+    if (!positions.is_closed || due_.values.prices.contains(instrument) || is_round_full())
       return;
     const auto* last = entry_of(stored_.prices, instrument);
     if (last != nullptr && !last->is_final && !has_waited_for_delivery(instrument, *last))

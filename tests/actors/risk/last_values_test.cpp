@@ -245,6 +245,22 @@ TEST_CASE_FIXTURE(booking_rig, "a node that is not the pool's home stores a pric
   CHECK(due().values.prices.at("LINEAR").value == dec("80"));
 }
 
+TEST_CASE_FIXTURE(booking_rig, "a chain that expires before its prices are stored is booked at its delivery price") {
+  for (std::size_t number = 0; number < booked_values_max; ++number) {
+    const auto name = std::to_string(number);
+    (pool().listed[name] = pool().listed["LINEAR"]).expires_ms = now_ms + 5'000;
+    pool().ended.insert(name);
+    trade(name, "1", "100", "");
+  }
+  now_ms += 30'000;
+  for (auto& [holder, size] : pool().sizes)
+    size = {};
+  delivered = {dec("90"), now_ms};
+  keep_books();
+  for (const auto& [holder, row] : pool().profits.rows)
+    CHECK(row.last_price == dec("90"));
+}
+
 TEST_CASE_FIXTURE(booking_rig, "stored values have their bounds") {
   for (std::size_t number = 0; number < booked_values_max; ++number) {
     const auto name = std::to_string(number);
