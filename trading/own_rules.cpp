@@ -13,6 +13,7 @@
 #include "trading/held_orders.hpp"
 #include "trading/profit_notes.hpp"
 
+#include <span>
 #include <stdexcept>
 
 namespace cafnode::trading {
@@ -227,22 +228,30 @@ void own_rules::end_leases() {
       static_cast<void>(apply(risk::command::release_lease{number}));
 }
 
+/// A chain expires at once. The rules are stored and copied as a whole, so reports go together, but cancels must not
+/// wait for all of them.
+bool own_rules::apply_position_reports() {
+  constexpr std::size_t reports_at_once = 64;
+  const auto reports = inputs_.risk->position_reports();
+  const auto count = std::min(reports.size(), reports_at_once);
+  if (count == 0)
+    return false;
+  unstored pending;
+  for (const auto& each : std::span{reports}.first(count))
+    static_cast<void>(apply(each, pending));
+  store_and_publish(pending);
+  inputs_.risk->drop_position_reports(count);
+  if (inputs_.records)
+    static_cast<void>(inputs_.records->sync_notes());
+  return count < reports.size();
+}
+
 base::duration own_rules::tick() {
   const auto now = inputs_.clock->now().steady;
   if (!inputs_.is_clustered)
     for (const auto& each : inputs_.risk->leases().due(rules_, inputs_.node, now))
       static_cast<void>(apply(each));
-  if (const auto reports =
-          inputs_.is_clustered ? std::vector<risk::command::position_moved>{} : inputs_.risk->position_reports();
-      !reports.empty()) {
-    unstored pending; // a chain expires at once, and the rules are stored and copied as a whole
-    for (const auto& each : reports)
-      static_cast<void>(apply(each, pending));
-    store_and_publish(pending);
-    inputs_.risk->drop_position_reports(reports.size());
-    if (inputs_.records)
-      static_cast<void>(inputs_.records->sync_notes());
-  }
+  const bool has_more_reports = !inputs_.is_clustered && apply_position_reports();
   if (!inputs_.is_clustered)
     for (auto& report : inputs_.risk->take_outside_reports(now))
       if (!apply(std::move(report)).changes.empty() && inputs_.records)
@@ -253,7 +262,7 @@ base::duration own_rules::tick() {
     if (profits_)
       profits_->store_overdue();
   }
-  return rules_.leases().empty() ? idle_tick : lease_tick;
+  return has_more_reports ? 1ms : rules_.leases().empty() ? idle_tick : lease_tick;
 }
 
 std::size_t own_rules::cancel_forbidden() {

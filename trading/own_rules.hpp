@@ -62,6 +62,8 @@ private:
 
   [[nodiscard]] risk::rule_result apply(const risk::command::any& what);
   [[nodiscard]] risk::rule_result apply(const risk::command::any& what, unstored& pending);
+  /// True: more are waiting.
+  [[nodiscard]] bool apply_position_reports();
   void store_and_publish(const unstored& pending);
   [[nodiscard]] risk::trading_state state();
   void open_positions();

@@ -49,6 +49,9 @@ SCENARIO("a single node keeps every position of a chain that expires at once, to
     inputs.risk->report_position(expiry);
   }
   rules.tick();
+  CHECK(inputs.risk->rules()->positions().rows().size() < options); // no step takes all
+  while (!inputs.risk->position_reports().empty())
+    rules.tick();
   CHECK(inputs.risk->rules()->positions().rows().size() == options);
 }
 
