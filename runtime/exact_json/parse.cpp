@@ -2,6 +2,8 @@
 
 #include <boost/json/basic_parser_impl.hpp>
 
+#include <algorithm>
+#include <charconv>
 #include <limits>
 #include <utility>
 
@@ -93,6 +95,24 @@ private:
   std::string text_;
 };
 
+bool is_escape_within(std::string_view text, std::size_t at, unsigned low, unsigned high) {
+  const auto escape = text.substr(std::min(at, text.size()), 6);
+  unsigned code = 0;
+  if (escape.size() == 6 && escape.starts_with("\\u"))
+    std::from_chars(escape.data() + 2, escape.data() + escape.size(), code, 16);
+  return code >= low && code <= high;
+}
+
+/// Half a surrogate pair is legal JSON, as in a label that was cut, and Boost refuses it. It becomes U+FFFD.
+std::string with_whole_characters(std::string text) {
+  for (auto at = text.find('\\'); at != std::string::npos; at = text.find('\\', at + 2))
+    if (is_escape_within(text, at, 0xd800, 0xdbff) && is_escape_within(text, at + 6, 0xdc00, 0xdfff))
+      at += 6;
+    else if (is_escape_within(text, at, 0xd800, 0xdfff))
+      text.replace(at + 2, 4, "fffd");
+  return text;
+}
+
 } // namespace
 
 base::result<value, std::string> parse_json(std::string_view text, std::size_t depth_max) {
@@ -110,6 +130,8 @@ base::result<value, std::string> parse_json(std::string_view text, std::size_t d
 
 value parse_or_null(std::string_view text) {
   auto parsed = parse_json(text);
+  if (!parsed)
+    parsed = parse_json(with_whole_characters(std::string{text}));
   return parsed ? std::move(parsed).value() : value{};
 }
 

@@ -20,11 +20,8 @@ bool json::read_tree(reader& in, tree& to) {
   std::string_view text;
   if (!in.raw(text))
     return false;
-  auto parsed = exact_json::parse_json(text);
-  if (!parsed)
-    return in.fail(fault_kind::wrong_shape, "is not JSON", "record", text);
-  to = std::move(parsed).value();
-  return true;
+  to = exact_json::parse_or_null(text);
+  return !to.is_null() || text == "null" || in.fail(fault_kind::wrong_shape, "is not JSON", "record", text);
 }
 
 std::optional<base::numeric> json::figure_at(const reader& in) noexcept {

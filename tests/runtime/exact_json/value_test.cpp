@@ -23,6 +23,13 @@ TEST_CASE("what is absent or of another type reads as null, empty, 0 or false") 
   CHECK(read.find("absent") == nullptr);
 }
 
+TEST_CASE("half a surrogate pair in a response costs only its character") {
+  const auto read = parse_or_null(R"(["x\ud83d","\ude00\ud83d\ude00","\\ud83d"])");
+  CHECK(read.at(0).string() == "x\uFFFD");
+  CHECK(read.at(1).string() == "\uFFFD\U0001F600");
+  CHECK(read.at(2).string() == "\\ud83d");
+}
+
 TEST_CASE("members are replaced in their place, appended and taken") {
   auto object = parse_or_null(R"({"a":1,"b":2})");
   object.set("a", value::of_string("x"));
