@@ -115,10 +115,11 @@ async def enter(client: Client, long: Leg, short: Leg, coins: Decimal, distance:
                                                (short, "sell", short.amount_of(coins))]
     try:
         for leg, side, amount in orders:
-            await client.place(leg.rules.name, side, amount, type="market", pool=leg.pool)
+            entry = await client.place(leg.rules.name, side, amount, type="market", pool=leg.pool)
             async with asyncio.timeout(MARK_SECONDS):  # some exchanges answer before they tell the fills
                 while abs(leg.held) < amount:
                     await anext(client.events())
+            leg.mark = (await client.order(entry.id)).average_price or leg.mark  # the market may have moved since
             await leg.protect(distance)
     except (Error, TimeoutError) as why:
         if isinstance(why, Unknown) and why.id:
