@@ -33,7 +33,7 @@ def wait_for_stops(market, *triggers):
 def expect_closed_by(rig, name):
     expect(rig.wait_for_order(name, "filled", 1)["fired"], "the stop is not shown as fired")
     expect(len(fired := rig.market.log("stop_fired")) == 1, f"not one stop has fired: {fired}")
-    expect(len(rig.market.log("order_filled")) == 2, "there is more than one entry and one exit")
+    expect(len(fills := rig.market.log("order_filled")) == 2, f"the fills are not one entry and one exit: {fills}")
 
 
 def wait_for_alarm(rig, words):
