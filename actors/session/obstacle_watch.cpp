@@ -54,7 +54,10 @@ std::string obstacle_watch::find_obstacle(base::time_point now) const {
     return "the exchange refuses its requests: " + refusal_;
   if (const auto& budget = context_.outside.budget; budget && budget->is_held(now))
     return "requests that got no answer hold this node's whole quota for orders";
-  if (context_.awaits_positions && context_.positions->lacks_baseline()) // an idle gate clears its flag late
+  // An idle gate asks for them, and clears its flag, only every few seconds. An order would make it ask at once.
+  constexpr std::chrono::seconds positions_asked_within{10};
+  if (context_.awaits_positions && context_.positions->lacks_baseline() &&
+      now - context_.outside.record->view().since.steady >= positions_asked_within)
     return "the exchange has not told the account's positions yet";
   const auto trouble = context_.orders->records().trouble();
   return trouble.empty() ? trouble : "orders cannot be written down: " + trouble;

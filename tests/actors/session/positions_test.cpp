@@ -183,7 +183,9 @@ SCENARIO("the first order of an account waits until its positions are known") {
 
 SCENARIO("a connection that waits for the account's positions says that it can send no order") {
   desk one;
-  one.world.pass(3s);
+  one.world.pass(8s);
+  CHECK(one.record->view().obstacle.empty());
+  one.world.pass(5s);
   CHECK(one.record->view().obstacle == "the exchange has not told the account's positions yet");
   one.answer_positions();
   one.world.pass(3s);
@@ -192,7 +194,7 @@ SCENARIO("a connection that waits for the account's positions says that it can s
 
 SCENARIO("an idle connection stops waiting for the positions when another connection has read them") {
   desk one;
-  one.world.pass(3s);
+  one.world.pass(13s);
   REQUIRE_FALSE(one.record->view().obstacle.empty());
   auto& shared = *one.context->positions;
   const int other = 0;
