@@ -66,7 +66,8 @@ def an_edit_that_is_cut_to_the_position_is_answered(binaries, venue):
 def an_edit_that_a_fill_overtakes_ends_its_order_and_is_done(binaries, venue):
     with trading(binaries, venue) as (rig, market):
         rig.place("a", lots=5)
-        market.fault("delay", params={"ms": 500})  # so that the edit is sent before the fill is known
+        rig.edit("a", amount=6 * venue.lot)  # only then is it sure that the node may send edits
+        market.fault("delay", params={"ms": 1000})  # so that the edit is sent before the fill is known
         market.fill(FAR, 3 * venue.lot)
         status, answer = patch(rig, "a", amount=2 * venue.lot)
         expect(status == 200 and answer["order"]["state"] == "filled", f"the edit is {status} {answer}")
