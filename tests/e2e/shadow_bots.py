@@ -52,6 +52,8 @@ async def a_key_follows_and_closes_its_own_position(nodes):
 
 
 async def a_plain_post_only_order_rests_inside_the_spread(nodes):
+    # A market that moves can cross the order again while it waits for its credit, and the node tries only three times.
+    nodes.tell_exchange("/market", action="price", instrument=BTC, price="60000", liquidity="1000")
     bot = await Socket.open(nodes, "bot", nodes.key("bot"))
     expect((await bot.buy(post_only=True))["price"] == 50_000, "an order that does not cross is moved")
     await bot.call("private/cancel_all")
