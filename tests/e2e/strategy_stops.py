@@ -153,7 +153,8 @@ async def the_client_reads_profit_margin_and_funding(binaries):
                    f"the node has {account}, and the exchange {books}")
             expect(account.accounts[0].total.initial_margin > 0, f"no margin is used: {account.accounts}")
             expect((await client.stats(name)).funding_rate == Decimal("0.0003"), "the funding rate is wrong")
-            expect((await client.stats(name)).funding_interval_ms == 8 * 3_600_000, "the funding interval is wrong")
+            if hasattr(cafnode.Stats, "funding_interval_ms"):  # the clients of earlier releases run this too
+                expect((await client.stats(name)).funding_interval_ms == 8 * 3_600_000, "the funding interval is wrong")
             await client.subscribe("stats", name)
             expect((await next_event(events, cafnode.Stats)).next_funding_ms, "the funding has no time")
             await client.subscribe("candles", name, period="5m")
