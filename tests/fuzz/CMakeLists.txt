@@ -16,6 +16,7 @@ cafnode_fuzz(etcd_fuzz SOURCES etcd_fuzz.cpp DEPS cafnode::etcd_gateway cafnode:
 if(CAFNODE_FUZZ)
   set(readers actors/risk/position_book.cpp actors/risk/rule_book.cpp control/json_writer.cpp control/request_text.cpp
     control/params.cpp gateway/rpc/credentials.cpp gateway/rpc/request.cpp gateway/rpc/plain_request.cpp
+    actors/risk/outside_rules.cpp
     gateway/shadow/http_input.cpp runtime/net/http_target.cpp runtime/net/signing.cpp runtime/observe/timestamp.cpp)
   list(TRANSFORM readers PREPEND "${PROJECT_SOURCE_DIR}/")
   add_library(gateway_readers STATIC ${readers})
