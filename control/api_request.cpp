@@ -21,7 +21,7 @@ exact_json::value object_in(std::string_view body, std::string& why_not) {
 }
 
 bool is_whole(const exact_json::value& number) {
-  return number.is(json_kind::number) && std::to_string(number.integer()) == number.text;
+  return number.is(json_kind::number) && (number.text == "-0" || std::to_string(number.integer()) == number.text);
 }
 
 } // namespace
@@ -71,7 +71,7 @@ std::string text_field::text(text_kind kind) {
       kind == text_kind::order_id && is_whole(content()) && number >= 0 && number <= numeric_id_max;
   if (!expect(is_numeric_id ? json_kind::number : json_kind::string, "a string with something in it"))
     return {};
-  return reader().text(name_, kind).value_or("");
+  return is_numeric_id ? std::to_string(number) : reader().text(name_, kind).value_or("");
 }
 
 std::string text_field::any_text() {
@@ -101,7 +101,7 @@ std::map<std::string, std::string> map_field::words() {
   for (const auto& member : content().items) {
     if (!member.is_string() && !is_whole(member))
       reader().fail(name_, fmt::format("has a '{}' that is no text and no whole number", shown(member.name)));
-    all[member.name] = member.text;
+    all[member.name] = member.is_string() ? member.text : std::to_string(member.integer());
   }
   return all;
 }
