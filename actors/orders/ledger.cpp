@@ -179,7 +179,7 @@ applied ledger::apply(const command::refused& what) {
     end_unplaced(which, which.may_again && what.may_again ? ending::absent : ending::refused);
     which.may_again = what.may_again;
     if (!what.may_again)
-      outlive_refusal(one, which);
+      on_restore_refused(one, which);
     return true;
   });
 }

@@ -32,7 +32,7 @@ void follow_firing(intent& one, attempt& which, const std::string& order_id, std
   which.standing = is_followed ? standing::open : standing::in_doubt;
 }
 
-void outlive_refusal(intent& one, attempt& refused) {
+void on_restore_refused(intent& one, attempt& refused) {
   const auto rested = std::find_if(one.attempts.rbegin(), one.attempts.rend(),
                                    [](const attempt& each) { return each.is_known() && !each.is_second; });
   if (rested == one.attempts.rend())

@@ -28,7 +28,7 @@ inline constexpr std::chrono::seconds cancel_logged_within{2};
 /// Edits by cancel and place leave so many of a stop's attempts for its restores.
 inline constexpr std::size_t stop_attempts_reserved = 100;
 
-/// Whether this is a report of the stop itself, from before what is known: it has fired since.
+/// True for a stale report: the stop has fired since.
 [[nodiscard]] bool is_before_firing(const attempt& which, const venues::order_report& news) noexcept;
 
 /// This attempt has fired. If it had been given up and placed again, its successor must not fire too.
@@ -40,7 +40,7 @@ void follow_firing(intent& one, attempt& which, const std::string& order_id, std
 /// The exchange has refused for good to take a stop again that had rested. If the market has passed its trigger
 /// meanwhile, its order is placed at once. If it had new terms, it is placed with the old ones. A protective stop is
 /// tried again in any case, unless its position is gone.
-void outlive_refusal(intent& one, attempt& refused);
+void on_restore_refused(intent& one, attempt& refused);
 
 /// Whether the attempt `number`, placed at `at_ms`, follows the cancel of an edit. For a protective stop it may leave
 /// ahead of its record, so that the loss of the log just then leaves no position unguarded.

@@ -33,7 +33,7 @@ std::optional<dated_valuation> account_board::take_valuation() {
   return std::exchange(valuation_, std::nullopt);
 }
 
-void account_board::show(viewer source) {
+void account_board::set_source(viewer source) {
   const std::lock_guard guard{mutex_};
   source_ = std::move(source);
 }

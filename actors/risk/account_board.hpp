@@ -41,7 +41,7 @@ public:
   /// From memory. It reads all open orders, so call it a few times a second at most, and under no lock of a ledger or
   /// of the pools.
   [[nodiscard]] account_view view(const account_query& query = {}) const;
-  void show(viewer source);
+  void set_source(viewer source);
 
   /// Also keeps it wanted. None: it was first asked for a moment ago.
   [[nodiscard]] std::optional<account_report> report_of(const std::string& account, base::time_point now);

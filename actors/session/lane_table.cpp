@@ -9,14 +9,14 @@ namespace cafnode::session {
 
 void lane_table::socket::on_link_ping() {
   if (!std::exchange(has_ping, true))
-    told.on_lane(lane, news::ping);
+    listener.on_lane(lane, news::ping);
 }
 
 void lane_table::socket::on_link_closed(const net::close_info& info) {
   constexpr std::uint16_t not_found = 404;
   is_missing = is_optional && info.cause == net::close_cause::upgrade_refused && info.http_status == not_found;
   end = info;
-  told.on_lane(lane, news::closed);
+  listener.on_lane(lane, news::closed);
 }
 
 void lane_table::reset(std::size_t count) {

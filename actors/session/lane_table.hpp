@@ -12,14 +12,14 @@ public:
   class owner {
   public:
     virtual ~owner() = default;
-    /// A ping is told again only after `took_ping`: a peer that only pings fills no queue.
+    /// A ping is passed on again only after `took_ping`: a peer that only pings fills no queue.
     virtual void on_lane(venues::lane lane, news what) = 0;
     /// As net::ws_link_handler::may_write.
     [[nodiscard]] virtual bool may_write_marked(std::uint64_t mark) = 0;
   };
 
-  /// `told` outlives it.
-  explicit lane_table(owner& told) : owner_{told} {}
+  /// `listener` outlives it.
+  explicit lane_table(owner& listener) : owner_{listener} {}
 
   /// Drops all sockets silently, and makes room for so many lanes.
   void reset(std::size_t count = 0);
@@ -53,18 +53,18 @@ public:
 private:
   struct socket final : net::ws_link_handler {
     socket(owner& to, venues::lane number, const venues::lane_spec& where)
-        : told{to}, lane{number}, name{where.name}, is_optional{where.is_optional} {}
+        : listener{to}, lane{number}, name{where.name}, is_optional{where.is_optional} {}
 
-    void on_link_open() override { told.on_lane(lane, news::opened); }
+    void on_link_open() override { listener.on_lane(lane, news::opened); }
 
-    void on_link_frame() override { told.on_lane(lane, news::frame); }
+    void on_link_frame() override { listener.on_lane(lane, news::frame); }
 
     void on_link_ping() override;
     void on_link_closed(const net::close_info& info) override;
 
-    bool may_write(std::uint64_t mark) override { return told.may_write_marked(mark); }
+    bool may_write(std::uint64_t mark) override { return listener.may_write_marked(mark); }
 
-    owner& told;
+    owner& listener;
     venues::lane lane;
     std::string name;
     bool is_optional;

@@ -152,9 +152,10 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
   const auto accounts = std::make_shared<trading::account_service>(trading::account_inputs{
       name, depot_.clock, depot_.risk, depot_.board, sessions_, strategies_, boards_.pools, depot_.records});
   guard_ = std::make_shared<trading::position_guard>(
-      system, trading::guard_inputs{name, boards_.pools != nullptr, accounts, orders_, strategies_,
-                                    std::move(parts.tell), depot_.board, depot_.clock, boards_.nodes, boards_.master});
-  depot_.risk->accounts().show([known = std::weak_ptr{accounts}](const risk::account_query& query) {
+      system,
+      trading::guard_inputs{name, boards_.pools != nullptr, accounts, orders_, strategies_, std::move(parts.tell),
+                            depot_.board, depot_.clock, boards_.nodes, boards_.master, depot_.records});
+  depot_.risk->accounts().set_source([known = std::weak_ptr{accounts}](const risk::account_query& query) {
     const auto service = known.lock();
     return service ? service->view(query) : risk::account_view{};
   });

@@ -20,6 +20,19 @@ bool is_position_in_question(const session_context& context, const risk::checked
                              [&](const auto& each) { return each.instrument == request.terms.instrument; });
 }
 
+/// Nobody checks a request that goes ahead after this, and the rules may have changed since its first look.
+/// `has_passed`: they have not.
+bool may_skip_log(const session_context& context, const risk::rule_book& rules, const risk::checked_request& request,
+                  bool is_at_home, bool has_passed) {
+  if (is_position_in_question(context, request))
+    return false;
+  if (request.origin.key.empty())
+    return true;
+  if (!is_at_home)
+    return false;
+  return has_passed || (!risk::check_rules(rules, request) && !risk::check_prices(rules, request));
+}
+
 } // namespace
 
 const std::string& risk_check::pool() const {
@@ -121,10 +134,7 @@ risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead
   if (may_go_ahead || counts)
     made.draws = risk::draws_of(request, request.growth);
   auto way = request_way::kind;
-  // Nobody checks it after this, and the rules may have changed since the first look.
-  if (may_go_ahead && !is_position_in_question(context, request) &&
-      (key.empty() ||
-       (counts && (has_passed || (!risk::check_rules(*rules, request) && !risk::check_prices(*rules, request)))))) {
+  if (may_go_ahead && may_skip_log(context, *rules, request, counts, has_passed)) {
     way = permit.way_of(key, request.terms.instrument, risk::needs_of(*rules, request, made.draws),
                         context.orders->latest_record());
     if (way == request_way::ahead &&
