@@ -289,9 +289,10 @@ std::optional<question> account_positions::next(comparer who, base::time_point n
     before_ = own();
     stage_ = stage::has_begun;
     touched_ = now;
-    // The pause lets lists catch up with our fills, and before our first order there are none.
-    skips_pause =
-        (orders_wait || pause_ > pause) && check_.listed_ms() == 0 && before_.sizes.empty() && before_.traded.empty();
+    // The pause lets lists catch up with our fills, and before our first order there are none. What a reduce-only
+    // order has traded is compared twice anyway, so waiting orders need no pause for it.
+    const bool has_traded = !before_.sizes.empty() || !before_.traded.empty();
+    skips_pause = check_.listed_ms() == 0 && (orders_wait || (pause_ > pause && !has_traded));
     if (!skips_pause)
       return std::nullopt;
   }
@@ -313,8 +314,19 @@ std::optional<question> account_positions::next(comparer who, base::time_point n
 bool account_positions::lacks_baseline() const {
   if (check_.listed_ms() != 0)
     return false;
-  const auto ours = own();
-  return ours.sizes.empty() && ours.traded.empty();
+  if (const auto ours = own(); ours.sizes.empty() && ours.traded.empty())
+    return true;
+  bool has_exit = false;
+  bool has_other = false;
+  const auto look = [&](const intent& order) {
+    (order.asked.reduce_only ? has_exit : has_other) = true;
+    return !has_other;
+  };
+  each_ledger([&look](const ledger& book) {
+    if (std::ranges::all_of(book.live(), [&look](const auto& entry) { return look(entry.second); }))
+      book.ended().for_latest(look);
+  });
+  return has_exit && !has_other;
 }
 
 bool account_positions::is_at_it(comparer who) const {

@@ -65,7 +65,7 @@ public:
   /// `orders_wait` for the baseline: it is read without a pause, and soon again if that fails.
   std::optional<question> next(comparer who, base::time_point now, bool orders_wait = false);
 
-  /// Whether the positions were never read, and can still be read before anything of ours is in them.
+  /// Whether the positions were never read, and no order but reduce-only ones can be in them.
   [[nodiscard]] bool lacks_baseline() const;
 
   /// Whether this connection has begun to compare: it asks again after `pause`.

@@ -181,6 +181,21 @@ SCENARIO("the first order of an account waits until its positions are known") {
   CHECK(one.machine().placed.size() == 1);
 }
 
+SCENARIO("a reduce-only order does not wait for the positions, and the next other order still does") {
+  desk one;
+  auto exit = wanted();
+  exit.id = "exit";
+  exit.reduce_only = true;
+  one.ask_gate(exit);
+  one.world.pass(100ms);
+  REQUIRE(one.machine().placed.size() == 1);
+  one.ask_gate(wanted());
+  one.world.pass(1s);
+  CHECK(one.machine().placed.size() == 1);
+  one.answer_positions();
+  CHECK(one.machine().placed.size() == 2);
+}
+
 SCENARIO("a connection that waits for the account's positions says that it can send no order") {
   desk one;
   one.world.pass(8s);
