@@ -221,12 +221,13 @@ step seek_marker(const attempt& which, const evidence& known, std::int64_t neede
 }
 
 /// The old terms in an answer may be the past too. So the look-up that gives an edit up waits for a marker, after one
-/// at the edit's deadline that may show the new terms. A cancel does not wait for that.
+/// at the edit's deadline that may show the new terms. A cancel does not wait for that: the gate cancels an unwanted
+/// order while it is in doubt. Only the reconciler cancels a second attempt, so that one has to be settled first.
 step with_edit_expired(step next, const intent& one, const attempt& which, const evidence& known,
                        const proof_rules& rules) {
   const bool gives_edit_up =
       which.edit && lacks_only_terms(which, known, extra_lag_ms(rules)) && next.from_ms >= which.clear_from_ms;
-  if (!gives_edit_up || !rules.needs_marker || !rules.sends_markers || has_to_go(one, which) ||
+  if (!gives_edit_up || !rules.needs_marker || !rules.sends_markers || (one.is_wanted && has_to_go(one, which)) ||
       known.shown_ms >= next.from_ms || CAFNODE_MUTANT(edit_given_up_by_time))
     return next;
   if (known.looked_up_ms >= which.edit->valid_until_ms || which.has_unknown_edit())

@@ -257,7 +257,7 @@ void block_sweeper::take_open_or_trades(const order_news& news) {
     writer_.tell_refused_query({}, *failed);
   if (const auto* open = std::get_if<venues::orders_listed>(&news.what)) {
     for (const auto& each : open->orders)
-      writer_.learn(each, "query", open->exchange_ms);
+      writer_.learn_listed(each, open->exchange_ms);
     listed_ms_ = open->unreadable == 0 ? core_.context.exchange.ms(core_.now()) : 0;
   } else if (const auto* page = std::get_if<venues::fills_listed>(&news.what);
              page != nullptr && page->unreadable == 0) {

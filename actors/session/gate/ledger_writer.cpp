@@ -227,6 +227,13 @@ bool ledger_writer::learn(const venues::order_report& report, std::string_view s
   return take(report, source, asked_ms, false);
 }
 
+bool ledger_writer::learn_listed(const venues::order_report& report, std::int64_t asked_ms, bool follows_marker) {
+  const auto* known = core_.book().find_attempt(report.label);
+  const bool may_hide_edit = known != nullptr && known->edit && known->clear_from_ms != 0 &&
+                             !orders::is_over(report.state) && !known->edit->is_shown_by(report) && !follows_marker;
+  return learn(report, "query", may_hide_edit ? std::min(asked_ms, known->clear_from_ms - 1) : asked_ms);
+}
+
 void ledger_writer::learn_edited(const venues::order_report& report) {
   take(report, "answer", 0, true);
 }

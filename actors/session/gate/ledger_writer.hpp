@@ -14,6 +14,9 @@ public:
   /// `source` is for the event; `asked_ms` is when a query was answered, by the exchange's clock. False: the report is
   /// nothing new, or not about an order of ours.
   bool learn(const venues::order_report& report, std::string_view source, std::int64_t asked_ms = 0);
+  /// A row of any query. Only the look-up that `follows_marker` gives up an edit in doubt: any other answer with the
+  /// old terms may show the past.
+  bool learn_listed(const venues::order_report& report, std::int64_t asked_ms, bool follows_marker = false);
   /// The answer to an edit.
   void learn_edited(const venues::order_report& report);
   void learn(const venues::fill_report& fill);

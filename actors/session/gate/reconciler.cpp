@@ -87,17 +87,11 @@ bool should_have_been_streamed(const gate_core& core, const venues::order_report
   return !is_same && !core.care.is_unheard(core.book().number_of(report.label));
 }
 
-/// The time that an answer speaks for. An edit in doubt is given up only by the look-up that was planned for that,
-/// since it follows the marker: any other answer with the old terms may show the past.
-std::int64_t time_of_answer(const gate_core& core, const orders::step& asked, const venues::order_report& report,
-                            std::int64_t asked_ms) {
-  const auto* known = core.book().find_attempt(report.label);
-  if (known == nullptr || !known->edit || known->clear_from_ms == 0 || orders::is_over(report.state))
-    return asked_ms;
-  const bool shows_edit = known->edit->is_shown_by(report);
-  const bool is_last_look = asked.label == report.label && asked.ask.kind != orders::question_kind::closed_orders &&
-                            asked.from_ms >= known->clear_from_ms;
-  return shows_edit || is_last_look ? asked_ms : std::min(asked_ms, known->clear_from_ms - 1);
+/// Whether this is the look-up that was planned to give up the order's edit in doubt.
+bool settles_edit(const gate_core& core, const orders::step& asked, const std::string& label) {
+  const auto* known = asked.label == label ? core.book().find_attempt(label) : nullptr;
+  return known != nullptr && asked.ask.kind != orders::question_kind::closed_orders &&
+         asked.from_ms >= known->clear_from_ms;
 }
 
 /// By the exchange's ID.
@@ -321,7 +315,7 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
     const auto asked_ms = orders.exchange_ms != 0 ? orders.exchange_ms : base::to_unix_ms(core_.now().wall);
     const bool was_due = announced_ && should_have_been_streamed(core_, report);
     const bool was_unknown = is_list && !announced_ && core_.book().number_of(report.label) == 0;
-    const bool is_news = writer_.learn(report, "query", time_of_answer(core_, asked.what, report, asked_ms));
+    const bool is_news = writer_.learn_listed(report, asked_ms, settles_edit(core_, asked.what, report.label));
     if (const auto* known = is_list ? core_.book().find_attempt(report.label) : nullptr;
         known != nullptr && known->has_unknown_edit() && known->is_known())
       core_.care.found_open(core_.book().number_of(report.label), asked_ms);

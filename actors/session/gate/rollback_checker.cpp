@@ -293,8 +293,8 @@ bool rollback_checker::take(const order_news& news) {
   if (listed != nullptr && found.mapped().ask.kind == orders::question_kind::open_orders) {
     for (const auto& each : listed->orders)
       if (!check.is_later(core_.book(), each.label))
-        writer_.learn(stage_ == stage::last_pass ? dated_after_copy(each, listed->exchange_ms) : each, "query",
-                      listed->exchange_ms);
+        writer_.learn_listed(stage_ == stage::last_pass ? dated_after_copy(each, listed->exchange_ms) : each,
+                             listed->exchange_ms);
   } else if (listed != nullptr) {
     for (const auto& each : listed->orders)
       if (!check.is_later(core_.book(), each.label))

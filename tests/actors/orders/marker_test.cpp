@@ -254,17 +254,14 @@ SCENARIO("an edit in doubt is given up only after the lists have passed its dead
   const auto clear_from_ms = exchange.book.find_attempt(label)->clear_from_ms;
   REQUIRE(clear_from_ms > fence_ms);
   exchange.lag = 20s;
-  WHEN("the order is wanted") {
-    exchange.run(20s);
-    CHECK(exchange.look_up_from_ms == fence_ms);
-    REQUIRE_FALSE(exchange.markers.empty());
-    CHECK(exchange.markers.front() >= clear_from_ms);
-    exchange.run(12s);
-  }
-  WHEN("the order has to go") {
+  WHEN("the order is wanted") {}
+  WHEN("the order is to be cancelled, and may trade the larger amount until then") {
     exchange.book.apply(command::unwanted{exchange.book.number_of(label), {}});
-    exchange.run(9s);
-    CHECK(exchange.markers.empty());
   }
+  exchange.run(20s);
+  CHECK(exchange.look_up_from_ms == fence_ms);
+  REQUIRE_FALSE(exchange.markers.empty());
+  CHECK(exchange.markers.front() >= clear_from_ms);
+  exchange.run(12s);
   CHECK(exchange.look_up_from_ms == clear_from_ms);
 }
