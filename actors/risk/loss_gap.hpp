@@ -20,6 +20,7 @@ struct loss_gap {
   /// What the scope holds. It can be closed without the flag reduce-only, which spot pairs and combinations lack, and
   /// which the exchange refuses while another key holds more of the other side.
   std::map<position_place, base::numeric> sizes{};
+  bool has_lasted = false; // so long that the resting orders which add to that risk are cancelled too
 };
 
 using loss_gaps = std::map<std::string, loss_gap, std::less<>>; // by scope

@@ -14,6 +14,7 @@ loss_watch::verdict loss_watch::check(const day_loss& lost, base::numeric limit,
   if (is_beyond || now >= restricts_at_) {
     made.gap = lost.gap;
     made.gap->is_whole_scope = is_beyond || lost.gap.is_whole_scope;
+    made.gap->has_lasted = alerts_at_ == base::time_point::max();
   }
   return made;
 }

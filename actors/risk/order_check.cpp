@@ -187,6 +187,27 @@ numeric reserved_of(const checked_request& request, const std::string& scope, re
   return request.reserved({scope, kind == reserve_kind::requests ? std::string{} : request.terms.instrument, kind});
 }
 
+/// Null: the scope's loss limit sees this position, or there is no such limit.
+const loss_gap* gap_at(const rule_book& rules, const loss_gaps& gaps, const std::string& scope,
+                       const position_place& place) {
+  const auto* gap = entry_of(gaps, scope);
+  const auto* limits = entry_of(rules.limits(), scope);
+  const bool is_limited = limits != nullptr && limits->loss;
+  return gap != nullptr && is_limited && (gap->is_whole_scope || gap->positions.contains(place)) ? gap : nullptr;
+}
+
+numeric size_in(const loss_gap& gap, const position_place& place) {
+  const auto* size = entry_of(gap.sizes, place);
+  return size != nullptr ? *size : numeric{};
+}
+
+risk_refusal gap_refusal(const std::string& scope, const loss_gap& gap, const std::string& instrument) {
+  return {refusal_reason::stale_mark,
+          fmt::format("{} is reduce-only{}, since its loss limit lacks {}; that ends when the node has it, or with "
+                      "`cafctl limit set --max-loss off`",
+                      scope_words(scope), gap.is_whole_scope ? "" : " in " + instrument, gap.lacks)};
+}
+
 checked_request changing(request_kind kind, std::string pool, const orders::intent& one) {
   checked_request request{
       kind, std::move(pool), one.origin, one.asked, {}, one.asked.purpose == orders::purpose::hedge};
@@ -302,21 +323,13 @@ verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_
     return std::nullopt;
   const position_place place{request.pool, terms.instrument};
   for (const auto& scope : scopes_of(request.pool, request.origin)) {
-    const auto* gap = entry_of(gaps, scope);
-    const auto* limits = entry_of(rules.limits(), scope);
-    if (gap == nullptr || limits == nullptr || !limits->loss ||
-        !(gap->is_whole_scope || gap->positions.contains(place)))
+    const auto* gap = gap_at(rules, gaps, scope, place);
+    if (gap == nullptr)
       continue;
     auto held = exposure(key_in(scope), terms.instrument);
-    const auto* size = entry_of(gap->sizes, place);
-    held.position = size != nullptr ? *size : numeric{};
-    if (held.at_worst(terms.side) + request.growth <= numeric{})
-      continue;
-    return risk_refusal{refusal_reason::stale_mark,
-                        fmt::format("{} is reduce-only{}, since its loss limit lacks {}; that ends when the node has "
-                                    "it, or with `cafctl limit set --max-loss off`",
-                                    scope_words(scope), gap->is_whole_scope ? "" : " in " + terms.instrument,
-                                    gap->lacks)};
+    held.position = size_in(*gap, place);
+    if (held.at_worst(terms.side) + request.growth > numeric{})
+      return gap_refusal(scope, *gap, terms.instrument);
   }
   return std::nullopt;
 }
@@ -442,6 +455,34 @@ std::vector<orders::command::unwanted> forbidden_orders(const rule_book& rules, 
   for (const auto& [number, one] : book.live())
     if (const auto why = one.is_wanted ? check_resting(rules, pool, one) : std::nullopt)
       cancels.push_back({number, why->note()});
+  return cancels;
+}
+
+std::vector<orders::command::unwanted> orders_in_gaps(const rule_book& rules, const loss_gaps& gaps,
+                                                      const std::string& pool, const orders::ledger& book) {
+  std::vector<orders::command::unwanted> cancels;
+  std::map<std::pair<std::string, std::string>, numeric> closing; // by scope and instrument
+  for (const auto& [number, order] : book.live()) {
+    const auto& terms = order.asked;
+    if (!order.is_wanted || terms.reduce_only || terms.purpose == orders::purpose::hedge ||
+        terms.purpose == orders::purpose::flatten)
+      continue;
+    const position_place place{pool, terms.instrument};
+    for (const auto& scope : scopes_of(pool, order.origin)) {
+      const auto* gap = gap_at(rules, gaps, scope, place);
+      if (gap == nullptr || !gap->has_lasted)
+        continue;
+      const auto closable = terms.side == venues::side::sell ? size_in(*gap, place) : -size_in(*gap, place);
+      if (closable > numeric{} && terms.trigger)
+        continue;
+      auto& kept = closing[{scope, terms.instrument}];
+      if (kept + orders::open_amount(order) > closable) {
+        cancels.push_back({number, gap_refusal(scope, *gap, terms.instrument).note()});
+        break;
+      }
+      kept += orders::open_amount(order);
+    }
+  }
   return cancels;
 }
 

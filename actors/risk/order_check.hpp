@@ -108,7 +108,8 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
 [[nodiscard]] verdict check_unhalted(const rule_book& rules, std::string_view pool, const std::string& key);
 /// The key, its lease, halts, and the size of the order.
 [[nodiscard]] verdict check_rules(const rule_book& rules, const checked_request& request);
-/// Refuses what adds to a risk that a loss limit cannot see. Orders that rest already can be moved and restored.
+/// Refuses what adds to a risk that a loss limit cannot see. Orders that rest can be moved and restored, until
+/// `orders_in_gaps` ends them.
 /// `exposure` has the open orders, which count against what is left to close.
 [[nodiscard]] verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_request& request,
                                  const exposure_source& exposure);
@@ -136,5 +137,10 @@ void count_rate(const rule_book& rules, const checked_request& request, rate_met
 /// The cancels of the wanted orders whose key or lease is gone, or that a halt ends.
 [[nodiscard]] std::vector<orders::command::unwanted> forbidden_orders(const rule_book& rules, std::string_view pool,
                                                                       const orders::ledger& book);
+
+/// The cancels of the orders that add to a risk which a loss limit has not seen for long. The oldest orders that only
+/// close what is held stay, and so do all stops on that side.
+[[nodiscard]] std::vector<orders::command::unwanted>
+orders_in_gaps(const rule_book& rules, const loss_gaps& gaps, const std::string& pool, const orders::ledger& book);
 
 } // namespace cafnode::risk

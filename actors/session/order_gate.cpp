@@ -1,5 +1,6 @@
 #include "actors/session/order_gate.hpp"
 
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/cancels_committed.hpp"
 #include "actors/session/gate/admission_queue.hpp"
 #include "actors/session/gate/outcomes.hpp"
@@ -34,6 +35,19 @@ base::time_point asked_list_turn(const session_context& context, base::time_poin
 /// A gate that was given up may run on for a while beside its successor, on the same ledger.
 bool is_replaced(const session_context& context, const caf::abstract_actor& gate) {
   return context.gate && context.gate->id() != gate.id() && !CAFNODE_MUTANT(replaced_gate_attends);
+}
+
+/// True: there were some.
+bool drop_orders_in_gaps(const gate::gate_core& core, gate::ledger_writer& writer) {
+  const auto& outside = core.context.outside;
+  const auto gaps = outside.risk ? outside.risk->gaps() : nullptr;
+  if (!gaps || (outside.tenure && !outside.tenure->knows_master)) // without the log, the guard's finding may be old
+    return false;
+  const auto& pool = outside.tenure ? outside.tenure->pool : core.context.config.name;
+  const auto cancels = risk::orders_in_gaps(*outside.risk->rules(), *gaps, pool, core.book());
+  for (const auto& cancel : cancels)
+    writer.drop(cancel.intent, cancel.note);
+  return !cancels.empty();
 }
 
 void set_listening(const gate::gate_core& core, bool is_listening) {
@@ -233,6 +247,8 @@ void order_gate::look() {
   parts_->barrier.note_published();
   refresh_counters(); // credits come back while nothing happens
   parts_->positions.learn_found_trades();
+  if (drop_orders_in_gaps(parts_->core, parts_->writer))
+    attend();
   if (!parts_->core.is_live || !parts_->reconciler.is_announced())
     return;
   parts_->stops.look();

@@ -241,11 +241,13 @@ def lose_without_prices(binaries: Path, is_cluster: bool) -> None:
         rig.wait_for_order("entry", "filled", 10)
         move(rig, 56_000)
         wait_for("the loss shows", has_loss)
+        rig.place("resting")
         market.fault("mute_channel", params={"channel": "all"})
         for _ in range(3):  # a price has to grow old, and then to stay so for 15 s
             with contextlib.suppress(failed):
                 wait_for("the old price is told", lambda: rig.events("loss_unknown"))
         expect("lacks a fresh mark price of BTCUSDT" in refusal(rig, "status"), "the status hides it")
+        market.wait_for_book()  # the limit could not see what that bid would lose
         if not is_cluster:  # there it is for the node of the connection to say, which may be a moment behind
             expect("reduce-only in BTCUSDT" in refusal(rig, BLIND_BID), "the position may grow")
         for name in ALL if is_cluster else [TOKYO]:

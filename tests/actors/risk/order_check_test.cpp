@@ -332,4 +332,28 @@ TEST_CASE_FIXTURE(check_fixture, "what a loss limit cannot value is reduce-only,
   CHECK((passes(sell("1")) && !passes(sell("2"))));
 }
 
+TEST_CASE_FIXTURE(check_fixture, "a gap that has lasted ends the resting orders which add to what it hides") {
+  accept(rules, command::set_limits{.scope = "key:maker", .loss = loss_limit{dec("5"), "USD"}});
+  loss_gaps gaps{{"key:maker", {"a fresh mark price of BTC", false, {{"q", "BTC"}}, {{{"q", "BTC"}, dec("2")}}}}};
+  const auto rest = [this](venues::side side, std::string_view amount, auto change) {
+    auto wanted = order(amount);
+    wanted.id = {};
+    wanted.terms.side = side;
+    change(wanted.terms);
+    return book.apply(wanted).intent;
+  };
+  const auto as_it_is = [](orders::order_terms&) {};
+  const auto bid = rest(venues::side::buy, "1", as_it_is);
+  rest(venues::side::sell, "2", as_it_is);
+  const auto second_offer = rest(venues::side::sell, "1", as_it_is);
+  rest(venues::side::sell, "9", [](auto& terms) { terms.reduce_only = true; });
+  rest(venues::side::buy, "9", [](auto& terms) { terms.instrument = "ETH"; });
+  CHECK(orders_in_gaps(rules, gaps, "q", book).empty());
+  gaps.at("key:maker").has_lasted = true;
+  const auto cancels = orders_in_gaps(rules, gaps, "q", book);
+  REQUIRE(cancels.size() == 2);
+  CHECK((cancels[0].intent == bid && cancels[1].intent == second_offer));
+  CHECK(cancels[0].note.starts_with("stale_mark: key maker is reduce-only in BTC"));
+}
+
 } // namespace cafnode::risk
