@@ -105,39 +105,86 @@ numeric percent_of(numeric value, std::int64_t percent) {
 
 /// A hedge against its fill.
 struct valuation {
-  bool is_valued = false; // false: their prices are not in one currency, or the fill's is not known
+  bool is_valued = false; // false: they have neither a currency nor a coin in common, or a price is not known
   std::string waits_for{};
-  numeric hedge{}; // in USD, for a fill of one
+  numeric hedge{}; // for a fill of one
   numeric fill{};
+  std::string unit{}; // with a blank before it; empty: USD
+  bool may_be_small = false;
 
   // With a tenth to spare: a size at the bound must not stop when the two prices part a little.
   [[nodiscard]] bool is_too_large() const { return hedge > percent_of(fill, 110 * times_max); }
 
-  [[nodiscard]] bool is_too_small() const { return percent_of(hedge, 110 * parts_max) < fill; }
+  [[nodiscard]] bool is_too_small() const { return !may_be_small && percent_of(hedge, 110 * parts_max) < fill; }
 };
+
+constexpr auto one_unit = numeric::whole(1);
+
+numeric hedge_of_one(const conf::hedge_size& size, numeric fill_price) {
+  const auto price_if = [&](conf::price_use use) { return size.price == use ? fill_price : one_unit; };
+  return scaled_by(scaled_by(size.times, price_if(conf::price_use::times), size.per), one_unit,
+                   price_if(conf::price_use::per));
+}
+
+bool has_usd_value(const venues::instrument_rules& rules) {
+  return is_priced_in_usd(rules) && !rules.kind.ends_with("combo");
+}
+
+std::string_view base_coin_of(const venues::instrument_rules& rules) {
+  return rules.base_currency.empty() ? coin_of(rules.name) : rules.base_currency;
+}
+
+/// Where a price is a premium, a spread or in another currency, the amounts still say how much of the coin is traded.
+/// The delta of an option or a combination can be any small part of that, so only its user knows a lower bound.
+valuation compare_coins(const venues::instrument_rules& from, numeric fill_price, const venues::instrument_rules& to,
+                        const conf::hedge_size& size, const hedge_market& market) {
+  const auto has_delta = [](const auto& rules) {
+    return rules.kind.starts_with("option") || rules.kind.ends_with("combo");
+  };
+  if (base_coin_of(from) != base_coin_of(to) || (has_delta(to) && to.kind != from.kind) ||
+      (fill_price <= numeric{} && size.price != conf::price_use::none))
+    return {};
+  const auto usd_price = has_usd_value(from) ? fill_price
+                         : has_usd_value(to) ? market.mark.value_or(numeric{})
+                                             : numeric{};
+  const bool has_one_unit = from.is_inverse == to.is_inverse;
+  if (!has_one_unit && usd_price <= numeric{})
+    return {};
+  const auto coins = [&](const venues::instrument_rules& rules, numeric amount) {
+    const auto units = orders::in_units(amount, rules.unit_size);
+    return rules.is_inverse && !has_one_unit ? scaled_by(units, one_unit, usd_price) : units;
+  };
+  return {.is_valued = true,
+          .hedge = coins(to, hedge_of_one(size, fill_price)),
+          .fill = coins(from, one_unit),
+          .unit = from.is_inverse && has_one_unit ? std::string{} : " " + std::string{base_coin_of(from)},
+          .may_be_small = has_delta(from)};
+}
 
 /// The fill counts at its own price, and the hedge at its mark price. In the same coin the fill's price can stand in.
 valuation value_hedge(const venues::instrument_rules& from, numeric fill_price, const venues::instrument_rules& to,
                       const conf::hedge_size& size, const hedge_market& market) {
-  constexpr auto one = numeric::whole(1);
-  const auto has_value = [](const auto& rules) { return is_priced_in_usd(rules) && !rules.kind.ends_with("combo"); };
-  if (!has_value(from) || !has_value(to) || fill_price <= numeric{} || CAFNODE_MUTANT(hedge_unvalued))
+  if (CAFNODE_MUTANT(hedge_unvalued))
+    return {};
+  if (!has_usd_value(from) || !has_usd_value(to))
+    return compare_coins(from, fill_price, to, size, market);
+  if (fill_price <= numeric{})
     return {};
   if (!to.is_inverse && !market.mark && coin_of(from.name) != coin_of(to.name))
     return {false, market.reads_marks ? fmt::format("there is no fresh mark price of {} to value it by", to.name) : ""};
-  const auto worth = [one](const venues::instrument_rules& rules, numeric amount, numeric price) {
-    return scaled_by(orders::in_units(amount, rules.unit_size), rules.is_inverse ? one : price, one);
+  const auto worth = [](const venues::instrument_rules& rules, numeric amount, numeric price) {
+    return scaled_by(orders::in_units(amount, rules.unit_size), rules.is_inverse ? one_unit : price, one_unit);
   };
-  const auto amount =
-      scaled_by(scaled_by(size.times, size.price == conf::price_use::times ? fill_price : one, size.per), one,
-                size.price == conf::price_use::per ? fill_price : one);
-  return {true, {}, worth(to, amount, market.mark.value_or(fill_price)), worth(from, one, fill_price)};
+  return {true,
+          {},
+          worth(to, hedge_of_one(size, fill_price), market.mark.value_or(fill_price)),
+          worth(from, one_unit, fill_price)};
 }
 
 std::string values_text(const valuation& of, const std::string& from, const std::string& to) {
-  return fmt::format("a fill of 1 {} is worth {}, and its hedge in {} would be worth {}: {}", from,
-                     of.fill.rounded(base::decimal::places).to_string(), to,
-                     of.hedge.rounded(base::decimal::places).to_string(),
+  return fmt::format("a fill of 1 {} is worth {}{}, and its hedge in {} would be worth {}{}: {}", from,
+                     of.fill.rounded(base::decimal::places).to_string(), of.unit, to,
+                     of.hedge.rounded(base::decimal::places).to_string(), of.unit,
                      of.is_too_large() ? "more than five times that" : "less than a twentieth");
 }
 

@@ -111,6 +111,23 @@ TEST_CASE_FIXTURE(valuing, "a hedge that cannot be valued is not cut to a limit"
   CHECK(plan("11").waits_for == "the amount is 11, and pool h allows 10");
 }
 
+TEST_CASE_FIXTURE(valuing, "without a price in USD, a hedge in the same coin is compared by its amount") {
+  auto source = *from.find("BTC");
+  source.is_inverse = false;
+  source.base_currency = "ETH";
+  const auto waits_for = [&](std::string kind, std::string_view size) {
+    source.kind = std::move(kind);
+    from = {{source}, true, {}};
+    owing.rule.size = rule_of(size).size;
+    return plan("10").waits_for;
+  };
+  CHECK(waits_for("spot", "amount").empty());
+  CHECK(waits_for("spot", "amount / 100").ends_with("0.01 ETH: less than a twentieth"));
+  CHECK(waits_for("option", "amount / 100").empty()); // that may be its delta
+  CHECK(waits_for("option", "amount * 100").ends_with("100 ETH: more than five times that"));
+  CHECK(waits_for("future_combo", "amount * price").ends_with("99 ETH: more than five times that"));
+}
+
 TEST_CASE_FIXTURE(valuing, "under a collar a hedge is an immediate order inside it") {
   const auto terms = [this](std::int64_t amount) {
     return within_collar(state.tables(), "h", hedge_terms(owing.rule, whole(amount)), market);
