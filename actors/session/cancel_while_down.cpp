@@ -1,8 +1,8 @@
 #include "actors/session/cancel_while_down.hpp"
 
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/session/cancels_committed.hpp"
 #include "actors/session/gate/outcomes.hpp"
-#include "actors/session/messages.hpp"
 #include "runtime/process/tell.hpp"
 
 namespace cafnode::session {
@@ -24,8 +24,8 @@ order_outcome cancel_while_down(const connection_record& connection, const std::
                       : refusal_of(refusal_reason::not_found, "no order has the id or label " + name);
   if (answer.outcome == outcome::refused || !ledger->cancel_later(name, durable, note))
     durable();
-  else if (const auto gate = connection.gate()) // it has come up meanwhile
-    process::tell_anonymous(gate, cancels_written{});
+  else if (const auto gate = connection.gate()) // it is late, or has come up meanwhile: a user's cancel needs no commit
+    process::tell_anonymous(gate, cancels_committed{{known->number}});
   return answer;
 }
 

@@ -106,7 +106,9 @@ foreach(run IN ITEMS binance-232 binance-191 bybit-191 bybit-7338 okx-30 okx-87 
 endforeach()
 add_test(NAME delisting_at_each_node COMMAND caf-chaos accounts --first 7039 --seeds 1)
 add_test(NAME replaced_owner_tells_no_fill COMMAND caf-chaos pools --venue bybit --first 960319 --seeds 1)
-set_tests_properties(delisting_at_each_node replaced_owner_tells_no_fill PROPERTIES LABELS chaos TIMEOUT 600)
+add_test(NAME late_cancel_all_needs_no_master COMMAND caf-chaos pools --venue bybit --first 4100007 --seeds 1)
+set_tests_properties(delisting_at_each_node replaced_owner_tells_no_fill late_cancel_all_needs_no_master
+  PROPERTIES LABELS chaos TIMEOUT 600)
 # A checkpoint has more pieces than there are entries between two. Endless checkpoints would leave the far node behind.
 add_test(NAME large_checkpoint_ends COMMAND caf-chaos stops --venue binance --replay 51 --shrink 0)
 set_tests_properties(large_checkpoint_ends
