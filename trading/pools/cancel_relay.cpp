@@ -10,13 +10,9 @@ namespace cafnode::pool {
 
 namespace {
 
-/// What the tries by a label take with credits to spare. Later ones would only take the credits of a marker.
-constexpr std::chrono::seconds label_tries_span{8};
-
 /// The gate of a session that is logged in and stays; else null.
 caf::actor gate_that_cancels(const berth& one) {
-  const auto phase = one.is_stopping ? session::phase::draining : one.record->view().phase;
-  return phase == session::phase::reconciling || phase == session::phase::live ? one.record->gate() : caf::actor{};
+  return one.is_stopping ? caf::actor{} : session::gate_that_cancels(*one.record);
 }
 
 } // namespace
@@ -92,7 +88,7 @@ bool cancel_relay::is_withdrawn(std::string_view connection, std::uint64_t inten
 
 bool cancel_relay::is_gone(std::string_view connection, std::uint64_t intent) const {
   const auto* one = find(connection, intent);
-  return one != nullptr && (one->is_over || one->retry.is_final);
+  return one != nullptr && (one->is_over || one->tries.is_gone());
 }
 
 void cancel_relay::settle() {
@@ -171,7 +167,7 @@ void cancel_relay::tick() {
     follow(name, watched);
     relay(name, watched);
     for (auto& [number, order] : watched.orders)
-      show(name, number, order, !order.is_over && !order.retry.is_final);
+      show(name, number, order, !order.is_over && !order.tries.is_gone());
   }
   std::erase_if(watched_, [](const auto& each) { return each.second.orders.empty(); });
   std::erase_if(unlogged_, [this](const auto& each) {
@@ -230,25 +226,13 @@ void cancel_relay::follow(const std::string& connection, watched_connection& wat
     else if (!was_over)
       oldest_ended = std::min(oldest_ended, one.since);
     if (one.is_over)
-      one.handed = nullptr;
+      one.tries.withdraw();
     if (is_settled)
       show(connection, at->first, one, false);
     at = is_settled ? watched.orders.erase(at) : std::next(at);
   }
   if (oldest_ended <= oldest_left)
     watched.progress_at = at_.now();
-}
-
-void cancel_relay::collect_result(unwanted_order& one) const {
-  const auto result = one.handed ? one.handed->result.load() : session::cancel_result::pending;
-  if (!one.handed || (result == session::cancel_result::pending && at_.now() - one.handed_at < answer_patience))
-    return;
-  if (result == session::cancel_result::gone)
-    one.may_have_fired = one.handed->is_stop;
-  if (result != session::cancel_result::pending && !(result == session::cancel_result::gone && one.may_have_fired))
-    one.retry.note(result, !one.handed->order_id.empty() || at_.now() - one.since > label_tries_span, at_.now());
-  ++one.turn;
-  one.handed = nullptr;
 }
 
 void cancel_relay::relay(const std::string& connection, watched_connection& watched) {
@@ -258,8 +242,8 @@ void cancel_relay::relay(const std::string& connection, watched_connection& watc
   const bool is_remote = at_.tables().connections.at(connection).node != at_.inputs.node;
   std::size_t handed = 0;
   for (auto& [number, one] : watched.orders) {
-    collect_result(one);
-    handed += one.handed ? 1 : 0;
+    one.tries.collect(one.since, answer_patience, now);
+    handed += one.tries.is_under_way() ? 1 : 0;
   }
   std::optional<std::vector<caf::actor>> gates;
   for (auto& [number, one] : watched.orders) {
@@ -274,28 +258,21 @@ void cancel_relay::relay(const std::string& connection, watched_connection& watc
     // An owner that the log has not told may be cut off, although it still counts as heard.
     const bool is_left_to_owner =
         is_able && !(is_unlogged && is_remote) && now - std::max(one.since, watched.progress_at) < owner_patience;
-    if (one.is_over || one.handed || handed >= handed_max || is_left_to_owner || CAFNODE_MUTANT(cancel_needs_owner))
+    if (one.is_over || one.tries.is_under_way() || handed >= session::cancel_tries::under_way_max || is_left_to_owner ||
+        CAFNODE_MUTANT(cancel_needs_owner))
       continue;
     const auto& logged = live.at(number);
     if (is_over(connection, logged)) // it may lie beyond those that are followed
       continue;
     const auto order = latest_of(connection, logged)->report;
-    if (auto target = order.label + ' ' + order.order_id; std::exchange(one.target, target) != target)
-      one.retry = {};
-    if (!one.retry.is_due(now))
+    if (!one.tries.is_due(order, now))
       continue;
     if (!gates)
       gates = gates_for(connection);
     if (gates->empty())
       continue;
-    one.handed = std::make_shared<session::relayed_cancel>();
-    one.handed->instrument = logged.asked.instrument;
-    one.handed->order_id = one.may_have_fired && order.trigger ? std::string{} : order.order_id;
-    one.handed->label = order.label;
-    one.handed->is_stop = order.trigger && !one.may_have_fired;
-    one.handed_at = now;
+    one.tries.send(logged.asked.instrument, order, *gates, now);
     ++handed;
-    process::tell(at_.self, (*gates)[one.turn % gates->size()], session::relay_cancel{one.handed});
   }
 }
 

@@ -2,7 +2,7 @@
 
 #include "actors/pool/plan/cancel_bound.hpp"
 #include "actors/pool/tenancy.hpp"
-#include "actors/session/relayed_cancel.hpp"
+#include "actors/session/cancel_tries.hpp"
 
 namespace cafnode::pool {
 
@@ -18,8 +18,6 @@ public:
   static constexpr std::chrono::milliseconds log_patience{500};
   /// Then a cancel without an answer goes to the next session.
   static constexpr std::chrono::milliseconds answer_patience = cancel_answer_patience;
-  /// Cancels that the sessions of this node hold for one connection at a time.
-  static constexpr std::size_t handed_max = 64;
 
   /// Of a connection's unwanted orders that the log shows as open, a tick asks the sessions about so many of the
   /// oldest.
@@ -66,12 +64,7 @@ private:
     bool is_over = false;             // its latest attempt
     bool is_shown = false;            // in the picture
     std::uint64_t logged_at_tick = 0; // the last at which the log had it as unwanted
-    std::string target{};             // the label and the ID that `retry` speaks of
-    session::cancel_retry retry{};
-    bool may_have_fired = false; // the exchange has no such stop, so the next try is for the order that it has made
-    std::shared_ptr<session::relayed_cancel> handed{};
-    base::time_point handed_at{};
-    std::size_t turn = 0; // among the sessions
+    session::cancel_tries tries{};
   };
 
   struct watched_connection {
@@ -91,7 +84,6 @@ private:
   void adopt(const std::string& connection, const orders::ledger& book);
   void follow(const std::string& connection, watched_connection& watched);
   void relay(const std::string& connection, watched_connection& watched);
-  void collect_result(unwanted_order& one) const;
   void show(const std::string& connection, std::uint64_t intent, unwanted_order& order, bool is_waiting);
 
   keeper_context& at_;
