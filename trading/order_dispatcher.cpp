@@ -1,5 +1,6 @@
 #include "trading/order_dispatcher.hpp"
 
+#include "actors/orders/kept_ledger.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/pool/pool_messages.hpp"
 #include "actors/session/asked_again.hpp"
@@ -62,6 +63,26 @@ std::string timeout_text(const shared_call<Order>& call, const session::connecti
                          call->deadline.count());
   }
   return fmt::format("the order gate did not answer within {} ms", call->deadline.count());
+}
+
+/// Stands in for a connection that has this order and is no longer configured. Null: there is none.
+std::shared_ptr<session::connection_record> deserted_holder(const service_inputs& inputs, const std::string& connection,
+                                                            const std::string& order) {
+  if (!inputs.records)
+    return nullptr;
+  const auto& ledgers = inputs.records->ledgers_of(connection);
+  const auto configured = ledgers.empty() ? nullptr : inputs.board->find(connection);
+  const auto current = configured ? configured->orders() : nullptr;
+  const auto has_order = [&order](const orders::kept_ledger* ledger) { return ledger->book().number_of(order) != 0; };
+  if (current ? ledgers.size() == 1 || has_order(current.get())
+              : inputs.pools && inputs.pools->read([&](const auto& picture) { return picture.knows(connection); }))
+    return nullptr;
+  const auto found = std::ranges::find_if(ledgers, has_order);
+  if (found == ledgers.end())
+    return nullptr;
+  auto holder = std::make_shared<session::connection_record>(connection, std::string{}, std::string{});
+  holder->set_orders({inputs.records, *found});
+  return holder;
 }
 
 } // namespace
@@ -148,6 +169,8 @@ void order_dispatcher::dispatch(const shared_call<session::edit_order>& call) {
 void order_dispatcher::dispatch(const shared_call<session::cancel_order>& call) {
   if (const auto at = now(); at.steady >= call->asked.steady + call->deadline / 2) // a cancel is never too old
     call->asked = at;
+  if (const auto deserted = deserted_holder(*inputs_, call->target, call->order.name))
+    return cancel_while_down(call, deserted);
   const auto connection = route(call);
   if (connection && !connection->gate() && connection->orders())
     cancel_while_down(call, connection);

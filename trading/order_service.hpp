@@ -17,6 +17,10 @@ namespace cafnode::observe {
 class registry;
 } // namespace cafnode::observe
 
+namespace cafnode::orders {
+class order_records;
+} // namespace cafnode::orders
+
 namespace cafnode::process {
 class home;
 } // namespace cafnode::process
@@ -38,6 +42,7 @@ struct service_inputs {
   std::shared_ptr<const cluster::cluster_board> nodes{}; // likewise
   process::home* home = nullptr;                         // the trading thread; null where none is bound
   observe::registry* metrics = nullptr; // null: requests are not counted; it outlives their completions
+  std::shared_ptr<const orders::order_records> records{}; // of the node's own connections; may be null
 };
 
 /// The one way in for orders of a node, for the gateway, the control API and the simulation. It takes each request to

@@ -60,29 +60,25 @@ risk::cancel_counts cancel_forbidden_orders(const own_rules_inputs& inputs) {
   if (rules->halts().empty() && (inputs.is_clustered || (rules->keys().empty() && rules->positions().rows().empty())))
     return {};
   risk::cancel_counts counts;
-  for (const auto& connection : inputs.board->all()) {
-    const auto ledger = is_of_pool(*connection) ? nullptr : connection->orders();
-    const auto gate = connection->gate();
-    // Without a gate nobody takes cancels in, and each sweep would write them again. The next gate restores none of
-    // them.
-    if (!ledger || !gate)
-      continue;
-    std::vector<std::pair<std::string, std::string>> cancels; // labels and notes
-    ledger->read([&](const orders::ledger& book) {
-      const auto latest = inputs.risk->rules();
-      for (auto& each : risk::forbidden_orders(*latest, connection->name(), book)) {
-        const auto& one = book.live().at(each.intent);
-        counts.add(*latest, connection->name(), one);
-        cancels.emplace_back(one.latest().report.label, std::move(each.note));
-      }
-    });
-    if (cancels.empty())
-      continue;
-    for (const auto& [label, note] : cancels)
-      ledger->cancel_later(
-          label, [] {}, note);
-    process::tell_anonymous(gate, session::cancels_written{});
-  }
+  const auto cancel_in = [&](const orders::kept_ledger& ledger) {
+    const std::string connection{ledger.connection()};
+    const auto& book = ledger.book();
+    const auto cancels = risk::forbidden_orders(*rules, connection, book);
+    for (const auto& cancel : cancels) {
+      const auto& order = book.live().at(cancel.intent);
+      counts.add(*rules, connection, order);
+      ledger.cancel_later(
+          order.latest().report.label, [] {}, cancel.note);
+    }
+    return !cancels.empty();
+  };
+  for (const auto& connection : inputs.board->all())
+    if (const auto ledger = is_of_pool(*connection) ? nullptr : connection->orders(); ledger && cancel_in(*ledger))
+      if (const auto gate = connection->gate()) // without one, the relay takes the cancels in
+        process::tell_anonymous(gate, session::cancels_written{});
+  if (inputs.records)
+    for (const auto& ledger : deserted_ledgers(*inputs.records, *inputs.board))
+      cancel_in(*ledger);
   return counts;
 }
 
@@ -262,7 +258,8 @@ base::duration own_rules::tick() {
     if (profits_)
       profits_->store_overdue();
   }
-  return has_more_reports ? 1ms : rules_.leases().empty() ? idle_tick : lease_tick;
+  const bool is_relaying = relay_.tick(*records_, *inputs_.board, now);
+  return has_more_reports ? 1ms : rules_.leases().empty() && !is_relaying ? idle_tick : lease_tick;
 }
 
 std::size_t own_rules::cancel_forbidden() {

@@ -5,6 +5,7 @@
 #include "actors/session/board.hpp"
 #include "actors/session/order_messages.hpp"
 #include "runtime/observe/event.hpp"
+#include "trading/own_cancel_relay.hpp"
 
 #include <functional>
 #include <memory>
@@ -49,7 +50,7 @@ public:
   /// The node stops. Without a cluster no lease outlives it, so their orders are cancelled while that can be done.
   void end_leases();
 
-  /// Ends the leases that have run out. Gives the time until the next call.
+  /// Ends the leases that have run out, and relays cancels. Gives the time until the next call.
   base::duration tick();
 
 private:
@@ -74,6 +75,7 @@ private:
   std::shared_ptr<orders::order_records> records_; // those of the inputs, or empty ones
   risk::rule_book rules_;                          // without a cluster
   std::shared_ptr<profit_notes> profits_;          // null: see `profits_of`
+  own_cancel_relay relay_;
   std::string stored_;
   base::time_point sweep_due_{};
 };

@@ -201,6 +201,7 @@ void account_positions::write_down(bool is_due) {
 }
 
 void account_positions::join(const kept_ledger& ledger) {
+  deserted_.erase(ledger.name());
   if (std::find(ledgers_.begin(), ledgers_.end(), &ledger) != ledgers_.end())
     return;
   ledgers_.push_back(&ledger);
@@ -251,6 +252,12 @@ bool account_positions::give_to_retired(const venues::fill_report& trade) {
       records_->learn_for(kept->name(), trade);
     return owner_of(trade, kept->book(), trade.at_ms) == owner::ledger;
   });
+}
+
+void account_positions::give_to_deserted(const venues::order_report& report) {
+  if (report.state == venues::order_state::cancelled && report.cause() == venues::cancel_cause::user)
+    for (const auto& ledger : deserted_)
+      records_->learn_for(ledger, report);
 }
 
 // -- comparing --------------------------------------------------------------------------------------------------------

@@ -51,6 +51,12 @@ public:
   /// gives such fills to their ledgers. In a cluster only an owner may, so there they count as trades by others.
   void set_retired(std::set<std::string, std::less<>> pools) { retired_ = std::move(pools); }
 
+  /// Until a connection joins with this ledger, the other connections tell it of the cancels that they hear.
+  void note_deserted(const std::string& ledger) { deserted_.insert(ledger); }
+
+  /// A report from the account's stream that the ledger of its own connection has not taken.
+  void give_to_deserted(const venues::order_report& report);
+
   // -- comparing: asked again and again by each live connection -------------------------------------------------------
 
   using comparer = const void*; // names a connection
@@ -97,6 +103,8 @@ public:
   /// Those of the account's connections.
   [[nodiscard]] std::vector<const kept_ledger*> ledgers() const;
 
+  [[nodiscard]] bool has_ledger(std::string_view name) const { return members_.contains(name); }
+
   /// The names of all connections that the account has had.
   [[nodiscard]] std::set<std::string> connections() const;
 
@@ -130,6 +138,7 @@ private:
   std::vector<const kept_ledger*> ledgers_;
   std::set<std::string, std::less<>> members_; // names of all ledgers that the account ever had
   std::set<std::string, std::less<>> retired_;
+  std::set<std::string, std::less<>> deserted_; // ledgers whose orders other connections cancel
   position_check check_;
   std::int64_t noted_ms_ = 0;
   bool was_listed_ = false;

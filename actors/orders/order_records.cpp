@@ -200,6 +200,17 @@ void order_records::learn_for(std::string_view ledger, const venues::fill_report
     known->second->learn_alone(fill);
 }
 
+void order_records::learn_for(std::string_view ledger, const venues::order_report& report) {
+  const auto known = open_.find(ledger);
+  if (known != open_.end() && known->second->book().find_attempt(report.label) != nullptr)
+    known->second->apply(command::reported{report});
+}
+
+void order_records::take_wishes() {
+  for (const auto& [name, ledger] : open_)
+    ledger->take_wishes();
+}
+
 std::string order_records::note(std::string_view name) const {
   return on_trading_thread([&] {
     const auto found = found_->notes().find(name);

@@ -131,6 +131,12 @@ public:
   /// Gives the ledger of this name a fill that no connection hears for it.
   void learn_for(std::string_view ledger, const venues::fill_report& fill);
 
+  /// Likewise for the report of an order that the ledger knows.
+  void learn_for(std::string_view ledger, const venues::order_report& report);
+
+  /// See kept_ledger::take_wishes.
+  void take_wishes();
+
   // -- notes ----------------------------------------------------------------------------------------------------------
 
   /// What was last written under this name, by whichever process; empty: nothing was.

@@ -169,8 +169,7 @@ void depot::tell_deserted(const session_context& left) const {
   constexpr std::size_t told_max = 100;
   for (const auto& one : left.orders->live_after(0, told_max))
     left.notify(fact::order_alarm{one.latest().report.label, one.latest().report.order_id}, inputs_.clock->now(),
-                "its connection was taken out of the configuration: manage the order at the exchange, or add the "
-                "connection again");
+                "its connection was taken out of the configuration: cancel the order, or add the connection again");
 }
 
 void depot::forget_unwanted() {

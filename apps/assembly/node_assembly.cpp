@@ -146,8 +146,9 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
       system, egress_part_inputs{depot_, sessions_, boards_.pools, aside_, name, std::move(parts.tell_egress)},
       first_config_);
   sessions_->want(session::wanted_of(first_config_), 1);
-  orders_ = std::make_shared<trading::order_service>(
-      system, trading::service_inputs{name, depot_.board, boards_.pools, boards_.nodes, parts.trading, metrics_});
+  orders_ = std::make_shared<trading::order_service>(system, trading::service_inputs{name, depot_.board, boards_.pools,
+                                                                                     boards_.nodes, parts.trading,
+                                                                                     metrics_, depot_.records});
   strategies_ = std::make_shared<trading::strategy_service>(own, orders_, depot_.risk, boards_.pools, *depot_.clock);
   const auto accounts = std::make_shared<trading::account_service>(trading::account_inputs{
       name, depot_.clock, depot_.risk, depot_.board, sessions_, strategies_, boards_.pools, depot_.records});
@@ -179,7 +180,8 @@ gateway::gateway_service& assembled_node::open_gateway(gateway_parts parts) {
   const auto& config = first_config_;
   // With a dispatcher of its own, the gateway's orders do not wait for a restart of the other one.
   gateway_orders_ = std::make_shared<trading::order_service>(
-      system_, trading::service_inputs{config.name, depot_.board, boards_.pools, boards_.nodes, parts.home, metrics_});
+      system_, trading::service_inputs{config.name, depot_.board, boards_.pools, boards_.nodes, parts.home, metrics_,
+                                       depot_.records});
   gateway::gateway_inputs inputs{config.name,
                                  std::move(parts.version),
                                  config.gateway,

@@ -50,21 +50,30 @@ reading<cancel_all_request> read_cancel_all(const api_call& call) {
   return wanted;
 }
 
-/// What no request can cancel: the orders of connections that were taken out of the configuration.
-std::vector<std::string> deserted_warnings(const node_views& views, const cancel_all_request& wanted) {
+/// Cancels the orders of removed connections where their account has another connection, and gives warnings. The
+/// request does not wait for these orders: no connection looks them up, so one that has ended earlier stays unknown.
+std::vector<std::string> cancel_deserted(const node_views& views, const cancel_all_request& wanted) {
   std::vector<std::string> warnings;
-  for (const auto& each : order_holders(views)) {
-    if (!each.is_gone() || !wanted.pool.empty() || (!wanted.connection.empty() && !each.is_called(wanted.connection)))
+  for (const auto& holder : order_holders(views)) {
+    if (!holder.is_gone() || !wanted.pool.empty() ||
+        (!wanted.connection.empty() && !holder.is_called(wanted.connection)))
       continue;
-    const auto count = each.orders->read([&wanted](const orders::ledger& book) {
-      return std::ranges::count_if(book.live(), [&wanted](const auto& one) {
-        return wanted.filter.matches(one.second) && orders::may_live(one.second);
-      });
+    const bool can_cancel = has_stand_in(views, holder);
+    const auto count = holder.orders->read([&](const orders::ledger& book) {
+      std::size_t matching = 0;
+      for (const auto& [number, order] : book.live()) {
+        if (!wanted.filter.matches(order) || !orders::may_live(order))
+          continue;
+        ++matching;
+        if (can_cancel && order.is_wanted && !wanted.only_waits)
+          holder.orders->cancel_later(order.latest().report.label, [] {});
+      }
+      return matching;
     });
     if (count != 0)
-      warnings.push_back(fmt::format("{} is no longer configured, and {} of its orders may live: cancel them at the "
-                                     "exchange",
-                                     each.connection, count));
+      warnings.push_back(
+          fmt::format("{} is no longer configured, and {} of its orders may live: {}", holder.connection, count,
+                      can_cancel ? "another connection of its account cancels them" : "cancel them at the exchange"));
   }
   return warnings;
 }
@@ -126,7 +135,7 @@ void ask_cancel_all(api_call& call, bool only_waits) {
   if (!deadline || !wanted)
     return call.fail(order_refusal(deadline ? wanted.fault() : deadline.fault()));
   wanted.value().only_waits = only_waits;
-  auto warnings = deserted_warnings(call.views, wanted.value());
+  auto warnings = cancel_deserted(call.views, wanted.value());
   auto typo = only_waits ? std::string{} : typo_warning(call.views, wanted.value().filter.instrument);
   call.actions.orders->cancel_all(
       std::move(wanted).value(), deadline.value(),

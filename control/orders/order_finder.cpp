@@ -127,10 +127,13 @@ reading<held_order> find_order_in_care(const node_views& views, const std::strin
     if (auto holder = holder_of_waiting(order_holders(views), name))
       return held_order{std::move(*holder), {}};
   if (found && found.value().holder.is_gone())
-    return base::failure{api_fault{409, "no_connection",
-                                   fmt::format("{} was taken out of the configuration, and nobody can reach its orders",
-                                               found.value().holder.connection),
-                                   "cancel it at the exchange, or add the connection to the configuration again"}};
+    return base::failure{
+        api_fault{409, "no_connection",
+                  fmt::format("{} was taken out of the configuration, and nobody looks after its orders",
+                              found.value().holder.connection),
+                  has_stand_in(views, found.value().holder)
+                      ? "`cafctl order cancel` cancels it through another connection of its account"
+                      : "cancel it at the exchange, or add the connection to the configuration again"}};
   return found;
 }
 

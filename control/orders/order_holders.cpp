@@ -2,9 +2,9 @@
 
 #include "actors/orders/order_records.hpp"
 #include "control/pools/pool_orders.hpp"
+#include "trading/own_cancel_relay.hpp"
 
 #include <algorithm>
-#include <set>
 
 namespace cafnode::control {
 
@@ -22,12 +22,7 @@ order_holder gone_holder(std::shared_ptr<const orders::kept_ledger> orders) {
 std::vector<std::shared_ptr<const orders::kept_ledger>> deserted(const node_views& views) {
   if (!views.records)
     return {};
-  std::set<const orders::kept_ledger*> looked_after;
-  for (const auto& record : views.board->all())
-    looked_after.insert(record->orders().get());
-  auto all = views.records->opened();
-  std::erase_if(all, [&](const auto& each) { return looked_after.contains(each.get()); });
-  return all;
+  return trading::deserted_ledgers(*views.records, *views.board);
 }
 
 } // namespace
@@ -43,6 +38,12 @@ std::vector<order_holder> order_holders(const node_views& views) {
     std::ranges::sort(all, {}, &order_holder::place);
     return all;
   });
+}
+
+bool has_stand_in(const node_views& views, const order_holder& holder) {
+  return holder.is_gone() && orders::on_trading_thread([&] {
+           return !trading::connections_of_account(*views.records, *views.board, *holder.orders).empty();
+         });
 }
 
 std::size_t deserted_orders(const node_views& views) {

@@ -26,6 +26,9 @@ struct order_holder {
 /// All of them, by their places.
 [[nodiscard]] std::vector<order_holder> order_holders(const node_views& views);
 
+/// Whether the holder is gone, and another connection of its account can cancel its orders.
+[[nodiscard]] bool has_stand_in(const node_views& views, const order_holder& holder);
+
 /// How many orders that may live nobody looks after.
 [[nodiscard]] std::size_t deserted_orders(const node_views& views);
 

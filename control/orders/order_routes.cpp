@@ -58,13 +58,15 @@ session::on_outcome answer_with(std::shared_ptr<net::http_reply> reply, std::str
 
 /// Hands an order to the order service, once its connection and deadline are known to be right.
 template<class Method, class Order>
-void forward(api_call& call, Method method, const std::string& connection, Order order, std::string warning = {}) {
+void forward(api_call& call, Method method, const std::string& connection, Order order, std::string warning = {},
+             bool is_deserted = false) {
   if (!call.actions.orders)
     return call.fail(no_orders);
   const auto deadline = read_deadline(call.request);
   if (!deadline)
     return call.fail(order_refusal(deadline.fault()));
-  if (!connection.empty() && call.views.board->find(connection) == nullptr && !is_pooled(call.views, connection))
+  if (!is_deserted && !connection.empty() && call.views.board->find(connection) == nullptr &&
+      !is_pooled(call.views, connection))
     return call.fail(order_refusal(no_such_connection(connection)));
   std::invoke(method, *call.actions.orders, connection, std::move(order), deadline.value(),
               answer_with(call.reply, connection, std::move(warning), std::is_same_v<Order, session::cancel_order>));
@@ -76,6 +78,16 @@ reading<std::string> connection_with(const node_views& views, const std::string&
   if (!found && ((found.fault().code != "not_found" && found.fault().code != "behind") || !has_pools(views)))
     return base::failure{found.fault()};
   return found && found.value().holder.pool.empty() ? found.value().holder.connection : std::string{};
+}
+
+/// The removed connection that has this order, if another connection of its account can cancel it.
+std::optional<std::string> deserted_connection_with(const node_views& views, const std::string& connection,
+                                                    const std::string& name) {
+  if (deserted_orders(views) == 0)
+    return std::nullopt;
+  const auto found = find_order(views, connection, name);
+  return found && has_stand_in(views, found.value().holder) ? std::optional{found.value().holder.connection}
+                                                            : std::nullopt;
 }
 
 /// A caller who gives a key means that key's order. An operator's order may have the same ID.
@@ -153,7 +165,10 @@ void delete_orders(api_call& call) {
   const auto name = ledger_name(call.views, id.value());
   if (const auto fault = why_not_of_key(call, connection.value(), name))
     return call.fail(order_refusal(*fault));
-  if (connection.value().empty()) {
+  const auto deserted = deserted_connection_with(call.views, connection.value(), name);
+  if (deserted) {
+    connection = *deserted;
+  } else if (connection.value().empty()) {
     const auto found = connection_with(call.views, name);
     if (!found)
       return call.fail(order_refusal(found.fault()));
@@ -162,7 +177,7 @@ void delete_orders(api_call& call) {
   session::cancel_order order;
   order.name = name;
   order.waits_at_most = session::order_wait_max;
-  forward(call, &trading::order_service::cancel, connection.value(), std::move(order));
+  forward(call, &trading::order_service::cancel, connection.value(), std::move(order), {}, deserted.has_value());
 }
 
 } // namespace cafnode::control

@@ -1,5 +1,6 @@
 #include "actors/session/gate/ledger_writer.hpp"
 
+#include "actors/orders/account_positions.hpp"
 #include "actors/orders/ended_stops.hpp"
 #include "actors/orders/ledger_change.hpp"
 #include "actors/orders/legs.hpp"
@@ -298,8 +299,11 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
 }
 
 void ledger_writer::learn_streamed(const venues::order_report& report) {
-  if (!learn(report, "stream"))
-    witness(core_, report);
+  if (learn(report, "stream"))
+    return;
+  witness(core_, report);
+  if (core_.context.positions != nullptr)
+    core_.context.positions->give_to_deserted(report);
 }
 
 void ledger_writer::learn_streamed(const venues::fill_report& fill) {

@@ -111,7 +111,8 @@ ORDER = Object(
     Field("placed_ms", INTEGER, "Unix time at which the node took the order"),
     optional("key", TEXT, "the key of the strategy that placed the order; absent for other orders"),
     optional("strategy_label", TEXT, "the strategy's own label, which the exchange never sees; present with `key`"),
-    Field("deserted", BOOLEAN, "its connection was removed, so an edit or a cancel returns 409"))
+    Field("deserted", BOOLEAN, "its connection was removed, so an edit returns 409. So does a cancel, unless the "
+          "account has another connection"))
 
 ORDER_WITH_ATTEMPTS = Object(
     "order_with_attempts", "An order with its attempts and fills.",
