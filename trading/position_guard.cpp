@@ -121,6 +121,7 @@ private:
 
   caf::behavior behave() override {
     take_over();
+    targets_.recall_unlogged(now());
     look();
     return {[this](const guard_work& work) {
       if (work.run)

@@ -15,6 +15,10 @@ class cluster_board;
 class master_board;
 } // namespace cafnode::cluster
 
+namespace cafnode::orders {
+class order_records;
+} // namespace cafnode::orders
+
 namespace cafnode::session {
 class board;
 } // namespace cafnode::session
@@ -49,6 +53,7 @@ struct guard_inputs {
   const base::clock_source* clock = nullptr;
   std::shared_ptr<const cluster::cluster_board> nodes{}; // both are null without a cluster
   std::shared_ptr<const cluster::master_board> master{};
+  std::shared_ptr<orders::order_records> notes{}; // of the node's own journal; may be null
 };
 
 /// Watches the loss limits and the exits, and works on the targets that the rules give to this node. It also books

@@ -1,9 +1,11 @@
 #include "trading/target_runner.hpp"
 
-#include "actors/orders/position_table.hpp"
+#include "actors/orders/order_records.hpp"
 #include "actors/risk/account_board.hpp"
+#include "actors/risk/rule_codec.hpp"
 #include "actors/session/board.hpp"
 #include "actors/session/messages.hpp"
+#include "runtime/base/record_codec.hpp"
 #include "runtime/process/tell.hpp"
 #include "trading/account_service.hpp"
 #include "trading/order_service.hpp"
@@ -16,6 +18,8 @@ namespace cafnode::trading {
 namespace {
 
 constexpr auto stop_slippage = base::numeric::whole(1); // percent, for each try
+
+constexpr std::string_view flattens_note = "unlogged flattens";
 
 void ignore_outcome(const session::order_outcome& /*outcome*/) {}
 
@@ -87,7 +91,50 @@ void target_runner::expect(const risk::command::flatten& wanted, std::uint64_t a
                                       target_memory::unlogged_flatten{wanted, after, now.steady + request_max});
 }
 
+void target_runner::recall_unlogged(base::moment now) {
+  stored_ = inputs_.notes ? inputs_.notes->note(flattens_note) : std::string{};
+  std::vector<std::string> commands;
+  std::vector<std::uint64_t> afters;
+  base::record_reader{stored_}(commands, afters);
+  for (std::size_t place = 0; place < std::min(commands.size(), afters.size()); ++place) {
+    const auto command = risk::read_command(commands[place]);
+    const auto* wanted = command ? std::get_if<risk::command::flatten>(&*command) : nullptr;
+    if (wanted == nullptr || memory_.unlogged.contains(wanted->scope))
+      continue;
+    if (wanted->at_ms >= base::to_unix_ms(now.wall - recalled_within))
+      expect(*wanted, afters[place], now);
+    else if (inputs_.tell)
+      inputs_.tell(
+          {0,
+           now,
+           std::string{risk::happened::flatten_failed},
+           wanted->scope,
+           fmt::format("{} ended before the log had this flatten, and gives it up after {} minutes: look at the "
+                       "positions, and flatten again",
+                       inputs_.node, recalled_within.count()),
+           {},
+           {}});
+  }
+}
+
+void target_runner::store_unlogged() {
+  std::vector<std::string> commands;
+  std::vector<std::uint64_t> afters;
+  for (const auto& [scope, flatten] : memory_.unlogged) {
+    commands.push_back(risk::written(flatten.wanted));
+    afters.push_back(flatten.after);
+  }
+  std::string note;
+  if (!commands.empty())
+    base::record_writer{note}(commands, afters);
+  if (!inputs_.notes || std::exchange(stored_, note) == note)
+    return;
+  inputs_.notes->write_note(std::string{flattens_note}, std::move(note));
+  static_cast<void>(inputs_.notes->sync_notes());
+}
+
 void target_runner::advance(base::moment now) {
+  store_unlogged();
   auto runs = std::exchange(memory_.runs, {});
   auto accounts = std::exchange(memory_.accounts, {});
   is_hurried_ = false;

@@ -41,6 +41,9 @@ public:
   static constexpr std::chrono::milliseconds request_max{4'000};
   static constexpr std::size_t closing_orders_max = 64; // without an answer
 
+  /// After a restart an older flatten is given up: its scope may have been resumed elsewhere, and have new positions.
+  static constexpr std::chrono::minutes recalled_within{15};
+
   /// Makes a completion for any thread, which runs on the guard's.
   using completion_maker = std::function<session::on_outcome(session::on_outcome)>;
 
@@ -51,6 +54,9 @@ public:
 
   /// The flatten stands from now on, also if the log does not take it.
   void expect(const risk::command::flatten& wanted, std::uint64_t after, base::moment now);
+
+  /// Takes up the flattens that an earlier run of the node could not write to the log.
+  void recall_unlogged(base::moment now);
 
   void advance(base::moment now);
   void watch_exits(const risk::holdings& with_stops, const risk::heard_marks& marks, base::moment now);
@@ -73,12 +79,14 @@ private:
   void advance(risk::account_close& closing, const risk::holdings& held, base::moment now) const;
   void take_over(const risk::flatten_rule& rule, const risk::holdings& held, base::moment now) const;
   void advance_unlogged(const risk::holdings& held, base::moment now);
+  void store_unlogged();
   void send_order(const risk::closing_order& wanted, std::uint64_t number, const std::string& id);
 
   const guard_inputs& inputs_;
   completion_maker here_;
   target_memory memory_;
   std::set<risk::position_place> busy_;
+  std::string stored_; // the note of the unlogged flattens
   std::uint64_t orders_sent_ = 0;
   bool is_hurried_ = false;
 };

@@ -96,6 +96,12 @@ void order_router::ask_own(pool_request wanted, std::string preferred, on_answer
   supersede_older(one, false);
 }
 
+void order_router::store_kept_cancels() {
+  if (at_.picture.has_caught_up) // before that their orders cannot be found, and their time would run out
+    std::erase_if(stored_.recalled(), [this](const auto& cancel) { return keep_cancel(cancel.first, cancel.second); });
+  stored_.store(kept_);
+}
+
 bool order_router::keep_cancel(const std::string& target, const std::string& name) {
   const std::pair key{target, name};
   if (is_stopping_ || kept_.size() >= kept_cancels_max || drops_cancels())
@@ -530,13 +536,13 @@ bool order_router::outlasts_answer(job& one, const std::string& why) {
   }
   if (!keep_cancel(one.wanted.target, cancel->name))
     return false;
-  finish(one, answer_of(request_end::unknown,
-                        fmt::format("{}: it is not known what has become of {}. {}, and goes on trying while it runs{}",
-                                    why, cancel->name,
-                                    relay_.is_gone(one.connection, one.intent)
-                                        ? "The exchange says that it is not open; this node has kept the cancel"
-                                        : "This node has kept the cancel",
-                                    without_master())));
+  finish(one,
+         answer_of(request_end::unknown,
+                   fmt::format("{}: it is not known what has become of {}. {}, and goes on trying{}", why, cancel->name,
+                               relay_.is_gone(one.connection, one.intent)
+                                   ? "The exchange says that it is not open; this node has kept the cancel"
+                                   : "This node has kept the cancel",
+                               without_master())));
   return true;
 }
 

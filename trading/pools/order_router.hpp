@@ -3,6 +3,7 @@
 #include "trading/pools/cancel_relay.hpp"
 #include "trading/pools/order_desk.hpp"
 #include "trading/pools/peer_directory.hpp"
+#include "trading/pools/stored_cancels.hpp"
 #include "trading/pools/wait_list.hpp"
 
 namespace cafnode::pool {
@@ -34,6 +35,9 @@ public:
   void ask(pool_request wanted, on_answer done);
   /// Of the cluster itself. An order goes to `preferred` if that takes it.
   void ask_own(pool_request wanted, std::string preferred, on_answer done);
+  /// Has the kept cancels outlive the process, and takes up those of an earlier run.
+  void store_kept_cancels();
+
   /// Tries a cancel until the order's owner or the log has it. False: too many are kept.
   bool keep_cancel(const std::string& target, const std::string& name);
   /// The pools and IDs of the strategies' orders that are still on their way, and could rest behind this cancel.
@@ -133,7 +137,8 @@ private:
   wait_list<base::time_point> for_time_;                  // of the next try
   std::set<std::pair<std::string, std::uint64_t>> edits_; // the names of orders, and the jobs that edit them
   by_name<std::uint32_t> in_flight_;                      // tries without an answer, by connection
-  std::set<std::pair<std::string, std::string>> kept_;    // the targets and names of kept cancels
+  cancel_names kept_;
+  stored_cancels stored_{at_.inputs.notes};
   bool is_stopping_ = false;
   by_name<std::string> incumbents_; // by pool
 };

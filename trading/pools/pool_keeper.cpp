@@ -224,6 +224,7 @@ void pool_keeper::tick() {
   parts_->is_woken->store(false); // in case that call was lost
   parts_->desk.tick();
   parts_->relay.tick();
+  parts_->router.store_kept_cancels();
   parts_->overdue.tick();
   parts_->news.tick();
   parts_->rules.tick();
