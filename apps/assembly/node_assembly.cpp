@@ -254,6 +254,20 @@ caf::actor assembled_node::start() {
   return started->child;
 }
 
+void assembled_node::end_strategies() {
+  if (boards_.pools)
+    return;
+  if (gateway_)
+    run_on_gateway_([this] { gateway_->drain(); });
+  strategies_->end_own_leases();
+}
+
+bool assembled_node::is_flattening() const {
+  const auto rules = depot_.risk->rules();
+  return !boards_.pools && std::ranges::any_of(rules->standing_targets(),
+                                               [](const auto& target) { return !target.second->is_overdue(); });
+}
+
 void assembled_node::stop() {
   if (gateway_) {
     run_on_gateway_([this] { gateway_->drain(); }); // so that no request comes after the service has closed

@@ -68,6 +68,11 @@ public:
 
   /// Starts the supervisor trees, and gives the root of the exchanges; null: it could not be started.
   [[nodiscard]] caf::actor start();
+  /// Without a cluster, before `stop`: sends the strategies away and ends their leases, which starts the flattens that
+  /// their keys ask for. No other node would carry those out.
+  void end_strategies();
+  /// Whether such a node still works on a flatten that is not overdue.
+  [[nodiscard]] bool is_flattening() const;
   /// Asks all but the tree to end. Strategies are sent away first, and the configuration takes back what it has begun.
   void stop();
 

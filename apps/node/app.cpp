@@ -361,8 +361,13 @@ exit_code running_node::end(news why) {
     log.error("the supervisor tree gave up: the node ends");
   if (chaos_)
     chaos_->close(); // what is frozen could not end
+  core_->end_strategies();
+  const auto within = why == news::asked ? drain / 2 : std::chrono::milliseconds{};
+  const auto waited = wait_while([this] { return core_->is_flattening(); }, within);
+  if (core_->is_flattening())
+    log.error("the node stops before a flatten is done, and goes on with it at its next start: look at the positions");
   core_->stop();
-  const auto report = host_->end_processes(std::move(root_), drain);
+  const auto report = host_->end_processes(std::move(root_), drain - waited);
   for (const auto& label : report.killed)
     log.warn("did not end in time and was killed", {observe::kv("actor", label)});
   for (const auto& label : report.stuck)

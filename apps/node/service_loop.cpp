@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <ctime>
 #include <memory>
+#include <thread>
 
 namespace cafnode::node {
 
@@ -102,6 +103,14 @@ news serve_until_end(const service_parts& node, ending_bell& bell, const std::fu
   const std::chrono::microseconds stop_within = node.drain.load() + stop_margin;
   state->manager.send(fmt::format("STOPPING=1\nSTATUS=draining\nEXTEND_TIMEOUT_USEC={}", stop_within.count()));
   return what;
+}
+
+std::chrono::milliseconds wait_while(const std::function<bool()>& is_busy, std::chrono::milliseconds within) {
+  constexpr std::chrono::milliseconds look_every{10};
+  std::chrono::milliseconds waited{};
+  for (; waited < within && is_busy(); waited += look_every)
+    std::this_thread::sleep_for(look_every);
+  return std::min(waited, within);
 }
 
 } // namespace cafnode::node

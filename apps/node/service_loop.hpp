@@ -25,4 +25,7 @@ struct service_parts {
 /// probe has passed the control thread, the root supervisor and every I/O thread.
 [[nodiscard]] news serve_until_end(const service_parts& node, ending_bell& bell, const std::function<void()>& reload);
 
+/// Blocks the main thread for at most `within`. Gives how long it has waited.
+std::chrono::milliseconds wait_while(const std::function<bool()>& is_busy, std::chrono::milliseconds within);
+
 } // namespace cafnode::node
