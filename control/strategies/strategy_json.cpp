@@ -9,6 +9,7 @@
 #include "control/generated/node.hpp"
 #include "control/generated/strategies.hpp"
 #include "control/orders/order_holders.hpp"
+#include "runtime/cluster/cluster_board.hpp"
 
 #include <fmt/format.h>
 
@@ -207,6 +208,16 @@ std::vector<std::string> risk_troubles(const node_views& views) {
     all.push_back(fmt::format("{} uncertain: only reduce-only orders pass there until `cafctl position set`",
                               count == 1 ? "a limited position is" : fmt::format("{} limited positions are", count)));
   return all;
+}
+
+std::vector<std::string> unreached_nodes(const cluster::cluster_board* nodes) {
+  std::vector<std::string> warnings;
+  if (const auto view = nodes != nullptr ? nodes->latest() : nullptr)
+    for (const auto& row : view->rows)
+      if (!row.is_self && !cluster::is_heard(row.state) && row.state != cluster::member_state::left)
+        warnings.push_back(row.about.node + " is not reached. It sends no order to a pool, but if it runs and has "
+                                            "connections of its own, give the halt there too");
+  return warnings;
 }
 
 } // namespace cafnode::control

@@ -26,4 +26,8 @@ struct halt_lists {
 /// Where money is at risk until a person acts, in sentences.
 [[nodiscard]] std::vector<std::string> risk_troubles(const node_views& views);
 
+/// The warnings of a halt of all. A node's own connections need no master, so they trade on while it is cut off.
+/// `nodes` may be null.
+[[nodiscard]] std::vector<std::string> unreached_nodes(const cluster::cluster_board* nodes);
+
 } // namespace cafnode::control

@@ -343,7 +343,11 @@ void post_halt(api_call& call) {
   if (const auto fault = why_no_partial_halt(call, *wanted))
     return call.fail(*fault);
   wanted->rule.at_ms = base::to_unix_ms(call.views.clock->now().wall);
-  change_rules(call, std::move(*wanted));
+  const auto respond = [nodes = wanted->scope == risk::all_scope ? call.views.cluster
+                                                                 : nullptr](const api::rule_change& change) {
+    return api::to_json(api::halt_result{.base = change, .warnings = unreached_nodes(nodes.get())});
+  };
+  change_rules(call, std::move(*wanted), respond);
 }
 
 void post_resume(api_call& call) {

@@ -127,6 +127,11 @@ NEW_KEY = Object(
 
 LIMIT_CHANGE = Object("limit_change", "The result of a change of limits.", LIMIT_WARNINGS, base=RULE_CHANGE)
 
+HALT_RESULT = Object(
+    "halt_result", "The result of a halt.",
+    Field("warnings", ListOf(TEXT), "names each node that is not reached, since its own connections may trade on"),
+    base=RULE_CHANGE)
+
 RESUME_RESULT = Object(
     "resume_result", "The result of a resume.",
     Field("was_halted", BOOLEAN, "this node knew of a halt of exactly that scope"),
@@ -251,7 +256,7 @@ AREA = Area("Strategies and limits", (
                 "limits stay. A limit must be above zero, and `\"off\"` lifts it. An instrument that the exchanges do "
                 f"not list gets 404. A higher or lifted limit gets 409 if it {CROSSES}."),
     Route("POST /api/v1/halt", "stop", "post_halt", "Halts the trading of a key, of a pool or of all.",
-          {200: RULE_CHANGE}, query=(TIMEOUT,), body=HALT_REQUEST,
+          {200: HALT_RESULT}, query=(TIMEOUT,), body=HALT_REQUEST,
           notes="Give exactly one of `key`, `pool` and `all`. The [halt](../guides/risk.md#halts) replaces an earlier "
                 "halt of that scope. A halt with `reduce_only` or `keep_orders` needs the scope `operate`, because it "
                 "could replace a stricter halt. A halt that gets 504 "
