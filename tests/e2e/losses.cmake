@@ -10,6 +10,9 @@ cafnode_script_test(protection ${CAFNODE_CLIENT_PYTHON}
   EXTENDED a_stop_shrinks_on_the_other_exchanges a_cluster_closes_an_earlier_holding
     a_node_without_a_majority_closes_the_account a_stop_follows_on_the_other_exchanges
     a_moved_stop_needs_no_majority_once_the_old_one_is_gone)
+cafnode_script_test(unreached_orders ${CAFNODE_CLIENT_PYTHON}
+  EXTENDED another_connection_cancels_on_the_other_exchanges a_former_name_on_the_other_exchanges_and_in_a_cluster
+    a_flatten_without_a_master_outlives_its_node a_halt_names_a_node_that_it_has_not_reached)
 add_test(NAME bad_day COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/bad_day.py"
                               --bin $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(bad_day PROPERTIES LABELS "e2e;full" TIMEOUT 400 RUN_SERIAL TRUE) # the demo takes its usual ports
