@@ -742,6 +742,10 @@ export interface Halt {
   local: boolean;
 }
 
+export interface HaltResult extends RuleChange {
+  warnings: string[];
+}
+
 export interface HeartbeatCounts {
   asked: number;
   answered: number;
