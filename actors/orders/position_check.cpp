@@ -117,6 +117,18 @@ bool must_catch_up(position_check::line& of, const std::vector<unknown_trade>& t
   return true;
 }
 
+/// A position that is dated after the list which showed it has changed before the exchange's clock was set back. The
+/// trade of that date is in the baseline, and must not stand between the trades that have followed it.
+void date_into_baseline(std::vector<unknown_trade>& trades, const position_check::line& of) {
+  if (of.baseline_ms == 0 || of.held_since_ms <= of.baseline_ms)
+    return;
+  for (auto& trade : trades)
+    if (!trade.is_ours && trade.at_ms > of.baseline_ms && trade.at_ms <= of.held_since_ms &&
+        trade.at_ms >= of.held_since_ms - position_dated_within_ms)
+      trade.at_ms = of.baseline_ms;
+  std::ranges::stable_sort(trades, {}, &unknown_trade::at_ms);
+}
+
 /// The trades of others that make up a change, wherever they stand among those that have explained none yet.
 std::vector<unknown_trade> find_untold(std::vector<unknown_trade> trades, numeric change,
                                        const position_check::line& of, std::int64_t from_ms) {
@@ -256,6 +268,7 @@ position_finding position_check::explain(const std::string& instrument, std::vec
   std::ranges::stable_sort(trades, {}, &unknown_trade::at_ms);
   if (must_catch_up(of, trades, trades_from_ms(instrument), latest_fill, listed_ms_))
     return found;
+  date_into_baseline(trades, of);
   return explain_by(of, std::move(trades), std::move(found));
 }
 

@@ -84,6 +84,22 @@ SCENARIO("lists from before the trade that made the baseline raise no alarm") {
   }
 }
 
+SCENARIO("a trade that is dated after the baseline which has it explains no later change") {
+  desk one;
+  const auto listed_ms = one.at_ms;
+  const auto changed_ms = listed_ms + 2500; // the exchange's clock was set back in between
+  one.check.compare({}, {size(100), listed_ms, [](std::string_view) { return true; }, {}, {{perpetual, changed_ms}}},
+                    {});
+  const std::vector<unknown_trade> trades{
+      {"t2", whole(-21), listed_ms + 1000}, {"t1", whole(100), changed_ms}, {"t3", whole(23), listed_ms + 5000}};
+  auto found = verdict::open;
+  for (int comparisons = 0; comparisons < 5 && found == verdict::open; ++comparisons) {
+    one.compare(102, {}, {});
+    found = one.is_doubted() ? one.explain(trades).what : verdict::open;
+  }
+  CHECK(found == verdict::others);
+}
+
 SCENARIO("where we have neither fills nor orders, all that the account holds is from before") {
   desk one;
   one.compare(100, {}, {});
