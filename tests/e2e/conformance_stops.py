@@ -1,5 +1,6 @@
 """Conformance: stops rest at the exchange, outlive their node, and fire once."""
 import contextlib
+import dataclasses
 import shutil
 from decimal import Decimal
 
@@ -33,7 +34,13 @@ def wait_for_stops(market, *triggers):
 def expect_closed_by(rig, name):
     expect(rig.wait_for_order(name, "filled", 1)["fired"], "the stop is not shown as fired")
     expect(len(fired := rig.market.log("stop_fired")) == 1, f"not one stop has fired: {fired}")
-    expect(len(fills := rig.market.log("order_filled")) == 2, f"the fills are not one entry and one exit: {fills}")
+    fills, traded = rig.market.log("order_filled"), {}
+    for each in fills:  # an order trades in parts if the market's best order is smaller
+        order = each["side"], each["order_id"]
+        traded[order] = traded.get(order, 0) + Decimal(each["fill_amount"])
+    lot = rig.venue.lot
+    expect([(side, amount) for (side, _), amount in traded.items()] == [("buy", lot), ("sell", lot)],
+           f"the fills are not one entry and one exit of a lot each: {fills}")
 
 
 def wait_for_alarm(rig, words):
@@ -143,6 +150,13 @@ def a_stop_fires_during_a_takeover(binaries, venue):
         rig.kill(victim)
         move(rig, BELOW)
         expect_closed_by(rig, "loss")
+        return rig.market.log("order_filled")
+
+
+@scenario(is_basic=True, needs=lambda venue: venue.entry.get("bybit") == {"category": "inverse"})
+def a_stop_that_trades_in_parts_during_a_takeover_counts_each_once(binaries, venue):
+    fills = a_stop_fires_during_a_takeover(binaries, dataclasses.replace(venue, lot=Decimal(600)))  # makers quote 500
+    expect(sum(each["side"] == "sell" for each in fills) > 1, f"the stop has traded in one part: {fills}")
 
 
 @stop_scenario
