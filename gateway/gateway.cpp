@@ -225,6 +225,8 @@ void gateway::tick() {
       std::exchange(was_current_, is_current) && !is_current)
     close_all(close_code::elsewhere, "this node has lost touch with the cluster: go to another", true);
   context.stalls.note(context.loop.now());
+  if (const auto stream = context.is_in_cluster() ? context.stream() : nullptr)
+    context.stalls.note_place({stream->id(), stream->last({})}, !context.sockets.empty());
   context.ring_order_followers();
   if (context.loop.make_link) {
     read_accounts(context);

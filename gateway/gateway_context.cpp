@@ -2,6 +2,8 @@
 
 #include "trading/strategy_service.hpp"
 
+#include <set>
+
 namespace cafnode::gateway {
 
 namespace {
@@ -54,6 +56,22 @@ on_read gateway_context::telling_of_leverage(std::string scope, const std::strin
       publish({0, clock->now(), std::string{risk::happened::leverage_set}, scope, cause, {}, {}});
     done(said);
   };
+}
+
+std::vector<orders::order_view> gateway_context::orders_from_before_pause(const std::string& key) const {
+  const auto all = stream();
+  const auto place = stalls.place_before_pause();
+  const auto since =
+      all && all->id() == place.stream ? all->after({}, place.number, orders::order_stream::events_kept) : std::nullopt;
+  if (!since)
+    return {};
+  std::set<std::string_view> changed;
+  for (const auto& each : *since)
+    if (!each->fill)
+      changed.insert(each->order.order_id);
+  auto found = all->snapshot(key).orders;
+  std::erase_if(found, [&changed](const orders::order_view& each) { return changed.contains(each.order_id); });
+  return found;
 }
 
 void gateway_context::ring_order_followers() {

@@ -69,6 +69,12 @@ struct gateway_context {
   /// Null: this node has not caught up with the log.
   [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const { return risk->stream(); }
 
+  [[nodiscard]] bool is_in_cluster() const noexcept { return inputs.names.pools != nullptr; }
+
+  /// The key's live orders that this node had before its last pause, and that nobody has changed since. So none of them
+  /// was placed by a client that had left this node. Empty if the stream no longer shows what has happened since.
+  [[nodiscard]] std::vector<orders::order_view> orders_from_before_pause(const std::string& key) const;
+
   /// The orders may have changed: the hub asks their followers at its next turn.
   void ring_order_followers();
   /// Topics have changed.

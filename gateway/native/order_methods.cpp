@@ -340,6 +340,23 @@ void cancel(native_call& call) {
                                  call.state->is_early);
 }
 
+/// Its client may have gone on at another node, and a cancel of all orders would take what it has placed there. A
+/// client that still waits repeats a request whose outcome is unknown.
+void cancel_older_orders(const native_call& call, const trading::cancel_all_request& wanted, milliseconds timeout) {
+  auto& context = call.context();
+  for (const auto& each : context.orders_from_before_pause(call.key().name)) {
+    orders::intent like;
+    like.asked = each.terms;
+    like.origin.key = each.key;
+    if (const auto pool = context.names.pool_of(each.connection);
+        wanted.filter.matches(like) && (wanted.connection.empty() || wanted.connection == pool))
+      context.orders.cancel(pool, orders::keyed_id(each.id, each.key), timeout, [](const session::order_outcome&) {});
+  }
+  auto partial = session::refusal_of(refusal_reason::expired, stall_watch::partial_cancel_text);
+  partial.outcome = session::outcome::in_doubt;
+  call.respond(base::failure{native_error(partial)});
+}
+
 void cancel_all(native_call& call) {
   trading::cancel_all_request wanted;
   wanted.filter = {call.in.text("instrument", text_kind::instrument).value_or(""), read_side(call.in), call.key().name};
@@ -349,6 +366,9 @@ void cancel_all(native_call& call) {
   if (call.is_faulty() || (named && !call.pool(named)))
     return;
   wanted.connection = named.value_or(""); // the name of a pool stands for its connections
+  if (call.context().is_in_cluster() &&
+      (call.socket->is_request_stale() || (!call.socket->is_open() && call.socket->may_be_left())))
+    return cancel_older_orders(call, wanted, timeout);
   const auto unlisted =
       call.context().names.is_unlisted(call.key(), wanted.filter.instrument) ? wanted.filter.instrument : "";
   call.context().orders.cancel_all(std::move(wanted), timeout, [respond = call.respond, unlisted](const auto& report) {

@@ -218,6 +218,26 @@ bool needs_single_cancels(const shadow_call& call, const order_selection& chosen
          std::ranges::any_of(call.context.placements.of_key(call.key->name), is_stop, &open_placement::order);
 }
 
+/// Whether its bot may have gone on at another node while this one stood still.
+bool may_be_overtaken(const shadow_call& call) {
+  auto& context = call.context;
+  return context.is_in_cluster() &&
+         (call.socket ? call.socket->is_request_stale() : context.stalls.may_have_waited_long(context.loop.now()));
+}
+
+/// Spares what the bot has placed at another node meanwhile.
+void cancel_older_orders(const shadow_call& call, const std::vector<order_view>& known) {
+  auto& context = call.context;
+  std::set<std::string_view> meant;
+  for (const auto& each : known)
+    meant.insert(each.order_id);
+  for (const auto& each : context.orders_from_before_pause(call.key->name))
+    if (meant.contains(each.order_id))
+      context.orders.cancel(context.names.pool_of(each.connection), orders::keyed_id(each.id, each.key),
+                            answer_patience, [](const session::order_outcome&) {});
+  response_to(call, {}, {}).fail_unknown(stall_watch::partial_cancel_text);
+}
+
 /// Deribit's type `all` names stops, so it takes protective ones too.
 void cancel_many(shadow_call& call) {
   const auto chosen = read_selection(call);
@@ -235,6 +255,8 @@ void cancel_many(shadow_call& call) {
     call.in.fail("instrument_name", "is not listed by the exchange");
   if (call.is_faulty(true))
     return;
+  if (may_be_overtaken(call))
+    return cancel_older_orders(call, known);
   const auto count = std::make_shared<cancel_count>(call, known, is_detailed);
   std::set<std::string> instruments;
   const bool is_by_id = needs_single_cancels(call, chosen);

@@ -63,7 +63,8 @@ cafnode_script_test(chain ${CAFNODE_CLIENT_PYTHON})
 cafnode_script_test(strategy_failover ${CAFNODE_CLIENT_PYTHON}
   EXTENDED two_nodes_share_the_last_room a_lease_ends_with_its_node a_halt_outlives_the_cluster
            the_client_leaves_a_frozen_node the_client_renews_only_for_a_live_loop
-           the_client_is_current_and_cancels_without_a_majority)
+           the_client_is_current_and_cancels_without_a_majority
+           a_thawed_node_spares_newer_orders_from_an_old_cancel_all)
 cafnode_check(tree.soak_can_fail ${Python3_EXECUTABLE} scripts/soak_test.py)
 add_test(NAME soak_trial
   COMMAND ${CAFNODE_CLIENT_PYTHON} "${PROJECT_SOURCE_DIR}/scripts/soak.py" --trial --bin $<TARGET_FILE_DIR:caf-node>)

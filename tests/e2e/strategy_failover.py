@@ -13,6 +13,7 @@ import tempfile
 import time
 from decimal import Decimal
 
+import shadow_client
 from direct_pool import DIRECT
 from gateway_rig import BTC, Socket, check_async, eventually, trading_nodes
 from master import says
@@ -317,6 +318,36 @@ async def a_thawed_node_drops_what_its_client_has_given_up(binaries):
                 expect("error" in answer and answer["error"]["data"]["reason"] == "expired", f"{answer}")
 
 
+async def a_thawed_node_spares_newer_orders_from_an_old_cancel_all(binaries):
+    for way in ("waiting", "left", "bot"):
+        with trading_nodes(binaries) as nodes:
+            secret, frozen = nodes.key("bot"), others(nodes.master())[0]
+            other = others(frozen)[0]
+            connections = nodes.ctl("pool show quotes")["connections"]
+            for name in (each["name"] for each in connections if each["node"] == frozen):
+                await asyncio.to_thread(nodes.ctl, f"conn move {name} {other} --timeout 15s")
+            new = await Socket.open(nodes.url(other), "bot", secret, lease_ms=30_000)
+            old = await (shadow_client.Socket.open(nodes, "bot", secret, at=frozen) if way == "bot"
+                         else Socket.open(nodes.url(frozen), "bot", secret, lease_ms=30_000))
+            await new.place("older", amount=10)
+            await asyncio.sleep(0.5)  # the other node reads of it
+            nodes.signal(frozen, signal.SIGSTOP)
+            os.waitid(os.P_PID, nodes.processes[frozen].pid, os.WSTOPPED)
+            method = "private/cancel_all" if way == "bot" else "order.cancel_all"
+            await old.wire.send(json.dumps({"id": 99, "method": method, "params": {}}))
+            if way == "left":
+                old.wire.transport.close()
+            await new.place("newer", amount=20)
+            await asyncio.sleep(0.4 if way == "left" else 1.1)  # the length of the freeze
+            nodes.signal(frozen, signal.SIGCONT)
+            await eventually("the older order goes", lambda: all(each["amount"] != 10 for each in nodes.book()))
+            await asyncio.sleep(1)  # for a cancel that must not come
+            expect([each["amount"] for each in nodes.book()] == [20], f"{way}: the newer order is gone")
+            if way != "left":
+                answer = json.loads(await old.wire.recv())
+                expect("repeat the request" in str(answer.get("error")), f"{way}: the answer is {answer}")
+
+
 async def an_edit_does_not_hurry_its_order_into_a_cancel_all(binaries):
     with trading_nodes(binaries, changes=DIRECT) as nodes:
         secret = nodes.key("bot")
@@ -339,4 +370,5 @@ if __name__ == "__main__":
         the_client_leaves_a_frozen_node, the_client_renews_only_for_a_live_loop,
         the_client_reads_the_account_and_the_market, the_client_is_current_and_cancels_without_a_majority,
         no_request_overtakes_an_order, a_thawed_node_drops_what_its_client_has_given_up,
+        a_thawed_node_spares_newer_orders_from_an_old_cancel_all,
         an_edit_does_not_hurry_its_order_into_a_cancel_all, the_example_quotes_through_the_loss_of_a_region])
