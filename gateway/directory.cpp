@@ -269,6 +269,16 @@ bool directory::is_unlisted(const risk::strategy_key& key, const std::string& in
   });
 }
 
+std::vector<orders::fill> directory::fills_of(const orders::order_view& order) const {
+  const auto ledger = ledger_of(order.connection);
+  if (!ledger)
+    return {};
+  return ledger->read([&order](const orders::ledger& book) {
+    const auto one = book.peek(book.number_of(book.labels().first_label(order.order_id)));
+    return one ? one->fills : std::vector<orders::fill>{};
+  });
+}
+
 std::optional<orders::order_view> directory::find_by_order_id(std::string_view order_id) const {
   std::vector<std::string> connections{std::string{order_id.substr(0, order_id.find('.'))}};
   if (order_id.find('.') == std::string_view::npos) // a direct label has only a code of its connection

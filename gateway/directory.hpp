@@ -97,6 +97,8 @@ public:
   /// Whether it is certain that no exchange of the key has that instrument. False for an empty name.
   [[nodiscard]] bool is_unlisted(const risk::strategy_key& key, const std::string& instrument);
   [[nodiscard]] std::optional<orders::order_view> find_by_order_id(std::string_view order_id) const;
+  /// The order's fills that its ledger has now, by their trade IDs.
+  [[nodiscard]] std::vector<orders::fill> fills_of(const orders::order_view& order) const;
   /// The key's orders among the latest that are over, the newest first. All orders, if `key` is empty.
   [[nodiscard]] std::vector<orders::order_view> ended_orders(const std::string& pool, std::string_view key) const;
   /// The protective stops that an operator has placed for this key in the pools where a halt holds it.

@@ -50,10 +50,10 @@ struct order_response {
   void succeed(const order_view& view) const {
     json_writer out;
     if (is_bare) {
-      write_deribit_order(out, view);
+      write_deribit_order(out, view, deribit_average(*context, view));
       return respond(std::move(out).take());
     }
-    write_deribit_order(out.open_object().key("order"), view);
+    write_deribit_order(out.open_object().key("order"), view, deribit_average(*context, view));
     out.key("trades").open_array();
     for (const auto& each : fills_of(view))
       if (!earlier_trades.contains(each->fill->what.trade_id))

@@ -91,6 +91,9 @@ void touch_socket(gateway_context& context, const risk::strategy_key& key, const
 /// "future", "option" and so on.
 [[nodiscard]] std::string_view kind_of_name(std::string_view instrument);
 
+/// The order's average price as Deribit reckons it: that of an inverse future is the harmonic mean of its fills.
+[[nodiscard]] numeric deribit_average(const gateway_context& context, const orders::order_view& order);
+
 /// Which orders a channel or a query means.
 struct order_selection {
   std::string instrument{}; // these three: empty for any

@@ -150,7 +150,7 @@ public:
       doubted_.insert(order.order_id);
   }
 
-  std::string operator()(const orders::order_event& event) {
+  std::string order_message(const gateway_context& context, const orders::order_event& event) {
     if (!chosen_.matches(event.order) || (tells_trades_ ? !event.fill : !is_news(event)) ||
         (repeats_ && !repeats_->passes(event, tells_trades_)))
       return {};
@@ -158,7 +158,8 @@ public:
     const bool is_list = tells_trades_ || !is_raw_;
     if (is_list)
       out.open_array();
-    tells_trades_ ? write_deribit_trade(out, event) : write_deribit_order(out, event.order);
+    tells_trades_ ? write_deribit_trade(out, event)
+                  : write_deribit_order(out, event.order, deribit_average(context, event.order));
     return end_subscription(is_list ? out.close_array() : out);
   }
 
@@ -168,7 +169,8 @@ public:
       return {};
     const auto& instrument = event.order.terms.instrument;
     auto out = begin_subscription(channel_);
-    write_deribit_order(out.open_object().field("instrument_name", instrument).key("orders").open_array(), event.order);
+    write_deribit_order(out.open_object().field("instrument_name", instrument).key("orders").open_array(), event.order,
+                        deribit_average(context, event.order));
     out.close_array().key("trades").open_array();
     if (event.fill)
       write_deribit_trade(out, event);
@@ -241,7 +243,12 @@ bool read_own(const shadow_call& call, const std::string& channel, const channel
   const bool with_early = pool && !call.context.names.home_of(pool->name).empty();
   if (with_early)
     teller.expect_early_events();
-  return call.socket->follow_orders(channel, before.stream, before.number, std::move(teller), {}, with_early);
+  return call.socket->follow_orders(
+      channel, before.stream, before.number,
+      [teller = std::move(teller), &context = call.context](const orders::order_event& event) mutable {
+        return teller.order_message(context, event);
+      },
+      {}, with_early);
 }
 
 /// `refusals` counts those of this request for the key's share. After a few, its other public channels are left out

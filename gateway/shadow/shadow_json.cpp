@@ -193,7 +193,7 @@ std::string_view deribit_type_of(const orders::order_terms& terms) noexcept {
   return is_limit ? "take_limit" : "take_market";
 }
 
-void write_deribit_order(json_writer& out, const orders::order_view& order) {
+void write_deribit_order(json_writer& out, const orders::order_view& order, numeric average_price) {
   constexpr std::array<std::string_view, 4> times_in_force{"good_til_cancelled", "good_til_day", "fill_or_kill",
                                                            "immediate_or_cancel"};
   write_order_head(out, order, deribit_type_of(order.terms));
@@ -209,10 +209,10 @@ void write_deribit_order(json_writer& out, const orders::order_view& order) {
   if (is_waiting_stop(order) && order.terms.kind == venues::order_kind::market)
     out.field("price", "market_price");
   else
-    number_field(out, "price", order.terms.kind == venues::order_kind::limit ? order.terms.price : order.average_price);
+    number_field(out, "price", order.terms.kind == venues::order_kind::limit ? order.terms.price : average_price);
   number_field(out, "amount", order.terms.amount);
   number_field(out, "filled_amount", order.filled);
-  number_field(out, "average_price", order.average_price);
+  number_field(out, "average_price", average_price);
   out.field("creation_timestamp", order.created_ms).field("last_update_timestamp", order.updated_ms);
   out.field("replaced", order.is_edited).field("web", false).field("is_liquidation", false);
   if (order.terms.post_only)

@@ -43,7 +43,7 @@ enum class deribit_code : std::uint16_t {
 }
 
 /// What is pending is shown as open, and what is rejected as cancelled: clients drop other states.
-void write_deribit_order(json_writer& out, const orders::order_view& order);
+void write_deribit_order(json_writer& out, const orders::order_view& order, numeric average_price);
 /// Of an event that has a fill.
 void write_deribit_trade(json_writer& out, const orders::order_event& event);
 

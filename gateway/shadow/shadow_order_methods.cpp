@@ -161,7 +161,7 @@ std::string cancel_report(gateway_context& context, const std::vector<order_view
         .key("result")
         .open_array();
     for (const auto& each : cancelled)
-      write_deribit_order(out, each);
+      write_deribit_order(out, each, deribit_average(context, each));
     out.close_array().close_object();
   }
   return std::move(out.close_array()).take();

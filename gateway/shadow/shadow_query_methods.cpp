@@ -30,7 +30,7 @@ void respond_with(const shadow_call& call, const std::vector<order_view>& orders
   json_writer out;
   out.open_array();
   for (const auto& each : orders)
-    write_deribit_order(out, each);
+    write_deribit_order(out, each, deribit_average(call.context, each));
   call.respond(std::move(out.close_array()).take());
 }
 
@@ -98,7 +98,7 @@ std::optional<order_view> queried_order(shadow_call& call) {
 void get_order_state(shadow_call& call) {
   if (const auto order = queried_order(call)) {
     json_writer out;
-    write_deribit_order(out, *order);
+    write_deribit_order(out, *order, deribit_average(call.context, *order));
     call.respond(std::move(out).take());
   }
 }

@@ -30,6 +30,23 @@ async def a_lost_response_is_one_order(nodes):
     expect(story == [(order["order_id"], "open"), (order["order_id"], "cancelled")], f"the loss never shows: {story}")
 
 
+async def a_restored_inverse_order_has_the_harmonic_mean(nodes):
+    bot = await Socket.open(nodes, "averaging", nodes.key("averaging"))
+    await bot.subscribe(ORDERS)
+    order_id = (await bot.buy(amount=30, price=40_000))["order_id"]
+    first = nodes.book()[0]["order_id"]
+    nodes.tell_exchange("/market", action="fill", order_id=first, amount="10")
+    await bot.notice(ORDERS, lambda each: each["filled_amount"] == 10)
+    nodes.tell_exchange("/kill", target="all")
+    second = await eventually("it is back", lambda: [each for each in nodes.book() if each["order_id"] != first])
+    await bot.call("private/edit", order_id=order_id, amount=30, price=10_000)
+    nodes.tell_exchange("/market", action="fill", order_id=second[0]["order_id"], amount="10")
+    await bot.notice(ORDERS, lambda each: each["filled_amount"] == 20)
+    for shown in (bot.notices[ORDERS][-1], await bot.call("private/get_order_state", order_id=order_id),
+                  await bot.call("private/cancel", order_id=order_id)):
+        expect(shown["average_price"] == 16_000, f"20 USD have bought 0.00125 BTC: {shown}")
+
+
 async def doubt_is_never_an_error_that_is_final(nodes):
     secret = nodes.key("doubting")
     bot, web = await Socket.open(nodes, "doubting", secret), Http(nodes, "doubting", secret)
@@ -127,4 +144,4 @@ async def bots_change_nodes(binaries):
 
 
 PARTS = [doubt_is_never_an_error_that_is_final, an_order_that_never_arrives_is_cancelled, orders_end_with_their_bot,
-         a_lost_response_is_one_order]
+         a_lost_response_is_one_order, a_restored_inverse_order_has_the_harmonic_mean]
