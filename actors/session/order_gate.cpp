@@ -22,6 +22,23 @@ namespace {
 /// How often the open orders are compared with what is known of them: whatever the stream keeps to itself is noticed.
 constexpr std::chrono::seconds look_every{5};
 
+/// The report of an edit that this fill has overtaken. Without it, the fill would end the order with its old terms.
+std::optional<venues::order_updated> edit_shown_by(const orders::ledger& book, const venues::fill_report& fill) {
+  const auto* known = fill.order_amount.is_zero() ? nullptr : book.find_attempt(fill.label);
+  if (known == nullptr || !known->edit || known->standing != orders::standing::open || known->report.trigger ||
+      known->report.order_id != fill.order_id || fill.at_ms <= known->report.updated_ms)
+    return std::nullopt;
+  auto report = known->report;
+  const auto [low, high] = std::minmax(known->report.price, known->edit->price); // a band may have stopped the price
+  if (fill.order_amount != known->edit->amount || fill.order_price < low || fill.order_price > high ||
+      (fill.order_amount == report.amount && fill.order_price == report.price))
+    return std::nullopt;
+  report.amount = fill.order_amount;
+  report.price = fill.order_price;
+  ++report.updated_ms; // the exchange's own report, which has the average price, must still count as news
+  return venues::order_updated{std::move(report)};
+}
+
 /// A list that is dear spends the weight of the whole address, which logins and other accounts need too. So operators
 /// get it no more often than the routine poll asks for it. Other lists wait for the account's credits alone.
 base::time_point asked_list_turn(const session_context& context, base::time_point now) {
@@ -151,6 +168,11 @@ void order_gate::on_news(const order_news& news) {
     is.reconciler.expect_report(news.token);
   if (const auto* updated = std::get_if<venues::order_updated>(&news.what))
     is.in_flight.take(*updated);
+  if (const auto* filled = std::get_if<venues::filled>(&news.what))
+    if (const auto edited = edit_shown_by(is.core.book(), filled->fill)) {
+      is.in_flight.take(*edited);
+      is.writer.learn(edited->order, "stream");
+    }
   const bool was_asked_for =
       news.token != 0 && (is.in_flight.take(news) || is.reconciler.take(news) || is.cancels.take(news) ||
                           is.positions.take(news) || is.sweeper.take(news));

@@ -62,6 +62,26 @@ async def market_data_comes_and_a_gap_is_mended(binaries, venue):
         await socket.wire.close()
 
 
+@scenario(needs=lambda venue: venue.simulator == "bybit")
+async def the_last_event_has_the_terms_of_an_edit_that_trades_at_once(binaries, venue):
+    """The band stops each edit short of its price. About half of the fills come before their order's report."""
+    with trading(binaries, venue, edit_band_percent=101) as (rig, market):
+        market.tell("POST", "/market", action="price", instrument=venue.instrument, price="60000",
+                    liquidity=str(100 * venue.lot))
+        socket = await rig.strategy("maker")
+        await socket.call("orders.subscribe")
+        for number in range(10):
+            await place(socket, venue, f"a{number}")
+            await asyncio.sleep(0.01)  # the edit has a later time than the order
+            answer = await socket.call("order.edit", id=f"a{number}", price=61_000, amount=str(2 * venue.lot))
+            last = await socket.notice("fill", lambda each: each["order"]["id"] == f"a{number}"
+                                       and each["order"]["status"] == "filled")
+            terms = Decimal(market.log("order_filled")[-1]["price"]), 2 * venue.lot
+            for shown in (answer["order"], last["order"]):
+                expect((Decimal(shown["price"]), Decimal(shown["amount"])) == terms, f"not {terms}: {shown}")
+        await socket.wire.close()
+
+
 @scenario(is_basic=True)
 async def a_strategy_trades_and_reads_its_account(binaries, venue):
     with trading(binaries, venue) as (rig, market):

@@ -23,11 +23,11 @@ constexpr std::array<std::uint16_t, 9> order_fields{
     venues::field_id,    venues::field_label,  venues::field_instrument, venues::field_side,   venues::field_state,
     venues::field_price, venues::field_amount, venues::field_filled,     venues::field_updated};
 
-constexpr key_set<16> execution_keys{"execution",
+constexpr key_set<18> execution_keys{"execution",
                                      9,
                                      {"execId", "orderId", "symbol", "execTime", "execType", "side", "execPrice",
                                       "execQty", "orderLinkId", "execFee", "feeCurrency", "isMaker", "seq", "category",
-                                      "markPrice", "indexPrice"}};
+                                      "markPrice", "indexPrice", "orderPrice", "orderQty"}};
 
 constexpr key_set<12> position_keys{"position",
                                     3,
@@ -240,8 +240,10 @@ bool read_execution_field(reader& in, std::size_t key, std::string_view name, ex
     return read_word(in, name, row.category);
   case 14:
     return read_rounded(in, name, to.market.mark_price);
-  default:
+  case 15:
     return read_rounded(in, name, to.market.index_price);
+  default:
+    return read_exact_or_blank(in, name, key == 16 ? to.order_price : to.order_amount);
   }
 }
 
