@@ -32,7 +32,7 @@ constexpr std::array venues_known{
           {"private/get_account_summaries", R"({"extended":true})", &deribit::account_id_in},
           {},
           {.account_lists = deribit::trade_currencies,
-           .wide_lists = {&deribit::widest_list_of},
+           .wide_lists = {&deribit::widest_list_of, &deribit::has_legs},
            .streams_requests = true},
           {},
           {.counts_messages = true},

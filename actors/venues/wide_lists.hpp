@@ -16,6 +16,9 @@ struct wide_lists {
   static constexpr std::size_t singly_max = 10;
 
   std::string_view (*name_of)(std::string_view instrument) = nullptr; // null: the exchange has no such lists
+  /// Whether it is a combination, whose fees are in the trades of its legs. Only its trades since a time include those,
+  /// which come from its wide list. Null: the exchange has none.
+  bool (*has_legs)(std::string_view instrument) = nullptr;
 
   /// Empty: there is none for this instrument.
   [[nodiscard]] std::string_view of(std::string_view instrument) const {

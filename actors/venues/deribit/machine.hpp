@@ -10,6 +10,7 @@
 #include "actors/venues/pending_requests.hpp"
 #include "runtime/base/rng.hpp"
 
+#include <map>
 #include <span>
 #include <string>
 #include <vector>
@@ -196,6 +197,7 @@ private:
   venues::machine_config config_;
   base::rng chance_;
   pending_requests pending_;
+  std::map<venues::request_id, std::string> combinations_; // whose trades are asked for by currency; pending ones only
   subscription_table subscriptions_;
   venues::fault_meter faults_;
   venues::deaf_meter deaf_;

@@ -3,6 +3,7 @@
 #include "actors/venues/deribit/refusal_reasons.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace cafnode::deribit {
 
@@ -29,6 +30,28 @@ void continue_with_recent(venues::fills_listed& page, std::int64_t recent_from_m
   if (!page.has_more || page.next_ms() > recent_from_ms)
     page.continues_ms = recent_from_ms;
   page.has_more = true;
+}
+
+/// Leaves of a currency's trades those of one combination, each behind its legs.
+void keep_combination(venues::fills_listed& page, std::string_view combination) {
+  auto all = std::exchange(page.fills, {});
+  if (page.has_more && !all.empty()) {
+    page.continues_ms = all.back().at_ms;
+    if (all.front().at_ms < page.continues_ms) // the next page begins with those, and has the rest of their legs
+      std::erase_if(all, [&page](const auto& each) { return each.at_ms == page.continues_ms; });
+  }
+  std::multimap<std::string_view, const venues::fill_report*> legs;
+  for (const auto& each : all)
+    if (each.is_leg)
+      legs.emplace(each.combination_trade_id, &each);
+  for (const auto& each : all) {
+    if (each.instrument != combination)
+      continue;
+    for (auto [leg, end] = legs.equal_range(each.trade_id); leg != end; ++leg)
+      if (leg->second->label == each.label)
+        page.fills.push_back(*leg->second);
+    page.fills.push_back(each);
+  }
 }
 
 venues::request_failed failure_of(const pending_request& request, const envelope& head) {
@@ -197,9 +220,13 @@ request_id protocol_machine::list_fills_since(std::string_view instrument, std::
   constexpr std::int64_t hour_ms = 3'600'000; // of which the exchange's clock is surely not ahead
   const auto exchange_ms = base::to_unix_ms(now.wall) + exchange_lead_ms_;
   const bool is_old = since_ms < exchange_ms - history_from_age_ms;
+  std::erase_if(combinations_, [this](const auto& each) { return !pending_.find(each.first); });
   return ask(is_old ? request_kind::old_trades_of_instrument : request_kind::trades_of_instrument, now, out,
              [&](frame_writer& to, request_id id) {
-               return write_trades_between(to, id, instrument, since_ms, exchange_ms + hour_ms, is_old);
+               const auto list = has_legs(instrument) ? widest_list_of(instrument) : instrument;
+               if (list != instrument)
+                 combinations_.emplace(id, instrument);
+               return write_trades_between(to, id, list, since_ms, exchange_ms + hour_ms, is_old);
              });
 }
 
@@ -325,6 +352,8 @@ void protocol_machine::complete(const pending_request& request, venues::event& a
   if (auto* fills = std::get_if<venues::fills_listed>(&answer)) {
     fills->exchange_ms = memory.head.exchange_us / 1000;
     fills->unreadable = memory.decoder.passed_over();
+    if (const auto combination = combinations_.find(request.id); combination != combinations_.end())
+      keep_combination(*fills, combination->second);
     if (request.kind == request_kind::old_trades_of_instrument)
       continue_with_recent(*fills, base::to_unix_ms(now.wall) + exchange_lead_ms_ - recent_from_age_ms);
   }

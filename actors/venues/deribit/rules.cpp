@@ -91,6 +91,12 @@ std::string_view widest_list_of(std::string_view instrument) noexcept {
   return currency != trade_currencies.end() ? *currency : std::string_view{};
 }
 
+bool has_legs(std::string_view instrument) noexcept {
+  const auto rest = instrument.substr(instrument.find('-') + 1); // an option's begins with the day of its expiry
+  return rest.find('-') != std::string_view::npos && (rest.front() < '0' || rest.front() > '9') &&
+         !widest_list_of(instrument).empty();
+}
+
 bool is_linear(std::string_view instrument) noexcept {
   return instrument.find('_') < instrument.find('-');
 }

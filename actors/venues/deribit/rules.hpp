@@ -92,6 +92,9 @@ inline constexpr std::size_t request_kind_count = static_cast<std::size_t>(reque
 /// The currency whose lists of trades and closed orders include this instrument; empty: none is known to.
 [[nodiscard]] std::string_view widest_list_of(std::string_view instrument) noexcept;
 
+/// Whether it names a combination, such as BTC-FS-25DEC26_PERP, whose legs are in the list of a currency.
+[[nodiscard]] bool has_legs(std::string_view instrument) noexcept;
+
 /// The method's name on the wire, for example "private/buy".
 [[nodiscard]] std::string_view method_of(request_kind kind) noexcept;
 
