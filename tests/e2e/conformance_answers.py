@@ -1,10 +1,12 @@
 """Answers are read for what they are: refusals, unknown codes, changed edits, an order's limits and a mute stream."""
+import asyncio
 import time
 from decimal import Decimal
 
 from conformance_accounts import at
-from conformance_rig import FAR, prepared, reason_of, scenario, trading
+from conformance_rig import FAR, Rig, Simulator, prepared, reason_of, scenario, trading
 from real_processes import expect, wait_for
+from shadow_client import Socket
 
 RARE_REFUSALS = {"deribit": (13918,), "bybit": (110089, 170210), "okx": (54030, 54092), "binance": (-4105, -4411)}
 TOMORROWS_CODE = {"deribit": 14_999, "bybit": 119_999, "okx": 54_999, "binance": -4999}
@@ -143,3 +145,36 @@ def a_mute_stream_is_an_alarm_within_seconds(binaries, venue):
         wait_for("the status has the alarm", lambda: rig.get("/status").get("alarm"))
         market.fill(FAR, venue.lot)
         rig.wait_for_order("a", "filled", 1)
+
+
+async def offer_spread(market, amount):
+    """Another account offers that much of a spread. Gives the spread's name, and the socket that keeps the order."""
+    other = await Socket.to(f"ws://127.0.0.1:{market.port}/ws/api/v2")
+    await other.call("public/auth", grant_type="client_credentials", client_id="sim-key-1",
+                     client_secret="sim-secret-1")
+    name = (await other.call("public/get_instruments", currency="BTC", kind="future_combo"))[0]["instrument_name"]
+    await other.call("private/sell", instrument_name=name, amount=amount, price=100)
+    return name, other
+
+
+@scenario(needs=at("deribit"))
+async def a_combination_has_the_fees_of_its_legs_however_its_fill_comes(binaries, venue):
+    def fees():
+        return [Decimal(each["fee"]) for each in rig.get("/fills")["fills"]]
+
+    # Not `prepared`, which would take the other account's fills for the node's.
+    with Simulator(binaries, venue, {}) as market, Rig(binaries, venue, market, False) as rig:
+        rig.start_all()
+        spread, other = await offer_spread(market, 3000)
+        for number, faults in enumerate(((), ("delay_events",), ("drop_acks", "lose_events"))):
+            for each in faults:
+                market.fault(each)
+            placing = asyncio.create_task(asyncio.to_thread(rig.try_place, f"a{number}", 100, 100, instrument=spread))
+            await asyncio.to_thread(wait_for, "it trades", lambda: len(market.log("order_filled")) > 2 * number)
+            market.heal()
+            if "drop_acks" in faults:
+                market.tell("POST", "/kill", target="all")
+            await placing
+            wait_for("the fill is known", lambda: len(fees()) > number)
+            expect(0 < fees()[0] and abs(fees()[-1] - fees()[0]) < fees()[0] / 10, f"with {faults}: {fees()}")
+        await other.wire.close()

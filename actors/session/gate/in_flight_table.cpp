@@ -387,8 +387,11 @@ void in_flight_table::settle_accepted(entry one, const venues::order_accepted& a
     writer_.learn(order, "answer");
   else if (!one.is_for_stop || (edited != nullptr && !edited->is_over()))
     writer_.learn_edited(order);
-  for (const auto& fill : accepted.fills)
-    writer_.learn(fill);
+  // An answer lacks a combination's legs, which have its fees. The stream has both, and else the trades are asked for.
+  if (const auto has_legs = core_.context.config.care.wide_lists.has_legs;
+      has_legs == nullptr || !has_legs(order.instrument))
+    for (const auto& fill : accepted.fills)
+      writer_.learn(fill);
   // It was done; what the order is now is not known before the exchange says it in words that can be read.
   const bool readable = (order.lacks & (venues::field_state | venues::field_filled)) == 0;
   const bool contradicts = is_edit && readable && is_outdated(core_.book().find_attempt(what.label), order);

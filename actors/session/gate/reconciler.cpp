@@ -94,6 +94,25 @@ bool settles_edit(const gate_core& core, const orders::step& asked, const std::s
          asked.from_ms >= known->clear_from_ms;
 }
 
+/// The time of the first trade after `after_ms` that the ledger lacks, if this answer lists a combination's trades
+/// without their legs. 0: there is none.
+std::int64_t first_lacking_legs(const gate_core& core, const orders::errand& asked, const order_news& answer,
+                                std::int64_t after_ms) {
+  const auto& question = asked.what.ask;
+  const auto has_legs = core.context.config.care.wide_lists.has_legs;
+  const auto* listed = std::get_if<venues::fills_listed>(&answer.what);
+  if (listed == nullptr || question.kind != orders::question_kind::fills_of_order || has_legs == nullptr ||
+      !has_legs(question.instrument))
+    return 0;
+  const auto order = core.book().peek(asked.intent);
+  std::int64_t first_ms = 0;
+  for (const auto& each : listed->fills)
+    if (order && each.at_ms > after_ms && (first_ms == 0 || each.at_ms < first_ms) &&
+        std::ranges::count(order->fills, each.trade_id, &orders::fill::trade_id) == 0)
+      first_ms = each.at_ms;
+  return first_ms;
+}
+
 /// By the exchange's ID.
 using resting_orders = std::unordered_multimap<std::string_view, const venues::order_report*>;
 
@@ -129,6 +148,8 @@ std::vector<const venues::order_report*> possible_news(const orders::ledger& boo
 void reconciler::begin() {
   announced_ = false;
   asked_.clear();
+  legs_due_.clear();
+  legs_asked_.clear();
   markers_.forget();
   unlogged_.forget();
   stream_.heard();
@@ -195,6 +216,7 @@ bool reconciler::conclude_proven() {
 
 void reconciler::serve() {
   rollback_.serve();
+  ask_for_legs();
   ask_questions();
   // A question that waited for credits may have become needless.
   auto next = conclude_proven() ? core_.now().steady : core_.care.due(orders::lane::questions);
@@ -218,6 +240,11 @@ void reconciler::serve() {
     wake_for(orders::lane::markers);
   }
   wake_for(orders::lane::questions); // what was sent may have made one due
+  if (!legs_due_.empty()) {
+    const auto at = core_.now().steady;
+    next = std::min(next.value_or(base::time_point::max()),
+                    at + core_.policy.query_wait(core_.context.config.query_credits, at));
+  }
   if (next)
     timer_ = core_.self.after(std::max<base::duration>(*next - core_.now().steady, std::chrono::milliseconds{1}),
                               core_.attend);
@@ -243,6 +270,19 @@ void reconciler::ask_questions() {
   }
 }
 
+void reconciler::ask_for_legs() {
+  constexpr std::int64_t legs_before_ms = 10; // legs are traded just before their combination
+  while (!legs_due_.empty() &&
+         core_.policy.admit_query(core_.context.config.query_credits, core_.now().steady) == gate_verdict::pass) {
+    orders::question question;
+    question.kind = orders::question_kind::fills_since;
+    question.instrument = legs_due_.front().asked.what.ask.instrument;
+    question.since_ms = legs_due_.front().legs_from_ms - legs_before_ms;
+    legs_asked_.emplace(core_.ask(std::move(question)), std::move(legs_due_.front()));
+    legs_due_.pop_front();
+  }
+}
+
 void reconciler::cancel_unwanted() {
   while (cancels_.has_room()) {
     auto task = core_.care.next(orders::lane::cancels, core_.book(), core_.now());
@@ -258,9 +298,31 @@ void reconciler::cancel_unwanted() {
 
 // -- answers to questions ---------------------------------------------------------------------------------------------
 
+/// Takes the answer, unless it has a trade whose legs were not sought yet.
+void reconciler::seek_legs(held_trades held) {
+  held.legs_from_ms = first_lacking_legs(core_, held.asked, held.answer, held.legs_from_ms);
+  if (held.legs_from_ms != 0)
+    legs_due_.push_back(std::move(held));
+  else
+    answered(held.asked, held.answer);
+}
+
 bool reconciler::take(const order_news& news) {
+  if (auto held = legs_asked_.extract(news.token)) {
+    const auto* page = std::get_if<venues::fills_listed>(&news.what);
+    if (page == nullptr) { // a fill matters more than its fee
+      answered(held.mapped().asked, held.mapped().answer);
+      return true;
+    }
+    for (const auto& fill : page->fills)
+      writer_.learn(fill);
+    seek_legs(std::move(held.mapped()));
+    return true;
+  }
   const auto question = asked_.extract(news.token);
-  if (question)
+  if (question && first_lacking_legs(core_, question.mapped(), news, 0) != 0)
+    seek_legs({question.mapped(), news});
+  else if (question)
     answered(question.mapped(), news);
   if (!question.empty() || rollback_.take(news) || markers_.take_ticker(news))
     return true;

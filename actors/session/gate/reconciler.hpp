@@ -5,6 +5,7 @@
 #include "actors/session/gate/order_restorer.hpp"
 #include "actors/session/stream_watch.hpp"
 
+#include <deque>
 #include <set>
 
 namespace cafnode::session::gate {
@@ -44,6 +45,15 @@ public:
   [[nodiscard]] unlogged_orders& unlogged() noexcept { return unlogged_; }
 
 private:
+  /// The trades of a combination's order, which wait for their legs: a fill is published once, with its whole fee.
+  struct held_trades {
+    orders::errand asked;
+    order_news answer;
+    std::int64_t legs_from_ms = 0; // the time of the trade whose legs were last sought
+  };
+
+  void seek_legs(held_trades held);
+  void ask_for_legs();
   bool conclude_proven();
   void watch_reports(bool is_last_look);
   void ask_questions();
@@ -60,11 +70,13 @@ private:
   rollback_checker rollback_{core_, writer_, markers_};
   order_restorer restorer_;
   cancel_queue& cancels_;
-  bool announced_ = true;                         // the client knows that all was found out, or has not asked yet
-  std::map<std::uint64_t, orders::errand> asked_; // by token; bounded by care_limits::under_way_max
-  std::vector<std::uint64_t> doubted_before_;     // orders, when the connection began
-  std::size_t foreign_ = 0;                       // orders of others in the latest list
-  std::int64_t listed_ms_ = 0;                    // of the latest list, by the exchange's clock
+  bool announced_ = true;                           // the client knows that all was found out, or has not asked yet
+  std::map<std::uint64_t, orders::errand> asked_;   // by token; bounded by care_limits::under_way_max
+  std::deque<held_trades> legs_due_;                // their errands are still under way, which bounds both
+  std::map<std::uint64_t, held_trades> legs_asked_; // by token
+  std::vector<std::uint64_t> doubted_before_;       // orders, when the connection began
+  std::size_t foreign_ = 0;                         // orders of others in the latest list
+  std::int64_t listed_ms_ = 0;                      // of the latest list, by the exchange's clock
   base::time_point watches_until_{};
   std::set<std::string> denied_stops_; // the instruments in which a stop was given up without a report of its end
   stream_watch stream_;
