@@ -174,7 +174,7 @@ bool running_node::assemble() {
                   {},
                   sight_->risk,
                   sight_->egress},
-                 config_outside_of({host_.get(), sight_.get(), &opened_, &options_, config_.name, set_drain}),
+                 config_outside_of({host_.get(), sight_.get(), &opened_, &options_, config_.name, set_drain, records_}),
                  std::move(start),
                  &host_->aside(),
                  {nodes_, master_, sight_->pools},
@@ -182,6 +182,15 @@ bool running_node::assemble() {
                  egress_publisher(sight_->told),
                  &sight_->metrics,
                  &host_->engine().trading_thread()});
+  // Only now, since the rules have a part of the positions. A version that was pushed has had its pools checked.
+  auto mixed = why_positions_would_mix(*records_, config_);
+  if (!mixed && opened_.chosen.start.version.source == control::version_source::file_at_start)
+    mixed = why_pools_could_mix(*records_, config_);
+  if (mixed) {
+    std::fprintf(stderr, "caf-node: %s\n", mixed->c_str());
+    return false;
+  }
+  note_markets(*records_, config_);
   tell_left_behind(*records_, base::to_unix_ms(clock_.now().wall));
   return true;
 }

@@ -183,7 +183,9 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
     return composed_text(*options, of_cluster->document(), why);
   };
   outside.file = options->config_file;
-  outside.why_not = [begun = start.read.config, options](const conf::node_config& wanted) {
+  outside.why_not = [begun = start.read.config, options, records = inputs.records](const conf::node_config& wanted) {
+    if (auto mixed = why_positions_would_mix(*records, wanted))
+      return mixed;
     auto lacks = what_lacks(wanted);
 
     // A certificate that is being replaced just now stands in the way of no change that has nothing to do with it.
@@ -192,8 +194,9 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
       return wrong;
     return lacks ? lacks : why_no_start(begun, wanted);
   };
-  outside.use = [set_drain = inputs.set_drain, sight,
+  outside.use = [set_drain = inputs.set_drain, sight, records = inputs.records,
                  alerts = std::weak_ptr{sight->alerts}](const conf::node_config& wanted) {
+    note_markets(*records, wanted);
     control::renew_board_metrics(sight->metrics, sight->board, *sight->views.clock, wanted);
     observe::set_log_level(static_cast<observe::level>(wanted.log_level));
     sight->views.dashboard->sites.use(wanted);

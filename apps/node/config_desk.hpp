@@ -1,5 +1,6 @@
 #pragma once
 
+#include "apps/node/market_notes.hpp"
 #include "apps/node/options.hpp"
 #include "apps/node/sight.hpp"
 #include "control/push/config_keeper.hpp"
@@ -36,6 +37,7 @@ struct keeper_inputs {
   const node_options* options;
   std::string node;
   std::function<void(std::chrono::milliseconds)> set_drain; // on the keeper's thread
+  std::shared_ptr<orders::order_records> records;
 };
 
 /// What the keeper of the configuration needs of this machine.

@@ -63,6 +63,12 @@ bool takes_books_elsewhere(const pool_offer& before, const pool_offer& after, co
          });
 }
 
+std::string other_market_text(const std::string& pool) {
+  return fmt::format("the pool {} would take its orders and positions to another venue or category: add an exchange "
+                     "entry and a pool of other names for that",
+                     pool);
+}
+
 planned_pool plan_pool(const pool_offer* before, const pool_offer* after, const pool::pool_state& state,
                        const std::string& node) {
   planned_pool planned{(before != nullptr ? before : after)->spec.name, effect_of(before, after)};
@@ -89,9 +95,7 @@ planned_pool plan_pool(const pool_offer* before, const pool_offer* after, const 
         planned.name, planned.orders_live, planned.orders_live == 1 ? "" : "s",
         planned.orders_live == 1 ? "it" : "them");
   else if (stays && takes_books_elsewhere(*before, *after, state))
-    planned.obstacle = fmt::format("the pool {} would take its orders and positions to another venue or category: add "
-                                   "a pool of another name for that",
-                                   planned.name);
+    planned.obstacle = other_market_text(planned.name);
   else if (bound != 0)
     planned.obstacle = fmt::format("connections of {} would log out, which cancels the orders that are to end with "
                                    "their session (after_loss: cancel), {} now",
@@ -107,6 +111,11 @@ std::vector<planned_pool> plan_pools(const pool_comparison& offers, const pool::
   const auto add = [&](const pool_offer* before, const pool_offer* after) {
     auto planned = plan_pool(before, after, state, node);
     planned.why = reasons_for(offers.changes, before, after);
+    // A pool of another name takes over the positions of its account.
+    if (after == nullptr && planned.obstacle.empty() && std::ranges::any_of(offers.after, [&](const pool_offer& heir) {
+          return heir.spec.exchange == before->spec.exchange && takes_books_elsewhere(*before, heir, state);
+        }))
+      planned.obstacle = other_market_text(planned.name);
     if (before != nullptr && after != nullptr && abandons_cancel_timer(*before->each.exchange, *after->each.exchange))
       planned.why.emplace_back("but the cancel timer fires once more: its orders are placed again, and lose their "
                                "queue positions");

@@ -1,11 +1,12 @@
 """Accounts and sites as they come: their modes, their hosts and their symbols."""
 import asyncio
+import contextlib
 import dataclasses
 import time
 from decimal import Decimal
 
 from conformance_rig import FAR, prepared, scenario, trading
-from real_processes import expect, wait_for
+from real_processes import expect, failed, wait_for
 
 
 def at(*simulators):
@@ -127,3 +128,40 @@ def a_symbol_in_chinese_is_traded(binaries, venue):
             expect(rig.try_place("c", instrument=pasted)[0] == 400, f"{pasted!r} is taken for a name")
         rig.ctl(f"order cancel --all --instrument {name}")
         market.wait_for_book()
+
+
+def expect_start_refused(rig, words):
+    rig.kill()
+    with contextlib.suppress(failed):
+        rig.start()
+    process = rig.processes[rig.by]
+    expect(process.poll() not in (None, 0) and words in rig.log(rig.by), "the node has started in another category")
+
+
+@scenario(needs=lambda venue: venue.entry.get("bybit") == {"category": "linear"})
+def a_position_is_not_taken_to_another_category(binaries, venue):
+    def push(category, code):
+        rig.exchange["bybit"] = {"category": category}
+        return rig.ctl(f"config apply {rig.write('pushed.yaml', rig.config)} --force", code)
+
+    with trading(binaries, venue) as (rig, _):
+        rig.place("long", None)
+        rig.wait_for_order("long", "filled", 1)
+        expect("has a position in bybit linear" in push("spot", 1), "the push does not say why it is refused")
+        rig.exchange["connections"] = [{"name": "renamed"}]
+        expect_start_refused(rig, "has a position in bybit linear")
+        rig.exchange.update(connections=[{"name": "orders"}], bybit={"category": "linear"})
+        rig.start_all()
+        rig.place("close", None, side="sell")
+        rig.wait_for_order("close", "filled", 1)
+        push("spot", 0)
+
+
+@scenario(needs=lambda venue: venue.entry.get("bybit") == {"category": "linear"})
+def a_pool_does_not_start_in_another_category(binaries, venue):
+    with trading(binaries, venue, is_cluster=True) as (rig, _):
+        rig.exchange["bybit"] = {"category": "spot"}
+        expect_start_refused(rig, "may have a position in bybit linear")
+        rig.exchange["bybit"] = {"category": "linear"}
+        rig.start()
+        rig.wait_until_ready()

@@ -137,4 +137,24 @@ SCENARIO("a client id that was replaced at its source is no part of another chan
   CHECK(id_of("deribit: {scope: x}, ") == "b");
 }
 
+SCENARIO("nor does a pool leave its positions to a pool of another name in another category") {
+  planning_rig rig;
+  const auto in = [](const std::string& name, conf::bybit_category category) {
+    auto config = config_with("{name: " + name + ", count: 4, pool: {}}");
+    config.exchanges.at(0).venue = conf::venue::bybit;
+    config.exchanges.at(0).bybit.category = category;
+    return pool::offers_of(config).value();
+  };
+  const auto obstacle = [&](conf::bybit_category next) {
+    return plan_pools({in("q", conf::bybit_category::linear), in("r", next), {}}, rig.state, "a1").at(0).obstacle;
+  };
+  rig.write("q-1", pool::pool_rig::order("x"));
+  rig.fill("q-1", "x", 100);
+  auto end = rig.state.order("q", "x").value().latest().report;
+  end.state = venues::order_state::filled;
+  rig.write("q-1", orders::command::reported{end});
+  CHECK(obstacle(conf::bybit_category::linear).empty());
+  CHECK(obstacle(conf::bybit_category::spot).find("another venue or category") != std::string::npos);
+}
+
 } // namespace cafnode::control
