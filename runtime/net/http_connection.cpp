@@ -80,7 +80,7 @@ void http_connection::begin() {
   if (stream_.tls() == nullptr)
     return read_request();
   now_does(http_doing::asking, shared_->options.header_timeout);
-  shake_hands();
+  await_handshake_turn();
 }
 
 void http_connection::drop() {
@@ -119,11 +119,23 @@ void http_connection::on_too_late() {
   stream_.socket().cancel(ignored);
 }
 
+/// A handshake is dear, and anybody can ask for one. So a crowd gets one step in each pass of the loop, and the
+/// thread's other servers are not kept waiting.
+void http_connection::await_handshake_turn() {
+  shared_->handshakes->await([weak = weak_from_this()] {
+    const auto self = weak.lock();
+    if (!self || self->is_gone())
+      return false;
+    self->shake_hands();
+    return true;
+  });
+}
+
 void http_connection::shake_hands() {
   if (!stream_.socket().is_open())
     return;
   const auto again = [self = shared_from_this()](const error_code& error) {
-    error ? self->drop() : self->shake_hands();
+    error ? self->drop() : self->await_handshake_turn();
   };
   switch (stream_.tls()->handshake().outcome) {
   case tls_outcome::done:

@@ -30,6 +30,7 @@ struct http_shared {
   http_handler handler;
   std::shared_ptr<post_gate> gate;
   std::shared_ptr<http_turns> turns;
+  std::shared_ptr<http_turns> handshakes; // their own turns: a probe over TLS must not wait behind requests
   http_origin origin = http_origin::tcp;
   bool stopped = false;
   std::unordered_set<http_connection*> live; // those not dropped yet
@@ -89,6 +90,7 @@ private:
 
   void now_does(http_doing what, std::chrono::milliseconds at_most);
   void on_too_late();
+  void await_handshake_turn();
   void shake_hands();
   void read_request();
   void await_turn();

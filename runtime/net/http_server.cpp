@@ -98,7 +98,14 @@ private:
     shared_->spares->refill();
     welcome(std::move(socket));
     accept_more();
-    accept();
+    if (!shared_->options.tls)
+      return accept();
+    // Behind the handshakes that wait, or newcomers would take their places before they have had a turn.
+    shared_->handshakes->await([weak = weak_from_this()] {
+      if (const auto self = weak.lock(); self && !self->shared_->stopped)
+        self->accept();
+      return false;
+    });
   }
 
   /// Who has come meanwhile must not wait for a pass of the loop each, with all its other work.
@@ -196,6 +203,7 @@ std::shared_ptr<http_shared> make_shared_part(asio::io_context& io, const http_s
   shared->handler = std::move(handler);
   shared->gate = std::make_shared<post_gate>(io);
   shared->turns = std::make_shared<http_turns>(io.get_executor());
+  shared->handshakes = std::make_shared<http_turns>(io.get_executor());
   shared->origin = origin;
   return shared;
 }

@@ -1,9 +1,11 @@
 #include "runtime/net/http_client.hpp"
 #include "runtime/net/http_server.hpp"
 #include "runtime/net/tls_context.hpp"
+#include "runtime/net/tls_session.hpp"
 #include "tests/support/net_peer.hpp"
 #include "tests/support/net_served.hpp"
 
+#include <boost/asio/ip/tcp.hpp>
 #include <doctest/doctest.h>
 
 #include <atomic>
@@ -266,6 +268,39 @@ TEST_CASE("over TLS a server answers whoever trusts it, by the names that its ce
   CHECK(net::http_fetch(call).fault().fault == net::http_fault::broken);
   call.tls = nullptr;
   CHECK(net::http_fetch(call).fault().fault == net::http_fault::broken);
+}
+
+TEST_CASE("a crowd's handshakes keep no other server of the thread waiting, and each has its turn") {
+  namespace asio = boost::asio;
+  const net_identity identity{"node.test"};
+  const auto client_tls = net::make_tls_client({identity.chain_file(), false}).value();
+  net::http_server_options options;
+  options.tls = net::make_tls_server(identity.chain_file(), identity.key_file()).value();
+  options.connections_max = 256;
+  asio::io_context io{1};
+  std::vector<asio::ip::tcp::socket> crowd;
+  const auto greeted = [&crowd] {
+    return std::ranges::count_if(crowd, [](const auto& each) { return each.available() != 0; });
+  };
+  std::optional<std::ptrdiff_t> greeted_before_probe;
+  const auto note_probe = [&](const net::http_request&, const std::shared_ptr<net::http_reply>&) {
+    greeted_before_probe = greeted();
+  };
+  const auto guarded = net::make_http_server(io, options, echo).value();
+  const auto health = net::make_http_server(io, {}, note_probe).value();
+  while (crowd.size() < 100) {
+    auto& socket = crowd.emplace_back(io);
+    socket.connect({asio::ip::address_v4::loopback(), guarded->port()});
+    socket.non_blocking(true);
+    net::tls_session hello{*client_tls, net::tls_role::client, socket.native_handle(), "node.test"};
+    REQUIRE(hello.handshake().outcome == net::tls_outcome::wants_read);
+  }
+  const net_raw_client probe{health->port()};
+  probe.write("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n");
+  while (greeted() < 100 && io.run_one_for(std::chrono::seconds{5}) != 0)
+    continue;
+  CHECK(greeted() == 100);
+  CHECK(greeted_before_probe.value_or(100) < 10);
 }
 
 TEST_CASE("a body has 64 KiB unless said otherwise, so that what all clients may send fits into memory") {
