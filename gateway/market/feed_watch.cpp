@@ -24,6 +24,8 @@ constexpr std::chrono::seconds repair_patience{8}; // a snapshot may wait for th
 constexpr unsigned repairs_before_connection = 3;
 constexpr std::chrono::minutes new_connection_gap{1};
 constexpr unsigned last_price_moves_min = 3; // one or two may be of trades that came before their ticker
+/// Such a book is not blamed as late, since it may only be quiet: it is live again once its ticker is on time.
+constexpr std::string_view old_snapshot_text = "the book's snapshot is old, and its ticker is behind";
 
 bool matters(const topic& of, base::time_point now) {
   return of.has_readers() || now < of.health().marks_wanted_until;
@@ -84,11 +86,17 @@ std::string untimely_text(std::chrono::milliseconds delay) {
                      delay.count() < 0 ? "in the future, or this host's clock is wrong" : "ago: the feed is behind");
 }
 
-/// Whether the book's ticker shows that a snapshot of this time is old, and not merely of a quiet market.
-bool has_moved_since(const topic_table& topics, const topic& book, std::int64_t at_ms) {
-  constexpr std::int64_t batch_ms = 1'000; // a ticker may be dated later than the change that it shows
-  const auto* ticker = topics.find({topic_kind::ticker, book.name().name});
-  return ticker != nullptr && ticker->health().best_moved_ms - batch_ms > at_ms;
+/// Whether another channel of the instrument shows that a message of this time is old, and not merely of a quiet
+/// market.
+bool has_moved_since(const topic_table& topics, const topic& of, topic_kind witness_kind, std::int64_t at_ms) {
+  constexpr std::int64_t batch_ms = 1'000; // a message may be dated later than the change that it shows
+  const auto* witness = topics.find({witness_kind, of.name().name});
+  return witness != nullptr && witness->health().best_moved_ms - batch_ms > at_ms;
+}
+
+bool is_behind(const topic_table& topics, const topic& of, topic_kind witness_kind) {
+  const auto* witness = topics.find({witness_kind, of.name().name});
+  return witness != nullptr && witness->health().found == topic_fault::late;
 }
 
 /// The exchange's time of the latest best prices that were heard since the last gap; 0: none were.
@@ -110,7 +118,8 @@ bool may_be_quiet(const topic_table& topics, const topic& ticker, const market_u
   const auto& health = ticker.health();
   const bool starts_with_present = topics.rules().checks_quiet_tickers;
   if (last_quote_ms(health) == 0 && health.found == topic_fault::none)
-    return true;
+    return !starts_with_present && !is_behind(topics, ticker, topic_kind::book) &&
+           !has_moved_since(topics, ticker, topic_kind::book, update.quote_at_ms);
   return update.quote_at_ms == last_quote_ms(health) ||
          (!starts_with_present && ticker.latest() && best_in(update.ticker) == best_in(ticker.latest()->ticker));
 }
@@ -119,14 +128,11 @@ bool may_be_quiet(const topic_table& topics, const topic& ticker, const market_u
 bool are_trades_late(const topic_table& topics, topic& trades, const market_update& update, bool is_overdue,
                      bool is_new) {
   auto& health = trades.health();
-  const auto is_behind = [&](topic_kind kind) {
-    const auto* other = topics.find({kind, trades.name().name});
-    return other != nullptr && other->health().found == topic_fault::late;
-  };
   const bool counts = is_overdue && (is_new || health.repairs != 0);
   const bool is_second = counts && health.late_since && update.at_ms != health.quote_ms;
   health.late_since = counts ? health.late_since.value_or(update.received) : std::optional<base::time_point>{};
-  return is_second || (is_overdue && (is_behind(topic_kind::ticker) || is_behind(topic_kind::book)));
+  return is_second ||
+         (is_overdue && (is_behind(topics, trades, topic_kind::ticker) || is_behind(topics, trades, topic_kind::book)));
 }
 
 bool has_stale_ticker(const topic_table& topics, const topic& book) {
@@ -232,9 +238,13 @@ bool feed_watch::is_on_time(topic& of, const market_update& update) {
   else if (kind == topic_kind::ticker)
     is_late |= is_overdue && (is_new || !may_be_quiet(topics_, of, update));
   else
-    is_late |= is_overdue && (is_new || has_moved_since(topics_, of, at_ms));
+    is_late |= is_overdue && (is_new || has_moved_since(topics_, of, topic_kind::ticker, at_ms));
   if (is_late || delay < -feed_clock::ahead_max) {
     blame(of, topic_fault::late, untimely_text(delay), received.steady);
+    return false;
+  }
+  if (kind == topic_kind::book && is_overdue && is_behind(topics_, of, topic_kind::ticker)) {
+    blame(of, topic_fault::other, old_snapshot_text, received.steady);
     return false;
   }
   health.quote_ms = at_ms;
@@ -247,7 +257,11 @@ bool feed_watch::date_mark(topic& of, market_update& update) {
   const bool is_dated = update.mark_at_ms != 0;
   if (update.mark_at_ms > health.mark_ms) {
     const auto delay = clock_.delay_of(update.mark_at_ms, receipt_of(update));
-    if (delay < -feed_clock::ahead_max && !CAFNODE_MUTANT(future_mark_served)) {
+    // A mark price that follows another, and is younger than the best prices, is what this message was sent for.
+    const bool is_late = update.has_mark_stream && health.mark_ms != 0 && update.mark_at_ms > update.quote_at_ms &&
+                         now - health.first_heard.value_or(now) >= start_span && delay > late_max &&
+                         !CAFNODE_MUTANT(late_feed_served);
+    if (is_late || (delay < -feed_clock::ahead_max && !CAFNODE_MUTANT(future_mark_served))) {
       blame(of, topic_fault::old_mark, untimely_text(delay), now);
       return false;
     }
@@ -351,6 +365,10 @@ void feed_watch::look_at_book(topic& book, base::time_point now) {
     blame(book, topic_fault::muted, "the ticker shows newer best prices, and the book has not followed", now);
   else if (health.checked_at && now - *health.checked_at > check_answer_max)
     blame(book, topic_fault::muted, "the book is silent, and a new subscription has brought no snapshot", now);
+  else if (const auto& latest = *book.latest(); // a snapshot can come just before the ticker that gives it away
+           is_behind(topics_, book, topic_kind::ticker) && now - latest.received < first_update_max &&
+           latest.at_ms != 0 && clock_.delay_of(latest.at_ms, receipt_of(latest)) > late_max)
+    blame(book, topic_fault::other, old_snapshot_text, now);
 }
 
 void feed_watch::look_at_ticker(topic& ticker, base::time_point now) {

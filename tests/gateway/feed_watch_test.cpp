@@ -208,6 +208,61 @@ TEST_CASE("a late ticker is not taken for the start of a new subscription") {
   }
 }
 
+TEST_CASE("an old first ticker is late where subscriptions begin with the present, or where its book shows that") {
+  for (const auto& [venue, may_be_quiet] :
+       {std::pair{"deribit", false}, std::pair{"bybit", false}, std::pair{"okx", true}, std::pair{"binance", true}})
+    for (const std::string_view book : {"quiet", "late", "moving"}) {
+      CAPTURE(venue);
+      CAPTURE(book);
+      watch_rig rig{venue};
+      rig.hear_book(100);
+      rig.hear(*rig.book, {.levels = bids({level(99, 1)})}); // sets the clock
+      rig.pass(100ms);
+      if (book != "quiet")
+        rig.hear(*rig.book, {.levels = bids({level(101, 1)})}, book == "late" ? 5s : 0s);
+      rig.pass(100ms);
+      rig.hear(*rig.ticker, watch_rig::quote(100), 5s);
+      CHECK(rig.ticker->is_live() == (may_be_quiet && book == "quiet"));
+      rig.hear(*rig.ticker, watch_rig::quote(101));
+      CHECK(rig.ticker->is_live());
+    }
+}
+
+TEST_CASE("an old snapshot makes no book live while its ticker is late, whichever comes first") {
+  for (const bool is_ticker_first : {true, false}) {
+    CAPTURE(is_ticker_first);
+    watch_rig rig;
+    rig.watch.clock().set(rig.exchange_ms(), rig.now);
+    const auto hear_old_snapshot = [&rig] { rig.hear(*rig.book, snapshot_of({{level(100, 1)}, {level(200, 1)}}), 5s); };
+    if (!is_ticker_first)
+      hear_old_snapshot();
+    rig.hear(*rig.ticker, watch_rig::quote(100), 5s);
+    is_ticker_first ? hear_old_snapshot() : rig.pass(100ms);
+    CHECK_FALSE(rig.book->is_live());
+    rig.hear(*rig.ticker, watch_rig::quote(100));
+    hear_old_snapshot(); // so the book is only quiet
+    rig.pass(100ms);
+    CHECK(rig.book->is_live());
+  }
+}
+
+TEST_CASE("a late mark price is not passed on with the best prices from before the delay") {
+  watch_rig rig{"okx"};
+  rig.watch.clock().set(rig.exchange_ms(), rig.now);
+  rig.hear_with_mark_of(watch_rig::first_ms);
+  rig.now += 6s;
+  const auto admits_mark = [&rig](std::int64_t delay_ms) {
+    auto update = *rig.ticker->latest();
+    update.at_ms = update.mark_at_ms = rig.exchange_ms() - delay_ms;
+    update.received = rig.now;
+    update.received_ms = rig.exchange_ms();
+    return rig.watch.admit(*rig.ticker, update);
+  };
+  CHECK_FALSE(admits_mark(5'000));
+  CHECK_FALSE(rig.ticker->is_live());
+  CHECK(admits_mark(0));
+}
+
 TEST_CASE("an old ticker that tells of a change is late on the next connection too, unless there was a gap") {
   for (const bool has_gap : {false, true}) {
     CAPTURE(has_gap);
