@@ -43,12 +43,13 @@ void print_summary(const options& chosen, const boost::json::value& summary, con
   put(chosen.as_json ? json_line(summary) : backup_text(summary) + more);
 }
 
-/// The file gets its name only once it was read back.
-base::result<backup_state, ctl_fault> save_through(const options& chosen, const backup_request& request,
-                                                   const std::string& draft, int descriptor) {
+/// The file gets its name only once it was read back. Gives its summary.
+base::result<boost::json::object, ctl_fault> save_through(const options& chosen, const backup_request& request,
+                                                          const std::string& draft, int descriptor) {
   const auto& file = request.file;
-  if (auto wrong = download_backup(chosen, descriptor, file, !request.omits_history))
-    return base::failure{std::move(*wrong)};
+  const auto trouble = download_backup(chosen, descriptor, file, !request.omits_history);
+  if (!trouble)
+    return base::failure{trouble.fault()};
   auto saved = load_backup(draft, "what the node sent");
   if (!saved)
     return base::failure{bad_backup(saved.fault())};
@@ -60,7 +61,10 @@ base::result<backup_state, ctl_fault> save_through(const options& chosen, const 
   }
   if (const auto synced = store::sync_name_of(file); !synced)
     return base::failure{cannot_write(file, synced.fault())};
-  return std::move(saved).value();
+  auto summary = backup_summary(saved.value(), file);
+  if (!trouble.value().empty())
+    summary["history_trouble"] = trouble.value();
+  return summary;
 }
 
 /// Who the node of this configuration is; an empty part is not known. Its certificate knows best.
@@ -152,8 +156,7 @@ exit_code save_backup(const options& chosen, const backup_request& request) {
   ::unlink(draft.c_str());
   if (!saved)
     return fail(chosen, saved.fault());
-  print_summary(chosen, backup_summary(saved.value(), request.file),
-                "It holds the secrets of strategy keys: keep it closed to others.\n");
+  print_summary(chosen, saved.value(), "It holds the secrets of strategy keys: keep it closed to others.\n");
   return exit_code::ok;
 }
 

@@ -31,20 +31,20 @@ ctl_fault cannot_write(const std::string& name) {
 
 } // namespace
 
-std::optional<ctl_fault> download_backup(const options& chosen, int descriptor, const std::string& name,
-                                         bool with_history) {
+base::result<std::string, ctl_fault> download_backup(const options& chosen, int descriptor, const std::string& name,
+                                                     bool with_history) {
   const auto& where = chosen.where;
   if (!where.guessed && (where.socket.empty() || !where.relay.empty()))
-    return ctl_fault{
+    return base::failure{ctl_fault{
         exit_code::not_allowed, "forbidden",
         "a backup holds the secrets of strategy keys, so a node gives it only over its own unix socket",
-        "run this on the node's machine, as its user or root, without --node; --addr takes the socket's path"};
+        "run this on the node's machine, as its user or root, without --node; --addr takes the socket's path"}};
   const client node{where, std::max(chosen.timeout, taking_max)};
   response<api::backup_taken> taken = node.change("POST", with_history ? "/api/v1/backup?history=1" : "/api/v1/backup");
   if (!taken && with_history && taken.fault().word == "bad_request") // a release without a history
     taken = node.change("POST", "/api/v1/backup");
   if (!taken)
-    return taken.fault();
+    return base::failure{taken.fault()};
   net::http_call call;
   call.socket = where.socket;
   call.trusted_only = true;
@@ -55,14 +55,14 @@ std::optional<ctl_fault> download_backup(const options& chosen, int descriptor, 
     call.target = fmt::format("/api/v1/backup/read?id={}&offset={}", taken.body().id(), offset);
     const auto part = net::http_fetch(call);
     if (!part)
-      return fault_of_failure(part.fault(), where.text());
+      return base::failure{fault_of_failure(part.fault(), where.text())};
     const auto& bytes = part.value().body;
     if (part.value().status != 200)
-      return fault_of_answer(part.value().status, bytes);
-    if (bytes.empty())
-      return ::fsync(descriptor) == 0 ? std::nullopt : std::optional{cannot_write(name)};
-    if (!write_all(descriptor, bytes))
-      return cannot_write(name);
+      return base::failure{fault_of_answer(part.value().status, bytes)};
+    if (bytes.empty() ? ::fsync(descriptor) != 0 : !write_all(descriptor, bytes))
+      return base::failure{cannot_write(name)};
+    if (const auto trouble = taken.body().history_trouble(); bytes.empty())
+      return is_given(trouble) ? text_of(trouble) : std::string{};
     offset += bytes.size();
   }
 }

@@ -101,6 +101,8 @@ std::string backup_text(const boost::json::value& summary) {
                                                        at("history/fills"), at("history/orders"), at("history/days"));
   if (!summary.at("history").is_null() && summary.at("history").at("is_whole") == false)
     out += "warning     the node could not read all of its history: its log says why\n";
+  if (summary.as_object().contains("history_trouble"))
+    out += fmt::format("warning     the history has stopped, and lacks its newest rows: {}\n", at("history_trouble"));
   if (summary.at("is_current") == false)
     out += "warning     no master confirmed it: the other nodes may have had a newer log\n";
   return out;

@@ -163,7 +163,10 @@ private:
     backup_log.info("a backup was taken", {observe::kv("log_values", taken.value().log_values.size())});
     taken.value().header.has_history = with_history_;
     download_ = std::make_unique<backup_download>(std::move(taken).value());
-    reply->send({200, "application/json", to_json(control::api::backup_taken{.id = ++id_})});
+    const auto trouble = with_history_ ? source_.history->summarized()->trouble : std::string{};
+    reply->send(
+        {200, "application/json",
+         to_json(control::api::backup_taken{.id = ++id_, .history_trouble = control::api::unless_empty(trouble)})});
   }
 
   const backup_source source_;

@@ -32,6 +32,10 @@ def history_file(nodes: Nodes, name: str = TOKYO) -> pathlib.Path:
     return pathlib.Path(nodes.plan.folder, name, "history/history.sqlite")
 
 
+def saved_text(nodes: Nodes) -> str:
+    return str(nodes.ask(TOKYO, "backup", "save", str(nodes.plan.folder / "saved"), "--force")[1])
+
+
 async def log_in(nodes: Nodes, key: str, flags: str = "") -> Socket:
     socket: Socket = await Socket.open(nodes.url(), key, nodes.key(key, flags), lease_ms=30_000)
     return socket
@@ -91,7 +95,9 @@ async def a_bad_file_stops_no_order(binaries: pathlib.Path) -> None:
                              lambda: "history_failing 1" in nodes.call(TOKYO, "GET", "/metrics")[1])
             ends_with(nodes, TOKYO, "history fills", 1, "cannot write its history")
             expect("the history cannot be written" in nodes.ask(TOKYO, "status")[1], "the status warns of it")
+            expect("the history has stopped" in saved_text(nodes), "and so does a backup")
         await has_fills(nodes, 2)
+        expect("the history has stopped" not in saved_text(nodes), "but only while that lasts")
 
         history_file(nodes).with_suffix(".sqlite-shm").write_bytes(b"")  # the node has it mapped
         await maker.place("b2", None, type="market")

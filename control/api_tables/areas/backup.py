@@ -1,10 +1,11 @@
 """Taking a backup, and reading it."""
 from ..common import IGNORED_TIMEOUT
-from ..model import BOOLEAN, INTEGER, Area, Field, Media, Object, Route, optional
+from ..model import BOOLEAN, INTEGER, TEXT, Area, Field, Media, Object, Route, optional
 
 BACKUP_TAKEN = Object(
     "backup_taken", "A backup that the node holds for reading.",
-    Field("id", INTEGER, "names the backup in `POST /backup/read`"))
+    Field("id", INTEGER, "names the backup in `POST /backup/read`"),
+    optional("history_trouble", TEXT, "why the node cannot write its history, so the backup lacks the newest rows"))
 
 AREA = Area("Backups", (
     Route("POST /api/v1/backup", "operate", "post_backup",

@@ -71,6 +71,7 @@ export interface Attempt extends OrderReport {
 
 export interface BackupTaken {
   id: number;
+  history_trouble?: string;
 }
 
 export interface CallerScopes {
