@@ -61,8 +61,9 @@ ctl_fault with_trigger_hint(ctl_fault fault) {
 }
 
 /// Shows what came of an order request.
-exit_code tell(const options& chosen, received<api::order_outcome> outcome, bool is_cancel = false) {
-  put(chosen.as_json ? json_line(outcome.json()) : order_outcome_text(outcome, chosen.how));
+exit_code tell(const options& chosen, received<api::order_outcome> outcome, bool is_cancel = false,
+               bool is_protective = false) {
+  put(chosen.as_json ? json_line(outcome.json()) : order_outcome_text(outcome, chosen.how, is_protective));
   if (const auto warning = text_of(outcome.warning()); warning != "-" && !chosen.as_json)
     base::write_error(fmt::format("cafctl: warning: {}\n", warning));
   if (outcome.outcome() != "in_doubt")
@@ -111,7 +112,7 @@ exit_code place_order(const options& chosen, const new_order& order) {
     base::write_error("cafctl: --tif has no effect on a market order: it may be filled in part\n");
   const answer done = client{chosen.where, chosen.timeout}.change("POST", std::string{orders_path}, order_body(order));
   if (done)
-    return tell(chosen, done.value());
+    return tell(chosen, done.value(), false, order.is_protective);
   auto fault = with_trigger_hint(done.fault());
   if (fault.code == exit_code::timed_out)
     fault.hint = order.id.empty()

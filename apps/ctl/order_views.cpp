@@ -196,7 +196,7 @@ std::string orders_text(received<api::order_page> orders, const look& how) {
   return rows.text(how) + not_live_text(orders, how);
 }
 
-std::string order_outcome_text(received<api::order_outcome> outcome, const look& how) {
+std::string order_outcome_text(received<api::order_outcome> outcome, const look& how, bool is_protective) {
   const std::string text = text_of(outcome.text());
   const std::string said = text == "-" ? std::string{} : wrapped(text, 2, how) + "\n";
   if (!is_given(outcome.order().label()))
@@ -205,7 +205,7 @@ std::string order_outcome_text(received<api::order_outcome> outcome, const look&
   const auto state = outcome.outcome() == "in_doubt" ? "in doubt" : text_of(order.state());
   table rows = order_table();
   rows.add(order_cells(order, text_of(is_given(outcome.id()) ? outcome.id() : order.label()), outcome.connection(),
-                       {state, tint_of(state)}));
+                       {state + (is_protective ? ", protective" : ""), tint_of(state)}));
   const auto why = text_of(outcome.why_there());
   return rows.text(how) + (why == "-" ? "" : wrapped(why, 2, how) + "\n") + said;
 }

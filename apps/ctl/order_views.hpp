@@ -19,7 +19,8 @@ namespace cafnode::ctl {
 [[nodiscard]] std::string order_state(received<api::order> order);
 
 /// What came of an order request.
-[[nodiscard]] std::string order_outcome_text(received<api::order_outcome> outcome, const look& how);
+[[nodiscard]] std::string order_outcome_text(received<api::order_outcome> outcome, const look& how,
+                                             bool is_protective = false);
 
 /// The whole story of one order: what was wanted, what happened when, and what it waits for.
 [[nodiscard]] std::string order_text(received<api::order_detail> order, const look& how);
