@@ -243,10 +243,11 @@ std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders w
   for (const auto& pool : held.pools)
     if (is_forgotten(held, pool))
       forgotten.insert(pool.name);
-  const auto gone = std::ranges::stable_partition(
-      held.pools, [&forgotten](const risk::pool_holdings& pool) { return !forgotten.contains(pool.name); });
-  std::ranges::move(gone, std::back_inserter(kept->set_aside));
-  held.pools.erase(gone.begin(), gone.end());
+  const auto gone =
+      std::stable_partition(held.pools.begin(), held.pools.end(),
+                            [&forgotten](const risk::pool_holdings& pool) { return !forgotten.contains(pool.name); });
+  std::move(gone, held.pools.end(), std::back_inserter(kept->set_aside));
+  held.pools.erase(gone, held.pools.end());
   return {kept, &held};
 }
 

@@ -126,7 +126,8 @@ answer connections_everywhere(const options& chosen) {
 
 exit_code tail_everywhere(const options& chosen, const event_filter& filter, std::vector<known_node> nodes) {
   for (event_reader events{chosen, filter};;) {
-    std::ranges::stable_partition(nodes, &known_node::is_self); // what is wrong with the question is said once
+    // What is wrong with the question is said once.
+    std::stable_partition(nodes.begin(), nodes.end(), [](const known_node& each) { return each.is_self; });
     if (const auto fault = events.look(nodes))
       return fail(chosen, *fault);
     if (!filter.follow)
