@@ -124,7 +124,7 @@ std::vector<hunt_order> select_mutants(std::span<simulation* const> subjects, st
 class hunt_table {
 public:
   explicit hunt_table(const console& to) : to_{to} {
-    to_.out("| mistake | what it does | rule | lives, median | worst |\n|---|---|---|---|---|\n");
+    to_.out("| mistake | what it does | rule | runs, median | worst |\n|---|---|---|---|---|\n");
   }
 
   void add_row(const mutant& wanted, std::vector<hunt_result> ranges) {
@@ -141,7 +141,7 @@ public:
       return print(wanted, wanted.rule, "left to its scenario |");
     }
     print(wanted, wanted.rule,
-          fmt::format("{} (reached in {} of {} lives{}{}) |", to_string(miss->what), miss->reached, miss->lives,
+          fmt::format("{} (reached in {} of {} runs{}{}) |", to_string(miss->what), miss->reached, miss->lives,
                       miss->other_rule.empty() ? "" : "; broke ", miss->other_rule));
   }
 

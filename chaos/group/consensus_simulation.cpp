@@ -48,7 +48,7 @@ driver::step_lists consensus_simulation::steps(const driver::trial&) const {
 }
 
 std::string consensus_simulation::summary(const driver::sweep_totals& totals) const {
-  auto text = fmt::format("{} lives of a log in {:.1f} s of a core", totals.runs, totals.cpu_time.count());
+  auto text = fmt::format("{} runs of a log in {:.1f} s of a core", totals.runs, totals.cpu_time.count());
   for (const auto each : group_teeth)
     text += fmt::format("{} {} {}", each == group_teeth.front() ? ":" : ",", totals.count(each), each);
   return text + "\n";

@@ -15,7 +15,7 @@ std::string rules_table() {
 }
 
 std::string dangers_table() {
-  std::string text = "| danger | what happens | within lives |\n|---|---|---|\n";
+  std::string text = "| danger | what happens | within runs |\n|---|---|---|\n";
   for (const auto& one : all_dangers())
     text += fmt::format("| `{}` | {} | {} |\n", one.name, one.what, one.lives);
   return text;

@@ -32,12 +32,12 @@ std::vector<std::string> tally::why_red(bool is_of_pools, std::span<const std::s
   for (const auto& [rule, times] : broken_)
     reasons.push_back(fmt::format("{} was broken {} times", rule, times));
   for (const auto name : is_of_pools ? std::vector<std::string_view>{} : dangers_.missing())
-    reasons.push_back(fmt::format("{} never occurred in {} lives", name, dangers_.lives));
+    reasons.push_back(fmt::format("{} never occurred in {} runs", name, dangers_.lives));
   for (const auto& each : all_rules())
     if (const auto found = dangers_.checked.find(std::string{each.name});
         found != dangers_.checked.end() && found->second == 0 && dangers_.lives >= std::max(each.lives, runs_min) &&
         std::ranges::count(undrawn, each.name) == 0)
-      reasons.push_back(fmt::format("{} had nothing to check in {} lives", each.name, dangers_.lives));
+      reasons.push_back(fmt::format("{} had nothing to check in {} runs", each.name, dangers_.lives));
   if (dangers_.lives < std::max(canary_lives, runs_min)) // a few may have nothing that a fault could be planted in
     return reasons;
   for (const auto name : canary_.silent())

@@ -33,7 +33,7 @@ driver::run_result members_simulation::run(const driver::trial& wanted) {
 }
 
 std::string members_simulation::summary(const driver::sweep_totals& totals) const {
-  return fmt::format("{} lives of a cluster: {} links, {} restarts, {} cuts, {} one way, {} freezes, {} leaves, {} "
+  return fmt::format("{} runs of a cluster: {} links, {} restarts, {} cuts, {} one way, {} freezes, {} leaves, {} "
                      "stolen names, {} forgotten; {} took a higher number, {} were refused a name\n",
                      totals.runs, totals.count("links"), totals.count("restarts"), totals.count("cuts"),
                      totals.count("one_way_cuts"), totals.count("freezes"), totals.count("leaves"),

@@ -124,7 +124,7 @@ std::vector<std::string> left_out(const run_plan& plan) {
     all.push_back("how the exchange took trades of an account with itself");
   if (world.orders_per_second != world_plan{}.orders_per_second)
     all.push_back(fmt::format("that accounts might ask for {} orders a second", world.orders_per_second));
-  all.push_back(fmt::format("that messages travelled for {} to {} us, and the market of that life",
+  all.push_back(fmt::format("that messages travelled for {} to {} us, and the market of that run",
                             world.travel_least.count(), world.travel_most.count()));
   return all;
 }

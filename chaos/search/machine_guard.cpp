@@ -42,7 +42,7 @@ void must_not(const char* name) {
   if (guards == 0 || is_audited())
     return;
   guards = 0; // what follows may ask, too
-  std::fprintf(stderr, "caf-chaos: a simulated life called %s: it is not the same the next time\n", name);
+  std::fprintf(stderr, "caf-chaos: a simulation run called %s: it is not the same the next time\n", name);
   std::abort();
 }
 

@@ -186,7 +186,7 @@ void run_simulation::collect(const driver::run_result& result) {
 }
 
 std::string run_simulation::summary(const driver::sweep_totals& totals) const {
-  auto text = fmt::format("{} lives, {} of them twice, {} orders, {} fills; faults that struck:", totals.runs,
+  auto text = fmt::format("{} runs, {} of them twice, {} orders, {} fills; faults that struck:", totals.runs,
                           totals.repeated, orders_, fills_);
   for (const auto& [type, count] : hits_)
     text += fmt::format(" {} {}", type, count);
@@ -213,7 +213,7 @@ std::vector<std::string> run_simulation::problems(const driver::sweep_totals& to
   for (const auto& each : required)
     if (totals.runs >= each.runs && totals.count(each.name) == 0 &&
         !(has_only_proxies && each.name == "region_refused"))
-      found.push_back(fmt::format("{} never happened in {} lives: that proves too little", each.name, totals.runs));
+      found.push_back(fmt::format("{} never happened in {} runs: that proves too little", each.name, totals.runs));
   return found;
 }
 

@@ -37,7 +37,7 @@ def all_wrong(program, folder):
     yield wrong(program, [*simulated, "--seed", "-1"], 2, "a seed is a whole number")
     yield wrong(program, ["sim", "--replay", "-1"], 2, "a seed is a whole number")
     yield wrong(program, ["sim", "--replay", "0", "--operations", "1"], 0, "seed 0: fingerprint")
-    yield wrong(program, ["consensus", "--first", "09", "--seeds", "010"], 0, "10 lives")
+    yield wrong(program, ["consensus", "--first", "09", "--seeds", "010"], 0, "10 runs")
     yield wrong(program, ["swim", "--seeds", "1"], 2, "there is no command 'swim'")
     yield wrong(program, [*simulated, "--journal", report, "--html", report], 2, "named for two reports")
     yield wrong(program, ["run", good, "--programs", folder], 1, "there is no program")

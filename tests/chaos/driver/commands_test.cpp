@@ -92,11 +92,11 @@ TEST_CASE_FIXTURE(toy_command, "a hunt says of each mutant after how many runs i
   options.hunts = true;
   options.processes = 3;
   CHECK(search(toy, options, to) == 1);
-  CHECK(out == "| mistake | what it does | rule | lives, median | worst |\n|---|---|---|---|---|\n"
+  CHECK(out == "| mistake | what it does | rule | runs, median | worst |\n|---|---|---|---|---|\n"
                "| `drops_sum` | breaks its rule from seed 5 on | `sum` | 5 | 5 |\n"
-               "| `harmless` | changes nothing | any | survived (reached in 8 of 8 lives) | |\n"
-               "| `dead_code` | is never reached | any | not reached (reached in 0 of 8 lives) | |\n"
-               "| `other_rule` | breaks a rule that is not its own | `sum` | off target (reached in 8 of 8 lives; "
+               "| `harmless` | changes nothing | any | survived (reached in 8 of 8 runs) | |\n"
+               "| `dead_code` | is never reached | any | not reached (reached in 0 of 8 runs) | |\n"
+               "| `other_rule` | breaks a rule that is not its own | `sum` | off target (reached in 8 of 8 runs; "
                "broke order) | |\n"
                "| `kills` | ends its process in seed 3 | `crashed` | 3 | 3 |\n"
                "| `needs_three` | breaks its rule among three nodes | `sum` | 1 | 1 |\n"
@@ -110,7 +110,7 @@ TEST_CASE_FIXTURE(toy_command, "a mutant gets no credit for what fails without i
   hunting.only = "harmless";
   hunting.seeds = 2;
   CHECK(hunt_mutants(toys, hunting, to) == 1);
-  CHECK(printed("baseline red (reached in 2 of 2 lives)"));
+  CHECK(printed("baseline red (reached in 2 of 2 runs)"));
 }
 
 TEST_CASE_FIXTURE(toy_command, "a hunt stops at the run that catches, and gives median and worst of its ranges") {

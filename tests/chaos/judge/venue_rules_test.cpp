@@ -139,8 +139,8 @@ SCENARIO("a sweep names each rule that applies and had nothing to check") {
       all.take(found.violations, found.dangers, canary{});
     return all.why_red();
   };
-  CHECK(std::ranges::count(reasons_on("bybit"), "ban_knocked had nothing to check in 100 lives") == 1);
-  CHECK(std::ranges::count(reasons_on("deribit"), "ban_knocked had nothing to check in 100 lives") == 0);
-  CHECK(std::ranges::count(reasons_on("deribit"), "fill_untold had nothing to check in 100 lives") == 1);
-  CHECK(std::ranges::count(reasons_on("deribit"), "placed_twice had nothing to check in 100 lives") == 0);
+  CHECK(std::ranges::count(reasons_on("bybit"), "ban_knocked had nothing to check in 100 runs") == 1);
+  CHECK(std::ranges::count(reasons_on("deribit"), "ban_knocked had nothing to check in 100 runs") == 0);
+  CHECK(std::ranges::count(reasons_on("deribit"), "fill_untold had nothing to check in 100 runs") == 1);
+  CHECK(std::ranges::count(reasons_on("deribit"), "placed_twice had nothing to check in 100 runs") == 0);
 }
