@@ -176,6 +176,7 @@ SCENARIO("an ID may be a number, but not what a label or no name at all looks li
   };
   CHECK(with_id(R"("1001")").value().order.id == "1001");
   CHECK(with_id("1001").value().order.id == "1001");
+  CHECK(with_id("-0").value().order.id == "0");
   CHECK_FALSE(with_id("9007199254740992").has_value());
   CHECK(fault_of(with_id(R"("a.b.c.d.e.f")")).starts_with("id has five dots"));
   CHECK(fault_of(with_id(R"("-")")) == "id needs a letter or a digit");

@@ -19,6 +19,14 @@ TEST_CASE("orders are read in place, as clients write them") {
   CHECK(fuzz::check_plain_reader(R"({"method":"order.edit","params":{"price":1,"price":2}})"));
 }
 
+TEST_CASE("the request ID -0 is given back as it was sent, by either reader") {
+  constexpr std::string_view frame = R"({"id":-0,"method":"a"})";
+  fuzz::check_plain_reader(frame);
+  const auto request = gateway::read_request(gateway::parse_json(frame, gateway::request_depth_max).value());
+  CHECK(request.fault.empty());
+  CHECK(gateway::response_text(request.id, std::string{"1"}) == R"({"jsonrpc":"2.0","id":-0,"result":1})");
+}
+
 TEST_CASE("unusual requests are left to the general parser") {
   for (const auto* frame : {R"({"id":1,"id":2,"method":"a"})", R"({"method":"a","method":"b"})", R"({"method":"a\n"})",
                             R"({"method":"a","params":{},"params":{"a":1}})", R"({"method":"a","params":{"a":[1]}})",
