@@ -59,24 +59,28 @@ void keep_marks_ready(const risk::holdings& held, const risk::mark_source& marks
 
 /// From when on the pool may lack payments; none: it has held no future lately.
 std::optional<std::int64_t> unfunded_since(const risk::pool_holdings& pool, std::int64_t now_ms) {
+  constexpr std::int64_t fee_late_max_ms = 3'600'000; // as far as each reading goes back
   std::optional<std::int64_t> since;
   for (const auto& [holder, row] : pool.profits.rows) {
     const auto* listed = pool.rules_of(holder.first);
     const auto* funded_ms = pool::row_of(pool.profits.funded_ms, holder.first);
     if (listed != nullptr && listed->kind == "future" && funded_ms != nullptr &&
-        (!row.total.size.is_zero() || row.day >= now_ms / risk::day_ms - 1))
-      since = std::max(std::min(since.value_or(now_ms), *funded_ms), now_ms - funding_days_max * risk::day_ms);
+        (!row.total.size.is_zero() || row.day >= now_ms / risk::day_ms - 1)) {
+      const auto from_ms =
+          std::clamp(pool.profits.booked_ms(holder.first, true), *funded_ms - fee_late_max_ms, *funded_ms);
+      since = std::max(std::min(since.value_or(now_ms), from_ms), now_ms - funding_days_max * risk::day_ms);
+    }
   }
   return since;
 }
 
-/// Oldest first. A book knows a payment by its instrument and time, so those of one moment become one.
+/// Oldest first. A book knows a payment by its instrument, time and kind, so those of one moment become one.
 std::vector<venues::funding_payment> merged_payments(const std::vector<venues::funding_payment>& read) {
   std::set<std::string> ids;
-  std::map<std::pair<std::int64_t, std::string>, venues::funding_payment> sums;
+  std::map<std::tuple<std::int64_t, std::string, bool>, venues::funding_payment> sums;
   for (const auto& each : read)
     if (ids.insert(each.id).second)
-      if (const auto [at, is_new] = sums.try_emplace({each.at_ms, each.instrument}, each); !is_new)
+      if (const auto [at, is_new] = sums.try_emplace({each.at_ms, each.instrument, each.is_fee}, each); !is_new)
         at->second.amount += each.amount;
   std::vector<venues::funding_payment> all;
   all.reserve(sums.size());

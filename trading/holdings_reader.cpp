@@ -84,6 +84,7 @@ bool mirror_sizes(risk::holder_sizes& to, const orders::position_table& position
 /// True: they have changed.
 bool mirror_profits(risk::profit_book& to, const risk::profit_book& from) {
   base::mirror_map(to.funded_ms, from.funded_ms);
+  base::mirror_map(to.charged_ms, from.charged_ms);
   base::mirror_map(to.values.contracts, from.values.contracts);
   base::mirror_map(to.values.rates, from.values.rates);
   const bool has_new_prices = base::mirror_map(to.values.prices, from.values.prices);

@@ -57,7 +57,7 @@ std::vector<command::book_profit> funding_shares(const holdings& held, const std
       continue;
     pools[pool.name] = sizes[{}];
     pools[{}] = pool.outside_size(payment.instrument);
-    if (funded->second < payment.at_ms)
+    if (pool.profits.booked_ms(payment.instrument, payment.is_fee && held.stores_values) < payment.at_ms)
       unpaid[pool.name] = std::move(sizes);
   }
   std::vector<command::book_profit> shares;

@@ -71,8 +71,15 @@ struct profit_book {
   std::map<std::string, std::int64_t, std::less<>> funded_ms{};     // by instrument: its latest payment, or first price
   std::uint64_t last_fill = 0;                                      // without a cluster: the latest that it has
   base::unknown_fields unknown{};
-  market_values values{};     // of the instruments of `rows`
+  market_values values{}; // of the instruments of `rows`
+  /// By instrument: its latest fee of a liquidation. Without an entry, `funded_ms` stands for it.
+  std::map<std::string, std::int64_t, std::less<>> charged_ms{};
   base::change_stamp stamp{}; // of all but `last_fill`; it is not stored
+
+  /// Payments of that kind count only if they are later. The instrument is in `funded_ms`.
+  [[nodiscard]] std::int64_t booked_ms(const std::string& instrument, bool is_fee) const {
+    return (is_fee && charged_ms.contains(instrument) ? charged_ms : funded_ms).at(instrument);
+  }
 };
 
 } // namespace cafnode::risk

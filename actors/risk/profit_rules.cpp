@@ -106,6 +106,7 @@ void forget_row(profit_book& book, const holder_name& holder) {
   if (has_rows_of(book, instrument))
     return;
   book.funded_ms.erase(instrument);
+  book.charged_ms.erase(instrument);
   book.values.contracts.erase(instrument);
   book.values.prices.erase(instrument);
 }
@@ -145,9 +146,12 @@ profit_row& open_row(profit_book& book, const holder_name& holder, std::int64_t 
 
 void book_funding(profit_book& book, const command::book_profit& what) {
   const auto funded = book.funded_ms.find(what.instrument);
-  if (funded == book.funded_ms.end() || what.at_ms <= funded->second)
+  if (funded == book.funded_ms.end() || what.at_ms <= book.booked_ms(what.instrument, what.is_fee))
     return;
-  funded->second = what.at_ms;
+  // Fees are in a list of their own, which may be behind. A stored price shows that all nodes know `charged_ms`.
+  if (book.values.prices.contains(what.instrument))
+    book.charged_ms.try_emplace(what.instrument, funded->second);
+  (what.is_fee ? book.charged_ms[what.instrument] : funded->second) = what.at_ms;
   for (const auto& [key, amount] : what.funding) {
     auto& row = open_row(book, {what.instrument, key}, what.at_ms);
     const auto sum = what.is_fee ? &profit_tally::fees : &profit_tally::funding;
@@ -334,6 +338,7 @@ void move_profits(profit_book& from, profit_book& to) {
   to.values.prices.merge(from.values.prices);
   to.values.rates.merge(from.values.rates);
   to.funded_ms.merge(from.funded_ms);
+  to.charged_ms.merge(from.charged_ms);
   to.rows.merge(from.rows);
   for (auto& [holder, row] : from.rows) // those that both have
     add_row(to.rows.at(holder), std::move(row), entry_of(to.values.prices, holder.first));

@@ -139,7 +139,7 @@ void fields(Archive& all, market_values& of) {
 
 template<class Archive>
 void fields(Archive& all, profit_book& of) {
-  all(of.unknown, of.rows, of.funded_ms, of.last_fill, of.values);
+  all(of.unknown, of.rows, of.funded_ms, of.last_fill, of.values, of.charged_ms);
 }
 
 } // namespace cafnode::risk

@@ -292,6 +292,29 @@ TEST_CASE_FIXTURE(booking_rig, "the fee of a liquidation is a fee, once all node
   CHECK(loss("USDT").loss == dec("7"));
 }
 
+TEST_CASE_FIXTURE(booking_rig, "a fee and a funding payment count once each, whichever is listed late") {
+  prices["LINEAR"] = "100";
+  trade("LINEAR", "1", "100");
+  keep_books();
+  std::array<venues::funding_payment, 2> paid{
+      {{"1", "LINEAR", "USDT", dec("-7"), now_ms + 2, false}, {"2", "LINEAR", "USDT", dec("-7"), now_ms + 1, false}}};
+  SUBCASE("the fee") {
+    paid[1].is_fee = true;
+  }
+  SUBCASE("the funding") {
+    paid[0].is_fee = true;
+  }
+  for (int reading = 0; reading < 2; ++reading) {
+    for (const auto& payment : paid)
+      for (const auto& each : funding_shares(held, "x/main", payment, {}))
+        book_command(pool().profits, pool().sizes, each);
+    CHECK((view().profit.fees == dec("7") && loss("USDT").loss == dec("14")));
+    const auto bytes = orders::record_of(pool().profits);
+    pool().profits = {};
+    REQUIRE(orders::read_record(bytes, pool().profits));
+  }
+}
+
 TEST_CASE("deliveries are asked for with pauses, and the oldest is forgotten") {
   account_board board;
   const base::time_point start{};
