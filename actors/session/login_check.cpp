@@ -159,7 +159,8 @@ private:
   [[nodiscard]] const venues::account_query& query() const { return venue_of(*inputs_->wanted.exchange).account; }
 
   void ask_for_account() {
-    request_ = query().method.empty() ? 0 : runner_->call(&venues::machine::read, query().method, query().params);
+    const bool is_wanted = asks_for_account_ && !query().method.empty();
+    request_ = !is_wanted ? 0 : runner_->call(&venues::machine::read, query().method, query().params);
     if (request_ == 0)
       finish({});
   }
@@ -180,6 +181,7 @@ private:
   }
 
   std::shared_ptr<check_inputs> inputs_;
+  const bool asks_for_account_ = !inputs_->through; // the answer has a rate limit that sessions need
   egress::link_timers timers_{*this};
   egress::address_guard guard_;
   std::shared_ptr<net::tls_source> trust_;

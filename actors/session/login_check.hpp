@@ -26,7 +26,8 @@ struct login_outcome {
 /// Logs in once as `wanted` would, over sockets of its own that carry no orders, and asks which account that is.
 /// Only with `client_id`, whatever the configured source holds by now. `done` is called once, on any thread, within
 /// `connect.deadline` and a few seconds, unless the returned process is stopped before. Null: it was called already.
-/// It goes `through` that proxy, or else through one of `proxies` if the configuration names a group.
+/// It goes through one of `proxies` if the configuration names a group. With `through`, it only tries that proxy, and
+/// asks for no account.
 [[nodiscard]] caf::actor start_login_check(caf::actor_system& system, std::shared_ptr<connection_seat> seat,
                                            wanted_connection wanted, const std::string& client_id,
                                            std::function<void(login_outcome)> done,
