@@ -407,7 +407,7 @@ std::optional<position_finding> account_positions::traded(comparer who, const ve
   bool is_readable = page.unreadable == 0 && seen_.size() < trades_max;
   for (const auto& each : page.fills) {
     is_readable = is_readable && (each.lacks & (venues::field_amount | venues::field_side)) == 0;
-    if (seen_.emplace(each.trade_id, each.order_id).second)
+    if (!each.is_of_other_position && seen_.emplace(each.trade_id, each.order_id).second)
       trades_.push_back(unknown(each).value_or(unknown_trade{each.trade_id, change_by(each), each.at_ms, true, true}));
   }
   if (page.has_more && is_readable && page.next_ms() > trades_from_ms_) {

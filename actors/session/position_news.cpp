@@ -197,7 +197,7 @@ void report_uncounted_fill(const session_context& context, const venues::fill_re
 }
 
 void report_forced_trade(const session_context& context, const venues::fill_report& trade, base::moment now) {
-  if (trade.forced == venues::forced_by::none || is_before_ledgers(context, trade, now))
+  if (trade.forced == venues::forced_by::none || trade.is_of_other_position || is_before_ledgers(context, trade, now))
     return;
   if (trade.forced == venues::forced_by::settlement && trade.price > base::numeric{} && context.outside.risk)
     context.outside.risk->accounts().add_delivery(context.config.account, {trade.instrument, trade.price, trade.at_ms});
@@ -221,7 +221,8 @@ void report_forced_trade(const session_context& context, const venues::fill_repo
 
 void report_foreign_trade(const session_context& context, const venues::fill_report& trade) {
   if (trade.forced != venues::forced_by::none || (trade.lacks & (venues::field_amount | venues::field_side)) != 0 ||
-      context.orders->book().labels().read(trade.label) || CAFNODE_MUTANT(foreign_trade_unreported))
+      trade.is_of_other_position || context.orders->book().labels().read(trade.label) ||
+      CAFNODE_MUTANT(foreign_trade_unreported))
     return;
   const auto step = step_of_rows(context, trade.instrument);
   if (!step || !context.positions->take_if_foreign(trade))

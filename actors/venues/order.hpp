@@ -162,6 +162,7 @@ struct fill_report {
   trade_context market{};             // stored only for the orders of strategies
   bool is_fee_in_base = false;        // of a spot pair: the fee is taken from the coin that the amount counts
   forced_by forced = forced_by::none; // not stored
+  bool is_of_other_position = false;  // of one that the exchange keeps apart from the one that we trade; not stored
   // The terms that its order had as it traded. Zero: the exchange does not say. Not stored.
   numeric order_price{};
   numeric order_amount{};

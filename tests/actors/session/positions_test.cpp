@@ -105,6 +105,12 @@ SCENARIO("the rules hear of a difference and of a forced trade, but not of what 
     old.forced = venues::forced_by::liquidation;
     one.list_trades({old, theirs});
   }
+  WHEN("the list also has a liquidation of another margin mode") {
+    auto other = trade({}, 7, one.at_ms - 8'000);
+    other.forced = venues::forced_by::liquidation;
+    other.is_of_other_position = true;
+    one.list_trades({theirs, other});
+  }
   WHEN("others have traded") {
     one.list_trades({theirs});
   }
