@@ -12,6 +12,9 @@ namespace cafnode::binance {
 
 namespace {
 
+constexpr std::chrono::milliseconds clock_step_min{250};
+constexpr std::chrono::hours clock_step_max{24}; // beyond that, the order's date is wrong
+constexpr std::chrono::seconds clock_checked_every{5};
 constexpr std::int64_t default_window_ms = 5000;
 constexpr std::int64_t window_max_ms = 60'000;
 constexpr std::size_t batch_max = 10;
@@ -285,20 +288,35 @@ void order_requests::on_answer(const answer_frame& answer, reader& in) {
     in.go_to(answer.result);
     if (is_stop)
       return tell_stop_outcome(answer.id, request->kind, std::nullopt, &in);
-    return tell_result(answer.id, request->kind, edit && !edit.mapped().changed_nothing, in);
+    return tell_result(answer.id, request->kind, edit && !edit.mapped().changed_nothing, in, request->sent_at);
   }
   auto failure = failure_of(method_of(request->kind), answer.error);
   failure.request = answer.id;
   link_.out().emit(failure);
 }
 
-void order_requests::tell_result(request_id id, venues::endpoint kind, bool may_cancel, reader& in) {
+/// An order that is dated before it was sent shows that Binance's clock was set back. Until the next sign of life,
+/// deadlines would be too long, and a marker too early to prove anything.
+void order_requests::check_clock(std::int64_t placed_ms, base::time_point sent_at) {
+  const auto now = link_.now().steady;
+  const auto early = std::chrono::milliseconds{link_.exchange_ms() - placed_ms} -
+                     std::chrono::ceil<std::chrono::milliseconds>(now - sent_at);
+  if (early < clock_step_min || early > clock_step_max || now < clock_checked_until_)
+    return;
+  clock_checked_until_ = now + clock_checked_every;
+  rest_.refresh_time();
+}
+
+void order_requests::tell_result(request_id id, venues::endpoint kind, bool may_cancel, reader& in,
+                                 std::optional<base::time_point> sent_at) {
   order_row row;
   bool is_usable = false;
   if (!in.record(is_usable, [&] { return read_row(in, row); }) || !is_usable)
     return link_.out().emit(venues::request_failed{id, 0, venues::disposition::unknown,
                                                    std::string{method_of(kind)} + ": the answer cannot be read"});
   auto& order = row.order;
+  if (kind == venues::endpoint_place && sent_at && venues::rest::clock_offset::is_plausible(order.updated_ms))
+    check_clock(order.updated_ms, *sent_at);
   const auto cause = order.cause();
   if (may_cancel && (cause == venues::cancel_cause::user || cause == venues::cancel_cause::other))
     order.cancel_reason = to_string(venues::cancel_cause::edit);

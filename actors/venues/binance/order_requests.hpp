@@ -71,7 +71,9 @@ private:
   void send_batches();
   void on_batch_answer(request_id first, const rest_outcome& answer);
   bool ask_if_unchanged(const answer_frame& answer);
-  void tell_result(request_id id, venues::endpoint kind, bool may_cancel, reader& in);
+  void tell_result(request_id id, venues::endpoint kind, bool may_cancel, reader& in,
+                   std::optional<base::time_point> sent_at = {});
+  void check_clock(std::int64_t placed_ms, base::time_point sent_at);
   void tell_order_counts(const answer_frame& answer, const venues::rest::order_calls::taken& request);
 
   rest_client& rest_;
@@ -83,6 +85,7 @@ private:
   std::vector<waiting_order> waiting_; // for a countdown; each is one of `calls_`
   std::map<request_id, sent_edit> edits_;
   std::map<request_id, std::string> stops_; // the labels of those of `calls_` that are for stops
+  base::time_point clock_checked_until_{};
 };
 
 } // namespace cafnode::binance

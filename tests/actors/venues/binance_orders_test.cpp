@@ -290,4 +290,21 @@ TEST_CASE("binance: cancels that the socket's weight has no room for go in a bat
   CHECK(one.venue->pending() == 1);
 }
 
+TEST_CASE("binance: an order that is dated before it was sent has the time asked for, once in five seconds") {
+  rig one;
+  one.go_live();
+  const auto asks_after = [&one](std::int64_t early_ms) {
+    one.accept(one.place(), order_row({{"updateTime", "=" + std::to_string(one.exchange_ms() - early_ms)}}));
+    const bool asks = !one.asked.empty();
+    if (asks)
+      one.tell_time();
+    return asks;
+  };
+  CHECK_FALSE(asks_after(100));
+  CHECK(asks_after(1000));
+  CHECK_FALSE(asks_after(1000));
+  one.pass(5s);
+  CHECK(asks_after(1000));
+}
+
 } // namespace cafnode::test::binance_rig
