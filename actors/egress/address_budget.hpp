@@ -75,6 +75,9 @@ public:
   /// Places that are free; below zero after the share was lowered.
   [[nodiscard]] std::int64_t room(base::time_point now) const noexcept;
 
+  /// Whether side sockets have left too few for one more session and its first HTTP request.
+  [[nodiscard]] bool is_crowded(base::time_point now) const noexcept { return side_ > 0 && room(now) < side_ + 2; }
+
   /// A side socket has no place of its own, and takes none that a connection needs.
   [[nodiscard]] bool has_socket(bool is_side, base::time_point now) const noexcept;
   void open_socket(bool is_side) noexcept;

@@ -33,7 +33,7 @@ struct guarded_address {
     const auto& all = state.holds.all();
     const auto& own = all.at(hold);
     return !own.why.empty() && !own.has_main_socket && std::ranges::any_of(all, [&own](const auto& each) {
-      return each.second.waits_for_orders && each.second.request.connection == own.request.connection;
+      return each.second.is_overdue && each.second.request.connection == own.request.connection;
     });
   }
 
@@ -78,6 +78,7 @@ namespace {
 
 constexpr std::chrono::seconds guarded_dial_wait{10};
 constexpr std::chrono::seconds guarded_request_wait{2};     // it is signed already
+constexpr std::chrono::seconds guarded_pause_max{2};        // an outage may end sooner
 constexpr std::chrono::milliseconds guard_asked_again{250}; // a ban may be lifted
 constexpr std::int64_t login_weight = 7;                    // the time, the listen key and the account's settings
 
@@ -202,8 +203,12 @@ private:
   /// Takes from all limits of the address, or from none: a window must count from when the dial really leaves.
   std::optional<hold_up> take(egress_state& state, base::moment at) {
     const auto now = at.steady;
-    if (auto held = at_->against_rules(state, what_, now))
+    const bool is_needed_query = at_->through && at_->purpose == purpose::orders && !what_.is_dial && !what_.is_urgent;
+    if (auto held = at_->against_rules(state, what_, now)) {
+      if (is_needed_query && !held->is_ban)
+        state.holds.set_lacks_weight(at_->hold, now + held->wait);
       return held;
+    }
     if (auto held = lacks_login_weight(state, now)) {
       at_->note_spent(state, *held, what_.is_dial, now);
       return held;
@@ -220,11 +225,11 @@ private:
     const auto held = at_->owner->with([this](egress_state& state, base::moment now) { return take(state, now); });
     if (!held)
       return leave_();
-    waited_ += held->wait;
-    if (held->is_ban || waited_ > (what_.is_dial ? guarded_dial_wait : guarded_request_wait))
-      later({}, [refuse = refuse_, why = held->why] { refuse(why); });
-    else
-      later(held->wait, [this] { try_to_leave(); });
+    if (held->is_ban || waited_ + held->wait > (what_.is_dial ? guarded_dial_wait : guarded_request_wait))
+      return later({}, [refuse = refuse_, why = held->why] { refuse(why); });
+    const auto pause = std::min<base::duration>(held->wait, guarded_pause_max);
+    waited_ += pause;
+    later(pause, [this] { try_to_leave(); });
   }
 
   std::shared_ptr<const guarded_address> at_;
@@ -493,6 +498,14 @@ bool address_guard::is_banned() const {
 void address_guard::banned(base::duration retry_after) const {
   if (address_)
     address_->banned(retry_after);
+}
+
+std::string address_guard::note_timers(const std::string& key, std::int64_t weight) const {
+  if (!address_)
+    return {};
+  return address_->owner->with([&](egress_state& state, base::moment now) {
+    return state.addresses.note_timers(address_->from, address_->use(state, {.weight = weight}), key, now.steady);
+  });
 }
 
 std::unique_ptr<net::ws_link> address_guard::link(timers after, const link_maker& make,

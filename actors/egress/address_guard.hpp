@@ -49,6 +49,9 @@ public:
   /// The exchange has told of a ban in another way than by an HTTP status; 0: it did not say for how long.
   void banned(base::duration retry_after) const;
 
+  /// See address_table::note_timers.
+  [[nodiscard]] std::string note_timers(const std::string& key, std::int64_t weight) const;
+
   /// A link from this address. Its dial waits some seconds for the budget; if it may not dial, it closes with the
   /// reason and `at_home`. Where the exchange counts messages, those without a login wait for a proxy's cap too: all
   /// of them, or those before the first answer if it `logs_in`. The proxy's score hears how it does.

@@ -21,6 +21,7 @@ constexpr std::chrono::seconds start_wait_max{1};
 constexpr std::chrono::seconds short_window{1};
 constexpr auto until_answered = base::time_point::max();
 constexpr std::chrono::seconds failure_remembered{30};
+constexpr std::chrono::minutes overload_told_every{5};
 constexpr std::chrono::seconds window_end_margin{1}; // the exchange's clock may be behind ours
 // Of the exchange's own count. The rest is for requests of others that it has not told of yet.
 constexpr std::int64_t counted_percent_orders = 90;
@@ -235,16 +236,36 @@ std::optional<hold_up> address_table::over_budget(const outgoing_address& from, 
                  free_at == until_answered ? base::duration{rule.length} : free_at - now};
 }
 
+std::string address_table::note_timers(const outgoing_address& from, address_use use, const std::string& key,
+                                       base::time_point now) {
+  const auto rule = window_of(from.rules, use);
+  auto& load = timer_loads_[from.requests];
+  std::erase_if(load.keys, [now](const auto& each) { return each.second.second <= now; });
+  load.keys[key] = {use.weight, now + rule.length};
+  std::int64_t needed = 0;
+  for (const auto& [name, each] : load.keys)
+    needed += each.first;
+  const auto permille = std::max<std::int64_t>(use.permille, lent_to_queries_permille);
+  const auto share = rule.limit * from.percent * permille / 100'000 * 10 / 11; // see `end_of_use`
+  if (4 * needed <= 3 * share || now < load.quiet_until)
+    return {};
+  load.quiet_until = now + overload_told_every;
+  return fmt::format("the cancel timers need a request weight of {} in {} s, and this node has {} at {}: orders in "
+                     "doubt and reconnects may have to wait. Raise cancel_after or {}, or trade fewer instruments",
+                     needed, from.rules.http_window.count(), share, address_text(from),
+                     from.proxy.empty() ? "rate.use_percent" : "egress.share_percent");
+}
+
 void address_table::note_service(const outgoing_address& from, bool is_served, base::time_point now) {
   if (is_served)
-    failing_until_.erase(from.dials);
+    std::erase_if(failing_until_, [&from](const auto& each) { return each.first.first == from.exchange; });
   else
-    failing_until_[from.dials] = now + failure_remembered;
+    failing_until_[{from.exchange, from.dials}] = now + failure_remembered;
 }
 
 std::optional<hold_up> address_table::during_outage(const outgoing_address& from, address_use use,
                                                     base::time_point now) const {
-  const auto failing = failing_until_.find(from.dials);
+  const auto failing = failing_until_.find({from.exchange, from.dials});
   const auto found = windows_.find({from.dials, true});
   if (!use.is_dial || failing == failing_until_.end() || failing->second <= now || found == windows_.end())
     return std::nullopt;
@@ -268,6 +289,10 @@ bool address_table::take(const outgoing_address& from, address_use use, base::ti
     std::erase_if(windows_, [now](const auto& each) { return each.second.back() <= now; });
     std::erase_if(urgent_windows_, [now](const auto& each) { return each.second.back() <= now; });
     std::erase_if(failing_until_, [now](const auto& each) { return each.second <= now; });
+    std::erase_if(timer_loads_, [now](const auto& each) {
+      return each.second.quiet_until <= now &&
+             std::ranges::all_of(each.second.keys, [now](const auto& key) { return key.second.second <= now; });
+    });
     std::erase_if(counts_, [now](const auto& each) { return each.second.until <= now; });
     std::erase_if(first_requests_, [now](const auto& each) {
       return !each.second.is_due && now > each.second.awaited_until + first_request_kept;

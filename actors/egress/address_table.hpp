@@ -59,8 +59,14 @@ public:
   void end_dial(const outgoing_address& from, base::time_point taken, base::time_point now);
 
   /// The exchange has served a request of this address, or has answered with an error of its own. While it fails, dials
-  /// are spaced once a third of a long window's budget is used, so that some are left when it is back.
+  /// are spaced once a third of a long window's budget is used, so that some are left when it is back. An answer to any
+  /// address shows that it is back.
   void note_service(const outgoing_address& from, bool is_served, base::time_point now);
+
+  /// The cancel timers of one key weigh so much in each window. Gives the arithmetic for a person if those of all keys
+  /// leave queries less than a quarter of this node's share: at once, and again every five minutes. Otherwise empty.
+  [[nodiscard]] std::string note_timers(const outgoing_address& from, address_use use, const std::string& key,
+                                        base::time_point now);
 
   /// `has_passed`: the exchange has answered it with something other than a ban.
   void end_first_try(const outgoing_address& from, bool has_passed, base::time_point now);
@@ -99,6 +105,11 @@ private:
     bool is_after_start = false;
   };
 
+  struct timer_load {
+    std::map<std::string, std::pair<std::int64_t, base::time_point>> keys; // the weight, and until when it counts
+    base::time_point quiet_until{};
+  };
+
   void note_first_request(const outgoing_address& from, address_use use, base::time_point now);
 
   /// The weight of the urgent requests of the last window. Most renew a cancel timer, so as much will follow.
@@ -123,7 +134,8 @@ private:
   std::map<window_key, std::deque<base::time_point>> windows_;       // when each use stops counting; at most its limit
   std::map<budget_id, std::deque<base::time_point>> urgent_windows_; // likewise, of its urgent requests
   std::map<budget_id, exchange_count> counts_;
-  std::map<budget_id, base::time_point> failing_until_; // by the budget of dials
+  std::map<budget_id, timer_load> timer_loads_;
+  std::map<std::pair<std::string, budget_id>, base::time_point> failing_until_; // by exchange and budget of dials
   std::optional<base::time_point> started_;
   std::map<budget_id, first_request> first_requests_;
   base::time_point log_awaited_until_{};

@@ -73,6 +73,22 @@ bool can_log_in(const route& on, const std::vector<due_check>& begun, base::time
          on.budget->has_turn({0, dial_rank::check, purpose::orders, logins * requests_of_login}, now);
 }
 
+/// Where a dial fills an address for a second, routine checks do not fill all at once: a session may have to move.
+bool takes_last_dial(const route_set& set, const route& checked, base::time_point now) {
+  const auto window = std::chrono::milliseconds{checked.rules.dial_window} * 11 / 10;
+  if (checked.rules.dials == 0 || checked.rules.dial_window > std::chrono::seconds{1})
+    return false;
+  bool has_other = false;
+  for (const auto& [id, one] : set.routes()) {
+    if (one->tier >= tier::suspect || one->budget == checked.budget)
+      continue;
+    if (!one->is_being_checked && now >= one->checked_at + window)
+      return false;
+    has_other = true;
+  }
+  return has_other;
+}
+
 void tell_refusal(event_queue& events, const route& on, std::string cause) {
   events.add(happened::banned, on.id(), std::move(cause),
              event_fields::egress_banned{
@@ -99,6 +115,8 @@ std::vector<due_check> check_schedule::due(base::time_point now) {
         one->is_check_due = one->is_check_due && !is_barred(*one) && one->budget->room(now) > 0;
         continue;
       }
+      if (!is_in_doubt && !one->is_check_due && takes_last_dial(*set, *one, now))
+        continue;
       one->is_being_checked = true;
       ++under_way_;
       set->began_checks({}, now);
@@ -154,6 +172,7 @@ void check_schedule::add_login(route_set& set, const group_user& user, std::vect
 void check_schedule::checked(route& on, base::time_point now) {
   --under_way_;
   ++on.checks;
+  on.checked_at = now;
   on.is_being_checked = false;
   on.is_check_due = on.is_check_due && on.checks < on.checks_asked;
   // A small budget is not spent on checks: they get a quarter of it at most.

@@ -19,6 +19,7 @@ constexpr std::chrono::milliseconds socket_wait{25};
 constexpr std::chrono::milliseconds between_rotations{100};
 constexpr std::chrono::seconds waiting_shown{3};
 constexpr std::chrono::seconds yield_awaited{2};
+constexpr std::chrono::seconds weight_awaited{5}; // a move costs dials and a login
 constexpr std::chrono::seconds check_awaited{2};
 constexpr std::chrono::seconds rotation_asked_for{10};
 constexpr std::chrono::minutes connections_remembered{15}; // longer than any back-off
@@ -195,7 +196,7 @@ hold_table::number hold_table::begin_check(route_ptr on, purpose use, base::time
   return add({std::move(on), std::move(request), true}, now);
 }
 
-std::optional<hold_table::number> hold_table::successor(number of, base::time_point now) {
+std::optional<hold_table::number> hold_table::successor(number of, base::time_point now, bool needs_queries) {
   auto& held = holds_.at(of);
   auto* set = routes_.find(held.request.group, held.request.exchange);
   const bool is_asked = now < held.asked_until;
@@ -203,7 +204,9 @@ std::optional<hold_table::number> hold_table::successor(number of, base::time_po
       !ban_to_wait_for(memory_of(held.request, now), now).empty())
     return std::nullopt;
   const auto& settings = routes_.plan().settings;
-  auto planned = plan_rotation({held.on.get(), &held.request, now - held.since, is_asked}, *set, settings, now);
+  const bool is_starved = needs_queries && now + weight_awaited < held.lacks_weight_until;
+  auto planned =
+      plan_rotation({held.on.get(), &held.request, now - held.since, is_asked, is_starved}, *set, settings, now);
   if (!planned || (held.request.purpose != purpose::orders && shortage_of(*set, now).value_or(-1) >= 0))
     return std::nullopt;
   held.asked_until = {};
@@ -225,7 +228,9 @@ void hold_table::took_over(number which, base::time_point now) {
 }
 
 void hold_table::set_waits_for_orders(number which, bool waits) {
-  holds_.at(which).waits_for_orders = waits;
+  auto& held = holds_.at(which);
+  held.waits_for_orders = waits;
+  held.is_overdue = held.is_overdue || waits;
 }
 
 void hold_table::release(number which, base::time_point now) {

@@ -17,12 +17,14 @@ struct hold {
   bool is_check = false; // it has no place, and its socket is a side socket
   base::time_point since{};
   base::time_point advice_from{};
-  base::time_point asked_until{};  // an operator wants it rotated
-  std::string why{};               // of a successor
-  base::time_point held_back_at{}; // until then a request of it had to wait
+  base::time_point asked_until{};        // an operator wants it rotated
+  std::string why{};                     // of a successor
+  base::time_point held_back_at{};       // until then a request of it had to wait
+  base::time_point lacks_weight_until{}; // a request of it was refused for the weight of its address
   bool has_main_socket = false;
   bool is_silent = false;
   bool waits_for_orders = false; // it would have left, but for orders that a move cancels
+  bool is_overdue = false;       // it has had to wait so
 };
 
 /// A socket that may be dialed now, or how long to wait for it.
@@ -45,10 +47,12 @@ public:
   /// A connection gets the proxy that it had, unless that has failed, is slow, has spent its share or is to be left.
   [[nodiscard]] base::result<number, no_way> acquire(const way_request& request, base::time_point now);
   [[nodiscard]] number begin_check(route_ptr on, purpose use, base::time_point now);
-  [[nodiscard]] std::optional<number> successor(number of, base::time_point now);
+  [[nodiscard]] std::optional<number> successor(number of, base::time_point now, bool needs_queries = false);
   void took_over(number which, base::time_point now);
 
   void set_waits_for_orders(number which, bool waits);
+
+  void set_lacks_weight(number which, base::time_point until) { holds_.at(which).lacks_weight_until = until; }
 
   /// Whether this connection is to close: market data if a session with orders finds no place, and a pool's probe if
   /// its proxy is to be left while it may take no other.

@@ -51,6 +51,10 @@ std::optional<rotation> plan_rotation(const rotation_input& connection, const ro
     auto to = set.choose(*connection.request, need->second, &on, now);
     return to ? std::optional{rotation{std::move(to), std::string{need->first}}} : std::nullopt;
   }
+  if (connection.is_starved)
+    if (auto to = set.choose(*connection.request, tier::slow_backup, &on, now);
+        to && !to->is_spent(now) && to->budget != on.budget)
+      return rotation{std::move(to), "its address has spent its share, and its queries cannot wait"};
   if (on.is_spent(now) && connection.age >= settings.cool_down)
     if (auto to = set.choose(*connection.request, tier::backup, &on, now);
         to && !to->is_spent(now) && to->budget->places() + 1 < on.budget->places())

@@ -11,8 +11,9 @@ namespace cafnode::egress {
 struct rotation_input {
   const route* on = nullptr;
   const way_request* request = nullptr;
-  base::duration age{};  // since it took that proxy
-  bool is_asked = false; // by an operator
+  base::duration age{};    // since it took that proxy
+  bool is_asked = false;   // by an operator
+  bool is_starved = false; // it cannot do without queries, and its address will have no weight for them for long
 };
 
 struct rotation {

@@ -46,6 +46,7 @@ struct route {
   base::time_point spent_until{};            // a session with orders lacked dials or weight of its address until then
   base::time_point spent_for_others_until{}; // any other session lacked dials, of which it may use fewer
   base::time_point check_at{};
+  base::time_point checked_at{};  // when the last check ended
   bool is_dial_uncounted = false; // the last one ended at the proxy, so the exchange has not seen it
   bool is_being_checked = false;
   bool is_check_due = false;      // an operator waits
@@ -61,7 +62,8 @@ struct route {
   [[nodiscard]] bool is_spent(base::time_point now) const noexcept { return now < spent_until; }
 
   [[nodiscard]] bool is_spent_for(purpose use, base::time_point now) const noexcept {
-    return is_spent(now) || (use != purpose::orders && now < spent_for_others_until);
+    return is_spent(now) || (use != purpose::orders && now < spent_for_others_until) ||
+           (!rules.counts_messages && budget->is_crowded(now));
   }
 
   [[nodiscard]] bool accepts(std::string_view login) const {

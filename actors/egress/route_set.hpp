@@ -34,7 +34,7 @@ public:
   void rank_all(base::time_point now);
 
   /// The best that has a place and may carry this login, no worse than `worst`, and not `except`; null: none.
-  /// A working proxy with dials and weight left goes before one that has spent them.
+  /// A working proxy with dials, weight and sockets left goes before one that has spent them.
   [[nodiscard]] route_ptr choose(const way_request& request, tier worst, const route* except,
                                  base::time_point now) const;
 

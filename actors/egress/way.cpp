@@ -64,9 +64,9 @@ std::shared_ptr<void> way::reserve_socket() {
           }};
 }
 
-std::shared_ptr<way> way::successor() {
-  return board_->with([this](egress_state& state, base::moment now) {
-    const auto next = state.holds.successor(number_, now.steady);
+std::shared_ptr<way> way::successor(bool needs_queries) {
+  return board_->with([&](egress_state& state, base::moment now) {
+    const auto next = state.holds.successor(number_, now.steady, needs_queries);
     return next ? of(board_, state, *next) : nullptr;
   });
 }

@@ -52,7 +52,8 @@ public:
 
   /// The proxy to change to, if this connection should change now and there is one; else null. Ask once or twice a
   /// second. Release the old way once the new one works, or the new one if it does not; the next advice then waits.
-  [[nodiscard]] std::shared_ptr<way> successor();
+  /// `needs_queries`: it is not live yet, or has an order in doubt.
+  [[nodiscard]] std::shared_ptr<way> successor(bool needs_queries = false);
 
   /// Whether the connection has a successor, and stays for orders that the move would cancel. A drain shows that.
   void set_waits_for_orders(bool waits);

@@ -100,15 +100,16 @@ bool client_path::replace() {
   return !acquire_open_way() && way_ && way_->proxy_id() != failed;
 }
 
-bool client_path::find_next() {
+bool client_path::find_next(bool is_live) {
   next_.reset();
   if (!is_outdated()) {
-    auto successor = way_ ? way_->successor() : nullptr;
+    const bool needs_queries = context_.config.has_orders && (!is_live || context_.orders->book().doubt_count() != 0);
+    auto successor = way_ ? way_->successor(needs_queries) : nullptr;
     // The guard may have marked a proxy without a dial to spare, which the next choice passes over.
     for (std::uint32_t tries = 0;
          tries < replacements_max && successor && !ends_orders(context_) && guard_on(successor).hindrance(); ++tries) {
       successor.reset();
-      successor = way_->successor();
+      successor = way_->successor(needs_queries);
     }
     if (successor)
       next_ = std::move(successor);

@@ -25,7 +25,7 @@ public:
   [[nodiscard]] bool replace();
 
   /// Whether the connection should change its path now; the new one is then `next()`.
-  [[nodiscard]] bool find_next();
+  [[nodiscard]] bool find_next(bool is_live);
 
   /// The connection runs on the next path now.
   void take_next();
@@ -58,6 +58,11 @@ public:
   [[nodiscard]] call_maker next_calls() { return calls_on(*next_, false); }
 
   [[nodiscard]] call_maker reader_calls() { return calls_on(way_, true); }
+
+  /// See egress::address_table::note_timers.
+  [[nodiscard]] std::string note_timers(std::int64_t weight) const {
+    return guard_on(way_).note_timers(context_.config.account, weight);
+  }
 
   [[nodiscard]] bool is_banned() const { return guard_on(way_).is_banned(); }
 

@@ -20,7 +20,11 @@ runner_tools exchange_client::tools() {
   const auto make_call = [this](const venues::http_request& request, auto may_write, auto done) {
     const bool is_poll = phase_.current() == phase::live && !request.is_urgent && request.weight > lookup_weight_max &&
                          context_->orders->book().doubt_count() == 0;
-    const auto make = calls_from(*this, [this, is_poll] { return is_poll ? path_.poll_calls() : path_.calls(); });
+    if (auto why = request.timers_weight != 0 ? path_.note_timers(request.timers_weight) : ""; !why.empty())
+      context_->notify(fact::upkeep_failed{{}}, now(), std::move(why));
+    const auto make = calls_from(*this, [this, can_wait = is_poll || request.is_optional] {
+      return can_wait ? path_.poll_calls() : path_.calls();
+    });
     return make(request, std::move(may_write), std::move(done));
   };
   return {.make_link = [this](const auto& lane, auto& handler) { return path_.links()(lane, handler); },
@@ -101,7 +105,8 @@ void exchange_client::watch_path() {
     if (auto* way = path_.way(); way != nullptr && !stopping_ && way->must_yield())
       return give_up(process::reason_code::peer_unavailable, "yielded", 0,
                      "its proxy is to be left, or a session with orders needs its place there");
-    if (!stopping_ && !standby_ && (context_->config.has_orders || !reader_) && path_.find_next())
+    if (!stopping_ && !standby_ && (context_->config.has_orders || !reader_) &&
+        path_.find_next(phase_.current() == phase::live))
       change_path();
   });
 }

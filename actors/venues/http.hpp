@@ -24,7 +24,9 @@ struct http_request {
   std::chrono::milliseconds deadline{5000}; // from the dial to the last byte of the answer
   std::int64_t weight = 1;                  // against `address_rules::http_requests`
   bool is_urgent = false;                   // it cancels orders or keeps them, and may use the reserve of that limit
-  request_id order_request = 0; // that it carries; a halt or the end of a lease stops it as it would stop a frame
+  request_id order_request = 0;   // that it carries; a halt or the end of a lease stops it as it would stop a frame
+  bool is_optional = false;       // a lighter one can do instead, so it leaves only while the address has ample weight
+  std::int64_t timers_weight = 0; // of a renewal: what all cancel timers of its key weigh in one `http_window`
 };
 
 /// Of one connection, at a time.

@@ -51,6 +51,8 @@ void request_queue::send(const signer& sign, base::time_point now, outbox& out) 
     request.weight = at->what.weight;
     request.is_urgent = at->what.is_urgent;
     request.order_request = at->what.order_request;
+    request.is_optional = at->what.is_optional;
+    request.timers_weight = at->what.timers_weight;
     if (!out.ask(request))
       return again_at(now + ask_again);
     at->sent_at = now;

@@ -24,6 +24,8 @@ struct call {
   std::chrono::milliseconds deadline_max = std::chrono::milliseconds::max(); // if the configured one is too long
   request_id order_request = 0;                                              // see http_request
   std::int64_t valid_until_ms = 0;                                           // of that request; 0: it has no deadline
+  bool is_optional = false;                                                  // see http_request
+  std::int64_t timers_weight = 0;                                            // likewise
 
   /// Whether it changes nothing, and so may be sent again.
   [[nodiscard]] bool only_reads() const noexcept { return method.empty() ? body.empty() : method == "GET"; }

@@ -218,6 +218,26 @@ TEST_CASE("live sessions spread out from a proxy that has spent its share") {
   CHECK((moved && moved->proxy_id() == "p2"));
 }
 
+TEST_CASE("a session whose queries cannot wait leaves a proxy without weight, although it is alone there") {
+  weight_rig rig{2};
+  const auto way = rig.take("alpha");
+  REQUIRE(rig.ask(rig.guard(way), 480)->has_left());
+  CHECK_FALSE(way->successor(true));
+  REQUIRE_FALSE(rig.ask(rig.guard(way), 5)->has_left());
+  CHECK_FALSE(way->successor(false));
+  SUBCASE("the other has weight") {
+    CHECK(way->successor(true));
+  }
+  SUBCASE("the other has none either") {
+    rig.route_of(way->proxy_id() == "p1" ? "p2" : "p1").spent_until = rig.now() + 1min;
+    CHECK_FALSE(way->successor(true));
+  }
+  SUBCASE("its own is back soon") {
+    rig.pass(62s);
+    CHECK_FALSE(way->successor(true));
+  }
+}
+
 TEST_CASE("a connection whose successor meets a venue's ban takes no third address") {
   weight_rig rig{3};
   auto feed = rig.take("feed", purpose::market_data);
@@ -303,8 +323,53 @@ TEST_CASE("a session that a drain has waited for passes over a proxy whose dial 
   REQUIRE(rig.guard(next).hindrance());
   CHECK_FALSE(rig.route_of(next->proxy_id()).is_spent(rig.now()));
   way->set_waits_for_orders(true);
+  way->set_waits_for_orders(false); // its orders have ended, and its first look has found no dial
   REQUIRE(rig.guard(next).hindrance());
   CHECK(rig.route_of(next->proxy_id()).is_spent(rig.now()));
+}
+
+TEST_CASE("routine checks leave one address with a dial to OKX") {
+  guard_rig rig{2, "tokyo-1", {}, conf::venue::okx};
+  const auto first = rig.state().checks.due(rig.now());
+  REQUIRE(first.size() == 1);
+  rig.state().checks.checked(*first[0].on, rig.now());
+  rig.pass(1s);
+  CHECK(rig.state().checks.due(rig.now()).empty());
+  rig.pass(100ms);
+  const auto second = rig.state().checks.due(rig.now());
+  CHECK((second.size() == 1 && second.at(0).on != first[0].on));
+}
+
+TEST_CASE("a session passes over its last proxy while REST connections have the sockets there") {
+  guard_rig rig{2, "tokyo-1", {}, conf::venue::okx};
+  const auto last = rig.take("alpha")->proxy_id();
+  auto& budget = *rig.route_of(last).budget;
+  while (budget.has_socket(true, rig.now()))
+    budget.open_socket(true);
+  CHECK(rig.take("alpha")->proxy_id() != last);
+}
+
+TEST_CASE("an answer to any address ends the spacing of dials after an outage") {
+  weight_rig rig{2};
+  auto& addresses = rig.state().addresses;
+  const auto from = proxy_address(rig.exchange, rig.route_of("p1"), 20);
+  for (int dial = 0; dial < 20; ++dial)
+    static_cast<void>(addresses.take(from, {.is_dial = true}, rig.now()));
+  addresses.note_service(from, false, rig.now());
+  REQUIRE(addresses.hindrance(from, {.is_dial = true}, rig.now()));
+  addresses.note_service(proxy_address(rig.exchange, rig.route_of("p2"), 20), true, rig.now());
+  CHECK_FALSE(addresses.hindrance(from, {.is_dial = true}, rig.now()));
+}
+
+TEST_CASE("cancel timers that leave queries too little of a share are told at once, with the arithmetic") {
+  weight_rig rig{1};
+  const auto guard = rig.guard(rig.take("alpha"));
+  CHECK(guard.note_timers("one key", 300).empty());
+  CHECK(says(guard.note_timers("another", 60), "need a request weight of 360 in 60 s, and this node has 436"));
+  CHECK(guard.note_timers("another", 60).empty());
+  rig.pass(5min);
+  CHECK(guard.note_timers("another", 60).empty()); // the first key has no timers any more
+  CHECK_FALSE(guard.note_timers("one key", 300).empty());
 }
 
 TEST_CASE("a session without orders passes over a proxy whose dials are kept for sessions with orders") {
