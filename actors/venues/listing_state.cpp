@@ -9,6 +9,8 @@ void listing_state::begin(std::string_view client_id) {
     return;
   client_id_ = client_id;
   timers_.clear();
+  settings_ = {};
+  trades_ = {};
   whole_asked_.reset();
   instruments_.clear();
 }

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "actors/venues/shared_settings.hpp"
 #include "actors/venues/shared_timers.hpp"
+#include "actors/venues/shared_trades.hpp"
 #include "runtime/base/time.hpp"
 
 #include <chrono>
@@ -40,8 +42,14 @@ public:
   /// Of the instruments' cancel timers, which are as costly and shared alike.
   [[nodiscard]] shared_timers& timers() noexcept { return timers_; }
 
+  [[nodiscard]] shared_settings& settings() noexcept { return settings_; }
+
+  [[nodiscard]] shared_trades& trades() noexcept { return trades_; }
+
 private:
   shared_timers timers_;
+  shared_settings settings_;
+  shared_trades trades_;
   std::string client_id_;
   std::optional<base::time_point> whole_asked_;
   std::optional<base::time_point> whole_begun_;

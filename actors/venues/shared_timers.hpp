@@ -5,13 +5,15 @@
 
 #include <chrono>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 
 namespace cafnode::venues {
 
 /// The latest renewals of an account's cancel timers, for an exchange that has one timer for each instrument of the
-/// account. The connections of a node that log in with one key share it, so that one of them pays for a renewal.
+/// account. The connections of a node that log in with one key share it, so that one of them pays for a renewal. Where
+/// a timer has a tag, that stands for the instrument, and a new connection learns when the last request was.
 class shared_timers {
 public:
   static constexpr std::size_t instruments_max = 2048; // further ones are renewed by each connection
@@ -20,6 +22,7 @@ public:
     base::time_point asked{};
     std::chrono::milliseconds cancel_after{0};
     cancel_timer_set deadline;
+    std::weak_ptr<const void> by{}; // expires with the connection that has made it
   };
 
   struct state {

@@ -92,7 +92,7 @@ order_requests::request_id order_requests::place(const venues::order_request& or
     return id;
   }
   link_.symbols().placing(order.instrument, link_.now().steady);
-  if (!link_.has_countdown() || !may_stay_open(order) || countdown_.covers(order.instrument) ||
+  if (!link_.has_countdown() || !may_stay_open(order) || countdown_.comes_to_cover(order.instrument) ||
       CAFNODE_MUTANT(binance_order_before_timer))
     send(id, method_of(venues::endpoint_place), place_parameters(order, link_.config().own.self_trade),
          order.valid_until_ms);
@@ -368,6 +368,7 @@ std::optional<base::time_point> order_requests::next_due() const {
 }
 
 void order_requests::abandon() {
+  countdown_.abandon();
   for (const auto& one : std::exchange(waiting_, {}))
     not_sent(one.id, "the connection ended before the countdown of its symbol was set",
              venues::refusal_reason::not_live);

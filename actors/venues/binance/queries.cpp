@@ -28,6 +28,7 @@ constexpr std::size_t orders_per_page = 1000;
 constexpr std::chrono::minutes whole_list_every{5};        // it finds a symbol of which the stream has told nothing
 constexpr std::chrono::minutes whole_list_after_loss{1};   // so reconnects in a row pay for it once
 constexpr std::chrono::milliseconds whole_list_polled{10}; // while another connection asks for it
+constexpr std::chrono::seconds account_trades_every{3};    // of all connections with one key; each list weighs 30
 constexpr const char* any_symbol = "BTCUSDT"; // with none in use, its list still shows that orders can be read
 constexpr key_set<1> assets_keys{"account", 1, {"assets"}};
 constexpr key_set<1> cancelled_keys{"answer", 1, {"code"}};
@@ -69,6 +70,12 @@ struct symbol_lists {
     std::ranges::move(part.rows, std::back_inserter(list.rows));
   }
 };
+
+venues::fills_listed trades_since(venues::request_id id, venues::fills_listed page, std::int64_t since_ms) {
+  page.request = id;
+  std::erase_if(page.fills, [since_ms](const venues::fill_report& each) { return each.at_ms < since_ms; });
+  return page;
+}
 
 /// The state of a mass cancel, which is one request for each symbol.
 struct mass_cancel {
@@ -124,13 +131,21 @@ void queries::list_stops(request_id id) {
 }
 
 void queries::retry_lists() {
-  if (link_.now().steady >= lists_due_)
-    for (const auto id : std::exchange(waiting_lists_, {}))
-      list_open_orders(id);
+  if (link_.now().steady < lists_due_)
+    return;
+  for (const auto id : std::exchange(waiting_lists_, {}))
+    list_open_orders(id);
+  for (const auto& wanted : std::exchange(waiting_trades_, {})) {
+    const auto& shared = link_.symbols().listing().trades().latest;
+    if (!shared || shared->asked < wanted.from || shared->since_ms > wanted.since_ms)
+      list_account_trades(wanted);
+    else
+      answer(wanted.id, std::nullopt, trades_since(wanted.id, shared->page, wanted.since_ms));
+  }
 }
 
 std::optional<base::time_point> queries::lists_due() const {
-  return waiting_lists_.empty() ? std::nullopt : std::optional{lists_due_};
+  return waiting_lists_.empty() && waiting_trades_.empty() ? std::nullopt : std::optional{lists_due_};
 }
 
 void queries::list_open_orders(request_id id) {
@@ -142,7 +157,7 @@ void queries::list_open_orders(request_id id) {
   if (is_due && listing.begin_whole(asked)) {
     if (symbols) // if it fails, the next try is a cheap one
       whole_list_due_ = asked + whole_list_every;
-    return list_whole_account(id);
+    return list_whole_account(id, symbols.has_value());
   }
   if (!symbols) {
     lists_due_ = asked + whole_list_polled;
@@ -160,13 +175,18 @@ void queries::list_open_orders(request_id id) {
     });
 }
 
-void queries::list_whole_account(request_id id) {
-  rest_.ask(open_orders_call({}), [this, id, asked = link_.now().steady](const rest_outcome& outcome) {
+void queries::list_whole_account(request_id id, bool is_optional) {
+  auto what = open_orders_call({});
+  what.is_optional = is_optional;
+  rest_.ask(std::move(what), [this, id, is_optional, asked = link_.now().steady](const rest_outcome& outcome) {
     auto list = rows_of<order_row>(rest_, open_orders_path, outcome);
     const bool is_whole = !list.failure && list.unreadable == 0;
     for (const auto& row : list.rows)
       link_.symbols().listing().use(row.order.instrument);
     link_.symbols().listing().end_whole(asked, is_whole);
+    if (is_optional && list.failure && list.failure->code == 0 &&
+        list.failure->disposition == venues::disposition::retry)
+      return list_open_orders(id); // it was not sent, and is not due any more
     if (is_whole)
       whole_list_due_ = asked + whole_list_every;
     end_open_orders(id, asked, list);
@@ -270,13 +290,41 @@ queries::request_id queries::fills_of(const venues::order_ref& order, bool is_ol
 }
 
 queries::request_id queries::fills_since(std::string_view instrument, std::int64_t since_ms) {
-  const auto id = begin("trades");
+  const auto id = waiting_trades_.size() < link_.config().pending_max ? begin("trades") : 0;
   if (id != 0)
-    read_trades_since(rest_, std::string{instrument}, since_ms, [this, id](venues::fills_listed listed, auto failure) {
-      listed.request = id;
-      answer(id, std::move(failure), venues::event{std::move(listed)});
-    });
+    instrument.empty() ? list_account_trades({id, since_ms, link_.now().steady})
+                       : list_trades(id, instrument, since_ms);
   return id;
+}
+
+void queries::list_trades(request_id id, std::string_view instrument, std::int64_t since_ms) {
+  read_trades_since(rest_, std::string{instrument}, since_ms, [this, id](venues::fills_listed listed, auto failure) {
+    listed.request = id;
+    answer(id, std::move(failure), venues::event{std::move(listed)});
+  });
+}
+
+/// After a state was put back, all connections search at once.
+void queries::list_account_trades(const wanted_trades& wanted) {
+  auto& shared = link_.symbols().listing().trades();
+  const auto asked = link_.now().steady;
+  shared.wanted_since_ms = std::min(shared.wanted_since_ms, wanted.since_ms);
+  if (asked < shared.next_turn) {
+    lists_due_ = asked + whole_list_polled;
+    return waiting_trades_.push_back(wanted);
+  }
+  shared.next_turn = asked + account_trades_every;
+  const auto since_ms = std::exchange(shared.wanted_since_ms, venues::shared_trades::none_ms);
+  read_trades_since(rest_, {}, since_ms,
+                    [this, &shared, wanted, asked, since_ms](venues::fills_listed page, auto failure) {
+                      if (failure || page.has_more)
+                        shared.next_turn = {}; // it serves nobody else
+                      else
+                        shared.latest = {asked, since_ms, page};
+                      if (!failure && page.has_more && since_ms != wanted.since_ms)
+                        return list_trades(wanted.id, {}, wanted.since_ms);
+                      answer(wanted.id, std::move(failure), trades_since(wanted.id, std::move(page), wanted.since_ms));
+                    });
 }
 
 queries::request_id queries::positions() {

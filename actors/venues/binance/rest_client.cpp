@@ -61,11 +61,12 @@ rest_outcome rest_client::unread(const std::string& path, reader& in) {
   return {venues::request_failed{0, 0, venues::disposition::unknown, path + ": the answer cannot be read"}};
 }
 
-/// The look-up of an order is repeated in silence, and may wait a minute for the weight of its address.
+/// A search for orders or trades is repeated in silence, and may wait a minute for the weight of its address.
 rest_outcome rest_client::unanswered(const entry& request, const venues::http_answer& answer) {
   rest_outcome outcome{http_failure(request.what.path, answer)};
   const auto now = link_.now().steady;
-  if (!answer.sent && request.what.query.starts_with("symbol=") && request.what.only_reads() && now >= next_notice_) {
+  const bool is_search = request.what.query.starts_with("symbol=") || request.what.path == income_path;
+  if (!answer.sent && is_search && request.what.only_reads() && now >= next_notice_) {
     next_notice_ = now + notice_pause;
     link_.out().emit(venues::upkeep_failed{"a query waits: " + outcome.failure->text, {}});
   }

@@ -8,6 +8,7 @@ namespace cafnode::binance {
 using rest_outcome = venues::rest::outcome;
 
 inline constexpr const char* stop_path = "/fapi/v1/algoOrder";
+inline constexpr const char* income_path = "/fapi/v1/income";
 inline constexpr const char* listen_key_path = "/fapi/v1/listenKey";
 
 /// Binance's REST API. A warning (429) holds every request for as long as Binance asks; a ban (418) or a refusal of

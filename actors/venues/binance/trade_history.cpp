@@ -15,7 +15,6 @@ using fill_list = row_list<venues::fill_report>;
 
 constexpr const char* trades_path = "/fapi/v1/userTrades";
 constexpr const char* labels_path = "/fapi/v1/allOrders";
-constexpr const char* income_path = "/fapi/v1/income";
 constexpr std::int64_t income_weight = 30;
 constexpr std::size_t trades_per_page = 1000;
 constexpr std::int64_t hour_ms = 3'600'000;

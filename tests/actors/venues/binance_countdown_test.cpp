@@ -55,7 +55,8 @@ TEST_CASE("binance: of the connections with one key, one renews a countdown, and
     each->go_live();
     each->feed(1, update());
     each->venue->tick(each->now, *each);
-    each->answer(countdown_answer);
+    if (each == &first)
+      each->answer(countdown_answer);
   }
   int by_first = 0, by_second = 0;
   for (int seconds = 0; seconds < 31; ++seconds) {
@@ -75,6 +76,42 @@ TEST_CASE("binance: of the connections with one key, one renews a countdown, and
     CHECK((first.asked.size() == 1 && renewals_in(second, 9s) == 0));
   }
   CHECK(renewals_in(second, 1s) == 1);
+}
+
+TEST_CASE("binance: a new connection pays for no countdown that a living one has set, or is setting") {
+  auto config = with_countdown();
+  config.listing = std::make_shared<venues::listing_state>();
+  rig first{config};
+  rig second{config};
+  first.go_live();
+  second.go_live();
+  first.place();
+  CHECK(first.asked.at(0).timers_weight == 60);
+  bool pays = false;
+  SUBCASE("it is set") {
+    first.answer(countdown_answer);
+    second.place();
+  }
+  SUBCASE("it is being set") {
+    second.place();
+    second.pass(100ms);
+    CHECK(second.sent[0].empty());
+    first.answer(countdown_answer);
+    second.pass(2ms);
+  }
+  SUBCASE("that request gets no answer") {
+    second.place();
+    second.pass(502ms);
+    pays = true;
+  }
+  SUBCASE("that connection is gone") {
+    first.answer(countdown_answer);
+    first.venue->abandon(first.now, first);
+    second.place();
+    pays = true;
+  }
+  CHECK(second.asked.size() == (pays ? 1 : 0));
+  CHECK(second.sent[0].size() == (pays ? 0 : 1));
 }
 
 TEST_CASE("shared timers: no more instruments are kept than the bound, and idle ones make room") {
@@ -210,6 +247,28 @@ TEST_CASE("binance: the deadline of a countdown whose request has failed is take
   one.answer("", 503);
   const auto failed = one.take<cancel_timer_set>();
   CHECK((failed.earliest_ms == announced.earliest_ms && failed.latest_ms == 0 && !failed.is_confirmed));
+}
+
+TEST_CASE("binance: a renewal that Binance may have taken stays a deadline, for as long as it can have arrived") {
+  rig one{with_countdown()};
+  one.go_live();
+  one.place();
+  const auto announced = one.take<cancel_timer_set>();
+  one.pass(100ms);
+  std::int64_t arrives_ms = 0;
+  SUBCASE("its outcome is unknown") {
+    one.answer(error_body(-1007), 503);
+    arrives_ms = 200;
+  }
+  SUBCASE("its answer is lost") {
+    one.reply({.fault = "reset"});
+    arrives_ms = 5'000;
+  }
+  const auto told = one.all<cancel_timer_set>();
+  REQUIRE(told.size() == 2);
+  CHECK((told[0].earliest_ms == announced.earliest_ms && !told[0].is_confirmed));
+  CHECK(told[0].latest_ms == announced.earliest_ms + arrives_ms + 1'000);
+  CHECK(told[1].latest_ms == 0); // the wider one that was announced
 }
 
 TEST_CASE("binance: the time that a countdown waits before it is sent does not widen its deadline") {

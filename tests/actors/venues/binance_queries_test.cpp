@@ -73,6 +73,21 @@ TEST_CASE("binance: the whole account is listed again after five minutes, and wi
   CHECK(weight_of_list("[]") == 40);
 }
 
+TEST_CASE("binance: the lists of the symbols stand in for a whole list that finds no weight") {
+  rig one;
+  one.go_live();
+  one.venue->list_open_orders(one.now, one);
+  CHECK_FALSE(one.asked.at(0).is_optional);
+  one.answer("[" + order_row() + "]");
+  one.events.clear();
+  one.now.steady += 5min;
+  one.venue->list_open_orders(one.now, one);
+  CHECK((one.asked.at(0).weight == 40 && one.asked.at(0).is_optional));
+  one.reply({.fault = "not asked", .sent = false});
+  CHECK(one.answer("[" + order_row() + "]").starts_with("/fapi/v1/openOrders?symbol=BTCUSDT"));
+  CHECK(one.take<orders_listed>().orders.size() == 1);
+}
+
 TEST_CASE("binance: reconnects within a minute pay for the whole account's list once") {
   auto config = trading();
   config.listing = std::make_shared<venues::listing_state>();
@@ -219,6 +234,27 @@ TEST_CASE("binance: the search for labels is bounded, and the next page gets fur
     one.answer("[" + order_row({{"orderId", "=" + std::to_string(id)}}) + "]");
   const auto listed = one.take<fills_listed>();
   CHECK((listed.fills.size() == 24 && listed.has_more && listed.next_ms() == start_ms - 976));
+}
+
+TEST_CASE("binance: one list of the income serves all connections that were waiting for it") {
+  auto config = trading();
+  config.listing = std::make_shared<venues::listing_state>();
+  std::array<rig, 3> all{rig{config}, rig{config}, rig{config}};
+  auto since_ms = start_ms;
+  for (auto& each : all) {
+    each.go_live();
+    each.pass(&each == all.data() ? 0ms : 1ms);
+    each.venue->list_fills_since({}, since_ms -= 1000, each.now, each);
+  }
+  all[0].answer("[]"); // it was asked for before the others wanted it
+  all[2].pass(2900ms);
+  CHECK((all[2].asked.empty() && all[2].all<fills_listed>().empty()));
+  all[1].pass(3010ms);
+  const auto row = R"([{"symbol":"ETHUSDT","income":"-1","time":)" + std::to_string(start_ms - 2500) + "}]";
+  CHECK(has(all[1].answer(row), "startTime=" + std::to_string(since_ms)));
+  CHECK(all[1].take<fills_listed>().fills.empty());
+  all[2].pass(200ms);
+  CHECK((all[2].asked.empty() && all[2].take<fills_listed>().fills.size() == 1));
 }
 
 TEST_CASE("binance: the trades of the whole account are told by its income, page by page") {
