@@ -1,5 +1,6 @@
 #include "chaos/replay/session_replay.hpp"
 
+#include "actors/venues/listing_state.hpp"
 #include "chaos/replay/word_reader.hpp"
 #include "runtime/net/ws_link.hpp"
 
@@ -43,7 +44,21 @@ private:
     read(config);
     config.client_id = "hidden";
     config.client_secret = config.passphrase = base::secret{std::string{"hidden"}};
+    config.listing = std::make_shared<venues::listing_state>();
+    config.listing->begin(config.client_id);
+    config.listing->settings() = settings_of_others();
     machine_ = session_.venue->make(std::move(config));
+  }
+
+  /// A session may have gone on with another connection's answer, and have asked for the account's settings later or
+  /// never.
+  [[nodiscard]] venues::shared_settings settings_of_others() const {
+    const auto own = std::ranges::find_if(session_.lines, [this](const auto& each) {
+      return each.kind == "http_request" && each.args.size() > 2 && each.args[2] == session_.venue->account.method;
+    });
+    return {.latest = {{now_.steady - base::duration{1}, "net_mode"}},
+            .next_turn =
+                own != session_.lines.end() ? now_.steady - line_->after + own->after : base::time_point::max()};
   }
 
   void play(const std::string& kind, word_reader read) {

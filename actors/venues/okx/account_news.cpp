@@ -40,6 +40,9 @@ void account_news::tell_order(order_row& row) {
 
 void account_news::tell_trade(const order_row& row) {
   auto fill = row.fill();
+  fill.is_of_other_position = link_.is_other_margin_mode(row.trade.margin_mode);
+  if (fill.is_of_other_position)
+    link_.note_other_margin_mode(fill.instrument);
   if (fill.forced == venues::forced_by::none && row.trade.id != "0")
     return link_.out().emit(venues::filled{std::move(fill)});
   // No order of ours made this trade, so nothing else tells of it before positions are compared.
@@ -50,7 +53,9 @@ void account_news::tell_trade(const order_row& row) {
 void account_news::tell_position(position_row& row) {
   if (row.is_hedged && !row.position.size.is_zero())
     link_.refuse_hedge_mode();
-  const bool is_of_our_mode = row.margin_mode.empty() || row.margin_mode == word_of(link_.config().own.okx.trade_mode);
+  const bool is_of_our_mode = !link_.is_other_margin_mode(row.margin_mode);
+  if (!is_of_our_mode && !row.position.size.is_zero() && !link_.is_over())
+    link_.note_other_margin_mode(row.position.instrument);
   if (!row.is_hedged && is_of_our_mode && !link_.is_over())
     link_.out().emit(venues::position_changed{std::move(row.position)});
 }

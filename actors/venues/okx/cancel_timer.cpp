@@ -21,13 +21,27 @@ bool cancel_timer::is_wanted() const noexcept {
 }
 
 void cancel_timer::start() {
-  if (is_wanted())
-    set();
+  if (!is_wanted())
+    return;
+  if (const auto last = link_.shared().timers().of(link_.config().timer_tag).asked)
+    not_before_ = *last + request_gap;
+  due_ = not_before_;
+  tick();
 }
 
 void cancel_timer::tick() {
   if (due_ && *due_ <= link_.now().steady)
     set();
+}
+
+void cancel_timer::abandon() {
+  if (is_under_way_)
+    note_request();
+}
+
+void cancel_timer::note_request() {
+  const auto now = link_.now().steady;
+  link_.shared().timers().asking(link_.config().timer_tag, now, now - request_gap);
 }
 
 void cancel_timer::set() {
@@ -38,6 +52,8 @@ void cancel_timer::set() {
   }
   due_.reset();
   asked_at_ = now;
+  is_under_way_ = true;
+  note_request();
   has_fired_since_asked_ = false;
   auto body = R"({"timeOut":")" + std::to_string(period_of(link_.config()).count()) + '"';
   if (!CAFNODE_MUTANT(okx_untagged_timer))
@@ -50,6 +66,8 @@ void cancel_timer::set() {
 
 void cancel_timer::on_answer(const rest_outcome& answer) {
   const auto now = link_.now().steady;
+  is_under_way_ = false;
+  note_request(); // it may have arrived only now
   if (!answer.failure) {
     failures_ = 0;
     last_failure_.clear();
@@ -60,7 +78,7 @@ void cancel_timer::on_answer(const rest_outcome& answer) {
     due_ = has_fired_since_asked_ ? not_before_ : std::max(not_before_, asked_at_ + period / renewals_per_period);
     return;
   }
-  // The last owner's request counts for a second. One refusal for that is expected, and the next try comes after it.
+  // Another node's request counts for a second. One refusal for that is expected, and the next try comes after it.
   const bool is_refused = answer.failure->reason == venues::refusal_reason::over_budget;
   const bool is_too_soon = is_refused && failures_ == 0;
   first_failure_ = failures_ == 0 ? now : first_failure_;

@@ -26,6 +26,9 @@ public:
   void start();
   void tick();
 
+  /// The connection has ended.
+  void abandon();
+
   /// An order with this tag was cancelled by a timer.
   void on_fired(std::string_view tag);
 
@@ -41,6 +44,8 @@ public:
   [[nodiscard]] std::optional<base::time_point> next_due() const noexcept { return due_; }
 
 private:
+  /// For the connection that follows this one.
+  void note_request();
   void set();
   void on_answer(const rest_outcome& answer);
 
@@ -50,6 +55,7 @@ private:
   base::time_point not_before_{};
   base::time_point asked_at_{};
   std::optional<base::time_point> runs_until_;
+  bool is_under_way_ = false;
   bool has_fired_since_asked_ = false;
   int failures_ = 0; // in a row
   base::time_point first_failure_{};

@@ -256,6 +256,16 @@ void add_penalty(reader& in, reader::mark start, order_trade& to) {
   in.go_to(end);
 }
 
+/// In a walk of its own: `order_keys` is full, and only a trade needs it.
+[[gnu::noinline]] void add_margin_mode(reader& in, reader::mark start, order_trade& to) {
+  static constexpr key_set<1> mode_keys{"order", 0, {"tdMode"}};
+  const auto end = in.here();
+  in.go_to(start);
+  in.walk(mode_keys, [&](std::size_t, std::string_view name) { return read_word(in, name, to.margin_mode); });
+  in.forget_fault();
+  in.go_to(end);
+}
+
 /// OKX writes a fee that is paid as a negative number.
 base::numeric fee_paid(base::numeric written) noexcept {
   return -written;
@@ -306,6 +316,8 @@ bool read_row(reader& in, order_row& to) {
   if (to.order.order_id.empty() && to.order.label.empty())
     return in.fail(fault_kind::wrong_shape, "has neither an id nor a label", "order");
   complete_order(to, words);
+  if (!to.trade.id.empty())
+    add_margin_mode(in, start, to.trade);
   if (to.category.ends_with("liquidation") && to.trade.amount == to.order.filled)
     add_penalty(in, start, to.trade);
   return true;
@@ -328,6 +340,13 @@ bool read_row(reader& in, fill_row& to) {
     to.fill.trade_id.assign("bill").append(to.bill_id);
   return read && ((is_usable && !to.bill_id.empty() && !to.fill.trade_id.empty()) ||
                   in.fail(fault_kind::wrong_shape, "cannot be identified", "fill"));
+}
+
+bool read_row(reader& in, bill_row& to) {
+  static constexpr key_set<3> bill_keys{"bill", 1, {"billId", "ordId", "mgnMode"}};
+  return in.walk(bill_keys, [&](std::size_t key, std::string_view name) {
+    return read_word(in, name, key == 0 ? to.bill_id : key == 1 ? to.order_id : to.margin_mode);
+  });
 }
 
 bool read_row(reader& in, position_row& to) {

@@ -12,6 +12,7 @@ namespace cafnode::okx {
 struct order_trade {
   std::string_view id;
   std::string_view fee_currency;
+  std::string_view margin_mode;
   base::numeric price, amount, fee; // a fee that is paid is negative
   base::numeric mark_price, index_price;
   std::int64_t at_ms = 0;
@@ -37,6 +38,13 @@ struct fill_row {
   std::string_view bill_id;
 };
 
+/// An entry of the account's bills. Unlike a fill, it names its margin mode.
+struct bill_row {
+  std::string_view bill_id;
+  std::string_view order_id;
+  std::string_view margin_mode;
+};
+
 struct position_row {
   venues::position_report position;
   std::string_view margin_mode;
@@ -52,6 +60,7 @@ struct result_row {
 
 bool read_row(reader& in, order_row& to);
 bool read_row(reader& in, fill_row& to);
+bool read_row(reader& in, bill_row& to);
 bool read_row(reader& in, position_row& to);
 bool read_row(reader& in, result_row& to);
 

@@ -1,14 +1,18 @@
 #include "actors/venues/okx/handshake.hpp"
 
-#include "actors/venues/okx/decode_rest.hpp"
 #include "actors/venues/okx/encode.hpp"
 
 namespace cafnode::okx {
 
 namespace {
 
-constexpr const char* account_path = "/api/v5/account/config";
-constexpr std::chrono::milliseconds account_window{2200}; // OKX's two seconds, after which no earlier request counts
+constexpr std::chrono::seconds answer_lent_for{5};
+constexpr std::chrono::milliseconds answer_awaited_every{5};
+constexpr std::chrono::milliseconds answer_looked_for_every{250};
+
+account_row row_of(const venues::shared_settings::answer& shared) noexcept {
+  return {shared.position_mode, shared.level, shared.auto_borrows, shared.borrows_on_spot};
+}
 
 /// With these two, OKX's simpler accounts would place margin orders, which no list of spot orders shows.
 bool may_trade_on_margin(const venues::okx_settings& settings) noexcept {
@@ -40,6 +44,7 @@ std::int64_t handshake::requests() const {
 }
 
 void handshake::start() {
+  begun_ = link_.now().steady;
   if (!link_.config().channels.empty())
     return link_.give_up(venues::give_up::refused, "OKX serves channels on connections without a login only");
   link_.out().emit(venues::stage_reached{venues::stage::authenticating});
@@ -92,37 +97,79 @@ void handshake::on_logged_in() {
   timer_.start();
 }
 
+/// OKX answers this five times in two seconds, and a pool has more connections. So a node asks once in that time, and
+/// the answer serves each connection that began before the request. The others go on with the last answer meanwhile.
 void handshake::check_account() {
+  auto& shared = link_.shared().settings();
+  const auto& settings = link_.config().own.okx;
+  const auto now = link_.now().steady;
+  check_due_.reset();
+  if (shared.latest && shared.latest->asked >= begun_)
+    return take_account(row_of(*shared.latest));
+  if (shared.latest && now < shared.latest->asked + answer_lent_for &&
+      why_unfit(row_of(*shared.latest), settings).empty()) {
+    take_trade_mode(row_of(*shared.latest));
+    waits_for_account_ = false;
+    is_vouched_for_ = true;
+  }
+  // An account in hedge mode refuses our orders, so only margin orders need the answer first.
+  if (now < shared.refused_until && !may_trade_on_margin(settings))
+    waits_for_account_ = false;
+  if (now < shared.next_turn) {
+    check_due_ =
+        std::min(shared.next_turn, now + (waits_for_account_ ? answer_awaited_every : answer_looked_for_every));
+    return;
+  }
   ++checks_;
+  shared.next_turn = now + account_window;
   rest_.ask(
-      {account_path}, [this](const rest_outcome& answer) { on_account(answer); }, rest_client::tries_max);
+      {account_path}, [this, now](const rest_outcome& answer) { on_account(answer, now); }, rest_client::tries_max);
 }
 
-void handshake::on_account(const rest_outcome& answer) {
-  const auto& settings = link_.config().own.okx;
+void handshake::on_account(const rest_outcome& answer, base::time_point asked) {
+  auto& shared = link_.shared().settings();
+  const bool is_refused = answer.failure && answer.failure->reason == venues::refusal_reason::over_budget;
+  shared.next_turn = link_.now().steady + (answer.failure && !is_refused ? account_window / 2 : account_window);
+  shared.refused_until = is_refused ? shared.next_turn : base::time_point{};
   account_row account;
+  std::string_view text;
+  if (auto* in = answer.result) {
+    const auto begin = in->here();
+    in->raw(text);
+    in->go_to(begin);
+  }
   if (answer.failure && (answer.may_repeat || is_done()) && checks_ < checks_max) {
-    // OKX answers this five times in two seconds, and a pool has more connections. They need not wait for it: an
-    // account in hedge mode refuses our orders.
-    waits_for_account_ = waits_for_account_ && (answer.failure->reason != venues::refusal_reason::over_budget ||
-                                                may_trade_on_margin(settings));
-    rest_.slow_down(account_path, answer.failure->reason == venues::refusal_reason::over_budget
-                                      ? account_window
-                                      : std::chrono::milliseconds{});
     check_account();
-  } else if (answer.failure || !read_first(*answer.result, account)) {
-    link_.fail_setup(answer.failure ? *answer.failure : rest_.unreadable(account_path, *answer.result));
+  } else if (answer.failure) {
+    if (!is_vouched_for_)
+      link_.fail_setup(*answer.failure);
+  } else if (!read_first(*answer.result, account)) {
+    link_.fail_setup(rest_.unreadable(account_path, *answer.result));
   } else {
-    if (const auto why = why_unfit(account, settings); !why.empty())
-      link_.refuse_settings(why);
-    else if (link_.is_spot() && account.borrows())
-      link_.out().emit(venues::upkeep_failed{"the account has borrowing on: a spot order borrows what the account "
-                                             "lacks, and the node does not watch that debt"});
-    link_.set_trade_mode(link_.is_spot() && account.has_shared_margin() ? venues::okx_trade_mode::cross
-                                                                        : settings.trade_mode);
-    waits_for_account_ = false;
+    shared.latest = {asked,
+                     std::string{account.position_mode},
+                     std::string{account.level},
+                     account.auto_borrows,
+                     account.borrows_on_spot,
+                     std::string{text}};
+    take_account(account);
   }
   finish_if_done();
+}
+
+void handshake::take_account(const account_row& account) {
+  if (const auto why = why_unfit(account, link_.config().own.okx); !why.empty())
+    link_.refuse_settings(why);
+  else if (link_.is_spot() && account.borrows())
+    link_.out().emit(venues::upkeep_failed{"the account has borrowing on: a spot order borrows what the account "
+                                           "lacks, and the node does not watch that debt"});
+  take_trade_mode(account);
+  waits_for_account_ = false;
+}
+
+void handshake::take_trade_mode(const account_row& account) {
+  link_.set_trade_mode(link_.is_spot() && account.has_shared_margin() ? venues::okx_trade_mode::cross
+                                                                      : link_.config().own.okx.trade_mode);
 }
 
 void handshake::finish_if_done() {
@@ -133,6 +180,10 @@ void handshake::finish_if_done() {
 }
 
 void handshake::tick() {
+  if (check_due_ && *check_due_ <= link_.now().steady) {
+    check_account();
+    finish_if_done();
+  }
   if (deadline_.has_run_out(link_.now().steady))
     link_.give_up(venues::give_up::unavailable, std::string{"no answer to the "} +
                                                     (step_ == step::login ? "login" : "subscription") + " within " +

@@ -2,6 +2,7 @@
 
 #include "actors/venues/okx/cancel_timer.hpp"
 #include "actors/venues/okx/decode_frame.hpp"
+#include "actors/venues/okx/decode_rest.hpp"
 #include "actors/venues/okx/instrument_codes.hpp"
 #include "actors/venues/rest/step_timer.hpp"
 
@@ -23,7 +24,9 @@ public:
   void on_event(const frame_head& head);
   void tick();
 
-  [[nodiscard]] std::optional<base::time_point> next_due() const noexcept { return deadline_.next_due(); }
+  [[nodiscard]] std::optional<base::time_point> next_due() const noexcept {
+    return sooner(deadline_.next_due(), check_due_);
+  }
 
   [[nodiscard]] bool is_done() const noexcept { return step_ == step::done; }
 
@@ -36,7 +39,9 @@ private:
   void log_in();
   void on_logged_in();
   void check_account();
-  void on_account(const rest_outcome& answer);
+  void on_account(const rest_outcome& answer, base::time_point asked);
+  void take_account(const account_row& account);
+  void take_trade_mode(const account_row& account);
   void finish_if_done();
 
   rest_client& rest_;
@@ -45,7 +50,10 @@ private:
   cancel_timer& timer_;
   step step_ = step::time;
   venues::rest::step_timer deadline_;
+  base::time_point begun_{};
+  std::optional<base::time_point> check_due_; // it waits for its turn to ask, or for another connection's answer
   bool waits_for_account_ = false;
+  bool is_vouched_for_ = false; // by an answer from just before it began
   int checks_ = 0;
 };
 

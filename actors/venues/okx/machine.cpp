@@ -152,6 +152,7 @@ public:
   void abandon(base::moment now, venues::outbox& out) override {
     link_.enter(now, out);
     link_.end();
+    timer_.abandon();
     orders_.abandon();
     queries_.abandon();
   }

@@ -35,6 +35,10 @@ struct backward_pages {
 
   static std::string_view cursor_of(const fill_row& one) { return one.bill_id; }
 
+  static std::string_view cursor_of(const bill_row& one) { return one.bill_id; }
+
+  static std::string key(const bill_row& one) { return std::string{one.bill_id}; }
+
   static std::string key(const order_row& one) {
     return one.order.instrument + ' ' + one.order.order_id + ' ' + one.order.label;
   }
@@ -51,6 +55,11 @@ struct backward_pages {
     to.rows.push_back(std::move(one.fill));
   }
 
+  void take(const list_request&, bill_row& one, list_outcome<std::string>& to) const {
+    if (!one.order_id.empty() && link.is_other_margin_mode(one.margin_mode))
+      to.rows.emplace_back(one.order_id);
+  }
+
   connection& link;
 };
 
@@ -63,6 +72,11 @@ void read_orders(rest_client& rest, list_request request, list_handler<venues::o
 
 void read_fills(rest_client& rest, list_request request, list_handler<venues::fill_report> done) {
   venues::rest::read_pages(rest, backward_pages<fill_row, venues::fill_report>{rest.link()}, std::move(request),
+                           std::move(done));
+}
+
+void read_other_mode_orders(rest_client& rest, list_request request, list_handler<std::string> done) {
+  venues::rest::read_pages(rest, backward_pages<bill_row, std::string>{rest.link()}, std::move(request),
                            std::move(done));
 }
 

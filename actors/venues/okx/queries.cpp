@@ -22,6 +22,7 @@ constexpr const char* order_path = "/api/v5/trade/order";
 constexpr const char* history_path = "/api/v5/trade/orders-history";
 constexpr std::size_t orders_per_page = 100;
 constexpr std::size_t open_order_pages_max = 400;
+constexpr std::int64_t bill_slack_ms = 60'000; // a bill is dated when the balance changes
 constexpr std::int64_t archive_kept_ms = std::int64_t{89} * 24 * 3'600'000;
 
 const char* fills_path(bool is_old) noexcept {
@@ -33,7 +34,7 @@ bool is_made_by_okx(std::string_view label) noexcept {
   return label.size() > 1 && label.front() == 'O' && label.find_first_not_of("0123456789", 1) == std::string_view::npos;
 }
 
-/// An instrument has one row for each margin mode. False: the sum cannot be held.
+/// An instrument may have several rows, such as that of a closed position. False: the sum cannot be held.
 bool add_position(std::vector<venues::position_report>& to, venues::position_report one) {
   const auto same =
       std::find_if(to.begin(), to.end(), [&one](const auto& each) { return each.instrument == one.instrument; });
@@ -222,8 +223,30 @@ void queries::read_span(venues::rest::fill_span span, bool is_old) {
                  return read_span(std::move(span), is_old);
                if (list.failure)
                  return answer(span.id, list.failure, {});
-               label_fills(span, span.listed(list));
+               mark_other_mode(span, is_old, span.listed(list));
              });
+}
+
+/// A fill does not name its margin mode, but its bill does. A liquidation may be the first sign of the other mode.
+void queries::mark_other_mode(const venues::rest::fill_span& span, bool is_old, venues::fills_listed listed) {
+  const auto is_forced = [](const venues::fill_report& one) { return one.forced != venues::forced_by::none; };
+  if (link_.is_spot() || listed.fills.empty() ||
+      (!link_.shared().settings().has_other_margin_mode && std::ranges::none_of(listed.fills, is_forced)))
+    return label_fills(span, std::move(listed));
+  const bool trades_cross = link_.config().own.okx.trade_mode == venues::okx_trade_mode::cross;
+  auto query = page_query(link_, span.instrument) + (trades_cross ? "&mgnMode=isolated" : "&mgnMode=cross") +
+               "&begin=" + std::to_string(std::max<std::int64_t>(1, listed.fills.front().at_ms - bill_slack_ms)) +
+               "&end=" + std::to_string(listed.fills.back().at_ms + bill_slack_ms);
+  read_other_mode_orders(rest_,
+                         {is_old ? "/api/v5/account/bills-archive" : "/api/v5/account/bills", {std::move(query)}},
+                         [this, span, listed = std::move(listed)](list_outcome<std::string> orders) mutable {
+                           if (orders.failure)
+                             return answer(span.id, orders.failure, {});
+                           std::ranges::sort(orders.rows);
+                           for (auto& one : listed.fills)
+                             one.is_of_other_position = std::ranges::binary_search(orders.rows, one.order_id);
+                           label_fills(span, std::move(listed));
+                         });
 }
 
 /// A fill does not name the stop that has made its order. The list of fired stops names their orders.
@@ -246,20 +269,23 @@ void queries::label_fills(const venues::rest::fill_span& span, venues::fills_lis
 queries::request_id queries::positions() {
   if (link_.is_spot())
     return no_positions();
-  return ask_rows<position_row>("positions", {"/api/v5/account/positions", link_.market_query()},
-                                [this](request_id id, std::vector<position_row>& rows, std::size_t unreadable) {
-                                  venues::positions_listed found{id, {}, 0, unreadable};
-                                  for (auto& one : rows) {
-                                    if (one.is_hedged &&
-                                        one.position.size.is_zero()) // left from before a change of the mode
-                                      continue;
-                                    if (one.is_hedged && link_.trades())
-                                      link_.refuse_hedge_mode();
-                                    if (one.is_hedged || !add_position(found.positions, std::move(one.position)))
-                                      ++found.unreadable;
-                                  }
-                                  return found;
-                                });
+  return ask_rows<position_row>(
+      "positions", {"/api/v5/account/positions", link_.market_query()},
+      [this](request_id id, std::vector<position_row>& rows, std::size_t unreadable) {
+        venues::positions_listed found{id, {}, 0, unreadable};
+        for (auto& one : rows) {
+          if (one.is_hedged && one.position.size.is_zero()) // left from before a change of the mode
+            continue;
+          if (one.is_hedged && link_.trades())
+            link_.refuse_hedge_mode();
+          const bool is_apart = !one.is_hedged && link_.is_other_margin_mode(one.margin_mode);
+          if (is_apart && !one.position.size.is_zero())
+            link_.note_other_margin_mode(one.position.instrument);
+          if (one.is_hedged || (!is_apart && !add_position(found.positions, std::move(one.position))))
+            ++found.unreadable;
+        }
+        return found;
+      });
 }
 
 queries::request_id queries::balances() {
@@ -289,6 +315,12 @@ queries::request_id queries::instruments() {
 }
 
 queries::request_id queries::read(std::string_view path, std::string_view params) {
+  if (auto& shared = link_.shared().settings(); path == account_path) { // see handshake::check_account
+    const auto now = link_.now().steady;
+    if (now < shared.next_turn && shared.latest && !shared.latest->text.empty())
+      return known_read(shared.latest->text);
+    shared.next_turn = std::max(shared.next_turn, now + account_window);
+  }
   const bool is_public = path.starts_with("/api/v5/public/") || path.starts_with("/api/v5/market/");
   return read_path("/api/v5/", {.path = std::string{path}, .is_signed = link_.has_login() && !is_public}, params);
 }

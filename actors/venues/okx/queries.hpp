@@ -50,6 +50,7 @@ private:
   void list_orders(request_id id, list_outcome<stop_row> stops);
   void look_up_stop(request_id id, const venues::order_ref& stop);
   void search(const order_search& wanted);
+  void mark_other_mode(const venues::rest::fill_span& span, bool is_old, venues::fills_listed listed);
   void label_fills(const venues::rest::fill_span& span, venues::fills_listed listed);
   void on_looked_up(const order_search& wanted, const rest_outcome& outcome);
   void search_history(const order_search& wanted);

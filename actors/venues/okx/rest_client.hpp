@@ -7,6 +7,9 @@ namespace cafnode::okx {
 
 using rest_outcome = venues::rest::outcome;
 
+inline constexpr const char* account_path = "/api/v5/account/config";
+/// OKX's two seconds, after which no earlier request for `account_path` counts.
+inline constexpr std::chrono::milliseconds account_window{2200};
 inline constexpr std::string_view timer_path = "/api/v5/trade/cancel-all-after";
 inline constexpr std::string_view cancel_batch_path = "/api/v5/trade/cancel-batch-orders";
 

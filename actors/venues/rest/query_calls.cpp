@@ -7,7 +7,7 @@
 namespace cafnode::venues::rest {
 
 request_id query_calls::begin(std::string_view what, bool is_urgent) {
-  if (!client_.has_room(is_urgent) || no_positions_.size() >= client_.link().config().pending_max)
+  if (!client_.has_room(is_urgent) || unasked_.size() >= client_.link().config().pending_max)
     return 0;
   open_.emplace(++last_id_, what);
   return last_id_;
@@ -23,10 +23,18 @@ void query_calls::answer(request_id id, std::optional<request_failed> failure, c
 }
 
 request_id query_calls::no_positions() {
-  const auto id = begin("positions");
+  return answer_unasked("positions", {});
+}
+
+request_id query_calls::known_read(std::string result) {
+  return answer_unasked("a read", std::move(result));
+}
+
+request_id query_calls::answer_unasked(std::string_view what, std::string result) {
+  const auto id = begin(what);
   if (id == 0)
     return 0;
-  no_positions_.push_back(id);
+  unasked_.emplace_back(id, std::move(result));
   traffic_.sent.other += credits_;
   traffic_.answered.other += credits_;
   return id;
@@ -80,12 +88,13 @@ venues::traffic query_calls::traffic_with(const venues::traffic& orders) const n
 }
 
 void query_calls::tick() {
-  for (const auto id : std::exchange(no_positions_, {}))
-    answer(id, std::nullopt, positions_listed{id, {}, client_.link().exchange_ms()});
+  for (const auto& [id, result] : std::exchange(unasked_, {}))
+    answer(id, std::nullopt,
+           result.empty() ? event{positions_listed{id, {}, client_.link().exchange_ms()}} : read_answered{id, result});
 }
 
 std::optional<base::time_point> query_calls::next_due() const {
-  return no_positions_.empty() ? std::nullopt : std::optional{client_.link().now().steady};
+  return unasked_.empty() ? std::nullopt : std::optional{client_.link().now().steady};
 }
 
 void query_calls::abandon() {

@@ -35,6 +35,9 @@ protected:
   /// `positions` for a market that has none.
   request_id no_positions();
 
+  /// `machine::read`, where its result is known.
+  request_id known_read(std::string result);
+
   /// `machine::read` of a path that begins with `prefix`.
   request_id read_path(std::string_view prefix, call what, std::string_view params);
 
@@ -46,12 +49,15 @@ protected:
   void end_cancel_all(request_id id, std::int64_t count, std::optional<request_failed> failure);
 
 private:
+  request_id answer_unasked(std::string_view what, std::string result);
+
   client& client_;
   std::int64_t credits_;
   request_id last_id_ = request_id{1} << 40U; // apart from those of sockets
   std::map<request_id, std::string_view> open_;
-  std::vector<request_id> no_positions_; // answered at the next tick
-  venues::traffic traffic_;              // what the owner has paid for beside REST requests
+  std::vector<std::pair<request_id, std::string>>
+      unasked_;             // answered at the next tick: a read's result, or no positions
+  venues::traffic traffic_; // what the owner has paid for beside REST requests
 };
 
 } // namespace cafnode::venues::rest

@@ -137,15 +137,47 @@ TEST_CASE_FIXTURE(live_rig, "okx: a query that is over the rate or out of date w
   CHECK(one.asked.empty());
 }
 
-TEST_CASE_FIXTURE(live_rig, "okx: positions of both margin modes add up; balances and the account's id") {
+TEST_CASE_FIXTURE(live_rig, "okx: trades of the other margin mode are marked, by the stream or by their bills") {
+  fields second{{"ordId", "2"}};
+  SUBCASE("the stream has told of that mode") {
+    for (const std::string mode : {"cross", "isolated"}) {
+      one.push("orders", order_row({{"tdMode", mode},
+                                    {"ordId", mode},
+                                    {"tradeId", mode},
+                                    {"fillPx", "1"},
+                                    {"fillSz", "1"},
+                                    {"accFillSz", "1"}}));
+      CHECK(one.take<filled>().fill.is_of_other_position == (mode == "isolated"));
+    }
+  }
+  SUBCASE("a liquidation is the first sign of it") {
+    second["subType"] = "104";
+  }
+  one.venue->list_fills_since(swap_name, start_ms - 100, one.now, one);
+  one.answer(fill_row(start_ms - 1, second) + ',' + fill_row(start_ms - 2));
+  one.answer();
+  CHECK(has(one.answer(R"({"billId":"9","ordId":"2","mgnMode":"isolated"})"),
+            "bills?instType=SWAP&instId=BTC-USDT-SWAP&limit=100&mgnMode=isolated"));
+  one.answer();
+  const auto fills = one.take<fills_listed>().fills;
+  CHECK((fills.size() == 2 && !fills.at(0).is_of_other_position && fills.at(1).is_of_other_position));
+}
+
+TEST_CASE_FIXTURE(
+    live_rig, "okx: the position of the other margin mode is told, and not counted; balances and the account's id") {
   const fields position{{"instId", swap_name}, {"pos", "-3"}, {"posSide", "net"}, {"mgnMode", "cross"}};
   one.venue->list_positions(one.now, one);
   one.answer(object(position) + ',' + object(position, {{"pos", "1"}, {"mgnMode", "isolated"}}));
-  CHECK(one.take<positions_listed>().positions.at(0).size == number("-2"));
+  CHECK(has(one.all<upkeep_failed>().at(0).text, "another margin mode"));
+  const auto held = one.take<positions_listed>().positions;
+  CHECK((held.size() == 1 && held.at(0).size == number("-3")));
   one.venue->list_balances(one.now, one);
   one.answer(R"({"details":[{"ccy":"USDT","cashBal":"10.123456789","eq":"11","availBal":"9"}]})");
   const auto coin = one.take<balances_listed>().balances.at(0);
   CHECK((coin.balance == number("10.123456789") && coin.equity == number("11") && coin.available == number("9")));
+  one.venue->read(okx::registry_row.account.method, "{}", one.now, one);
+  one.pass(2200ms);
+  CHECK((one.asked.empty() && has(one.shown, "net_mode"))); // the answer of the login
   one.venue->read(okx::registry_row.account.method, "{}", one.now, one);
   one.answer(R"({"uid":"447","mainUid":"1"})");
   CHECK(okx::account_id_in(one.shown) == "447");

@@ -1,3 +1,4 @@
+#include "actors/venues/listing_state.hpp"
 #include "actors/venues/okx/encode.hpp"
 #include "tests/actors/venues/okx_rig.hpp"
 
@@ -132,6 +133,34 @@ TEST_CASE("okx: the limit of the account's settings delays their check, not the 
       one.refuse(50011, 429);
     }
     CHECK(one.ended == give_up::unavailable);
+  }
+}
+
+TEST_CASE("okx: the connections of a node ask for the account's settings once in two seconds") {
+  auto config = trading();
+  config.listing = std::make_shared<listing_state>();
+  rig first{config};
+  rig second{config};
+  first.log_in();
+  second.log_in();
+  CHECK((first.asked.size() == 1 && second.asked.empty() && !second.is_resumed()));
+  SUBCASE("an answer serves all that wait") {
+    first.answer(R"({"posMode":"long_short_mode"})");
+    second.pass(5ms);
+    CHECK((has(second.end_text, "hedge mode") && second.asked.empty()));
+  }
+  SUBCASE("another one asks if no answer comes") {
+    second.pass(2200ms);
+    CHECK(second.asked.size() == 1);
+  }
+  SUBCASE("one that begins later goes on with the last answer, and then has it checked") {
+    first.answer(R"({"posMode":"net_mode"})");
+    config.listing->settings().latest->asked -= 1ms;
+    second.pass(2s);
+    CHECK((second.is_resumed() && second.asked.empty()));
+    second.pass(200ms);
+    second.answer(R"({"posMode":"long_short_mode"})");
+    CHECK(has(second.end_text, "hedge mode"));
   }
 }
 

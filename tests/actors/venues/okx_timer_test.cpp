@@ -1,3 +1,4 @@
+#include "actors/venues/listing_state.hpp"
 #include "tests/actors/venues/okx_rig.hpp"
 
 namespace cafnode::test::okx_rig {
@@ -17,6 +18,26 @@ TEST_CASE("okx: the timer has the tag, is set before the first order, and is ren
   CHECK(one.asked.empty());
   one.pass(200ms);
   CHECK(one.asked.size() == 1);
+}
+
+TEST_CASE("okx: a new connection waits out the second of its predecessor's last request") {
+  auto config = timed();
+  config.listing = std::make_shared<listing_state>();
+  rig first{config};
+  first.go_live();
+  first.pass(300ms);
+  SUBCASE("from its answer") {
+    first.answer();
+  }
+  SUBCASE("from the end of the connection, if it had none") {
+    first.venue->abandon(first.now, first);
+  }
+  rig second{config};
+  second.log_in();
+  second.pass(1399ms);
+  CHECK((second.is_resumed() && second.asked.empty()));
+  second.pass(1ms);
+  CHECK(second.answer() == "/api/v5/trade/cancel-all-after");
 }
 
 TEST_CASE("okx: without the permit the timer is neither set, renewed nor switched off") {
