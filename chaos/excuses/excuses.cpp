@@ -36,12 +36,11 @@ constexpr std::array excuse_rows{
                "The exchange's log must show the fill or the new request. The node says so in an event.",
                "https://www.okx.com/docs-v5/en/#public-data-rest-api-get-instruments"},
     excuse_row{
-        excuse::countdown_looks_like_person, "countdown_looks_like_person", excuse_kind::known_fault,
+        excuse::countdown_looks_like_person, "countdown_looks_like_person", excuse_kind::exchange_limit,
         "cancel_overruled not_restored",
         "Binance has no expiry reason for its countdown. A person's cancel within 2 s of a deadline may be placed "
-        "again. A countdown that fires at no known deadline leaves its orders cancelled, with an alarm. During a "
-        "post-only edit, the edit's refusal tells of the end instead. A renewal that has failed sets no known "
-        "deadline.",
+        "again. A countdown that fires early or late, or whose record was lost with a disk or a node, leaves its "
+        "orders cancelled, with an alarm. During a post-only edit, the edit's refusal tells of the end instead.",
         "https://developers.binance.com/docs/derivatives/usds-margined-futures/user-data-streams/Event-Order-Update"},
     excuse_row{excuse::timer_fires_at_move, "timer_fires_at_move", excuse_kind::exchange_limit,
                "place_lost egress_move_cancelled",
@@ -94,10 +93,11 @@ constexpr std::array excuse_rows{
         "One refusal is excused for each renewal that timed out, and a few of the others in the 2 s after the "
         "stall.",
         "https://www.okx.com/docs-v5/en/#overview-rate-limits"},
-    excuse_row{excuse::first_request_of_connection, "first_request_of_connection", excuse_kind::known_fault,
+    excuse_row{excuse::first_request_of_connection, "first_request_of_connection", excuse_kind::exchange_limit,
                "too_many_requests I11_account_overdrawn",
-               "OKX takes one request a second for a cancel timer, and five in 2 s for the account's settings. A new "
-               "connection does not know the last ones, and does not wait. One refusal on each path is excused.",
+               "OKX takes one request a second for a cancel timer, and does not tell when the last one arrived. A node "
+               "cannot know that of another node's request, or of one that was held back on its way. Asking at once "
+               "costs at most the second that waiting always would. One refusal for each new socket is excused.",
                "https://www.okx.com/docs-v5/en/#order-book-trading-trade-post-cancel-all-after"},
     excuse_row{excuse::warning_not_heard, "warning_not_heard", excuse_kind::exchange_limit,
                "too_many_requests I11_account_overdrawn",
@@ -105,13 +105,13 @@ constexpr std::array excuse_rows{
                "crash before it is on disk. Other nodes at the address learn it only through the log. A sender that it "
                "has not reached meets the warning again: once after a crash, and a few times otherwise.",
                "https://developers.binance.com/docs/derivatives/usds-margined-futures/general-info#ip-limits"},
-    excuse_row{
-        excuse::address_weight_spent, "address_weight_spent", excuse_kind::known_fault,
-        "connection_away in_doubt_too_long",
-        "Binance counts the weight of an address by the minute, and only cancels and countdowns may pass a node's "
-        "share of that. Several connections that start behind one proxy spend the share on their first lists and their "
-        "countdowns. A reconnect, or a query for an order in doubt, then waits for the following minute.",
-        "https://developers.binance.com/docs/derivatives/usds-margined-futures/general-info#ip-limits"},
+    excuse_row{excuse::address_weight_spent, "address_weight_spent", excuse_kind::known_fault,
+               "connection_away in_doubt_too_long",
+               "Binance counts the weight of an address by the minute. Searches of several keys after a state was put "
+               "back can spend the shares of all proxies. A node can also spend its part of a proxy that many nodes "
+               "divide, while its connection cannot move. A reconnect, or a query for an order in doubt, then waits "
+               "for the following minute.",
+               "https://developers.binance.com/docs/derivatives/usds-margined-futures/general-info#ip-limits"},
     excuse_row{excuse::refusal_lost_with_node, "refusal_lost_with_node", excuse_kind::lost_state, "refused_key_tried",
                "A node cannot know of a refused login that was lost in a crash before it reached the disk, or with a "
                "state that was put back. Nor can it if the log did not carry it, because one of the two nodes was lost "

@@ -22,12 +22,12 @@ struct share_row {
 
 /// Lower a share when a fault is mended. Raise one only when the runs have changed, not the product.
 constexpr std::array share_rows{
-    share_row{excuse::address_weight_spent, {0, 0, 0, 60, 0}},
+    share_row{excuse::address_weight_spent, {0, 0, 0, 18, 0}},
     share_row{excuse::countdown_looks_like_person, {0, 0, 0, 141, 0}},
     share_row{excuse::deadline_after_clock_step, {0, 37, 21, 23, 0}},
     share_row{excuse::dropped_after_acceptance, {0, 0, 20, 0, 0}},
     share_row{excuse::edit_replaces_order, {0, 0, 0, 8, 0}},
-    share_row{excuse::first_request_of_connection, {0, 0, 826, 0, 258}},
+    share_row{excuse::first_request_of_connection, {0, 0, 268, 0, 258}},
     share_row{excuse::held_past_deadline, {0, 10, 7, 7, 0}},
     share_row{excuse::lease_ends_early, {12, 10, 17, 18, 0}},
     share_row{excuse::memory_lost_in_rollback, {159, 161, 79, 181, 0}},

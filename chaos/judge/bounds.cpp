@@ -34,7 +34,6 @@ bounds bounds_on(std::string_view venue, std::chrono::milliseconds query_lag, st
   limits.has_listen_key = own.has_listen_key;
   limits.announces_restarts = own.announces_restarts;
   limits.timer_path = own.timer_path;
-  limits.account_path = own.account_path;
   limits.tells_timer_cancels = row.orders.tells_cancel_cause;
   limits.cancel_after_us = std::chrono::microseconds{cancel_after}.count();
   return limits;

@@ -33,7 +33,6 @@ struct bounds {
   bool has_listen_key = false;
   bool announces_restarts = false;
   std::string_view timer_path{};    // of the request that sets a cancel timer; empty: the venue has none
-  std::string_view account_path{};  // of the request by which a new connection checks its account
   bool tells_timer_cancels = false; // else they look like a person's
   std::int64_t cancel_after_us = 0; // of the nodes' timers; 0: they are not known to set any
 

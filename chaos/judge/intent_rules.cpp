@@ -48,8 +48,8 @@ std::int64_t again_us(const case_file& all, const logged_order& order) {
   return 0;
 }
 
-/// Whether the node had to know that its timer took this order: the latest one ran out just then, nothing was wrong
-/// when that was set, and no disk has lost anything.
+/// Whether the node had to know that its timer took this order: the latest one ran out just then, nothing kept
+/// its record from the log, and no disk has lost anything. Whether its request was answered does not matter.
 bool was_due(const case_file& all, const logged_order& order) {
   const logged_timer* latest = nullptr;
   for (const auto& each : all.exchange().timers)
@@ -59,8 +59,12 @@ bool was_due(const case_file& all, const logged_order& order) {
     return one.type.starts_with("disk_") || one.type == "put_back_state" || one.type.find("clock") != std::string::npos;
   };
   const auto late_us = latest != nullptr ? order.over_us - latest->at_us - latest->lasts_us : -1;
+  const auto keeps_record = [latest](const trouble& one) {
+    return may_hinder_log(one) && lasts_between(one, latest->at_us - 5 * log_second, latest->at_us + log_second);
+  };
   return late_us >= 0 && late_us < log_second / 2 &&
-         all.quiet().quiet_for(latest->at_us + log_second) > 2 * log_second &&
+         (all.quiet().quiet_for(latest->at_us + log_second) > 2 * log_second ||
+          std::ranges::none_of(all.told().troubles, keeps_record)) &&
          std::ranges::none_of(all.told().troubles, hides) && std::ranges::none_of(all.exchange().troubles, hides);
 }
 

@@ -137,9 +137,8 @@ private:
     return last;
   }
 
-  [[nodiscard]] bool is_set_up_path(std::string_view method) const {
-    return limits_.tells_timer_cancels && !method.empty() &&
-           (method == limits_.timer_path || method == limits_.account_path);
+  [[nodiscard]] bool is_tagged_timer(std::string_view method) const {
+    return limits_.tells_timer_cancels && !method.empty() && method == limits_.timer_path;
   }
 
   bool take_one_if(bool applies) {
@@ -148,20 +147,27 @@ private:
     return is_taken;
   }
 
+  /// A node knows its own requests, unless they were held back on their way.
   bool take_first_request(std::int64_t at_us, std::string_view method) {
-    if (!is_set_up_path(method))
+    const auto has_held_back = [at_us](const trouble& one) {
+      constexpr auto types = std::to_array<std::string_view>(
+          {"hold_link", "stall_proxy", "late_proxy", "lag_proxy", "exchange_delay_queries"});
+      return std::ranges::count(types, one.type) != 0 && lasts_between(one, at_us - 2 * log_second, at_us);
+    };
+    if (!is_tagged_timer(method) || (!is_cluster_ && std::ranges::none_of(troubles_, has_held_back) &&
+                                     std::ranges::none_of(exchange_.troubles, has_held_back)))
       return false;
     const auto set_up_us = 2 * limits_.query_deadline_us; // the time, then the login
     return std::ranges::any_of(exchange_.sessions, [&](const auto& each) {
       return each.second.opened_us <= at_us && at_us <= each.second.opened_us + set_up_us &&
-             first_requests_.emplace(each.first, method).second;
+             first_requests_.insert(each.first).second;
     });
   }
 
   /// A timer's request takes no deadline. One that the node gave up on a stalled link arrives when the stall ends, and
   /// costs one refusal: its own, or that of the next request. The node gives up after a third of the timer.
   bool take_stalled_renewal(std::int64_t at_us, std::string_view method) {
-    if (!is_set_up_path(method) || method != limits_.timer_path || limits_.cancel_after_us == 0)
+    if (!is_tagged_timer(method) || limits_.cancel_after_us == 0)
       return false;
     const auto has_held_it = [&](const logged_lag& lag) {
       return !lag.is_of_order && !lag.is_stale && lag.lasts_us > limits_.cancel_after_us / 4 &&
@@ -216,11 +222,11 @@ private:
   const bounds& limits_;
   const std::vector<trouble>& troubles_;
   bool is_cluster_;
-  std::int64_t under_way_us_; // a request that was sent before a warning meets it too
-  std::size_t left_;          // of the refusals that have no count of their own
-  std::set<std::pair<std::uint64_t, std::string_view>> first_requests_; // by session and path: already excused
-  std::set<const trouble*> kills_;                                      // likewise
-  std::map<const trouble*, std::int64_t> stalled_renewals_;             // refusals at the end of each stall
+  std::int64_t under_way_us_;                               // a request that was sent before a warning meets it too
+  std::size_t left_;                                        // of the refusals that have no count of their own
+  std::set<std::uint64_t> first_requests_;                  // by session: already excused
+  std::set<const trouble*> kills_;                          // likewise
+  std::map<const trouble*, std::int64_t> stalled_renewals_; // refusals at the end of each stall
 };
 
 } // namespace

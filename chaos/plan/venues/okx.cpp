@@ -107,7 +107,6 @@ constinit const simulated_venue simulated_okx{
     .foreign = {"/ws/v5/private", okx_login, R"("event":"login")", okx_request, "/data/0/ordId", "127.0.0.2"},
     .timer_path = "/api/v5/trade/cancel-all-after",
     .announces_restarts = true,
-    .account_path = "/api/v5/account/config",
 };
 
 } // namespace cafnode::chaos

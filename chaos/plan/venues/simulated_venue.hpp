@@ -92,7 +92,6 @@ struct simulated_venue {
   std::string_view timer_path{}; // of the REST request that sets a cancel timer; empty: the venue has none
   bool has_listen_key = false;
   bool announces_restarts = false; // some time before it closes sockets
-  std::string_view account_path{}; // that each new connection asks, if a few of them at once pass its limit
 };
 
 extern const simulated_venue simulated_deribit;

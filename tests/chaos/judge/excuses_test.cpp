@@ -128,12 +128,17 @@ SCENARIO("a sweep fails when an excuse is taken in more runs than its recorded s
   CHECK(sweep_with(excuse::stalled_request_counted, "", runs, runs).problems().empty());
 }
 
-SCENARIO("one refusal of a new connection's cancel timer is excused, and no second one") {
+SCENARIO("one refusal of a new connection's cancel timer is excused in a cluster, and no second one") {
   told_life one;
   const auto refuse = [&one](std::int64_t at_us) {
     one.log_line(at_us, "too_many_requests", R"("method":"/api/v5/trade/cancel-all-after")");
   };
   refuse(3 * log_second);
+  CHECK(outcome_on("okx", one) == "too_many_requests");
+  for (const auto* node : {"tokyo-1", "tokyo-2"}) {
+    one.tell(0, "node_changed", {});
+    one.told.events.back().node = node;
+  }
   CHECK(outcome_on("okx", one) == "too_many_requests:first_request_of_connection");
   refuse(4 * log_second);
   CHECK(outcome_on("okx", one) == "too_many_requests:first_request_of_connection too_many_requests");
