@@ -9,6 +9,7 @@ session_context::session_context(session_config settings, session_outside world,
       outside{std::move(world)},
       orders{open_orders(config, outside.records, birth_ms)},
       positions{outside.tenure ? outside.tenure->positions.get() : join_account(config, *orders)},
+      made_ms{birth_ms},
       spending{outside.budget},
       pulse{{config.heartbeat.interval, config.heartbeat.silence_limit}},
       answers{config.heartbeat} {

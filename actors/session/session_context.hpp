@@ -132,6 +132,7 @@ struct session_context {
   session_outside outside;
   std::shared_ptr<orders::kept_ledger> orders; // the board shows it to others; never null
   orders::account_positions* positions;        // of the account, in the records of the orders; null: not compared
+  std::int64_t made_ms;                        // when this process made it, by the wall clock
   std::uint64_t trades_seen = 0;               // of those that others of the account came upon
   orders::exchange_clock exchange;
   spender spending;

@@ -146,7 +146,10 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
   if (has_crossed || (is_by_edit && !may_be_timer))
     return finding::none;
   // A cancel is sent before it is written down, and in a pool by any node: this ledger may never hear who asked for it.
-  const bool may_be_ours = core_.context.outside.tenure || !core_.context.was_live;
+  // Lists that lag can show an earlier process's cancel long after the start.
+  const auto& context = core_.context;
+  const auto cancelled_ms = report.updated_ms + base::to_unix_ms(core_.now().wall) - context.exchange.ms(core_.now());
+  const bool may_be_ours = context.outside.tenure || !context.was_live || cancelled_ms < context.made_ms;
   return may_be_ours && !may_be_timer && !CAFNODE_MUTANT(own_cancel_is_alarm) ? finding::by_other_session
                                                                               : finding::unexplained;
 }
