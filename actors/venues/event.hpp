@@ -117,6 +117,8 @@ struct positions_listed {
   std::vector<position_report> positions;
   std::int64_t exchange_ms = 0; // as of orders_listed
   std::size_t unreadable = 0;   // likewise
+  /// `positions` plus those that the exchange keeps apart from the ones we trade. Empty: there are none such.
+  std::vector<position_report> of_all_modes{};
 };
 
 struct balances_listed {

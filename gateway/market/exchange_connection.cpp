@@ -183,9 +183,10 @@ void exchange_connection::take_answer(const venues::event& happened) {
   if (const auto* read = std::get_if<venues::read_answered>(&happened))
     answer(read->request, {.result = std::string{read->result}});
   else if (const auto* positions = std::get_if<venues::positions_listed>(&happened))
-    answer(positions->request, positions->unreadable == 0
-                                   ? read_result{.positions = positions->positions}
-                                   : read_result{refusal_reason::no_answer, "some positions cannot be read"});
+    answer(positions->request,
+           positions->unreadable == 0
+               ? read_result{.positions = positions->positions, .of_all_modes = positions->of_all_modes}
+               : read_result{refusal_reason::no_answer, "some positions cannot be read"});
   else if (const auto* balances = std::get_if<venues::balances_listed>(&happened))
     answer(balances->request, {.balances = balances->balances, .total = balances->total});
   else if (const auto* failed = std::get_if<venues::request_failed>(&happened))

@@ -28,7 +28,8 @@ struct read_result {
   std::string result{}; // JSON; with `exchange_refused`, the exchange's whole frame
   std::vector<venues::position_report> positions{};
   std::vector<venues::balance_report> balances{};
-  std::optional<venues::balance_report> total{}; // see venues::balances_listed
+  std::optional<venues::balance_report> total{};       // see venues::balances_listed
+  std::vector<venues::position_report> of_all_modes{}; // see venues::positions_listed
 };
 
 using on_read = std::function<void(const read_result&)>;

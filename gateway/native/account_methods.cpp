@@ -29,7 +29,7 @@ void read_account(native_call& call, exchange_read::kind what) {
           return respond(base::failure{native_refusal(read.reason, read.text)});
         json_writer out;
         out.open_object().key(what == exchange_read::kind::positions ? "positions" : "balances").open_array();
-        for (const auto& each : read.positions)
+        for (const auto& each : read.of_all_modes.empty() ? read.positions : read.of_all_modes)
           if (!each.size.is_zero())
             out.open_object()
                 .field("instrument", each.instrument)

@@ -273,17 +273,24 @@ queries::request_id queries::positions() {
       "positions", {"/api/v5/account/positions", link_.market_query()},
       [this](request_id id, std::vector<position_row>& rows, std::size_t unreadable) {
         venues::positions_listed found{id, {}, 0, unreadable};
+        std::vector<venues::position_report> apart;
         for (auto& one : rows) {
           if (one.is_hedged && one.position.size.is_zero()) // left from before a change of the mode
             continue;
           if (one.is_hedged && link_.trades())
             link_.refuse_hedge_mode();
           const bool is_apart = !one.is_hedged && link_.is_other_margin_mode(one.margin_mode);
-          if (is_apart && !one.position.size.is_zero())
+          if (is_apart && !one.position.size.is_zero()) {
             link_.note_other_margin_mode(one.position.instrument);
+            apart.push_back(one.position);
+          }
           if (one.is_hedged || (!is_apart && !add_position(found.positions, std::move(one.position))))
             ++found.unreadable;
         }
+        if (!apart.empty())
+          found.of_all_modes = found.positions;
+        for (auto& one : apart)
+          found.unreadable += add_position(found.of_all_modes, std::move(one)) ? 0 : 1;
         return found;
       });
 }

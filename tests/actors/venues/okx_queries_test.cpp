@@ -169,8 +169,9 @@ TEST_CASE_FIXTURE(
   one.venue->list_positions(one.now, one);
   one.answer(object(position) + ',' + object(position, {{"pos", "1"}, {"mgnMode", "isolated"}}));
   CHECK(has(one.all<upkeep_failed>().at(0).text, "another margin mode"));
-  const auto held = one.take<positions_listed>().positions;
-  CHECK((held.size() == 1 && held.at(0).size == number("-3")));
+  const auto held = one.take<positions_listed>();
+  CHECK((held.positions.size() == 1 && held.positions.at(0).size == number("-3")));
+  CHECK((held.of_all_modes.size() == 1 && held.of_all_modes.at(0).size == number("-2")));
   one.venue->list_balances(one.now, one);
   one.answer(R"({"details":[{"ccy":"USDT","cashBal":"10.123456789","eq":"11","availBal":"9"}]})");
   const auto coin = one.take<balances_listed>().balances.at(0);
