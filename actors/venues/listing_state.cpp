@@ -11,7 +11,7 @@ void listing_state::begin(std::string_view client_id) {
   timers_.clear();
   settings_ = {};
   trades_ = {};
-  whole_asked_.reset();
+  full_listing_asked_.reset();
   instruments_.clear();
 }
 
@@ -21,16 +21,16 @@ void listing_state::use(std::string_view instrument) {
 }
 
 std::optional<std::set<std::string>> listing_state::instruments() const {
-  if (!whole_asked_ || instruments_.size() > instruments_max)
+  if (!full_listing_asked_ || instruments_.size() > instruments_max)
     return std::nullopt;
   return std::set<std::string>{instruments_.begin(), instruments_.end()};
 }
 
-std::optional<base::time_point> listing_state::whole_asked() const {
-  return whole_asked_;
+std::optional<base::time_point> listing_state::full_listing_asked() const {
+  return full_listing_asked_;
 }
 
-bool listing_state::begin_whole(base::time_point now) {
+bool listing_state::begin_full_listing(base::time_point now) {
   // Connections wait for a list of the whole account that is under way, since its answer names the instruments to
   // list singly. With too many instruments each connection needs a whole list of its own, so none waits.
   if (whole_begun_ && now < *whole_begun_ + whole_awaited && instruments_.size() <= instruments_max)
@@ -39,11 +39,11 @@ bool listing_state::begin_whole(base::time_point now) {
   return true;
 }
 
-void listing_state::end_whole(base::time_point asked, bool has_succeeded) {
+void listing_state::end_full_listing(base::time_point asked, bool has_succeeded) {
   if (whole_begun_ == asked)
     whole_begun_.reset();
   if (has_succeeded)
-    whole_asked_ = std::max(whole_asked_.value_or(asked), asked);
+    full_listing_asked_ = std::max(full_listing_asked_.value_or(asked), asked);
 }
 
 } // namespace cafnode::venues

@@ -31,13 +31,13 @@ public:
   [[nodiscard]] std::optional<std::set<std::string>> instruments() const;
 
   /// When the last list of the whole account that succeeded was asked for.
-  [[nodiscard]] std::optional<base::time_point> whole_asked() const;
+  [[nodiscard]] std::optional<base::time_point> full_listing_asked() const;
 
-  /// False: another list of the whole account is under way. After true, `end_whole` follows.
-  [[nodiscard]] bool begin_whole(base::time_point now);
+  /// False: another list of the whole account is under way. After true, `end_full_listing` follows.
+  [[nodiscard]] bool begin_full_listing(base::time_point now);
 
   /// After `use` for each of its orders.
-  void end_whole(base::time_point asked, bool has_succeeded);
+  void end_full_listing(base::time_point asked, bool has_succeeded);
 
   /// Of the instruments' cancel timers, which are as costly and shared alike.
   [[nodiscard]] shared_timers& timers() noexcept { return timers_; }
@@ -51,7 +51,7 @@ private:
   shared_settings settings_;
   shared_trades trades_;
   std::string client_id_;
-  std::optional<base::time_point> whole_asked_;
+  std::optional<base::time_point> full_listing_asked_;
   std::optional<base::time_point> whole_begun_;
   std::set<std::string, std::less<>> instruments_; // one more than `instruments_max` at most
 };

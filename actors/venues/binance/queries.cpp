@@ -152,9 +152,9 @@ void queries::list_open_orders(request_id id) {
   auto& listing = link_.symbols().listing();
   const auto asked = link_.now().steady;
   auto symbols = link_.trades() && !CAFNODE_MUTANT(binance_polls_whole_account) ? listing.instruments() : std::nullopt;
-  const auto last = listing.whole_asked();
+  const auto last = listing.full_listing_asked();
   const bool is_due = !symbols || !last || (asked >= *last + whole_list_after_loss && asked >= whole_list_due_);
-  if (is_due && listing.begin_whole(asked)) {
+  if (is_due && listing.begin_full_listing(asked)) {
     if (symbols) // if it fails, the next try is a cheap one
       whole_list_due_ = asked + whole_list_every;
     return list_whole_account(id, symbols.has_value());
@@ -183,7 +183,7 @@ void queries::list_whole_account(request_id id, bool is_optional) {
     const bool is_whole = !list.failure && list.unreadable == 0;
     for (const auto& row : list.rows)
       link_.symbols().listing().use(row.order.instrument);
-    link_.symbols().listing().end_whole(asked, is_whole);
+    link_.symbols().listing().end_full_listing(asked, is_whole);
     if (is_optional && list.failure && list.failure->code == 0 &&
         list.failure->disposition == venues::disposition::retry)
       return list_open_orders(id); // it was not sent, and is not due any more
