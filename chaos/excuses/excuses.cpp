@@ -17,7 +17,7 @@ constexpr std::array excuse_rows{
                "A state that was put back lacks what users asked and were told about an earlier order since the copy. "
                "It cannot restore an order that was first sent after the copy."},
     excuse_row{
-        excuse::rollback_hidden, "rollback_hidden", excuse_kind::known_fault, "rollback_unnoticed position_alarm",
+        excuse::rollback_hidden, "rollback_hidden", excuse_kind::lost_state, "rollback_unnoticed position_alarm",
         "What has traded since a copy is only in the exchange's lists. A connection goes live before it has found "
         "a fill if those lists lag by more than `orders.query_lag` and no marker can prove them: under a halt, "
         "with markers off, with no known instrument, or after two minutes. It warns, and finds the fill later."},
@@ -116,12 +116,12 @@ constexpr std::array excuse_rows{
                "A node cannot know of a refused login that was lost in a crash before it reached the disk, or with a "
                "state that was put back. Nor can it if the log did not carry it, because one of the two nodes was lost "
                "or cut off. The key is then tried at once."},
-    excuse_row{excuse::order_lost_before_record, "order_lost_before_record", excuse_kind::known_fault,
+    excuse_row{excuse::order_lost_before_record, "order_lost_before_record", excuse_kind::lost_state,
                "end_untold not_restored",
                "With `durability: local`, a request can be lost with its node before the log has it, and its user gets "
                "no answer. Unless the user repeats it, nothing has its `after_loss`. If the exchange does not list the "
                "order either, nothing tells of its end."},
-    excuse_row{excuse::unlogged_order_unlisted, "unlogged_order_unlisted", excuse_kind::known_fault,
+    excuse_row{excuse::unlogged_order_unlisted, "unlogged_order_unlisted", excuse_kind::exchange_limit,
                "stream_wrong early_unconfirmed I1_one_id_two_orders end_untold",
                "With `durability: direct`, a home can be lost before the log has an order. If no witness has heard it, "
                "only the exchange's lists can tell of it. They lack an order that was rejected on arrival. They drop "
@@ -137,7 +137,7 @@ constexpr std::array excuse_rows{
         excuse::stop_cancel_lost, "stop_cancel_lost", excuse_kind::lost_state, "alarm_unfounded",
         "A cancel needs no majority, so that of a protective stop leaves without its record while the log is "
         "away. If a node then ends, the request can be lost with it. No exchange says who has cancelled an order."},
-    excuse_row{excuse::lease_ends_early, "lease_ends_early", excuse_kind::known_fault, "lease_early",
+    excuse_row{excuse::lease_ends_early, "lease_ends_early", excuse_kind::lost_state, "lease_early",
                "The log does not know the last renewals of a node that is lost or cut off. It ends their lease by the "
                "last time for which it can vouch, unless the strategy has moved to another node by then."},
 };
