@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(cafnode VERSION 0.3.0 LANGUAGES C CXX DESCRIPTION "Supervised exchange connections on distributed actors")
+project(cafnode VERSION 0.4.0 LANGUAGES C CXX DESCRIPTION "Supervised exchange connections on distributed actors")
 
 include(cmake/options.cmake)
 include(cmake/toolchain.cmake)

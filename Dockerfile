@@ -1,4 +1,4 @@
-# docker build -t caf-node:0.3.0 .
+# docker build -t caf-node:0.4.0 .
 # tests/e2e/containers.py checks this file against the programs; no container engine has run it.
 FROM debian:12-slim AS build
 WORKDIR /src

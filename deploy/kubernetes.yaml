@@ -70,7 +70,7 @@ spec:
                 matchLabels: {app: caf-node}
       containers:
         - name: caf-node
-          image: caf-node:0.3.0
+          image: caf-node:0.4.0
           command: [caf-node] # no flags: `cafctl doctor` reads the same variables
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

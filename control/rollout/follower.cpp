@@ -1,7 +1,6 @@
 #include "control/rollout/follower.hpp"
 
 #include "control/rollout/json.hpp"
-#include "control/rollout/member_checks.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -137,9 +136,6 @@ void follower::report() {
   const auto& given = context_.given();
   if (context_.log().state().versions.empty())
     return;
-  const auto view = given.nodes->latest();
-  if (const auto* self = view->find(given.node); self != nullptr && may_lack_supervisors(self->about.version))
-    context_.ensure(supervisors_support_key(given.node), std::to_string(given.life_id));
   report_.life_id = given.life_id;
   report_.differs = given.status->differs && !applied_.hash.empty() && !is_applying_;
   const auto bytes = encode(report_);

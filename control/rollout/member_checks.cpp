@@ -42,12 +42,8 @@ member_findings check_members(const conf::cluster_document& document, std::span<
   return found;
 }
 
-bool may_lack_supervisors(std::string_view program) noexcept {
+bool lacks_supervisors(std::string_view program) noexcept {
   return program.starts_with("0.1.") || program.starts_with("0.2.") || program == "0.3.0";
-}
-
-std::string supervisors_support_key(std::string_view node) {
-  return fmt::format("config/supports/supervisors/{}", node);
 }
 
 } // namespace cafnode::control::rollout

@@ -15,10 +15,7 @@ struct member_findings {
 [[nodiscard]] member_findings check_members(const conf::cluster_document& document, std::span<const member> members,
                                             const std::string& file);
 
-/// Whether a program of this version may not know the section `supervisors`. Builds with and without it report 0.3.0.
-[[nodiscard]] bool may_lack_supervisors(std::string_view program) noexcept;
-
-/// Where such a node writes its life's ID into the log if it knows the section. A downgrade is a new life.
-[[nodiscard]] std::string supervisors_support_key(std::string_view node);
+/// Whether a program of this version does not know the section `supervisors`.
+[[nodiscard]] bool lacks_supervisors(std::string_view program) noexcept;
 
 } // namespace cafnode::control::rollout

@@ -43,14 +43,13 @@ void refuse_removal_while_away(std::vector<trial_result>& all) {
 }
 
 /// A node that cannot read the section `supervisors` would return to a version that it refuses, and stay unready.
-void refuse_supervisors_while_away(std::vector<trial_result>& all, const log_copy& log, const std::string& text) {
+void refuse_supervisors_while_away(std::vector<trial_result>& all, const std::string& text) {
   for (auto& [node, answer] : all) {
-    if (answer || !may_lack_supervisors(node.program) ||
-        log.bytes(supervisors_support_key(node.name)) == std::to_string(node.life_id))
+    if (answer || !lacks_supervisors(node.program))
       continue;
     if (!conf::cluster_document{{}, text}.resolve({node.name, node.region}).config.supervisors.empty())
       answer = {0, verdict::nack,
-                fmt::format("it is away, and its caf-node {} is not known to have the section `supervisors`: start it "
+                fmt::format("it is away, and its caf-node {} does not have the section `supervisors`: start it "
                             "upgraded, or run `cafctl node forget`{}",
                             node.program, may_be_forced)};
   }
@@ -251,7 +250,7 @@ void push_request::add_objections(std::vector<trial_result>& all) const {
       answer = {id_, verdict::nack, why + std::string{may_be_forced}};
   }
   refuse_removal_while_away(all);
-  refuse_supervisors_while_away(all, context_.log(), wanted_.text);
+  refuse_supervisors_while_away(all, wanted_.text);
 }
 
 void push_request::collect_answers() {
