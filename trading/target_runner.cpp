@@ -86,47 +86,57 @@ void target_runner::ask_for(const std::set<std::string>& accounts) const {
 }
 
 void target_runner::expect(const risk::command::flatten& wanted, std::uint64_t after, base::moment now) {
+  const auto& board = *inputs_.strategies->board();
+  // A node that has not read the log yet cannot tell an old resume from a later one.
+  const auto read = board.stream() ? board.rules()->version() : std::numeric_limits<std::uint64_t>::max();
   if (inputs_.is_clustered)
     memory_.unlogged.insert_or_assign(wanted.scope,
-                                      target_memory::unlogged_flatten{wanted, after, now.steady + request_max});
+                                      target_memory::unlogged_flatten{wanted, after, read, now.steady + request_max});
+}
+
+void target_runner::give_up(const std::string& scope, std::string_view why, base::moment now) const {
+  if (inputs_.tell)
+    inputs_.tell({0,
+                  now,
+                  std::string{risk::happened::flatten_failed},
+                  scope,
+                  fmt::format("{} gives up a flatten that the log never had, since {}: look at the positions, and "
+                              "resume or flatten again",
+                              inputs_.node, why),
+                  {},
+                  {}});
 }
 
 void target_runner::recall_unlogged(base::moment now) {
   stored_ = inputs_.notes ? inputs_.notes->note(flattens_note) : std::string{};
   std::vector<std::string> commands;
   std::vector<std::uint64_t> afters;
-  base::record_reader{stored_}(commands, afters);
-  for (std::size_t place = 0; place < std::min(commands.size(), afters.size()); ++place) {
+  std::vector<std::uint64_t> reads;
+  base::record_reader{stored_}(commands, afters, reads);
+  for (std::size_t place = 0; place < std::min({commands.size(), afters.size(), reads.size()}); ++place) {
     const auto command = risk::read_command(commands[place]);
     const auto* wanted = command ? std::get_if<risk::command::flatten>(&*command) : nullptr;
     if (wanted == nullptr || memory_.unlogged.contains(wanted->scope))
       continue;
     if (wanted->at_ms >= base::to_unix_ms(now.wall - recalled_within))
-      expect(*wanted, afters[place], now);
-    else if (inputs_.tell)
-      inputs_.tell(
-          {0,
-           now,
-           std::string{risk::happened::flatten_failed},
-           wanted->scope,
-           fmt::format("{} ended before the log had this flatten, and gives it up after {} minutes: look at the "
-                       "positions, and flatten again",
-                       inputs_.node, recalled_within.count()),
-           {},
-           {}});
+      memory_.unlogged[wanted->scope] = {*wanted, afters[place], reads[place], now.steady + request_max};
+    else
+      give_up(wanted->scope, fmt::format("it is over {} minutes old", recalled_within.count()), now);
   }
 }
 
 void target_runner::store_unlogged() {
   std::vector<std::string> commands;
   std::vector<std::uint64_t> afters;
+  std::vector<std::uint64_t> reads;
   for (const auto& [scope, flatten] : memory_.unlogged) {
     commands.push_back(risk::written(flatten.wanted));
     afters.push_back(flatten.after);
+    reads.push_back(flatten.read);
   }
   std::string note;
   if (!commands.empty())
-    base::record_writer{note}(commands, afters);
+    base::record_writer{note}(commands, afters, reads);
   if (!inputs_.notes || std::exchange(stored_, note) == note)
     return;
   inputs_.notes->write_note(std::string{flattens_note}, std::move(note));
@@ -181,8 +191,14 @@ void target_runner::take_over(const risk::flatten_rule& rule, const risk::holdin
 void target_runner::advance_unlogged(const risk::holdings& held, base::moment now) {
   std::erase_if(memory_.unlogged, [&](const auto& each) {
     const auto* logged = risk::entry_of(held.rules->flattens(), each.first);
-    const bool is_withdrawn = !held.rules->halts().contains(each.first) && now.steady >= each.second.writes_from;
-    return is_withdrawn || (logged != nullptr && logged->number > each.second.after);
+    const bool is_due = now.steady >= each.second.writes_from;
+    if ((is_due && !held.rules->halts().contains(each.first)) ||
+        (logged != nullptr && logged->number > each.second.after))
+      return true;
+    const bool is_overtaken = is_due && held.rules->is_resumed_after(each.first, each.second.read);
+    if (is_overtaken)
+      give_up(each.first, "somebody has resumed after it", now);
+    return is_overtaken;
   });
   for (auto& [scope, flatten] : memory_.unlogged) {
     if (held.is_current && now.steady >= flatten.writes_from) {

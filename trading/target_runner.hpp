@@ -23,6 +23,7 @@ struct target_memory {
   struct unlogged_flatten {
     risk::command::flatten wanted;
     std::uint64_t after = 0; // the number of the scope's flatten before this one
+    std::uint64_t read = 0;  // the version of the rules when it was asked for
     base::time_point writes_from{};
     std::optional<risk::account_close> closing{};
   };
@@ -41,7 +42,7 @@ public:
   static constexpr std::chrono::milliseconds request_max{4'000};
   static constexpr std::size_t closing_orders_max = 64; // without an answer
 
-  /// After a restart an older flatten is given up: its scope may have been resumed elsewhere, and have new positions.
+  /// After a restart an older flatten is given up: nobody waits for it any more, and its scope may have new positions.
   static constexpr std::chrono::minutes recalled_within{15};
 
   /// Makes a completion for any thread, which runs on the guard's.
@@ -80,6 +81,7 @@ private:
   void take_over(const risk::flatten_rule& rule, const risk::holdings& held, base::moment now) const;
   void advance_unlogged(const risk::holdings& held, base::moment now);
   void store_unlogged();
+  void give_up(const std::string& scope, std::string_view why, base::moment now) const;
   void send_order(const risk::closing_order& wanted, std::uint64_t number, const std::string& id);
 
   const guard_inputs& inputs_;

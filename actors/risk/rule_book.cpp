@@ -214,7 +214,14 @@ rule_result rule_book::apply(const command::any& what, const std::string& sender
   ++version_;
   if (!scope.empty()) // even if nothing has changed: a repeated halt must also win over a resume that crosses it
     note_change(scope, version_);
+  if (std::holds_alternative<command::resume>(what) && bound(1) == large_room) // older nodes would not compute it
+    resumed_[scope] = version_;
   return result;
+}
+
+bool rule_book::is_resumed_after(std::string_view scope, std::uint64_t version) const {
+  const auto resumed = resumed_.find(scope);
+  return resumed != resumed_.end() && resumed->second > version;
 }
 
 void rule_book::note_change(const std::string& scope, std::uint64_t version) {
@@ -223,6 +230,7 @@ void rule_book::note_change(const std::string& scope, std::uint64_t version) {
     return;
   const auto oldest = std::ranges::min_element(changed_, {}, [](const auto& each) { return each.second; });
   others_changed_ = oldest->second;
+  resumed_.erase(oldest->first);
   changed_.erase(oldest);
 }
 

@@ -194,6 +194,9 @@ public:
   /// The flattens and the rests of stops that are not over, each with its scope.
   [[nodiscard]] std::vector<std::pair<std::string, const flatten_rule*>> standing_targets() const;
 
+  /// Whether a person has resumed the scope after that version. It is not known below features::large_books.
+  [[nodiscard]] bool is_resumed_after(std::string_view scope, std::uint64_t version) const;
+
   /// Null: there is none, or it is revoked.
   [[nodiscard]] const strategy_key* find_key(std::string_view name) const;
   /// Null: there is none.
@@ -226,6 +229,7 @@ private:
   by_name<flatten_rule> flattens_; // by scope; each has a halt
   by_name<flatten_rule> stop_targets_;
   std::uint64_t last_flatten_ = 0; // of both
+  by_name<std::uint64_t> resumed_; // by scope, of those in `changed_`: the version that its latest resume made
   base::unknown_fields unknown_;
 };
 

@@ -61,7 +61,7 @@ void fields(Archive& all, position_book& of) {
 template<class Archive>
 void fields(Archive& all, rule_book& of) {
   all(of.unknown_, of.version_, of.last_lease_, of.keys_, of.limits_, of.halts_, of.leases_, of.changed_,
-      of.others_changed_, of.positions_, of.flattens_, of.last_flatten_, of.stop_targets_);
+      of.others_changed_, of.positions_, of.flattens_, of.last_flatten_, of.stop_targets_, of.resumed_);
 }
 
 template<class Archive>

@@ -112,6 +112,22 @@ def a_flatten_without_a_master_outlives_its_node(binaries, _):
         expect(lots_held(rig) == 50, f"the account holds {lots_held(rig)} lots")
 
 
+def a_resume_ends_a_flatten_that_the_log_never_had(binaries, _):
+    with trading(binaries, BYBIT, is_cluster=True) as (rig, _market):
+        move(rig, 60_000)
+        buy_with_stop(rig, "maker", 10)
+        rig.kill(SINGAPORE)
+        rig.kill(FRANKFURT)
+        expect("stands" in rig.ask(TOKYO, "flatten", "--key", "maker")[1], "the node has not kept the flatten")
+        rig.kill(TOKYO)
+        rig.start(SINGAPORE)
+        rig.start(FRANKFURT)
+        wait_for("the key is resumed", lambda: rig.ask(SINGAPORE, "resume", "--key", "maker")[0] == 0)
+        rig.start(TOKYO)
+        wait_for("the flatten is given up", lambda: "has resumed" in str(rig.events("flatten_failed")))
+        expect(lots_held(rig) == 10 and not rig.events("flatten_started"), f"{lots_held(rig)} lots are left")
+
+
 def a_single_node_flattens_before_it_stops(binaries, _):
     with trading(binaries, BYBIT) as (rig, market):
         move(rig, 60_000)
@@ -136,4 +152,5 @@ if __name__ == "__main__":
         another_connection_cancels_for_one_that_is_down, the_orders_of_a_former_name_can_be_cancelled,
         a_single_node_flattens_before_it_stops, another_connection_cancels_on_the_other_exchanges,
         a_former_name_on_the_other_exchanges_and_in_a_cluster, a_cancel_without_a_master_outlives_its_node,
-        a_flatten_without_a_master_outlives_its_node, a_halt_names_a_node_that_it_has_not_reached], at_once=2)
+        a_flatten_without_a_master_outlives_its_node, a_resume_ends_a_flatten_that_the_log_never_had,
+        a_halt_names_a_node_that_it_has_not_reached], at_once=2)
