@@ -228,6 +228,10 @@ private:
       if (auto gap = check_limit(lost, scope, *limits.loss, watched, held.stores_values))
         gaps[scope] = std::move(*gap);
     }
+    for (auto& [scope, gap] : gaps)
+      if (gap.has_lasted && risk::key_in(scope).empty())
+        for (const auto& [name, key] : held.rules->keys())
+          gap.sizes_by_key[name] = risk::sizes_in(held, risk::key_scope(name));
     board.publish_gaps(std::move(gaps));
   }
 

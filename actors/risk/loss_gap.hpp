@@ -21,6 +21,8 @@ struct loss_gap {
   /// which the exchange refuses while another key holds more of the other side.
   std::map<position_place, base::numeric> sizes{};
   bool has_lasted = false; // so long that the resting orders which add to that risk are cancelled too
+  /// Of a pool's gap that has lasted: what each key holds, since the keys' exits stay.
+  std::map<std::string, std::map<position_place, base::numeric>, std::less<>> sizes_by_key{};
 };
 
 using loss_gaps = std::map<std::string, loss_gap, std::less<>>; // by scope

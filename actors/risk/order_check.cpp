@@ -196,9 +196,20 @@ const loss_gap* gap_at(const rule_book& rules, const loss_gaps& gaps, const std:
   return gap != nullptr && is_limited && (gap->is_whole_scope || gap->positions.contains(place)) ? gap : nullptr;
 }
 
-numeric size_in(const loss_gap& gap, const position_place& place) {
-  const auto* size = entry_of(gap.sizes, place);
+numeric size_in(const std::map<position_place, numeric>& sizes, const position_place& place) {
+  const auto* size = entry_of(sizes, place);
   return size != nullptr ? *size : numeric{};
+}
+
+/// Whether the order closes at least as much of `position` as it opens. `closing` sums the exits before it, and grows.
+bool count_as_exit(const orders::intent& order, numeric position, numeric& closing) {
+  const auto closable = order.asked.side == venues::side::sell ? position : -position;
+  if (order.asked.trigger) // a stop and a take-profit may each have the whole position
+    return closable > numeric{};
+  const auto left = closable - closing;
+  const bool is_exit = left + left >= orders::open_amount(order);
+  closing += is_exit ? orders::open_amount(order) : numeric{};
+  return is_exit;
 }
 
 risk_refusal gap_refusal(const std::string& scope, const loss_gap& gap, const std::string& instrument) {
@@ -327,7 +338,7 @@ verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_
     if (gap == nullptr)
       continue;
     auto held = exposure(key_in(scope), terms.instrument);
-    held.position = size_in(*gap, place);
+    held.position = size_in(gap->sizes, place);
     if (held.at_worst(terms.side) + request.growth > numeric{})
       return gap_refusal(scope, *gap, terms.instrument);
   }
@@ -461,7 +472,7 @@ std::vector<orders::command::unwanted> forbidden_orders(const rule_book& rules, 
 std::vector<orders::command::unwanted> orders_in_gaps(const rule_book& rules, const loss_gaps& gaps,
                                                       const std::string& pool, const orders::ledger& book) {
   std::vector<orders::command::unwanted> cancels;
-  std::map<std::pair<std::string, std::string>, numeric> closing; // by scope and instrument
+  std::map<std::tuple<std::string, std::string, std::string>, numeric> closing; // by scope, key and instrument
   for (const auto& [number, order] : book.live()) {
     const auto& terms = order.asked;
     if (!order.is_wanted || terms.reduce_only || terms.purpose == orders::purpose::hedge ||
@@ -472,15 +483,14 @@ std::vector<orders::command::unwanted> orders_in_gaps(const rule_book& rules, co
       const auto* gap = gap_at(rules, gaps, scope, place);
       if (gap == nullptr || !gap->has_lasted)
         continue;
-      const auto closable = terms.side == venues::side::sell ? size_in(*gap, place) : -size_in(*gap, place);
-      if (closable > numeric{} && terms.trigger)
+      const auto& key = order.origin.key;
+      const auto* of_key = entry_of(gap->sizes_by_key, key);
+      if ((of_key != nullptr &&
+           count_as_exit(order, size_in(*of_key, place), closing[{scope, key, terms.instrument}])) ||
+          count_as_exit(order, size_in(gap->sizes, place), closing[{scope, {}, terms.instrument}]))
         continue;
-      auto& kept = closing[{scope, terms.instrument}];
-      if (kept + orders::open_amount(order) > closable) {
-        cancels.push_back({number, gap_refusal(scope, *gap, terms.instrument).note()});
-        break;
-      }
-      kept += orders::open_amount(order);
+      cancels.push_back({number, gap_refusal(scope, *gap, terms.instrument).note()});
+      break;
     }
   }
   return cancels;

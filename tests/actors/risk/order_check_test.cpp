@@ -356,4 +356,25 @@ TEST_CASE_FIXTURE(check_fixture, "a gap that has lasted ends the resting orders 
   CHECK(cancels[0].note.starts_with("stale_mark: key maker is reduce-only in BTC"));
 }
 
+TEST_CASE_FIXTURE(check_fixture, "a pool's gap spares each key's exits, also one that is a little too large") {
+  accept(rules, command::set_limits{.scope = "pool:q", .loss = loss_limit{dec("5"), "USD"}});
+  const position_place place{"q", "BTC"};
+  const loss_gaps gaps{
+      {"pool:q",
+       {"a fresh mark price", false, {place}, {{place, dec("-2")}}, true, {{"maker", {{place, dec("0.99")}}}}}}};
+  const auto rest = [this](venues::side side, std::string_view amount) {
+    auto wanted = order(amount);
+    wanted.id = {};
+    wanted.terms.side = side;
+    return book.apply(wanted).intent;
+  };
+  rest(venues::side::sell, "1");
+  const auto second_offer = rest(venues::side::sell, "1");
+  const auto large_bid = rest(venues::side::buy, "5");
+  rest(venues::side::buy, "3");
+  const auto cancels = orders_in_gaps(rules, gaps, "q", book);
+  REQUIRE(cancels.size() == 2);
+  CHECK((cancels[0].intent == second_offer && cancels[1].intent == large_bid));
+}
+
 } // namespace cafnode::risk
