@@ -5,9 +5,10 @@ import json
 import re
 import signal
 import time
+import urllib.request
 from decimal import Decimal
 
-from conformance_rig import FAR, Rig, Simulator, exchange_entry
+from conformance_rig import FAR, Rig, Simulator, exchange_entry, prepared
 from conformance_venues import VENUES
 from master import end, ends_with, says
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, ground, released_node
@@ -161,6 +162,23 @@ def a_wrong_size_is_never_placed(binaries, _):
         expect_sold(other, "0.001")
 
 
+def an_option_is_compared_with_its_inverse_hedge(binaries, _):
+    with prepared(binaries, VENUES["deribit"], is_cluster=True) as (rig, market):
+        listing = f"http://127.0.0.1:{market.port}/api/v2/public/get_instruments?currency=BTC&kind=option"
+        with urllib.request.urlopen(listing) as answer:
+            option = json.load(answer)["result"][0]["instrument_name"]
+        rig.exchange["connections"][0]["pool"]["hedges"] = [
+            {"instrument": option, "to_pool": "orders", "to_instrument": "BTC-PERPETUAL", "size": "amount * 1200000"}]
+        rig.start_all()
+        market.tell("POST", "/market", action="price", instrument="BTC-PERPETUAL", price="60000", liquidity="1000000")
+        rig.insist("POST", "/orders", {"id": "call", "connection": "orders", "instrument": option, "side": "buy",
+                                       "amount": "0.1", "price": "0.0005"})
+        time.sleep(3)  # nothing shows when a node has the mark price, for which this hedge does not wait
+        market.tell("POST", "/market", action="fill", order_id=market.ask("/orders")[0]["order_id"], amount="0.1")
+        says(rig, TOKYO, "status", "`size` is wrong")
+        expect(len(market.log("order_placed")) == 1, "a hedge of twenty times the coin was placed")
+
+
 def a_hedge_is_cut_to_the_exchange_and_waits_at_a_limit(binaries, _):
     with hedged(binaries, market_lots_max=4) as (rig, market, other):
         start_trading(rig)
@@ -224,4 +242,5 @@ if __name__ == "__main__":
     check("hedges", [a_killed_executor_hedges_once, also_in_contracts_at_okx, also_at_binance, nothing_owed_is_lost,
                      a_wrong_size_is_never_placed, a_hedge_is_cut_to_the_exchange_and_waits_at_a_limit,
                      a_spot_fill_is_hedged_after_its_fee, rules_wait_for_0_1_0,
+                     an_option_is_compared_with_its_inverse_hedge,
                      a_limit_needs_the_name_at_its_own_exchange])

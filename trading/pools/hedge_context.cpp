@@ -30,7 +30,7 @@ bool has_hedge_turn(const keeper_context& at, const std::string& pool) {
 }
 
 market_reading read_market(const keeper_context& at, const std::string& from_pool, const std::string& to_pool,
-                           const std::string& instrument) {
+                           const std::string& instrument, const std::string& from_instrument) {
   market_reading read{instruments_of_pool(at, from_pool), instruments_of_pool(at, to_pool)};
   auto& market = read.market;
   market.from = read.from.get();
@@ -42,7 +42,9 @@ market_reading read_market(const keeper_context& at, const std::string& from_poo
   const auto& target = at.tables().pools.at(to_pool);
   const auto* limits = row_of(at.tables().rules.limits(), risk::pool_scope(to_pool));
   const bool has_collar = limits != nullptr && limits->of(instrument).collar;
-  if (const auto& board = at.inputs.depot.risk; board && (!listed->is_inverse || has_collar))
+  const auto* source = read.from ? read.from->find(from_instrument) : nullptr;
+  const bool lacks_usd_price = source != nullptr && !has_usd_value(*source);
+  if (const auto& board = at.inputs.depot.risk; board && (!listed->is_inverse || has_collar || lacks_usd_price))
     market.mark = risk::valid_mark(board->marks().ask({target.spec.exchange, instrument}, at.now()).mark, listed);
   // Without any price the exchange judges the least value. An inverse contract has the same value at every price.
   const auto* last = row_of(target.last_prices, instrument);

@@ -18,9 +18,10 @@ struct market_reading {
 };
 
 /// For fills of `from_pool` that are hedged in `instrument` of `to_pool`. Keeps the mark price wanted, if it can
-/// matter.
+/// matter. `from_instrument` is that of the fills, if there is only one.
 [[nodiscard]] market_reading read_market(const keeper_context& at, const std::string& from_pool,
-                                         const std::string& to_pool, const std::string& instrument);
+                                         const std::string& to_pool, const std::string& instrument,
+                                         const std::string& from_instrument = {});
 
 [[nodiscard]] session::place_order hedge_request(std::string id, const orders::order_terms& terms);
 

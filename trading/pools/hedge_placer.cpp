@@ -43,7 +43,7 @@ void hedge_placer::prepare(const hedge_row& row, rule_progress& so_far) {
   if (at_.now() < so_far.next_preparation)
     return;
   so_far.next_preparation = at_.now() + 4 * pool_tick;
-  const auto read = read_market(at_, row.pool, row.rule.to_pool, row.rule.to_instrument);
+  const auto read = read_market(at_, row.pool, row.rule.to_pool, row.rule.to_instrument, row.rule.instrument);
   const auto* listed = read.from && !row.source ? read.from->find(row.rule.instrument) : nullptr;
   if (listed != nullptr && so_far.command <= at_.out.committed() && at_.has_lease() &&
       at_.tables().level() >= orders::features::complete_checks.level)
@@ -76,7 +76,7 @@ void hedge_placer::step(const hedge_row& row, rule_progress& so_far) {
     return;
   so_far.seen_owed = row.owed;
   so_far.next_look = at_.now() + pool_tick;
-  auto read = read_market(at_, row.pool, row.rule.to_pool, row.rule.to_instrument);
+  auto read = read_market(at_, row.pool, row.rule.to_pool, row.rule.to_instrument, row.rule.instrument);
   auto& market = read.market;
   for (const auto& each : row.open) // no ledger counts these yet
     if (at_.tables().claim_of(row.rule.to_pool, each.id()) == nullptr)
@@ -115,7 +115,7 @@ void hedge_placer::place(const hedge_row& row, const hedge_order& order, rule_pr
           progress.failure.value_or(fmt::format("no connection of {} is live", rule.to_pool))}});
     return;
   }
-  const auto read = read_market(at_, row.pool, rule.to_pool, rule.to_instrument);
+  const auto read = read_market(at_, row.pool, rule.to_pool, rule.to_instrument, rule.instrument);
   auto wanted = hedge_request(order.id(),
                               within_collar(at_.tables(), rule.to_pool, hedge_terms(rule, order.amount), read.market));
   progress.is_asked = true;

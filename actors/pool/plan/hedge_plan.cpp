@@ -126,10 +126,6 @@ numeric hedge_of_one(const conf::hedge_size& size, numeric fill_price) {
                    price_if(conf::price_use::per));
 }
 
-bool has_usd_value(const venues::instrument_rules& rules) {
-  return is_priced_in_usd(rules) && !rules.kind.ends_with("combo");
-}
-
 std::string_view base_coin_of(const venues::instrument_rules& rules) {
   return rules.base_currency.empty() ? coin_of(rules.name) : rules.base_currency;
 }
@@ -297,6 +293,10 @@ const by_name<connection_row>::value_type* open_connection(const pool_tables& ta
                                        row.number <= tables.spec_of(row).count && (node.empty() || row.node == node))
       return &each;
   return nullptr;
+}
+
+bool has_usd_value(const venues::instrument_rules& rules) {
+  return is_priced_in_usd(rules) && !rules.kind.ends_with("combo");
 }
 
 std::string flaw_of(const conf::hedge_rule& rule, const hedge_market& market) {

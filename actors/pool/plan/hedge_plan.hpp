@@ -22,6 +22,9 @@ struct hedge_plan {
   std::string waits_for{};
 };
 
+/// Whether its price is one in USD for a unit of its coin, unlike a premium or a spread.
+[[nodiscard]] bool has_usd_value(const venues::instrument_rules& rules);
+
 /// Why the rule cannot be right, by the exchanges' lists of instruments; empty: it can. Pure.
 [[nodiscard]] std::string flaw_of(const conf::hedge_rule& rule, const hedge_market& market);
 
