@@ -296,6 +296,10 @@ std::string_view market_of(const exchange_config& exchange) noexcept {
   return exchange.venue == venue::bybit ? word_of(exchange.bybit.category) : std::string_view{};
 }
 
+bool has_isolated_margin(const exchange_config& exchange) noexcept {
+  return exchange.venue == venue::okx && exchange.okx.trade_mode == okx_trade_mode::isolated;
+}
+
 host_override endpoint_of(const exchange_config& exchange, std::string_view name) {
   const auto& url = exchange.url;
   if (const auto set = std::ranges::find(url.hosts, name, &host_override::name); set != url.hosts.end())

@@ -79,6 +79,9 @@ void derive_defaults(exchange_config& exchange, const std::set<std::string_view>
 /// The part of its venue that an entry serves, as in "linear"; empty: all of it.
 [[nodiscard]] std::string_view market_of(const exchange_config& exchange) noexcept;
 
+/// Whether its orders change other positions than those of the account's cross margin.
+[[nodiscard]] bool has_isolated_margin(const exchange_config& exchange) noexcept;
+
 inline constexpr std::string_view rest_endpoint = "rest";
 
 /// Where the lane of this name, or `rest_endpoint`, is dialled. The port is never 0.

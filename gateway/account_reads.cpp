@@ -36,7 +36,7 @@ void read_positions(gateway_context& context, const std::string& account, const 
   context.market.read_private(pool, {.what = exchange_read::kind::positions, .is_urgent = true}, {{}, "#guard"},
                               [board = context.risk, account, asked_at = context.loop.now()](const read_result& read) {
                                 if (read.reason == venues::refusal_reason::none) // else the guard asks again
-                                  board->accounts().set_positions(account, read.positions, asked_at);
+                                  board->accounts().set_positions(account, read.positions, asked_at, read.of_all_modes);
                               });
 }
 

@@ -136,10 +136,13 @@ void account_board::set_report(const std::string& account, account_report report
 }
 
 void account_board::set_positions(const std::string& account, const std::vector<venues::position_report>& positions,
-                                  base::time_point asked_at) {
+                                  base::time_point asked_at, const std::vector<venues::position_report>& of_all_modes) {
   account_reading reading{.asked_at = asked_at};
   for (const auto& position : positions)
     reading.sizes[position.instrument] += position.size;
+  for (const auto& position : of_all_modes)
+    if (const auto apart = position.size - reading.sizes[position.instrument]; !apart.is_zero())
+      reading.in_other_modes[position.instrument] = apart;
   std::erase_if(reading.sizes, [](const auto& each) { return each.second.is_zero(); });
   const std::lock_guard guard{mutex_};
   rows_[account].positions = std::move(reading);

@@ -76,9 +76,9 @@ public:
   [[nodiscard]] std::vector<due_read> take_due(base::time_point now);
   /// A report with `trouble` leaves the figures of the report before.
   void set_report(const std::string& account, account_report report);
-  /// Of a hurried reading.
+  /// Of a hurried reading. `of_all_modes` is that of venues::positions_listed.
   void set_positions(const std::string& account, const std::vector<venues::position_report>& positions,
-                     base::time_point asked_at);
+                     base::time_point asked_at, const std::vector<venues::position_report>& of_all_modes = {});
   [[nodiscard]] std::optional<account_reading> latest_positions(const std::string& account) const;
   void add_funding(const std::string& account, const venues::funding_page& page);
 

@@ -421,6 +421,10 @@ void target_run::compare_with_exchange(turn& now, const pool_holdings& pool) con
                                          "closes that too"},
               is_known ? obstacle::none : obstacle::market);
   }
+  for (const auto& [instrument, size] : reading->in_other_modes)
+    if (scope_ == all_scope && !is_left(instrument))
+      now.leave({pool.name, instrument, size, "the account holds it in another margin mode: close it at the exchange"},
+                obstacle::none);
 }
 
 void target_run::answered(const position_place& place, std::string failure, bool is_outage, base::time_point now) {

@@ -25,10 +25,16 @@ std::string pools_note(std::string_view exchange) {
   return fmt::format("market of the pools of {}", exchange);
 }
 
-/// As in "bybit linear".
+/// As in "bybit linear" or "okx swap, isolated margin".
 std::string market_text(const conf::exchange_config& exchange) {
   const auto market = conf::market_of(exchange);
-  return fmt::format("{}{}{}", conf::word_of(exchange.venue), market.empty() ? "" : " ", market);
+  return fmt::format("{}{}{}{}", conf::word_of(exchange.venue), market.empty() ? "" : " ", market,
+                     conf::has_isolated_margin(exchange) ? ", isolated margin" : "");
+}
+
+/// Another margin mode mixes no names, and shows as a position that differs. So a mere doubt bars no start for it.
+std::string without_margin_mode(const std::string& market) {
+  return market.substr(0, market.find(','));
 }
 
 noted_market read_note(const orders::order_records& records, const std::string& name) {
@@ -96,7 +102,7 @@ std::optional<std::string> why_pools_could_mix(const orders::order_records& reco
     for (const auto& entry : exchange.connections)
       for (const auto& note : {connection_note(entry.name), pools_note(exchange.name)})
         if (const auto noted = entry.is_pool ? read_note(records, note) : noted_market{};
-            !noted.market.empty() && noted.market != market_text(exchange))
+            !noted.market.empty() && without_margin_mode(noted.market) != without_margin_mode(market_text(exchange)))
           return fmt::format("the pool {} may have a position in {}, which would be taken for one in {}: start with "
                              "the old file and push the change, or give the exchange entry {} and its pools new names",
                              entry.name, noted.market, market_text(exchange), exchange.name);

@@ -52,7 +52,8 @@ pool_effect effect_of(const pool_offer* before, const pool_offer* after) {
 /// things.
 bool takes_books_elsewhere(const pool_offer& before, const pool_offer& after, const pool::pool_state& state) {
   const auto market = [](const pool_offer& of) {
-    return std::pair{of.each.exchange->venue, conf::market_of(*of.each.exchange)};
+    const auto& exchange = *of.each.exchange;
+    return std::tuple{exchange.venue, conf::market_of(exchange), conf::has_isolated_margin(exchange)};
   };
   const auto has_any = [](const orders::ledger& book) {
     return !book.live().empty() ||
@@ -64,8 +65,8 @@ bool takes_books_elsewhere(const pool_offer& before, const pool_offer& after, co
 }
 
 std::string other_market_text(const std::string& pool) {
-  return fmt::format("the pool {} would take its orders and positions to another venue or category: add an exchange "
-                     "entry and a pool of other names for that",
+  return fmt::format("the pool {} would take its orders and positions to another venue or category, or to another "
+                     "margin mode: add an exchange entry and a pool of other names for that",
                      pool);
 }
 

@@ -5,7 +5,7 @@ import dataclasses
 import time
 from decimal import Decimal
 
-from conformance_rig import FAR, prepared, scenario, trading
+from conformance_rig import FAR, Rig, prepared, scenario, trading
 from real_processes import expect, failed, wait_for
 
 
@@ -155,6 +155,25 @@ def a_position_is_not_taken_to_another_category(binaries, venue):
         rig.place("close", None, side="sell")
         rig.wait_for_order("close", "filled", 1)
         push("spot", 0)
+
+
+@scenario(needs=lambda venue: venue.entry.get("okx", {}).get("market") == "swap")
+def a_position_in_another_margin_mode_is_not_flat(binaries, venue):
+    isolated = {"market": "swap", "trade_mode": "isolated"}
+    with trading(binaries, venue) as (rig, market):
+        rig.place("long", None)
+        rig.wait_for_order("long", "filled", 1)
+        rig.exchange["okx"] = isolated
+        said = rig.ctl(f"config apply {rig.write('pushed.yaml', rig.config)}", 1)
+        expect("isolated margin" in " ".join(said.split()), "the push does not say why it is refused")
+        rig.kill()
+        with Rig(binaries, venue, market, False) as other:
+            other.exchange["okx"] = isolated
+            other.start_all()
+            said = other.ctl("flatten --all --account", 1)
+            expect("another margin mode" in " ".join(said.split()), said)
+        rig.exchange["okx"] = venue.entry["okx"]
+        rig.start_all()
 
 
 @scenario(needs=lambda venue: venue.entry.get("bybit") == {"category": "linear"})
