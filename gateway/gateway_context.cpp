@@ -70,7 +70,10 @@ std::vector<orders::order_view> gateway_context::orders_from_before_pause(const 
     if (!each->fill)
       changed.insert(each->order.order_id);
   auto found = all->snapshot(key).orders;
-  std::erase_if(found, [&changed](const orders::order_view& each) { return changed.contains(each.order_id); });
+  const auto sent_here = orders.sent_before(stalls.pause_ended_at());
+  std::erase_if(found, [&](const orders::order_view& each) {
+    return changed.contains(each.order_id) && !sent_here.contains(orders::keyed_id(each.id, each.key));
+  });
   return found;
 }
 

@@ -71,8 +71,9 @@ struct gateway_context {
 
   [[nodiscard]] bool is_in_cluster() const noexcept { return inputs.names.pools != nullptr; }
 
-  /// The key's live orders that this node had before its last pause, and that nobody has changed since. So none of them
-  /// was placed by a client that had left this node. Empty if the stream no longer shows what has happened since.
+  /// The key's live orders from before this node's last pause: those that it has sent, and those that nobody has
+  /// changed since. So none of them was placed by a client that had left this node. Empty if the stream no longer shows
+  /// what has happened since.
   [[nodiscard]] std::vector<orders::order_view> orders_from_before_pause(const std::string& key) const;
 
   /// The orders may have changed: the hub asks their followers at its next turn.

@@ -80,7 +80,22 @@ void order_entry::release(const std::function<bool(const session::place_order&)>
   }
 }
 
+void order_entry::note_sent(const std::string& keyed_id) {
+  auto& oldest = sent_[sent_count_++ % sent_kept];
+  oldest.keyed_id = keyed_id;
+  oldest.at = loop_->now();
+}
+
+std::set<std::string> order_entry::sent_before(base::time_point time) const {
+  std::set<std::string> ids;
+  for (const auto& request : sent_)
+    if (!request.keyed_id.empty() && request.at < time)
+      ids.insert(request.keyed_id);
+  return ids;
+}
+
 void order_entry::place(const std::string& pool, session::place_order order, milliseconds timeout, on_outcome done) {
+  note_sent(order.id);
   tick();
   if (must_wait(order, last_cancel_))
     held_.push_back({pool, std::move(order), timeout, std::move(done), last_cancel_});
@@ -91,6 +106,7 @@ void order_entry::place(const std::string& pool, session::place_order order, mil
 void order_entry::edit(const std::string& pool, session::edit_order order, milliseconds timeout, on_outcome done) {
   if (is_barred(order.name))
     return done(barred_by_halt("nothing was changed"));
+  note_sent(order.name);
   order.waits_at_most = session::order_wait_max;
   const auto held = std::ranges::find_if(held_, [&order](const auto& each) { return each.order.id == order.name; });
   if (held != held_.end())

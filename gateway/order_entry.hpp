@@ -7,6 +7,7 @@
 #include <list>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 
 namespace cafnode::trading {
@@ -47,6 +48,9 @@ public:
     return !holding_.empty() && holding_.contains({key, session});
   }
 
+  /// The keyed IDs of the latest orders that were placed or edited here before that time.
+  [[nodiscard]] std::set<std::string> sent_before(base::time_point time) const;
+
   /// Passes on the orders that have waited long enough for a cancel of all orders.
   void tick();
 
@@ -72,6 +76,14 @@ private:
     std::vector<std::function<void()>> edits{}; // that follow it
   };
 
+  struct sent_request {
+    std::string keyed_id;
+    base::time_point at{};
+  };
+
+  static constexpr std::size_t sent_kept = 1'024;
+
+  void note_sent(const std::string& keyed_id);
   /// A halted key must not take away the stop with which an operator guards its position.
   [[nodiscard]] bool is_barred(std::string_view key, const std::function<bool(const orders::intent&)>& is_meant) const;
   [[nodiscard]] bool is_barred(const std::string& keyed_id) const;
@@ -87,6 +99,8 @@ private:
   std::map<std::pair<std::string, std::string>, std::vector<on_lease>> holding_; // by key and session
   std::map<std::uint64_t, open_cancel> cancels_; // by their number; clients' limits on open requests bound both
   std::list<held_order> held_;
+  std::vector<sent_request> sent_{sent_kept}; // a ring
+  std::size_t sent_count_ = 0;
   std::uint64_t last_cancel_ = 0;
   std::string id_prefix_;
   std::uint64_t last_id_ = 0;

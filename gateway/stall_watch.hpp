@@ -48,6 +48,8 @@ public:
 
   [[nodiscard]] stream_place place_before_pause() const noexcept { return before_pause_; }
 
+  [[nodiscard]] base::time_point pause_ended_at() const noexcept { return paused_until_; }
+
   /// Whether a request that is read now may have waited through a stall, on a socket that was opened then.
   [[nodiscard]] bool may_have_waited(base::time_point opened, base::time_point now) noexcept {
     note(now);

@@ -331,6 +331,8 @@ async def a_thawed_node_spares_newer_orders_from_an_old_cancel_all(binaries):
                          else Socket.open(nodes.url(frozen), "bot", secret, lease_ms=30_000))
             await new.place("older", amount=10)
             await asyncio.sleep(0.5)  # the other node reads of it
+            if way != "bot":  # answered in the last moment
+                await old.place("last", amount=10)
             nodes.signal(frozen, signal.SIGSTOP)
             os.waitid(os.P_PID, nodes.processes[frozen].pid, os.WSTOPPED)
             method = "private/cancel_all" if way == "bot" else "order.cancel_all"
