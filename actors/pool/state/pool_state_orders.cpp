@@ -107,6 +107,17 @@ bool is_halted_stray(const connection_row& row, const orders::intent* one) {
          row.halted_until_ms != 0 && row.unswept.from_ms <= row.halted_until_ms;
 }
 
+/// An order that the sweep has found only after a loss took it. A repeated request would place it again.
+std::optional<orders::intent> lost_stray(const pool_tables& tables, const connection_row& row,
+                                         const orders::ledger& book, std::uint64_t number) {
+  if (row.unswept.instruments.empty() || row.halted_until_ms == 0 || book.live().contains(number) ||
+      tables.agreed_level < orders::features::block_rules.level)
+    return std::nullopt;
+  auto order = book.find(number);
+  const bool is_lost = order && order->latest().report.cause() == venues::cancel_cause::connection_lost;
+  return is_lost && !order->note.starts_with(orders::lost_note) ? order : std::nullopt;
+}
+
 /// Whether this fill closes a position whose hedge is flattened too. A hedge order for it would open a new position.
 bool is_hedge_flattened(const pool_tables& tables, const std::string& pool, const orders::told_fill& fill) {
   if (fill.purpose != orders::purpose::flatten)
@@ -260,7 +271,9 @@ void pool_state::take_request(connection_row& row, const command::record& from, 
 /// The log cannot refuse what went ahead of it. It cancels the order if that may not rest by now, or was only found.
 void pool_state::end_if_unwanted(const connection_row& row, const std::string& connection, const orders::applied& done,
                                  bool was_ahead) {
-  const auto* one = row_of(shelf_->ledgers.at(connection).book().live(), done.intent);
+  const auto& book = shelf_->ledgers.at(connection).book();
+  const auto lost = lost_stray(is_, row, book, done.intent);
+  const auto* one = lost ? &*lost : row_of(book.live(), done.intent);
   if (one == nullptr || !one->is_wanted)
     return;
   std::optional<std::string> note;
