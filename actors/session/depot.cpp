@@ -109,9 +109,10 @@ struct seated_context {
   session_context context;
 };
 
-const std::shared_ptr<login_hold>& hold_in(std::shared_ptr<login_hold>& place) {
+template<class Kept>
+const std::shared_ptr<Kept>& made_in(std::shared_ptr<Kept>& place) {
   if (!place)
-    place = std::make_shared<login_hold>();
+    place = std::make_shared<Kept>();
   return place;
 }
 
@@ -198,7 +199,10 @@ void depot::forget_unwanted() {
   drop_expired(dials_);
   drop_expired(instruments_);
   drop_expired(clocks_);
-  drop_expired(listings_);
+  // The exchange still counts the requests of connections that a push has just replaced.
+  std::erase_if(listings_, [now = inputs_.clock->now().steady](const auto& each) {
+    return each.second.use_count() == 1 && each.second->settings().next_turn <= now;
+  });
   drop_expired(trust_);
 }
 
@@ -279,8 +283,7 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   add_sockets(outside, cell, seat, inputs_.egress);
   const auto listing = entry.auth.method == conf::auth_method::none // it may run on another thread
                            ? nullptr
-                           : shared_by(listings_, {exchange.name, key_name(entry.auth)},
-                                       [] { return std::make_shared<venues::listing_state>(); });
+                           : made_in(listings_[{exchange.name, key_name(entry.auth)}]);
   add_machine_maker(outside, wanted, {cell, listing, inputs_.records, inputs_.clock, seed});
   outside.settings = [cell, version = version_] {
     const auto now = cell->get();
@@ -308,9 +311,9 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   });
   // A pool's login is checked before its revision changes: earlier refusals say nothing of it.
   const auto key = key_name(entry.auth) + (wanted.tenure ? fmt::format(" {}", wanted.revision) : "");
-  outside.logins = hold_in(logins_[{exchange.name, key}]);
+  outside.logins = made_in(logins_[{exchange.name, key}]);
   if (wanted.tenure) // each ownership epoch has a new context
-    outside.refusals = hold_in(logins_[{exchange.name, key + " " + wanted.name}]);
+    outside.refusals = made_in(logins_[{exchange.name, key + " " + wanted.name}]);
   return outside;
 }
 

@@ -122,7 +122,8 @@ private:
   std::map<std::pair<std::string, std::string>, std::shared_ptr<login_hold>> logins_; // by exchange and client id
   std::map<std::pair<std::string, std::string>, std::weak_ptr<dial_pace>> dials_;     // by exchange and address
   std::map<std::pair<std::string, std::string>, std::weak_ptr<orders::instrument_book>> instruments_; // likewise
-  std::map<std::pair<std::string, std::string>, std::weak_ptr<venues::listing_state>> listings_; // by exchange and key
+  std::map<std::pair<std::string, std::string>, std::shared_ptr<venues::listing_state>>
+      listings_;                                                // by exchange and key
   std::map<std::string, std::weak_ptr<net::tls_source>> trust_; // by file of authorities
   std::map<std::string, std::uint32_t> groups_;                 // of exchanges, by path: all are stopped side by side
   std::uint32_t last_group_ = 0;
