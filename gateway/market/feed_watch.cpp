@@ -106,6 +106,10 @@ std::int64_t last_quote_ms(const topic_health& health) {
 
 /// A ticker that has lost its best prices to a repair does not end `stale`. One that has lost them to a change of the
 /// connection does not replace the prices that still hold.
+bool is_too_late(base::duration delay) {
+  return delay > feed_watch::late_max && !CAFNODE_MUTANT(late_feed_served);
+}
+
 bool may_lack_quote(const topic_health& health) {
   if (health.quote_ms != 0)
     return health.found == topic_fault::none;
@@ -231,7 +235,7 @@ bool feed_watch::is_on_time(topic& of, const market_update& update) {
   if (is_new)
     clock_.hear(at_ms, received);
   const auto delay = clock_.delay_of(at_ms, received);
-  const bool is_overdue = delay > late_max && !CAFNODE_MUTANT(late_feed_served);
+  const bool is_overdue = is_too_late(delay);
   bool is_late = is_overdue && health.found == topic_fault::late;
   if (kind == topic_kind::trades)
     is_late |= are_trades_late(topics_, of, update, is_overdue, is_new);
@@ -259,8 +263,7 @@ bool feed_watch::date_mark(topic& of, market_update& update) {
     const auto delay = clock_.delay_of(update.mark_at_ms, receipt_of(update));
     // A mark price that follows another, and is younger than the best prices, is what this message was sent for.
     const bool is_late = update.has_mark_stream && health.mark_ms != 0 && update.mark_at_ms > update.quote_at_ms &&
-                         now - health.first_heard.value_or(now) >= start_span && delay > late_max &&
-                         !CAFNODE_MUTANT(late_feed_served);
+                         now - health.first_heard.value_or(now) >= start_span && is_too_late(delay);
     if (is_late || (delay < -feed_clock::ahead_max && !CAFNODE_MUTANT(future_mark_served))) {
       blame(of, topic_fault::old_mark, untimely_text(delay), now);
       return false;

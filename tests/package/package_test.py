@@ -107,7 +107,7 @@ def check_refusals(args, moved, folder):
     cases = [
         ("NONE", "find_package(cafnode 0.1 REQUIRED COMPONENTS supervision cluster)",
          r"no component 'cluster' in .*; it has: supervision"),
-        ("NONE", "find_package(cafnode 0.99 REQUIRED COMPONENTS supervision)", r"version: 0\.3\."),
+        ("NONE", "find_package(cafnode 0.99 REQUIRED COMPONENTS supervision)", r"version: 0\.4\."),
         ("CXX", "set(CMAKE_DISABLE_FIND_PACKAGE_fmt ON)\nfind_package(cafnode 0.1 REQUIRED)",
          r"was built with fmt .*libfmt-dev"),
         ("CXX", "set(CAF_INCLUDE_DIR nowhere)\nfind_package(cafnode 0.1 REQUIRED)",

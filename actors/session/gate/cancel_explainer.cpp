@@ -60,6 +60,14 @@ bool is_found_ended(const orders::ledger& book, const venues::order_report& repo
          (report.cause() == venues::cancel_cause::user || report.cause() == venues::cancel_cause::none);
 }
 
+/// A cancel is sent before it is written down, and in a pool by any node: this ledger may never hear who asked for it.
+/// Lists that lag can show an earlier process's cancel long after the start.
+bool may_be_ours(const gate_core& core, const venues::order_report& cancelled) {
+  const auto& context = core.context;
+  const auto cancelled_ms = cancelled.updated_ms + base::to_unix_ms(core.now().wall) - context.exchange.ms(core.now());
+  return context.outside.tenure || !context.was_live || cancelled_ms < context.made_ms;
+}
+
 } // namespace
 
 /// A timer may be the account's, and held off or set last by any of its connections.
@@ -145,13 +153,8 @@ cancel_explainer::finding cancel_explainer::explain(venues::order_report& report
                             !was_timer_held(one->asked.instrument, report.updated_ms, report.updated_ms);
   if (has_crossed || (is_by_edit && !may_be_timer))
     return finding::none;
-  // A cancel is sent before it is written down, and in a pool by any node: this ledger may never hear who asked for it.
-  // Lists that lag can show an earlier process's cancel long after the start.
-  const auto& context = core_.context;
-  const auto cancelled_ms = report.updated_ms + base::to_unix_ms(core_.now().wall) - context.exchange.ms(core_.now());
-  const bool may_be_ours = context.outside.tenure || !context.was_live || cancelled_ms < context.made_ms;
-  return may_be_ours && !may_be_timer && !CAFNODE_MUTANT(own_cancel_is_alarm) ? finding::by_other_session
-                                                                              : finding::unexplained;
+  return may_be_ours(core_, report) && !may_be_timer && !CAFNODE_MUTANT(own_cancel_is_alarm) ? finding::by_other_session
+                                                                                             : finding::unexplained;
 }
 
 void cancel_explainer::tell(finding found, const venues::order_report& report) {
