@@ -182,7 +182,7 @@ bool changes_asked_node(const CLI::App& app, const line& said) {
   const auto is = [&app](const char* group, const char* command) {
     return app.got_subcommand(group) && app.get_subcommand(group)->got_subcommand(command);
   };
-  if (is("config", "plan") || is("config", "apply") || is("config", "rollback"))
+  if (is("config", "plan") || is("config", "apply") || is("config", "set") || is("config", "rollback"))
     return !said.config.cluster;
   return is("log", "recover") || is("backup", "save") ||
          ((is("sup", "kill") || is("sup", "restart")) && said.wish.node.empty());
@@ -205,7 +205,7 @@ void warn_of_simulator(const CLI::App& app, const options& chosen) {
                            app.get_subcommand("order")->got_subcommand("cancel");
   const auto& socket = chosen.where.socket;
   if (lowers_risk && !chosen.as_json && !socket.empty() && ::access((socket + ".exchange").c_str(), F_OK) == 0)
-    base::write_error("cafctl: this goes to the demo or a local trial, which trades at a simulator\n");
+    base::write_error("cafctl: note: this goes to the demo or a local trial, which trades at a simulator\n");
 }
 
 /// The value of an option that stands among the words, or in the environment.
