@@ -94,10 +94,7 @@ int main(int argc, char** argv) {
   cafnode::base::hold_standard_files();
   CLI::App app{"caf-chaos: run scripts that kill actors, connections and nodes, and check the recovery and every order",
                "caf-chaos"};
-  app.footer("Examples:\n"
-             "  caf-chaos run smoke                     Try five faults on a new node with a simulated exchange\n"
-             "  caf-chaos run smoke --world simulation  Do the same in virtual time\n"
-             "  caf-chaos run my.yaml --addr            Run your own script on the cluster on this machine");
+  app.set_version_flag("--version", "caf-chaos " CAFNODE_VERSION);
   app.require_subcommand(1);
   command chosen;
   const auto run_script_command = add_script_commands(app);
@@ -111,6 +108,11 @@ int main(int argc, char** argv) {
   app.add_subcommand("tables", "Print the checker's rules and exceptions, as Markdown")->callback([&chosen] {
     chosen = print_tables;
   });
+  // Last, or each command would inherit it.
+  app.footer("Examples:\n"
+             "  caf-chaos run smoke                     Try five faults on a new node with a simulated exchange\n"
+             "  caf-chaos run smoke --world simulation  Do the same in virtual time\n"
+             "  caf-chaos run my.yaml --addr            Run your own script on the cluster on this machine");
   try {
     read_numbers_as_decimal(app);
     app.parse(argc, argv);

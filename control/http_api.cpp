@@ -113,10 +113,8 @@ void relay(const access_rules& rules, const api_call& call, const std::string& n
   if (const auto refusal = why_not_allowed(rules, call.request, scope::read)) // also for what is open to all here
     return call.fail(*refusal);
   if (call.request.method != "GET" && !is_relayed_write(call.request))
-    return call.fail(
-        bad_request("another node can only be looked at from here, have an actor restarted, get a fault, or have its "
-                    "proxies steered or its alarms acknowledged",
-                    "ask that node itself"));
+    return call.fail(bad_request("this change cannot be passed on to another node",
+                                 "ask that node itself, as with `cafctl --addr NAME`"));
   if (call.request.origin == net::http_origin::tcp && call.request.authorization.empty())
     return call.fail({403, "forbidden", "over TCP it takes a token to look at another node", "use the unix socket"});
   forward_to_node(call, node);

@@ -320,7 +320,8 @@ void add_options(CLI::App& app, arguments& given) {
       ->capture_default_str();
   app.add_option("--control-token-file", given.control_token_file,
                  "a private file with the token that every call to the control API must send");
-  app.add_flag("--private", given.is_private, "use the control token as the secret of every account")
+  app.add_flag("--private", given.is_private,
+               "keep other local users out: the control token is the secret of every account")
       ->needs("--control-token-file");
   app.add_flag("--control-tls", given.control_tls, "serve the control API over TLS, with the certificate of --tls");
   app.add_flag("--no-control", given.no_control, "turn the control API off");

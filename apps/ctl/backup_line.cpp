@@ -20,9 +20,8 @@ void add_backup(CLI::App& app, line& said) {
   save->add_flag("--force", request->overwrites, "Replace the file if it exists");
   save->add_flag("--no-history", request->omits_history,
                  "Leave out the history: the file is small, and older releases read it");
-  add_offline(*add_command("inspect", "Check a backup, and say what it holds; no node is asked", inspect_backup), said);
-  CLI::App* restore =
-      add_command("restore", "Make a node's state folder from a backup; no node is asked", restore_backup);
+  add_offline(*add_command("inspect", "Check a backup, and say what it holds; works offline", inspect_backup), said);
+  CLI::App* restore = add_command("restore", "Make a node's state folder from a backup; works offline", restore_backup);
   add_offline(*restore, said);
   restore->add_option("--state", request->state_folder, "The node's state folder, which must be empty or absent")
       ->required()

@@ -8,7 +8,9 @@ namespace cafnode::ctl {
 namespace {
 
 void add_config_order(CLI::App& command, line& said) {
-  command.add_option("--index", said.config.index, "Only if this version still runs; `config plan` prints the number")
+  command
+      .add_option("--index", said.config.index,
+                  "Apply only if the running version has this number; `config plan` prints it")
       ->check(check_sequence);
   command.add_option("-m,--why", said.config.why, "A reason, which `config history` shows")->check(check_text);
   command

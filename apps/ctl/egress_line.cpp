@@ -32,7 +32,7 @@ void add_egress(CLI::App& app, line& said) {
   drain->add_flag("--force", request->by_force, "Go on even if no other proxy of its group is ready");
   add_command("undrain", "The same as `drain --undo`", undrain_egress, "The proxy", true);
   add(
-      *egress, "lift", "Stop waiting for an exchange's ban of this node's addresses, on all nodes that share them",
+      *egress, "lift", "Treat an exchange's ban of this node's addresses as over, on all nodes that share them",
       [request](const line& with) { return lift_egress(with.chosen, *request); }, said)
       ->add_option("NAME", request->target, "An exchange or a proxy; by default all")
       ->check(check_text);

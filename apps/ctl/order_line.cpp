@@ -56,7 +56,10 @@ void add_place(CLI::App& orders, line& said) {
       orders, "place", "Place one order", [](const line& with) { return place_order(with.chosen, with.order); }, said);
   place->add_option("CONNECTION", said.order.connection, "The pool or the connection")->required();
   place->add_option("SIDE", said.order.side, "buy or sell")->required()->check(CLI::IsMember({"buy", "sell"}));
-  place->add_option("AMOUNT", said.order.amount, "The amount, in the instrument's unit")->required();
+  place
+      ->add_option("AMOUNT", said.order.amount,
+                   "The amount, in the exchange's unit: USD for BTC-PERPETUAL; see `instrument show`")
+      ->required();
   place->add_option("INSTRUMENT", said.order.instrument, "For example BTC-PERPETUAL")->required();
   CLI::Option_group* kind = place->add_option_group("kind", "One of");
   kind->add_option("--price", said.order.price, "A limit order at this price; a combo's price may be zero or negative")
@@ -98,7 +101,9 @@ void add_label(CLI::App& command, line& said) {
   const auto take = [&said](const std::string& label) {
     said.which.connection = std::exchange(said.which.name, label);
   };
-  command.add_option_function<std::string>("LABEL", take, "The order, in the form `CONNECTION LABEL`")
+  command
+      .add_option_function<std::string>(
+          "LABEL", take, "With two arguments, the first is the connection, and this is the order's label")
       ->check(check_text)
       ->excludes("--connection");
 }

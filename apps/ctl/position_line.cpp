@@ -11,7 +11,7 @@ void add_positions(CLI::App& app, line& said) {
   CLI::App* positions =
       add_group(app, "position", "Positions, as the nodes count them and as the exchange reports them");
   CLI::App* list = add(
-      *positions, "ls", "List the positions of all accounts, and since when node and exchange agree",
+      *positions, "ls", "List the positions of all accounts, and how long they have matched the exchange's",
       [](const line& with) { return list_positions(with.chosen); }, said);
   add_watch(*list, said);
   const auto wanted = std::make_shared<position_options>();

@@ -58,7 +58,7 @@ void add_init(CLI::App& app, line& said) {
 
 void add_cluster(CLI::App& app, line& said) {
   const auto request = std::make_shared<cluster_request>();
-  CLI::App* cluster = add_group(app, "cluster", "Make the files for a new cluster; no node is asked");
+  CLI::App* cluster = add_group(app, "cluster", "Make the files for a new cluster; works offline");
   CLI::App* init = add(
       *cluster, "init", "Make a folder with each host's identity, certificate, tokens and configuration",
       [request](const line& with) { return init_cluster(with.chosen, *request); }, said);

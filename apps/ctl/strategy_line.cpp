@@ -95,18 +95,19 @@ void add_keys(CLI::App& app, line& said) {
                    "Place a lost order again only within this time; by default 30s")
       ->check(check_span_or_off);
   create->add_flag("--label-is-id", wanted->label_is_id,
-                   "In the Deribit-compatible API, take equal labels for the same order");
+                   "In the Deribit-compatible API, treat a repeated label as a retry of the same order");
   create
       ->add_option("--secret-file", wanted->secret_file,
                    "Write the secret to this new private file, and do not show it")
       ->check(check_text);
   create->add_flag("--may-set-leverage", wanted->may_set_leverage,
                    "The key may set the leverage of its pools' accounts");
-  create->add_option("--max-leverage", wanted->max_leverage, "The key may set the leverage up to this value")
+  create->add_option("--max-leverage", wanted->max_leverage, "As --may-set-leverage, but only up to this value")
       ->check(check_text);
   create
-      ->add_option("--flatten-on-lease-end", wanted->flatten_on_lease_end,
-                   "When the key's last strategy lease ends, flatten within this percentage of the mark price")
+      ->add_option(
+          "--flatten-on-lease-end", wanted->flatten_on_lease_end,
+          "When the key's last strategy leaves, dies or hangs, flatten within this percentage of the mark price")
       ->check(check_text);
   add_limit_options(*create, wanted->limits);
 
@@ -142,7 +143,7 @@ void add_limits(CLI::App& app, line& said) {
 void add_halts(CLI::App& app, line& said) {
   const auto wanted = std::make_shared<halt_options>();
   auto* halt = add(
-      app, "halt", "Cancel resting orders, and refuse new orders and edits until `resume`",
+      app, "halt", "Cancel resting orders except protective stops, and refuse new orders and edits until `resume`",
       [wanted](const line& with) { return halt_trading(with.chosen, *wanted); }, said);
   add_scope_options(*halt, wanted->scope, true);
   halt->add_flag("--reduce-only", wanted->is_reduce_only, "Still allow reduce-only orders");

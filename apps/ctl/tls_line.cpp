@@ -27,7 +27,7 @@ void add_days(CLI::App& command, line& said, const char* usual) {
 } // namespace
 
 void add_tls(CLI::App& app, line& said) {
-  CLI::App* tls = add_group(app, "tls", "Certificates for the nodes of a cluster; no node is asked");
+  CLI::App* tls = add_group(app, "tls", "Certificates for the nodes of a cluster; works offline");
   CLI::App* ca = add_group(*tls, "ca", "The certificate authority that signs the certificates of a cluster's nodes");
   CLI::App* authority = add(
       *ca, "create", "Make an authority: ca.key, which stays off the nodes, and ca.crt, which every node gets",

@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::string_view recovery_legend =
     "BACK: until the actor runs again. STEADY: until all connections are live, too.\n"
-    "HARMED: of the run's own orders, which use the control API and not the gateway.\n"
+    "HARMED: the run's own orders that were refused, in doubt, placed again or cancelled. They use the control API.\n"
     "A root is not killed, since its node would stop. kill_node tests that.";
 
 struct recovery_line {

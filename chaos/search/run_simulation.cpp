@@ -123,7 +123,7 @@ driver::simulation_info run_simulation::info() const {
             .hunt_seeds = 100};
   case run_kind::protection:
     return {.name = "protection",
-            .help = "Simulate stops and loss limits on a bad day: beside another key, and while orders are refused",
+            .help = "Simulate stops and loss limits while two keys share a position, or the exchange refuses orders",
             .mutants = protection_mutants,
             .seeds = 100,
             .hunt_seeds = 100};

@@ -71,9 +71,9 @@ std::vector<std::string> cancel_deserted(const node_views& views, const cancel_a
       return matching;
     });
     if (count != 0)
-      warnings.push_back(
-          fmt::format("{} is no longer configured, and {} of its orders may live: {}", holder.connection, count,
-                      can_cancel ? "another connection of its account cancels them" : "cancel them at the exchange"));
+      warnings.push_back(fmt::format(
+          "{} is no longer configured, and {} of its orders may live: {}", holder.connection, count,
+          can_cancel ? "another connection of its account tries to cancel them" : "cancel them at the exchange"));
   }
   return warnings;
 }
