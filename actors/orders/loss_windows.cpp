@@ -64,6 +64,14 @@ std::optional<std::int64_t> loss_windows::fired_from(std::string_view instrument
   return from_ms;
 }
 
+std::optional<loss_windows::window> loss_windows::last_run_out(std::string_view instrument, std::int64_t by_ms) const {
+  std::optional<window> last;
+  for (const auto& each : windows_of(instrument))
+    if (each.held_since_ms != 0 && each.earliest_ms < by_ms && (!last || last->earliest_ms < each.earliest_ms))
+      last = each;
+  return last;
+}
+
 bool loss_windows::was_held(std::string_view instrument, std::int64_t from_ms, std::int64_t until_ms) const {
   return std::ranges::any_of(windows_of(instrument), [from_ms, until_ms](const window& each) {
     return each.held_since_ms != 0 && each.held_since_ms < from_ms && until_ms < each.earliest_ms;

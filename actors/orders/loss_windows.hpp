@@ -34,6 +34,9 @@ public:
   /// When a timer that explains a cancel at `at_ms` can have run out at the earliest. None: no timer explains it.
   [[nodiscard]] std::optional<std::int64_t> fired_from(std::string_view instrument, std::int64_t at_ms) const;
 
+  /// The latest confirmed deadline that had passed by then without a confirmed renewal.
+  [[nodiscard]] std::optional<window> last_run_out(std::string_view instrument, std::int64_t by_ms) const;
+
   /// Whether renewals are known to have kept the timer from running out throughout this span.
   [[nodiscard]] bool was_held(std::string_view instrument, std::int64_t from_ms, std::int64_t until_ms) const;
 

@@ -98,6 +98,23 @@ bool cancel_explainer::is_at_deadline(const std::string& instrument, std::int64_
   return from_ms && !was_timer_held(instrument, *from_ms, at_ms);
 }
 
+std::optional<venues::order_report> cancel_explainer::end_by_timer(const std::string& label) const {
+  const auto* known = core_.book().find_attempt(label);
+  // An order with fills is never forgotten so. An edit may have ended the order by itself.
+  if (!core_.context.config.care.proof.forgets_by_creation || known == nullptr || known->edit ||
+      !known->report.filled.is_zero())
+    return std::nullopt;
+  auto end = known->report;
+  const auto fired = core_.book().losses().last_run_out(end.instrument, core_.context.exchange.ms(core_.now()));
+  if (!fired || fired->earliest_ms <= end.updated_ms ||
+      was_timer_held(end.instrument, fired->earliest_ms, fired->earliest_ms))
+    return std::nullopt;
+  end.state = venues::order_state::cancelled;
+  end.cancel_reason = venues::to_string(venues::cancel_cause::connection_lost);
+  end.updated_ms = fired->earliest_ms;
+  return end;
+}
+
 cancel_explainer::finding cancel_explainer::explain(venues::order_report& report, const orders::attempt* known,
                                                     bool is_during_edit) const {
   using venues::cancel_cause;

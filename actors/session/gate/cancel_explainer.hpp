@@ -25,6 +25,9 @@ public:
   /// while a new price was in doubt, although queries that lag may have ended that doubt since.
   [[nodiscard]] finding explain(venues::order_report& report, const orders::attempt* known, bool is_during_edit) const;
 
+  /// The end of an order that the exchange has forgotten, if a cancel timer has run out since its last news.
+  [[nodiscard]] std::optional<venues::order_report> end_by_timer(const std::string& label) const;
+
   /// Once the ledger has taken the report as news.
   void tell(finding found, const venues::order_report& report);
 

@@ -466,6 +466,10 @@ void ledger_writer::conclude(const orders::command::any& proven) {
     give_up(core_.book().number_of(sent->report.label),
             "its connection has logged in with another client id since this order was sent, and does not find it: it "
             "is not placed again; look for it on the account of the id before");
+  const auto* forgotten = std::get_if<orders::command::forgotten>(&proven);
+  if (const auto end = forgotten != nullptr ? cancels_.end_by_timer(forgotten->label) : std::nullopt;
+      end && learn(*end, "proof"))
+    return;
   const auto taken = core_.apply(proven);
   const auto one = taken.changed ? core_.book().find(taken.intent) : std::nullopt;
   if (!one)

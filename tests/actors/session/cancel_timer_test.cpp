@@ -280,33 +280,6 @@ SCENARIO("when an order that was proven absent turns out to have traded, its rep
   CHECK(at.book().sums().all().at("BTC-PERPETUAL") == first.amount);
 }
 
-SCENARIO("an old order that the exchange has forgotten is not placed again, although a timer has run out") {
-  timer_world at;
-  at.context->config.care.proof.forgets_by_creation = true;
-  at.ask_gate(wanted());
-  auto placed = report(at.machine().placed.back().label, order_state::open);
-  placed.instrument = wanted().instrument;
-  at.peer_says(venues::order_accepted{at.request("place"), placed, {}});
-  at.set_timer();
-  at.link().peer_closes(net::close_cause::by_peer);
-  at.world.pass(2s);
-  at.go_live();
-  for (int step = 0; step < 2'000 && at.book().doubt_count() != 0; ++step) {
-    at.world.pass(100ms);
-    auto later = report("later", order_state::cancelled, "later");
-    later.updated_ms = at.now_ms();
-    at.peer_says(venues::orders_listed{at.request("closed"), {later}});
-    for (const auto* word : {"order ", "label", "open_orders"})
-      at.peer_says(venues::orders_listed{at.request(word), {}});
-    for (const auto* word : {"trades", "fills"})
-      at.peer_says(venues::fills_listed{at.request(word), {}});
-  }
-  at.world.pass(100ms);
-  CHECK(at.book().doubt_count() == 0);
-  CHECK(at.machine().placed.empty());
-  CHECK(at.notices->count("order_alarm") == 1);
-}
-
 SCENARIO("an order that the exchange may have forgotten is not placed again") {
   timer_world at{true};
   at.deny_one();
