@@ -256,8 +256,14 @@ void block_sweeper::take_open_or_trades(const order_news& news) {
       refusals_.add(trades_.asked, core_.now().steady))
     writer_.tell_refused_query({}, *failed);
   if (const auto* open = std::get_if<venues::orders_listed>(&news.what)) {
-    for (const auto& each : open->orders)
-      writer_.learn_listed(each, open->exchange_ms);
+    // The sweep's markers serve the last owner's edits too. A marker for each instrument would take many minutes.
+    const auto until_ms = core_.context.outside.tenure->unswept.until_ms;
+    const bool is_proven = lists_.advance(names_, until_ms) == list_barrier::state::passed;
+    for (const auto& each : open->orders) {
+      const auto* known = core_.book().find_attempt(each.label);
+      writer_.learn_listed(each, open->exchange_ms,
+                           is_proven && known != nullptr && known->edit && known->edit->valid_until_ms <= until_ms);
+    }
     listed_ms_ = open->unreadable == 0 ? core_.context.exchange.ms(core_.now()) : 0;
   } else if (const auto* page = std::get_if<venues::fills_listed>(&news.what);
              page != nullptr && page->unreadable == 0) {
