@@ -19,6 +19,7 @@ struct moment {
   std::int64_t at_us;
   std::int64_t settled_us; // for how long all had been well
   std::int64_t known_us;   // for how long the order had been in the lists
+  std::int64_t took_us;    // the look
 };
 
 using verdict_on_moment = std::function<std::string(const moment&)>; // why it is wrong; empty: it is not
@@ -33,8 +34,12 @@ rule_finding first_wrong(const case_file& all, const order_file& file, const ver
     const bool is_shown = seen != file.seen.end() && seen->look == i;
     if (!is_shown && (order == nullptr || !order->lived_at(at)))
       continue;
-    moment now{order, nullptr, at, all.settled_for(connection, at),
-               file.seen.empty() ? 0 : at - file.seen.front().at_us};
+    moment now{order,
+               nullptr,
+               at,
+               all.settled_for(connection, at),
+               file.seen.empty() ? 0 : at - file.seen.front().at_us,
+               all.told().looks[i].took_us};
     do { // several connections may show it
       if (is_shown)
         now.shown = (seen++)->how;
@@ -128,8 +133,8 @@ void find_unseen(const case_file& all, findings& out) {
 
 void find_called_over(const case_file& all, findings& out) {
   blame_first(all, out, [&](const moment& now) -> std::string {
-    if (now.shown != nullptr && !now.shown->is_live && now.order != nullptr && now.order->placed_us > now.at_us &&
-        !is_sent_again(all, *now.order, now.at_us))
+    if (now.shown != nullptr && !now.shown->is_live && now.order != nullptr &&
+        now.order->placed_us > now.at_us + now.took_us && !is_sent_again(all, *now.order, now.at_us))
       return fmt::format("shown as over by {}, and it was placed {:.3f} s later", now.shown->connection,
                          seconds(now.order->placed_us - now.at_us));
     // The look takes its time: what ends meanwhile is rightly shown as over.

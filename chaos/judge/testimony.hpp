@@ -103,6 +103,7 @@ struct shown_lists {
   std::vector<shown_order> orders;
   std::vector<shown_member> members{};
   bool is_pool_healthy = false; // at the node that has read most of the log; false also where that is not recorded
+  std::int64_t took_us = 0;     // from `at_us` until a real node had answered
 };
 
 /// A time in which something was wrong on purpose. Whoever breaks something says so; what the exchange broke by itself,

@@ -51,9 +51,12 @@ void node_workload::note(const told_event& happened) {
 }
 
 void node_workload::look(const node_snapshot& node, const std::vector<shown_member>& members) {
-  if (node.answers && lists_.is_due(cluster_.now_us()))
-    lists_.add({cluster_.now_us(), listed_orders(trader_, cluster_.entry_name()),
-                cluster_.is_launched() ? members : std::vector<shown_member>{}});
+  if (!node.answers || !lists_.is_due(cluster_.now_us()))
+    return;
+  shown_lists look{cluster_.now_us(), listed_orders(trader_, cluster_.entry_name()),
+                   cluster_.is_launched() ? members : std::vector<shown_member>{}};
+  look.took_us = cluster_.now_us() - look.at_us;
+  lists_.add(std::move(look));
 }
 
 testimony node_workload::told() const {
