@@ -24,6 +24,15 @@ bool means(const script_check& what, std::string_view name) {
   return what.subject == looks_at::actor ? means_actor(what.name, name) : means_connection(what.name, name);
 }
 
+/// The gateway opens and closes its connections as they are needed. Only one that waits for a restart has failed.
+bool comes_and_goes(std::string_view actor, std::string_view state) {
+  return state != "waiting" && actor.find("services/gateway/connections/") != std::string_view::npos;
+}
+
+bool is_otherwise(const script_check& what, std::string_view name, std::string_view state) {
+  return state != what.state && !(what.subject == looks_at::actor && what.name == "all" && comes_and_goes(name, state));
+}
+
 } // namespace
 
 std::string text_field(const observe::event& from, std::string_view key) {
@@ -209,8 +218,8 @@ std::uint64_t scene::count(std::string_view name) const {
   if (name == "connections_away")
     return phases_.size() - live;
   if (name == "actors_away")
-    return static_cast<std::uint64_t>(
-        std::ranges::count_if(actors_, [](const auto& one) { return one.second != "running"; }));
+    return static_cast<std::uint64_t>(std::ranges::count_if(
+        actors_, [](const auto& one) { return one.second != "running" && !comes_and_goes(one.first, one.second); }));
   return name == "nodes" ? seen_.nodes.size() : seen_.orders_in_doubt;
 }
 
@@ -230,7 +239,7 @@ bool scene::holds(const script_check& what) const {
   for (const auto& [name, state] : of(what))
     if (means(what, name)) {
       is_any = true;
-      if (state != what.state)
+      if (is_otherwise(what, name, state))
         return false;
     }
   return is_any;
@@ -269,7 +278,7 @@ std::string scene::found(const script_check& what) const {
   std::string text;
   std::size_t others = 0;
   for (const auto& [name, state] : of(what))
-    if (means(what, name) && state != what.state && ++others <= named_max)
+    if (means(what, name) && is_otherwise(what, name, state) && ++others <= named_max)
       text += fmt::format("{}{} is {}", text.empty() ? "" : ", ", name, state);
   if (others > named_max)
     text += fmt::format(" and {} more", others - named_max);
