@@ -30,7 +30,7 @@ cafnode_module(session
     ahead_permit.hpp demand_meter.hpp gate/early_news.hpp machine_maker.hpp restart_scope.hpp
     sibling_messages.hpp witness_book.hpp
   SOURCES
-    gate/stop_monitor.cpp gate/unlogged_orders.cpp witness_book.cpp
+    gate/stop_monitor.cpp gate/unlogged_orders.cpp order_gate.cpp witness_book.cpp
     asked_again.cpp board.cpp connection_supervisor.cpp exchange_client_instruments.cpp exchange_client_lanes.cpp
     exchange_client_phases.cpp fault_sampler.cpp from_config.cpp gap_model.cpp heartbeat_watch.cpp
     instrument_check.cpp io_seats.cpp link_pulse.cpp notice.cpp order_owner.cpp
@@ -46,7 +46,7 @@ cafnode_module(session
     gate_policy.cpp heartbeat_manager.cpp login_hold.cpp rate_budget.cpp setup_queue.cpp client_path.cpp
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp
     gate/in_flight_table.cpp gate/reconciler.cpp gate/rollback_checker.cpp connection_sockets.cpp
-    position_news.cpp gate/position_monitor.cpp gate/marker_sender.cpp order_gate.cpp
+    position_news.cpp gate/position_monitor.cpp gate/marker_sender.cpp
     gate/early_news.cpp gate/risk_check.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
        cafnode::host cafnode::observe cafnode::risk cafnode::egress cafnode::machine_runner

@@ -29,6 +29,8 @@ void exchange_client::tend_instruments() {
   orders::instrument_book::turn turn{false, orders::instrument_book::keeper_looks};
   if (phase_.current() == (is_early ? phase::reconciling : phase::live) && !path_.is_outdated())
     turn = book->ask_turn(id(), now().steady);
+  if (context_->outside.tenure) // the connection that has read last may move away, and a new option must not wait
+    turn.wait = std::min<base::duration>(turn.wait, orders::instrument_book::keeper_looks);
   if (!turn.granted) {
     instruments_timer_ = after(turn.wait, [this] { tend_instruments(); });
     return;

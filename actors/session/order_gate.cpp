@@ -1,5 +1,6 @@
 #include "actors/session/order_gate.hpp"
 
+#include "actors/orders/instrument_book.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/cancels_committed.hpp"
 #include "actors/session/gate/admission_queue.hpp"
@@ -10,7 +11,6 @@
 #include "actors/session/sibling_messages.hpp"
 #include "actors/session/witness_book.hpp"
 #include "runtime/base/deferred_work.hpp"
-#include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
 #include <utility>
@@ -51,7 +51,14 @@ base::time_point asked_list_turn(const session_context& context, base::time_poin
 
 /// A gate that was given up may run on for a while beside its successor, on the same ledger.
 bool is_replaced(const session_context& context, const caf::abstract_actor& gate) {
-  return context.gate && context.gate->id() != gate.id() && !CAFNODE_MUTANT(replaced_gate_attends);
+  return context.gate && context.gate->id() != gate.id();
+}
+
+/// A flatten sends nothing without the list of instruments, so a first reading that came to nothing is repeated soon.
+void hurry_instruments(const session_outside& outside) {
+  if (outside.instruments && outside.risk && !outside.instruments->table() &&
+      !outside.risk->rules()->standing_targets().empty())
+    outside.instruments->doubt();
 }
 
 /// True: there were some.
@@ -269,6 +276,7 @@ void order_gate::look() {
   parts_->barrier.note_published();
   refresh_counters(); // credits come back while nothing happens
   parts_->positions.learn_found_trades();
+  hurry_instruments(context_->outside);
   if (drop_orders_in_gaps(parts_->core, parts_->writer))
     attend();
   if (!parts_->core.is_live || !parts_->reconciler.is_announced())

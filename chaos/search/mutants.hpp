@@ -52,10 +52,6 @@ inline constexpr std::array mutants{
            "ends a search after a rollback that no marker has proven", "fill_untold"}
         .on("okx")
         .from_seed(7'401'993),
-    mutant{"replaced_gate_attends", "actors/session/order_gate.cpp",
-           "lets a gate that was given up take the ledger's changes from its successor", "connection_away"}
-        .on("bybit")
-        .from_seed(7'400'506),
     mutant{"counter_ignored", "actors/orders/rollback_mark.cpp",
            "takes a state that is behind its counter for the latest", "rollback_unnoticed"},
     mutant{"every_start_is_rollback", "actors/orders/rollback_mark.cpp",
@@ -208,9 +204,6 @@ inline constexpr std::array mutants{
            "cancels an order that takes no more edits, and does not place it again", "not_restored"}
         .on("binance")
         .from_seed(7'970'000),
-    mutant{"okx_timer_retried_early", "actors/venues/okx/cancel_timer.cpp",
-           "asks for the timer again within the second in which it was refused", "too_many_requests"}
-        .on("okx"),
     mutant{"start_forgets_budget", "actors/egress/address_table.cpp",
            "uses its address at full speed as soon as it has started", "too_many_requests"}
         .on("okx"),

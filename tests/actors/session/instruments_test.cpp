@@ -1,4 +1,5 @@
 #include "actors/orders/instrument_book.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "tests/actors/session/session_world.hpp"
 
 #include <doctest/doctest.h>
@@ -192,6 +193,36 @@ SCENARIO("a connection that ends while it reads leaves the reading to another") 
   world.link().peer_closes(net::close_cause::by_peer, 1006);
   world.world.run();
   CHECK(world.book().ask_turn(1, world.world.now().steady + 10s).granted);
+}
+
+SCENARIO("a pool's connection soon reads for a doubt, although the one that read last has moved away") {
+  listing_world world;
+  world.context->outside.tenure = std::make_shared<session::tenure>();
+  const auto elsewhere = std::numeric_limits<orders::instrument_book::reader>::max();
+  REQUIRE(world.book().ask_turn(elsewhere, world.world.now().steady).granted);
+  world.book().has_read(elsewhere, {}, true, world.world.now().steady);
+  world.go_live();
+  world.book().gave_up(elsewhere, world.world.now().steady);
+  world.book().doubt();
+  REQUIRE(world.readings == 0);
+  world.world.pass(6s);
+  CHECK(world.readings == 1);
+}
+
+SCENARIO("a flatten hurries the first list after a reading that came to nothing") {
+  listing_world world;
+  const auto board = world.context->outside.risk = std::make_shared<risk::risk_board>();
+  const auto elsewhere = std::numeric_limits<orders::instrument_book::reader>::max();
+  REQUIRE(world.book().ask_turn(elsewhere, world.world.now().steady).granted);
+  world.book().gave_up(elsewhere, world.world.now().steady);
+  world.go_live();
+  world.world.pass(3s);
+  REQUIRE(world.readings == 0);
+  risk::rule_book rules;
+  REQUIRE(rules.apply(risk::command::flatten{"all", whole(1)}, "node").refusal.empty());
+  board->publish(rules);
+  world.world.pass(3s);
+  CHECK(world.readings == 1);
 }
 
 SCENARIO("a part that the exchange refuses is left out; without an answer all is read again") {

@@ -1,5 +1,6 @@
 #include "actors/session/exchange_client.hpp"
 #include "runtime/process/process_base.hpp"
+#include "runtime/process/tell.hpp"
 #include "tests/actors/session/order_steps.hpp"
 
 #include <caf/actor_cast.hpp>
@@ -13,6 +14,16 @@ namespace {
 void fence(const caf::actor& who) {
   dynamic_cast<process::process_base&>(*caf::actor_cast<caf::abstract_actor*>(who)).fence();
 }
+
+class idle_successor final : public process::process_base {
+public:
+  explicit idle_successor(caf::actor_config& config) : process_base{config, "successor"} {}
+
+private:
+  caf::behavior behave() override {
+    return {[](session::cancels_written) {}};
+  }
+};
 
 } // namespace
 
@@ -51,6 +62,24 @@ SCENARIO("a client that was given up leaves the board and its place to its succe
   world.world.run();
   CHECK(world.context->client == successor);
   CHECK(world.phase() == phase);
+}
+
+SCENARIO("a gate that was given up leaves the ledger's changes to its successor") {
+  test::session_world world;
+  world.go_live();
+  const auto label = test::rest_one(world);
+  const auto gate = world.context->gate;
+  auto& kept = *world.context->orders;
+  const auto is_left_after_a_turn = [&](std::string note) {
+    kept.apply(orders::command::unwanted{kept.book().number_of(label), std::move(note)});
+    process::tell_anonymous(gate, session::cancels_written{});
+    world.world.run();
+    return !kept.take_touched().empty();
+  };
+  CHECK(!is_left_after_a_turn("first"));
+  world.context->gate = world.world.spawn<idle_successor>();
+  CHECK(is_left_after_a_turn("second"));
+  process::kill(std::exchange(world.context->gate, gate));
 }
 
 SCENARIO("an order is written under the lease under which it was decided, or not at all") {
