@@ -277,6 +277,9 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"okx_timer_without_permit", "actors/venues/okx/cancel_timer.cpp", "renews the timer without the lease",
                 "timer_unpermitted"}
         .on("okx"),
+    pool_mutant{"okx_timer_retried_early", "actors/venues/okx/cancel_timer.cpp",
+                "asks for the timer again within the second in which it was refused", "too_many_requests"}
+        .on("okx"),
     pool_mutant{"binance_timer_without_permit", "actors/venues/binance/countdown.cpp",
                 "renews the countdown without the lease", "timer_unpermitted"}
         .on("binance"),

@@ -101,7 +101,7 @@ driver::simulation_info run_simulation::info() const {
             .help = "Simulate a pool whose log is on etcd",
             .mutants = etcd_mutants,
             .borrowed_mutants = pool_mutants,
-            .seeds = 1'000,
+            .seeds = 2'000,
             .hunt_seeds = 3'000};
   case run_kind::hedges:
     return {.name = "hedges",

@@ -104,12 +104,17 @@ std::int64_t last_quote_ms(const topic_health& health) {
   return health.quote_ms != 0 ? health.quote_ms : health.handed_over_ms;
 }
 
-/// A ticker that has lost its best prices to a repair does not end `stale`. One that has lost them to a change of the
-/// connection does not replace the prices that still hold.
+/// Two guards catch a late ticker on the next connection, so the mistake is to lack both.
+bool forgets_quote() {
+  return CAFNODE_MUTANT(handover_forgets_quote);
+}
+
 bool is_too_late(base::duration delay) {
   return delay > feed_watch::late_max && !CAFNODE_MUTANT(late_feed_served);
 }
 
+/// A ticker that has lost its best prices to a repair does not end `stale`. One that has lost them to a change of the
+/// connection does not replace the prices that still hold.
 bool may_lack_quote(const topic_health& health) {
   if (health.quote_ms != 0)
     return health.found == topic_fault::none;
@@ -122,8 +127,8 @@ bool may_be_quiet(const topic_table& topics, const topic& ticker, const market_u
   const auto& health = ticker.health();
   const bool starts_with_present = topics.rules().checks_quiet_tickers;
   if (last_quote_ms(health) == 0 && health.found == topic_fault::none)
-    return !starts_with_present && !is_behind(topics, ticker, topic_kind::book) &&
-           !has_moved_since(topics, ticker, topic_kind::book, update.quote_at_ms);
+    return forgets_quote() || (!starts_with_present && !is_behind(topics, ticker, topic_kind::book) &&
+                               !has_moved_since(topics, ticker, topic_kind::book, update.quote_at_ms));
   return update.quote_at_ms == last_quote_ms(health) ||
          (!starts_with_present && ticker.latest() && best_in(update.ticker) == best_in(ticker.latest()->ticker));
 }
@@ -297,7 +302,7 @@ void feed_watch::on_new_connection(bool has_gap) {
   topics_.for_each([has_gap](topic& each) {
     on_unsubscribed(each);
     auto& health = each.health();
-    health.handed_over_ms = has_gap || CAFNODE_MUTANT(handover_forgets_quote) ? 0 : last_quote_ms(health);
+    health.handed_over_ms = has_gap || forgets_quote() ? 0 : last_quote_ms(health);
     health.quote_ms = health.mark_ms = 0; // the exchange's clock may have been set back
     health.waits_since.reset();
     health.checked_at.reset();
