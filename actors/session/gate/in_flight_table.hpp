@@ -54,6 +54,9 @@ public:
 
   [[nodiscard]] bool has(kind what, std::uint64_t intent) const { return by_order_.contains({what, intent}); }
 
+  /// Whether a relayed cancel of that order is unanswered.
+  [[nodiscard]] bool awaits_relayed(std::string_view label) const;
+
   [[nodiscard]] std::size_t cancel_count() const noexcept { return cancels_; }
 
   /// When the oldest request left; the epoch: none has.
