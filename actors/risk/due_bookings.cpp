@@ -108,7 +108,8 @@ private:
 
   /// False: its delivery price is not known.
   bool add_delivery(const std::string& instrument, const contract_terms& terms, std::int64_t priced_ms) {
-    const auto ended_ms = terms.expires_ms != 0 && terms.expires_ms <= now_ms_ ? terms.expires_ms : priced_ms;
+    const bool has_expired = terms.expires_ms != 0 && terms.expires_ms <= now_ms_;
+    const auto ended_ms = has_expired ? terms.expires_ms : priced_ms;
     // Bybit also settles a contract that goes on, every eight hours.
     const auto since_ms = ended_ms - delivery_wait_ms;
     const auto delivered = market_.deliveries(pool_.account, instrument);
@@ -116,7 +117,7 @@ private:
       due_.values.prices[instrument] = {delivered->value, std::max(delivered->at_ms, priced_ms), true};
       return true;
     }
-    if (pool_.is_here) {
+    if (pool_.is_here || !has_expired) { // of a delisting, only this node may know
       auto& earliest = due_.undelivered.try_emplace(terms.profit_currency, since_ms).first->second;
       earliest = std::min(earliest, since_ms);
     }

@@ -89,7 +89,7 @@ add_test(NAME some_etcd COMMAND caf-chaos etcd --seeds 20)
 add_test(NAME etcd_claim_not_seen COMMAND caf-chaos etcd --first 661 --seeds 1)
 add_test(NAME halted_before_its_entry COMMAND caf-chaos etcd --first 47 --seeds 1)
 add_test(NAME push_while_catching_up COMMAND caf-chaos etcd --first 2005 --seeds 1)
-add_test(NAME many_etcd COMMAND caf-chaos etcd --seeds 1000)
+add_test(NAME many_etcd COMMAND caf-chaos etcd)
 add_test(NAME etcd_mutants COMMAND caf-chaos etcd --mutants)
 set_tests_properties(some_etcd PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(many_etcd etcd_mutants PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
@@ -108,9 +108,11 @@ add_test(NAME delisting_at_each_node COMMAND caf-chaos accounts --first 7039 --s
 add_test(NAME replaced_owner_tells_no_fill COMMAND caf-chaos pools --venue bybit --first 960319 --seeds 1)
 add_test(NAME late_cancel_all_needs_no_master COMMAND caf-chaos pools --venue bybit --first 4100007 --seeds 1)
 add_test(NAME halt_ends_a_lost_stray COMMAND caf-chaos pools --venue okx --first 5100486 --seeds 1)
+add_test(NAME relayed_cancels_do_not_pile_up COMMAND caf-chaos stops --venue bybit --first 149 --seeds 1)
+add_test(NAME delisting_at_one_node COMMAND caf-chaos accounts --first 89 --seeds 1)
 add_test(NAME push_keeps_the_pace_of_logins COMMAND caf-chaos pools --venue okx --first 5100421 --seeds 1)
 set_tests_properties(delisting_at_each_node replaced_owner_tells_no_fill late_cancel_all_needs_no_master
-                     halt_ends_a_lost_stray push_keeps_the_pace_of_logins
+                     delisting_at_one_node halt_ends_a_lost_stray relayed_cancels_do_not_pile_up push_keeps_the_pace_of_logins
   PROPERTIES LABELS chaos TIMEOUT 600)
 # A checkpoint has more pieces than there are entries between two. Endless checkpoints would leave the far node behind.
 add_test(NAME large_checkpoint_ends COMMAND caf-chaos stops --venue binance --replay 51 --shrink 0)
