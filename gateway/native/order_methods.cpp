@@ -262,18 +262,51 @@ bool goes_without_lease(const native_call& call, bool is_protective) {
   return is_protective && call.context().inputs.strategies->is_current();
 }
 
-/// Gives a stop that follows its position the first amount. False: the call is answered.
-[[gnu::noinline]] bool size_to_position(native_call& call, const std::string& pool, session::place_order& order) {
+/// The first amount of a stop that follows its position. Zero or less: it would close nothing.
+numeric first_amount(const native_call& call, const std::string& pool, const session::place_order& order) {
   const auto stream = call.context().stream();
   const auto size = stream ? stream->position_of(call.key().name, pool, order.instrument) : numeric{};
-  order.amount = order.side == venues::side::sell ? size : -size;
-  if (const auto known = order.amount > numeric{} ? std::nullopt : order_in(call, pool, order.id)) // it is repeated
-    order.amount = known->terms.amount;
-  if (order.amount <= numeric{})
+  const auto amount = order.side == venues::side::sell ? size : -size;
+  const auto known = amount > numeric{} ? std::nullopt : order_in(call, pool, order.id); // it is repeated
+  return known ? known->terms.amount : amount;
+}
+
+void send_order(native_call& call, const std::string& pool, session::place_order order, milliseconds timeout,
+                bool may_repeat) {
+  if (!renews_lease(call) && !goes_without_lease(call, order.is_protective))
+    return refuse_without_lease(call, timeout);
+  if (!order.reduce_only && !is_fresh(call))
+    return;
+  order.is_early = call.state->is_early && !call.socket->is_standby(); // only the log knows that the lease goes on
+  order.id_use = may_repeat ? order.id_use : session::id_use::first;
+  if (order.reduce_only && may_repeat && call.socket->may_be_left()) // another node may have sent it by now
+    order.id_use = session::id_use::repeat;
+  order.origin.key = call.key().name;
+  order.origin.lease = order.is_protective || CAFNODE_MUTANT(order_without_lease) ? 0 : call.state->lease;
+  auto done = answering(call, pool, order.id, order.instrument);
+  call.context().orders.place(pool, std::move(order), timeout, std::move(done));
+}
+
+/// A client with early events hears of its first fill before the log does, and may ask for the stop at once.
+[[gnu::noinline]] void send_sized_to_position(native_call& call, const std::string& pool, session::place_order order,
+                                              milliseconds timeout, bool may_repeat) {
+  constexpr milliseconds fill_patience{2000};
+  auto& context = call.context();
+  auto send = [call, pool, order, timeout, may_repeat](bool) mutable {
+    if (!call.socket->key())
+      return call.refuse(refusal_reason::not_permitted, "the login has ended: nothing was sent");
+    order.amount = first_amount(call, pool, order);
+    if (order.amount > numeric{})
+      return send_order(call, pool, std::move(order), timeout, may_repeat);
+    const auto size = order.side == venues::side::sell ? order.amount : -order.amount;
     call.refuse(refusal_reason::not_reducing,
                 fmt::format("the key holds {} {} in {}, which this stop would not close: place it after the first fill",
                             size.to_string(), order.instrument, pool));
-  return order.amount > numeric{};
+  };
+  const auto is_decided = [call, pool, order] {
+    return !call.state->is_early || !call.socket->key() || first_amount(call, pool, order) > numeric{};
+  };
+  context.waits.add(wait_table::next_tick, is_decided, context.loop.now() + std::min(timeout, fill_patience), send);
 }
 
 void place(native_call& call) {
@@ -292,20 +325,9 @@ void place(native_call& call) {
     order.partner = orders::keyed_id(order.partner, call.key().name);
   const auto pool =
       may_repeat || is_paired ? pool_with(call, named, is_paired ? order.partner : order.id) : call.pool(named);
-  if (!pool || (order.follows_position && !size_to_position(call, pool->name, order)))
-    return;
-  if (!renews_lease(call) && !goes_without_lease(call, order.is_protective))
-    return refuse_without_lease(call, timeout);
-  if (!order.reduce_only && !is_fresh(call))
-    return;
-  order.is_early = call.state->is_early && !call.socket->is_standby(); // only the log knows that the lease goes on
-  order.id_use = may_repeat ? order.id_use : session::id_use::first;
-  if (order.reduce_only && may_repeat && call.socket->may_be_left()) // another node may have sent it by now
-    order.id_use = session::id_use::repeat;
-  order.origin.key = call.key().name;
-  order.origin.lease = order.is_protective || CAFNODE_MUTANT(order_without_lease) ? 0 : call.state->lease;
-  auto done = answering(call, pool->name, order.id, order.instrument);
-  entry.place(pool->name, std::move(order), timeout, std::move(done));
+  if (pool)
+    (order.follows_position ? send_sized_to_position : send_order)(call, pool->name, std::move(order), timeout,
+                                                                   may_repeat);
 }
 
 void edit(native_call& call) {

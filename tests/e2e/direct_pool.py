@@ -113,6 +113,19 @@ async def early_events_come_before_the_numbered_ones(binaries):
         expect(reasons - {None} == {"halted"}, f"the early reasons of a halt are {reasons}")
 
 
+async def a_stop_follows_a_fill_that_the_log_lacks(binaries):
+    """The stop is sent first, so that the log surely lacks the fill."""
+    with trading_nodes(binaries, changes=DIRECT) as nodes:
+        url, secret = nodes.url(home_of(nodes)), nodes.key("bot")
+        guard, taker = [await Socket.open(url, "bot", secret, lease_ms=30_000, early=True) for _ in range(2)]
+        await taker.place("warm")
+        stop = asyncio.ensure_future(guard.place("stop", None, "position", "sell", trigger_price=30_000,
+                                                 protective=True))
+        await asyncio.sleep(0.1)
+        await taker.place("entry", None, type="market")
+        expect((await stop)["amount"] == "10", f"the stop is {stop}")
+
+
 async def a_fill_is_told_early_at_another_node(binaries):
     with trading_nodes(binaries, changes=DIRECT) as nodes:
         away = next(name for name in ALL if name != home_of(nodes))
@@ -454,6 +467,6 @@ if __name__ == "__main__":
                                 a_filled_order_is_repeated_without_a_wait,
                                 a_client_that_has_gone_to_the_home_leaves_no_order_behind,
                                 a_client_that_closes_at_a_dead_node_leaves_no_order_behind,
-                                a_home_that_thaws_cancels_nothing,
+                                a_home_that_thaws_cancels_nothing, a_stop_follows_a_fill_that_the_log_lacks,
                                 exits_wait_for_the_rate_where_other_orders_are_refused,
                                 a_client_that_follows_its_home_repeats_no_new_order])
