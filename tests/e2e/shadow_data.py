@@ -97,8 +97,12 @@ async def floods_cost_their_sender_alone(nodes):
     # More made-up channels than a node reads, on sockets that stay.
     hoarders = [await Socket.open(nodes) for _ in range(9)]
     for number, each in enumerate(hoarders):
-        taken = await each.subscribe(*(f"deribit_price_index.x{number}_{at}" for at in range(600)))
-        expect(len(taken) <= 500, f"one socket has {len(taken)} subscriptions")
+        await each.subscribe(*(f"deribit_price_index.x{number}_{at}" for at in range(600)))
+    collector, taken = await Socket.open(nodes, "collector", nodes.key("collector")), []
+    for first in range(0, 12_500, 500):
+        taken += await collector.subscribe(*(f"user.orders.X-{first + at}.raw" for at in range(500)))
+        await asyncio.sleep(0.6)  # within the socket's rate
+    expect(len(taken) == 12_000, f"one socket has {len(taken)} subscriptions")
     deadline = time.monotonic() + 10
     while not await bot.subscribe(BOOK):
         expect(time.monotonic() < deadline, "channels that do not exist keep out one that does")
