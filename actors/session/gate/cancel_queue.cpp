@@ -300,7 +300,7 @@ void cancel_queue::serve_relayed() {
     const auto one = relayed_[place].lock();
     if (one && !can_cancel(core_)) {
       one->result = cancel_result::failed;
-    } else if (one && in_flight_.awaits_relayed(one->label)) { // a stalled exchange would count both at once
+    } else if (one && in_flight_.awaits_cancel(one->label)) { // a stalled exchange would count both at once
       one->result = cancel_result::no_room;
     } else if (one) {
       if (!has_room())

@@ -352,9 +352,9 @@ void in_flight_table::settle_unsent(entry one, refusal_reason reason, const std:
   finish(one, refusal_of(reason, why + ": nothing was sent"));
 }
 
-bool in_flight_table::awaits_relayed(std::string_view label) const {
-  return has(kind::cancel, 0) && std::ranges::any_of(open_, [label](const auto& each) {
-           return each.second.what.intent == 0 && each.second.what.label == label;
+bool in_flight_table::awaits_cancel(std::string_view label) const {
+  return cancels_ != 0 && std::ranges::any_of(open_, [label](const auto& each) {
+           return each.second.what.kind == kind::cancel && each.second.left && each.second.what.label == label;
          });
 }
 

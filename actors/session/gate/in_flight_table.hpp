@@ -54,8 +54,8 @@ public:
 
   [[nodiscard]] bool has(kind what, std::uint64_t intent) const { return by_order_.contains({what, intent}); }
 
-  /// Whether a relayed cancel of that order is unanswered.
-  [[nodiscard]] bool awaits_relayed(std::string_view label) const;
+  /// Whether a cancel of that order has left and is unanswered, be it the owner's or a relayed one.
+  [[nodiscard]] bool awaits_cancel(std::string_view label) const;
 
   [[nodiscard]] std::size_t cancel_count() const noexcept { return cancels_; }
 
