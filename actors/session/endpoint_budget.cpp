@@ -51,13 +51,21 @@ void endpoint_budget::share(std::uint32_t permille, base::time_point now, bool r
   rounds_up_ = rounds_up;
   if (permille > share_) {
     const auto is_settled = [&](const rule_state& each) { return now >= grown_at_ + each.rule.window; };
-    share_before_ = std::ranges::all_of(rules_, is_settled) ? share_ : share_before_;
+    share_before_ = !growth_awaits_answer_ && std::ranges::all_of(rules_, is_settled) ? share_ : share_before_;
     grown_at_ = now;
+    growth_awaits_answer_ = has_unanswered_cancels();
   }
   share_ = permille;
   share_before_ = std::min(share_before_, share_);
   for (auto& each : rules_)
     each.told_share = std::min(each.told_share, share_);
+}
+
+bool endpoint_budget::has_unanswered_cancels() const {
+  return std::ranges::any_of(rules_, [](const rule_state& state) {
+    return (state.rule.endpoints & venues::endpoint_cancel) != 0 &&
+           std::ranges::any_of(state.windows, [](const auto& held) { return held.second.unanswered != 0; });
+  });
 }
 
 bool endpoint_budget::counts(const charge& what) const noexcept {
@@ -73,7 +81,10 @@ std::int64_t endpoint_budget::slots(const rule_state& of, base::time_point now) 
     if (of.rule.window > short_window_max)
       usable += (share_ - usable) * (now - grown_at_) / of.rule.window;
   }
-  return std::max<std::int64_t>(1, (limit * usable + (rounds_up_ ? 999 : 0)) / 1000);
+  const auto slots_of = [&](std::int64_t permille) {
+    return std::max<std::int64_t>(1, (limit * permille + (rounds_up_ ? 999 : 0)) / 1000);
+  };
+  return growth_awaits_answer_ ? std::min(slots_of(usable), slots_of(share_before_) + 1) : slots_of(usable);
 }
 
 base::duration endpoint_budget::wait_for(const rule_state& rule, window& held, std::int64_t room,
@@ -142,6 +153,7 @@ void endpoint_budget::unsent(const charge& what) {
 
 void endpoint_budget::answered(const charge& what, base::time_point now, base::time_point arrives_by) {
   unsent(what);
+  growth_awaits_answer_ = growth_awaits_answer_ && arrives_by != base::time_point{};
   for_each(what, [&](const rule_state& rule, window& held) {
     const auto counts_for = rule.rule.window + window_margin;
     const auto lost = [&] { return held.free_at.end() - std::ranges::upper_bound(held.free_at, now + counts_for); };

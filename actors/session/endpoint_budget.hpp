@@ -32,6 +32,8 @@ public:
   /// This node's part of each limit, in thousandths; one slot at least. What a share grows by is there one window
   /// later, since another node or process may just have used it. Where a window is long, it comes gradually, and all of
   /// it once the exchange has told what is left of that window.
+  /// If cancels are unanswered as it grows, those of the other node may be stalled too. It then grows by one slot only,
+  /// until the exchange answers.
   /// `rounds_up`: the account has a slot to spare for each other node.
   void share(std::uint32_t permille, base::time_point now, bool rounds_up = false);
 
@@ -51,8 +53,8 @@ public:
 
   void take(const charge& what);
 
-  /// `arrives_by`: it got no answer, and may arrive until then. Such requests never hold the last slot of a window,
-  /// which a marker or a reducing order may need.
+  /// `arrives_by`, unless it is the epoch: it got no answer, and may arrive until then. Such requests never hold the
+  /// last slot of a window, which a marker or a reducing order may need.
   void answered(const charge& what, base::time_point now, base::time_point arrives_by = {});
   void unsent(const charge& what);
 
@@ -76,6 +78,7 @@ private:
   };
 
   [[nodiscard]] static std::int64_t most_held(const rule_state& of, base::time_point now);
+  [[nodiscard]] bool has_unanswered_cancels() const;
   [[nodiscard]] std::int64_t slots(const rule_state& of, base::time_point now) const noexcept;
   [[nodiscard]] base::duration wait_for(const rule_state& rule, window& held, std::int64_t room,
                                         base::time_point now) const;
@@ -89,6 +92,7 @@ private:
   std::uint32_t share_before_ = 0; // counts until one window after `grown_at_`
   base::time_point grown_at_{};
   bool rounds_up_ = false;
+  bool growth_awaits_answer_ = false;
 };
 
 } // namespace cafnode::session

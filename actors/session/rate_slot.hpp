@@ -75,7 +75,7 @@ private:
   std::shared_ptr<rate_budget> budget_; // null: it holds none
   std::uint8_t endpoint_ = 0;
   std::string instrument_;
-  base::time_point deadline_{};
+  base::time_point deadline_ = base::time_point::min();
 };
 
 } // namespace cafnode::session

@@ -39,6 +39,20 @@ struct endpoint_rig {
 
 } // namespace
 
+SCENARIO("while cancels are unanswered, a share grows by one slot until the exchange answers") {
+  endpoint_rig rig;
+  rig.budget.share(500, rig.now);
+  CHECK(rig.burst(cancelling, false) == 4);
+  rig.budget.share(1000, rig.now);
+  rig.now += 2s;
+  CHECK(rig.burst(cancelling, false) == 1);
+  rig.budget.answered(cancelling, rig.now, base::time_point::min()); // it timed out
+  rig.now += 2s;
+  CHECK(rig.burst(cancelling, false) == 1);
+  rig.budget.answered(cancelling, rig.now);
+  CHECK(rig.burst(cancelling, false) == 3);
+}
+
 SCENARIO("each endpoint has a window of its own, so orders never take a cancel's slot") {
   endpoint_rig rig;
   CHECK(rig.burst(placing) == 8);
