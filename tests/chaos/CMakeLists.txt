@@ -109,10 +109,12 @@ add_test(NAME replaced_owner_tells_no_fill COMMAND caf-chaos pools --venue bybit
 add_test(NAME late_cancel_all_needs_no_master COMMAND caf-chaos pools --venue bybit --first 4100007 --seeds 1)
 add_test(NAME halt_ends_a_lost_stray COMMAND caf-chaos pools --venue okx --first 5100486 --seeds 1)
 add_test(NAME relayed_cancels_do_not_pile_up COMMAND caf-chaos stops --venue bybit --first 149 --seeds 1)
+add_test(NAME old_copy_tells_no_doubt COMMAND caf-chaos pools --venue bybit --first 696 --seeds 1)
 add_test(NAME delisting_at_one_node COMMAND caf-chaos accounts --first 89 --seeds 1)
 add_test(NAME push_keeps_the_pace_of_logins COMMAND caf-chaos pools --venue okx --first 5100421 --seeds 1)
 set_tests_properties(delisting_at_each_node replaced_owner_tells_no_fill late_cancel_all_needs_no_master
-                     delisting_at_one_node halt_ends_a_lost_stray relayed_cancels_do_not_pile_up push_keeps_the_pace_of_logins
+                     delisting_at_one_node halt_ends_a_lost_stray relayed_cancels_do_not_pile_up
+                     push_keeps_the_pace_of_logins old_copy_tells_no_doubt
   PROPERTIES LABELS chaos TIMEOUT 600)
 # A checkpoint has more pieces than there are entries between two. Endless checkpoints would leave the far node behind.
 add_test(NAME large_checkpoint_ends COMMAND caf-chaos stops --venue binance --replay 51 --shrink 0)

@@ -226,6 +226,9 @@ void order_router::place_known(job& one, const claim_row& claim, const session::
       at_.tables().connections.at(claim.connection).takes_orders())
     return send(one, claim.connection);
   auto answer = session::answer_again(*known, order);
+  // Other nodes may have shown the order's end long ago.
+  if (answer.outcome == session::outcome::in_doubt && !at_.has_lease())
+    return wait(one, std::string{no_master}, session::refusal_reason::not_master);
   answer.executor = claim.connection;
   if (answer.text.empty())
     return refuse("stands for an order that never came to be");
