@@ -137,11 +137,13 @@ void cancel_unlogged(aimed_script& script) {
   script.at_home(50ms, cancel);
 }
 
-/// The log has an order, but not that the exchange has refused it. Its strategy was told that.
+/// The log has an order, but not that the exchange has refused it. Its strategy was told that. The answer is only a
+/// little late, since a home that waits longer for the exchange tells nothing early.
 void refuse_unlogged(aimed_script& script) {
-  script.reject_orders(-400ms, 100ms);
-  script.fault_of_ms(-400ms, "exchange_delay", 380ms, 100ms);
-  script.at_home(-360ms, place);
+  script.bring_nodes_near();
+  script.reject_orders(-120ms, 120ms);
+  script.fault_of_ms(-120ms, "exchange_delay", 80ms, 120ms);
+  script.at_home(script.between(-110ms, -50ms), place);
   script.lose_home(350ms);
 }
 
