@@ -52,7 +52,9 @@ std::vector<std::string> ledger::verify() const {
     findings.emplace_back("the counts of orders that are open and in doubt");
   if (recounted.unwanted_ != unwanted_)
     findings.emplace_back("the index of unwanted orders");
-  if (recounted.numbers_by_key_ != numbers_by_key_)
+  auto keys_with_orders = numbers_by_key_;
+  std::erase_if(keys_with_orders, [](const auto& entry) { return entry.second.empty(); });
+  if (recounted.numbers_by_key_ != keys_with_orders)
     findings.emplace_back("the index of the keys' orders");
   if (!std::ranges::equal(recounted.ids_, ids_, {}, &decltype(ids_)::value_type::first,
                           &decltype(ids_)::value_type::first))
@@ -118,11 +120,8 @@ void ledger::shelve(std::uint64_t number) {
   const auto found = live_.find(number);
   const auto& one = found->second;
   unwanted_.erase(number);
-  if (const auto numbers = numbers_by_key_.find(one.origin.key); numbers != numbers_by_key_.end()) {
-    numbers->second.erase(number);
-    if (numbers->second.empty())
-      numbers_by_key_.erase(numbers);
-  }
+  if (const auto numbers = numbers_by_key_.find(one.origin.key); numbers != numbers_by_key_.end())
+    numbers->second.erase(number); // the set stays, which saves the key's next order an allocation
   for (const auto& each : one.attempts)
     for (auto [at, end] = order_ids_.equal_range(each.report.order_id); at != end;)
       at = at->second.intent == number ? order_ids_.erase(at) : std::next(at);
