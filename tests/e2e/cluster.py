@@ -22,7 +22,7 @@ def looks_from_anywhere(one):
     code, said = one.ask(TOKYO, "--node", FRANKFURT, "conn", "ls")
     expect(code == 0 and "prices" in said, f"another node's connections: {said}")
     code, said = one.ask(TOKYO, "--node", FRANKFURT, "conn", "close", "prices")
-    expect(code != 0 and "only be looked at" in said, f"another node was changed from here: {said}")
+    expect(code != 0 and "cannot be passed on to another node" in said, f"another node was changed from here: {said}")
     wait_for("six views of three links", lambda: one.ask(TOKYO, "link", "ls")[1].count("alive") == 6)
 
 
