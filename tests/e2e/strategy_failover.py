@@ -13,6 +13,8 @@ import tempfile
 import time
 from decimal import Decimal
 
+from websockets.exceptions import ConnectionClosed
+
 import shadow_client
 from direct_pool import DIRECT
 from gateway_rig import BTC, Socket, check_async, eventually, trading_nodes
@@ -312,10 +314,16 @@ async def a_thawed_node_drops_what_its_client_has_given_up(binaries):
                 await old.wire.send(json.dumps({"id": method, "method": f"order.{method}", "params": params}))
             await asyncio.sleep(1.5)  # the length of the freeze
             nodes.signal(frozen, signal.SIGCONT)
-            for _ in range(2):
-                while (answer := await old.receive()) is None:
-                    pass
-                expect("error" in answer and answer["error"]["data"]["reason"] == "expired", f"{answer}")
+            try:
+                for _ in range(2):
+                    while (answer := await old.receive()) is None:
+                        pass
+                    expect("error" in answer and answer["error"]["data"]["reason"] == "expired", f"{answer}")
+            except ConnectionClosed as closed:  # a slow node finds itself out of touch before it reads them
+                expect("lost touch with the cluster" in str(closed), f"the socket was closed: {closed}")
+            await asyncio.sleep(1)  # for requests that must not come
+            done = shadow_client.audit(nodes.market, "order_placed", "order_edited")
+            expect(len(done) == 1, f"the exchange has taken more than the first order: {done}")
 
 
 async def a_thawed_node_spares_newer_orders_from_an_old_cancel_all(binaries):
