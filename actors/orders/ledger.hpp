@@ -232,7 +232,7 @@ private:
   std::uint64_t last_ = 0;
   std::map<std::uint64_t, intent> live_;
   std::set<std::uint64_t> unwanted_;
-  std::map<std::string, std::set<std::uint64_t>, std::less<>> numbers_by_key_; // of the unsettled; no set is empty
+  std::map<std::string, std::set<std::uint64_t>, std::less<>> numbers_by_key_; // of the unsettled; empty sets stay
   ended_shelf ended_;
   edit_history edits_;
   leg_book legs_;
