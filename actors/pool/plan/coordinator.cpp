@@ -86,9 +86,11 @@ std::optional<command::assign> need_of(const pool_state& state, const lookout& s
   const bool reaches = node->reach_of(pool.exchange) != nullptr;
   const auto patience = (reaches ? start_max : dark_max) * (1U << std::min(sight.vain_moves, 5U)) +
                         (reaches && may_wait_for_fills(row) ? query_lag_max : 0s);
-  if (!row.said.is_live && seen.now - sight.active_at() >= patience && !waits_for_ban(seen, row))
-    return need(move_cause::failed, fmt::format("it does not become live on {}: {}", row.node, row.said.trouble), true);
-  return std::nullopt;
+  if (row.said.is_live || seen.now - sight.active_at() < patience || waits_for_ban(seen, row))
+    return std::nullopt;
+  const std::string_view guess = reaches ? "it is still connecting" : "its node does not reach the exchange";
+  const auto trouble = row.said.trouble.empty() ? guess : std::string_view{row.said.trouble};
+  return need(move_cause::failed, fmt::format("it does not become live on {}: {}", row.node, trouble), true);
 }
 
 /// By so much that the noise of the probes does not move a home to and fro.

@@ -35,6 +35,9 @@ bool lookout::look(const pool_tables& tables, const std::vector<linked_node>& li
   }));
   for (const auto& [name, row] : tables.connections) {
     look_at_connection(name, row);
+    if (const auto* owner = row_of(tables.nodes, row.node);
+        owner != nullptr && owner->reach_of(tables.spec_of(row).exchange) == nullptr)
+      connections.at(name).dark_at = now;
     // A move at the end of that wait could take it back to the node whose address was refused.
     if (auto& seen = connections.at(name);
         row.said.trouble.starts_with(session::inherited_wait_cause) && now - seen.since <= inherited_wait_max)
@@ -139,8 +142,10 @@ void lookout::look_at_connection(const std::string& name, const connection_row& 
     loser->calm_from =
         std::max({loser->calm_from, now + loser->returns.span(), has_failed ? now + calm_after_failure : now});
     seen.vain_moves += has_failed ? 1 : 0;
+    // The probe can be back before the log has the move that its failure has caused.
+    const bool was_dark = seen.dark_at != base::time_point{} && now - seen.dark_at <= node_lease;
     if (has_failed)
-      loser->setbacks[row.pool] = {now + calm_after_failure, name + ": " + row.why};
+      loser->setbacks[row.pool] = {now + calm_after_failure, name + ": " + row.why, was_dark};
   }
   if (auto* owner = row.said.is_live && (!seen.is_live || seen.epoch != row.epoch) ? row_of(nodes, row.node) : nullptr)
     owner->setbacks.erase(row.pool);

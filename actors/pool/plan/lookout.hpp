@@ -33,7 +33,7 @@ struct lookout {
   struct setback {
     base::time_point until{};
     std::string why;
-    bool was_dark = false; // its probe has missed the exchange since: the setback ends when the probe is back
+    bool was_dark = false; // its probe missed the exchange then or since: the setback ends when the probe is back
   };
 
   struct node_sight {
@@ -62,6 +62,7 @@ struct lookout {
     bool has_owner = false;
     proof_progress proof{};       // since `since`
     base::time_point rested_at{}; // when it was last seen to wait out a refusal that an earlier owner met
+    base::time_point dark_at{};   // when its owner's probe was last seen to miss the exchange
 
     /// When it last changed, or got further on its way to being live.
     [[nodiscard]] base::time_point active_at() const noexcept { return std::max({since, proof.last(), rested_at}); }

@@ -59,6 +59,23 @@ SCENARIO("a setback ends when the node finds the exchange again") {
   CHECK(rig.on("c1") == 1);
 }
 
+SCENARIO("a setback ends if the probe is back as the connection leaves") {
+  pool_rig rig;
+  rig.spec.count = 3;
+  rig.join({"a1", "b1", "c1"});
+  rig.pass(2s);
+  const auto reaches = std::exchange(rig.up.at("c1").reaches, {});
+  rig.say("c1", command::connection_report{"q-3", 1, false, true, false, ""});
+  for (int look = 0; look < 100 && rig.on("c1") != 0; ++look)
+    rig.pass(100ms);
+  REQUIRE(rig.on("c1") == 0);
+  CHECK(rig.state.tables().connections.at("q-3").why.ends_with("its node does not reach the exchange"));
+  REQUIRE(rig.seen.nodes.at("c1").setbacks.contains("q"));
+  rig.up.at("c1").reaches = reaches;
+  rig.pass(100ms);
+  CHECK(rig.seen.nodes.at("c1").setbacks.empty());
+}
+
 SCENARIO("a node is lost") {
   pool_rig rig;
   rig.spec.rules.node_max = 2;
