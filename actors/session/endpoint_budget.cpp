@@ -151,13 +151,17 @@ void endpoint_budget::unsent(const charge& what) {
   for_each(what, [](const rule_state&, window& held) { held.unanswered -= held.unanswered > 0 ? 1 : 0; });
 }
 
-void endpoint_budget::answered(const charge& what, base::time_point now, base::time_point arrives_by) {
+void endpoint_budget::answered(const charge& what, base::time_point now) {
+  growth_awaits_answer_ = false;
+  lost(what, now, now); // it has arrived by now
+}
+
+void endpoint_budget::lost(const charge& what, base::time_point now, base::time_point arrives_by) {
   unsent(what);
-  growth_awaits_answer_ = growth_awaits_answer_ && arrives_by != base::time_point{};
   for_each(what, [&](const rule_state& rule, window& held) {
     const auto counts_for = rule.rule.window + window_margin;
-    const auto lost = [&] { return held.free_at.end() - std::ranges::upper_bound(held.free_at, now + counts_for); };
-    const bool is_held = arrives_by > now && lost() + 1 < slots(rule, now) && !CAFNODE_MUTANT(lost_order_frees_slot);
+    const auto overdue = [&] { return held.free_at.end() - std::ranges::upper_bound(held.free_at, now + counts_for); };
+    const bool is_held = arrives_by > now && overdue() + 1 < slots(rule, now) && !CAFNODE_MUTANT(lost_order_frees_slot);
     add_in_order(held.free_at, (is_held ? arrives_by : now) + counts_for);
   });
   for (auto& each : rules_)

@@ -53,9 +53,10 @@ public:
 
   void take(const charge& what);
 
-  /// `arrives_by`, unless it is the epoch: it got no answer, and may arrive until then. Such requests never hold the
-  /// last slot of a window, which a marker or a reducing order may need.
-  void answered(const charge& what, base::time_point now, base::time_point arrives_by = {});
+  void answered(const charge& what, base::time_point now);
+  /// It got no answer, and may arrive until `arrives_by`. Such requests never hold the last slot of a window, which a
+  /// marker or a reducing order may need.
+  void lost(const charge& what, base::time_point now, base::time_point arrives_by);
   void unsent(const charge& what);
 
   /// Lowers a limit that the exchange says is lower, and gives up the slots that others of the account have used.

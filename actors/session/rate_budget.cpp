@@ -171,9 +171,13 @@ rate_budget::slot_answer rate_budget::take_slot(const charge& what, base::time_p
   return {wait == base::duration{}, wait, wait > base::duration{} && slots.waits_for_instrument(what, latest_)};
 }
 
-void rate_budget::free_slot(const charge& what, bool was_sent, base::time_point now, base::time_point arrives_by) {
+void rate_budget::free_slot(const charge& what, bool was_sent, base::time_point now) {
   auto& slots = slots_of(what.endpoint);
-  was_sent ? slots.answered(what, latest(now), arrives_by) : slots.unsent(what);
+  was_sent ? slots.answered(what, latest(now)) : slots.unsent(what);
+}
+
+void rate_budget::free_lost_slot(const charge& what, base::time_point now, base::time_point arrives_by) {
+  slots_of(what.endpoint).lost(what, latest(now), arrives_by);
 }
 
 void rate_budget::correct(const venues::rate_reported& told, base::time_point now) {

@@ -95,7 +95,8 @@ public:
 
   /// Takes a slot of the rules that count this request, if there are any: see endpoint_budget.
   [[nodiscard]] slot_answer take_slot(const charge& what, base::time_point now);
-  void free_slot(const charge& what, bool was_sent, base::time_point now, base::time_point arrives_by = {});
+  void free_slot(const charge& what, bool was_sent, base::time_point now);
+  void free_lost_slot(const charge& what, base::time_point now, base::time_point arrives_by);
   void correct(const venues::rate_reported& told, base::time_point now);
   void use_rules(std::vector<venues::rate_rule> rules);
 

@@ -35,7 +35,7 @@ public:
     if (budget_)
       orders::post_to_trading_thread(
           [budget = budget_, endpoint = endpoint_, instrument = instrument_, until = deadline_] {
-            budget->free_slot({endpoint, instrument}, true, {}, until);
+            budget->free_lost_slot({endpoint, instrument}, {}, until);
           });
   }
 
@@ -55,7 +55,7 @@ public:
   /// It got no answer, and may still be on its way.
   void lost(base::time_point now) {
     if (const auto budget = std::exchange(budget_, nullptr))
-      budget->free_slot({endpoint_, instrument_}, true, now, deadline_);
+      budget->free_lost_slot({endpoint_, instrument_}, now, deadline_);
   }
 
   /// It is lost if `failure` is one that the exchange has not told, and answered otherwise. Null: it did not fail.
@@ -75,7 +75,7 @@ private:
   std::shared_ptr<rate_budget> budget_; // null: it holds none
   std::uint8_t endpoint_ = 0;
   std::string instrument_;
-  base::time_point deadline_ = base::time_point::min();
+  base::time_point deadline_{};
 };
 
 } // namespace cafnode::session

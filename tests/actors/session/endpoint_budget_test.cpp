@@ -46,7 +46,7 @@ SCENARIO("while cancels are unanswered, a share grows by one slot until the exch
   rig.budget.share(1000, rig.now);
   rig.now += 2s;
   CHECK(rig.burst(cancelling, false) == 1);
-  rig.budget.answered(cancelling, rig.now, base::time_point::min()); // it timed out
+  rig.budget.lost(cancelling, rig.now, {});
   rig.now += 2s;
   CHECK(rig.burst(cancelling, false) == 1);
   rig.budget.answered(cancelling, rig.now);
@@ -82,7 +82,7 @@ SCENARIO("orders without an answer hold all slots but one until a window after t
   endpoint_rig rig;
   REQUIRE(rig.burst(placing, false) == 8);
   for (int lost = 0; lost < 8; ++lost)
-    rig.budget.answered(placing, rig.now, rig.now + 3s);
+    rig.budget.lost(placing, rig.now, rig.now + 3s);
   CHECK(rig.burst(placing) == 0);
   for (int second = 1; second <= 3; ++second) {
     rig.now += 1100ms;
