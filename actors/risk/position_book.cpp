@@ -49,6 +49,10 @@ bool position_book::knows(const command::position_moved& what) const {
   return std::ranges::any_of(moves_, [&what](const move& each) { return is_same_move(each, what); });
 }
 
+std::int64_t position_book::remembered_since_ms() const noexcept {
+  return moves_.size() < moves_kept ? 0 : moves_.front().at_ms;
+}
+
 bool position_book::remember(const command::position_moved& what) {
   if (knows(what))
     return false;

@@ -82,6 +82,8 @@ public:
   };
 
   [[nodiscard]] bool knows(const command::position_moved& what) const;
+  /// Moves from before this time may have been taken and forgotten; 0: none has been forgotten.
+  [[nodiscard]] std::int64_t remembered_since_ms() const noexcept;
   /// False: it is known already.
   bool remember(const command::position_moved& what);
   /// False: there is no room for that holder.

@@ -297,17 +297,29 @@ void report_difference(const session_context& context, const orders::position_fi
 
 std::function<std::int64_t(const std::string&)> unwatched_times(const session_context& context, std::int64_t now_ms) {
   constexpr std::int64_t hour_ms = 3'600'000;
-  constexpr std::int64_t week_ms = hour_ms * 24 * 7;
+  const auto hour_ago_ms = now_ms - hour_ms;
+  const auto stream = context.outside.risk ? context.outside.risk->stream() : nullptr;
   std::map<std::string, std::int64_t> filled_ms;
-  if (const auto stream = context.outside.risk ? context.outside.risk->stream() : nullptr)
-    for (const auto& each : stream->fills(std::string_view{}))
-      if (const auto at_ms = each->fill->what.at_ms; at_ms != 0 && at_ms < now_ms - hour_ms) {
-        auto& latest_ms = filled_ms[each->order.terms.instrument];
-        latest_ms = std::max(latest_ms, at_ms);
-      }
-  return [filled_ms = std::move(filled_ms), now_ms](const std::string& instrument) {
+  std::int64_t ran_ms = 0; // an order can fill while no node runs, but it cannot be placed then
+  for (const auto& each : stream ? stream->fills(std::string_view{}) : std::vector<orders::shared_event>{})
+    if (const auto at_ms = each->fill->what.at_ms; at_ms != 0 && at_ms < hour_ago_ms) {
+      auto& latest_ms = filled_ms[each->order.terms.instrument];
+      latest_ms = std::max(latest_ms, at_ms);
+      ran_ms = std::max(ran_ms, std::min(each->order.created_ms, at_ms));
+    }
+  if (!filled_ms.empty()) // a trade that the rules have forgotten would be booked again
+    ran_ms = std::clamp(context.outside.risk->rules()->positions().remembered_since_ms(), ran_ms, hour_ago_ms);
+  const auto earliest_ms = std::min(ran_ms, now_ms - hour_ms * 24 * 7 + hour_ms); // exchanges list a week at once
+  // The fills of an old position may have left the stream.
+  if (!filled_ms.empty() && context.positions != nullptr)
+    context.positions->each_ledger([&](const orders::ledger& ledger) {
+      for (const auto& [instrument, size] : ledger.sums().all())
+        if (!size.is_zero())
+          filled_ms.try_emplace(instrument, ran_ms);
+    });
+  return [filled_ms = std::move(filled_ms), hour_ago_ms, earliest_ms](const std::string& instrument) {
     const auto filled = filled_ms.find(instrument);
-    return filled == filled_ms.end() ? now_ms - hour_ms : std::max(filled->second, now_ms - week_ms + hour_ms);
+    return filled == filled_ms.end() ? hour_ago_ms : std::max(filled->second, earliest_ms);
   };
 }
 

@@ -216,6 +216,21 @@ async def a_liquidation_is_told_and_restricts_until_the_position_is_set(binaries
         expect([(each["position"], each["certain"]) for each in usage] == [("0", True)], f"a restart has {usage}")
 
 
+@scenario(needs=is_liquidated)
+async def a_liquidation_is_found_after_the_cluster_was_down_for_weeks(binaries, venue):
+    with trading(binaries, venue, is_cluster=True) as (rig, market):
+        socket = await rig.strategy("maker", f"--max-position {2 * venue.lot}")
+        await socket.call("orders.subscribe")
+        await place(socket, venue, "long", None, 2)
+        await socket.notice("fill")
+        for name in rig.names:
+            rig.kill(name)
+        market.fault("liquidate")
+        market.fault("clock_offset", params={"ms": 20 * 24 * 3_600_000})
+        rig.start_all()
+        await eventually("the liquidation is found", lambda: "liquidation" in str(rig.events("position_uncertain")))
+
+
 @scenario(needs=lambda venue: is_liquidated(venue) and venue.simulator != "deribit")  # its settlement is no trade
 async def a_settlement_reaches_the_strategy_and_the_operator(binaries, venue):
     with prepared(binaries, venue) as (rig, market):
