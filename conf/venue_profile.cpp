@@ -3,6 +3,8 @@
 #include "runtime/base/spelling.hpp"
 #include "runtime/base/symbol_text.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 
@@ -298,6 +300,12 @@ std::string_view market_of(const exchange_config& exchange) noexcept {
 
 bool has_isolated_margin(const exchange_config& exchange) noexcept {
   return exchange.venue == venue::okx && exchange.okx.trade_mode == okx_trade_mode::isolated;
+}
+
+std::string market_text(const exchange_config& exchange) {
+  const auto market = market_of(exchange);
+  return fmt::format("{}{}{}{}", word_of(exchange.venue), market.empty() ? "" : " ", market,
+                     has_isolated_margin(exchange) ? ", isolated margin" : "");
 }
 
 host_override endpoint_of(const exchange_config& exchange, std::string_view name) {

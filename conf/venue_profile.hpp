@@ -82,6 +82,9 @@ void derive_defaults(exchange_config& exchange, const std::set<std::string_view>
 /// Whether its orders change other positions than those of the account's cross margin.
 [[nodiscard]] bool has_isolated_margin(const exchange_config& exchange) noexcept;
 
+/// As in "bybit linear" or "okx swap, isolated margin". Journals store it.
+[[nodiscard]] std::string market_text(const exchange_config& exchange);
+
 inline constexpr std::string_view rest_endpoint = "rest";
 
 /// Where the lane of this name, or `rest_endpoint`, is dialled. The port is never 0.

@@ -194,6 +194,7 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
       return wrong;
     return lacks ? lacks : why_no_start(begun, wanted);
   };
+  outside.last_market = [records = inputs.records](const std::string& pool) { return noted_market_of(*records, pool); };
   outside.use = [set_drain = inputs.set_drain, sight, records = inputs.records,
                  alerts = std::weak_ptr{sight->alerts}](const conf::node_config& wanted) {
     note_markets(*records, wanted);

@@ -25,13 +25,6 @@ std::string pools_note(std::string_view exchange) {
   return fmt::format("market of the pools of {}", exchange);
 }
 
-/// As in "bybit linear" or "okx swap, isolated margin".
-std::string market_text(const conf::exchange_config& exchange) {
-  const auto market = conf::market_of(exchange);
-  return fmt::format("{}{}{}{}", conf::word_of(exchange.venue), market.empty() ? "" : " ", market,
-                     conf::has_isolated_margin(exchange) ? ", isolated margin" : "");
-}
-
 /// Another margin mode mixes no names, and shows as a position that differs. So a mere doubt bars no start for it.
 std::string without_margin_mode(const std::string& market) {
   return market.substr(0, market.find(','));
@@ -45,7 +38,7 @@ noted_market read_note(const orders::order_records& records, const std::string& 
 
 void write_note(orders::order_records& records, const std::string& name, const conf::exchange_config& exchange) {
   const auto before = records.note(name);
-  const auto text = exchange.name + "\n" + market_text(exchange);
+  const auto text = exchange.name + "\n" + conf::market_text(exchange);
   if (text != before && !(before.empty() && conf::market_of(exchange).empty()))
     records.write_note(name, text);
 }
@@ -76,6 +69,10 @@ void note_markets(orders::order_records& records, const conf::node_config& confi
   });
 }
 
+std::string noted_market_of(const orders::order_records& records, const std::string& connection) {
+  return orders::on_trading_thread([&] { return read_note(records, connection_note(connection)).market; });
+}
+
 std::optional<std::string> why_positions_would_mix(const orders::order_records& records,
                                                    const conf::node_config& wanted) {
   return orders::on_trading_thread([&]() -> std::optional<std::string> {
@@ -87,11 +84,11 @@ std::optional<std::string> why_positions_would_mix(const orders::order_records& 
         continue;
       // A connection of another name takes over the positions of its entry's account.
       for (const auto& exchange : wanted.exchanges)
-        if (market_text(exchange) != noted.market &&
+        if (conf::market_text(exchange) != noted.market &&
             (exchange.name == noted.exchange || has_connection(exchange, name)))
           return fmt::format("the connection {} has a position in {}, which would be taken for one in {}: close it "
                              "first, or give the exchange entry {} and its connections new names",
-                             name, noted.market, market_text(exchange), exchange.name);
+                             name, noted.market, conf::market_text(exchange), exchange.name);
     }
     return std::nullopt;
   });
@@ -102,10 +99,11 @@ std::optional<std::string> why_pools_could_mix(const orders::order_records& reco
     for (const auto& entry : exchange.connections)
       for (const auto& note : {connection_note(entry.name), pools_note(exchange.name)})
         if (const auto noted = entry.is_pool ? read_note(records, note) : noted_market{};
-            !noted.market.empty() && without_margin_mode(noted.market) != without_margin_mode(market_text(exchange)))
+            !noted.market.empty() &&
+            without_margin_mode(noted.market) != without_margin_mode(conf::market_text(exchange)))
           return fmt::format("the pool {} may have a position in {}, which would be taken for one in {}: start with "
                              "the old file and push the change, or give the exchange entry {} and its pools new names",
-                             entry.name, noted.market, market_text(exchange), exchange.name);
+                             entry.name, noted.market, conf::market_text(exchange), exchange.name);
   return std::nullopt;
 }
 

@@ -17,6 +17,9 @@ namespace cafnode::node {
 /// Call it when this configuration begins to run.
 void note_markets(orders::order_records& records, const conf::node_config& config);
 
+/// The conf::market_text with which that pool or connection last ran here; empty: none is noted.
+[[nodiscard]] std::string noted_market_of(const orders::order_records& records, const std::string& connection);
+
 /// Why `wanted` would take a position of one of the node's own connections to another market; none: it would not.
 [[nodiscard]] std::optional<std::string> why_positions_would_mix(const orders::order_records& records,
                                                                  const conf::node_config& wanted);

@@ -48,6 +48,7 @@ struct config_outside {
   std::function<void(const conf::node_config& wanted)> want_egress{};
   std::function<std::string()> egress_trouble{};
   std::shared_ptr<supervision::tuning_registry> tunings{}; // null: the supervisors keep to their plans
+  market_lookup last_market{};                             // may be empty
 };
 
 /// What the node has begun with.
@@ -165,7 +166,7 @@ private:
   version_entry version_;
   std::uint64_t epoch_ = 1;
   tree_change tree_;
-  pool_updater pools_{*this, outside_.pools};
+  pool_updater pools_{*this, outside_.pools, outside_.last_market};
   std::optional<push> push_;
   std::optional<config_plan> torn_; // what could not be taken back: tried again
   std::optional<unwritten> unwritten_;

@@ -60,6 +60,9 @@ enum class pool_effect : std::uint8_t {
 
 [[nodiscard]] std::string_view to_string(pool_effect effect) noexcept;
 
+/// Gives the conf::market_text with which a pool last ran on this node; empty: it is not known.
+using market_lookup = std::function<std::string(const std::string& pool)>;
+
 struct planned_pool {
   std::string name;
   pool_effect effect = pool_effect::change;

@@ -1,6 +1,7 @@
 #include "control/push/pool_planner.hpp"
 
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/order_records.hpp"
 #include "actors/pool/plan/coordinator.hpp"
 #include "actors/pool/plan/hedge_plan.hpp"
 #include "conf/venue_profile.hpp"
@@ -48,18 +49,19 @@ pool_effect effect_of(const pool_offer* before, const pool_offer* after) {
              : pool_effect::change;
 }
 
+std::string market_of(const pool_offer& offer) {
+  return conf::market_text(*offer.each.exchange);
+}
+
 /// Whether its orders or positions would be taken for those of another exchange or market, where names mean other
 /// things.
 bool takes_books_elsewhere(const pool_offer& before, const pool_offer& after, const pool::pool_state& state) {
-  const auto market = [](const pool_offer& of) {
-    const auto& exchange = *of.each.exchange;
-    return std::tuple{exchange.venue, conf::market_of(exchange), conf::has_isolated_margin(exchange)};
-  };
   const auto has_any = [](const orders::ledger& book) {
     return !book.live().empty() ||
            std::ranges::any_of(book.sums().all(), [](const auto& each) { return !each.second.is_zero(); });
   };
-  return market(before) != market(after) && std::ranges::any_of(state.tables().connections, [&](const auto& each) {
+  return market_of(before) != market_of(after) &&
+         std::ranges::any_of(state.tables().connections, [&](const auto& each) {
            return each.second.pool == before.spec.name && state.ledger(each.first)->read(has_any);
          });
 }
@@ -68,6 +70,25 @@ std::string other_market_text(const std::string& pool) {
   return fmt::format("the pool {} would take its orders and positions to another venue or category, or to another "
                      "margin mode: add an exchange entry and a pool of other names for that",
                      pool);
+}
+
+/// The log keeps the positions of a removed pool, and a pool of its name or exchange entry inherits them.
+std::string why_not_inherited(const pool_offer& wanted, const pool_comparison& offers, const pool::pool_state& state) {
+  const auto has_position = [](const auto& instrument) {
+    return std::ranges::any_of(instrument.second, [](const auto& row) { return !row.second.size().is_zero(); });
+  };
+  for (const auto& [name, row] : state.tables().pools) {
+    if (pool::find_offer(offers.before, name) != nullptr ||
+        (name != wanted.spec.name && row.spec.exchange != wanted.spec.exchange))
+      continue;
+    const auto market = offers.last_market ? offers.last_market(name) : std::string{};
+    if (!market.empty() && market != market_of(wanted) &&
+        std::ranges::any_of(state.records()->positions().rows_of(name), has_position))
+      return fmt::format("the removed pool {} has a position in {}, which would be taken for one in {}: add an "
+                         "exchange entry and a pool of other names for that",
+                         name, market, market_of(wanted));
+  }
+  return {};
 }
 
 planned_pool plan_pool(const pool_offer* before, const pool_offer* after, const pool::pool_state& state,
@@ -117,6 +138,8 @@ std::vector<planned_pool> plan_pools(const pool_comparison& offers, const pool::
           return heir.spec.exchange == before->spec.exchange && takes_books_elsewhere(*before, heir, state);
         }))
       planned.obstacle = other_market_text(planned.name);
+    if (after != nullptr && planned.obstacle.empty() && (before == nullptr || market_of(*before) != market_of(*after)))
+      planned.obstacle = why_not_inherited(*after, offers, state);
     if (before != nullptr && after != nullptr && abandons_cancel_timer(*before->each.exchange, *after->each.exchange))
       planned.why.emplace_back("but the cancel timer fires once more: its orders are placed again, and lose their "
                                "queue positions");

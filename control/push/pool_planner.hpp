@@ -14,6 +14,7 @@ struct pool_comparison {
   const std::vector<pool::pool_offer>& before;
   const std::vector<pool::pool_offer>& after;
   const std::vector<conf::change>& changes; // between the configurations that they are of
+  market_lookup last_market{};              // for pools that were removed earlier; may be empty
 };
 
 /// What other offers do to each pool on `node`. Pools that stay as they are are left out. Pure.

@@ -62,7 +62,7 @@ base::result<pool_updater::offers, std::string> pool_updater::plan(config_plan& 
     return base::failure{read.fault()};
   auto after = pool::with_ids_of(std::move(read).value(), before->offers);
   plan.pools = board_->read([&](const pool::pool_picture& picture) {
-    const pool_comparison offers{before->offers, after, plan.pool_changes};
+    const pool_comparison offers{before->offers, after, plan.pool_changes, last_market_};
     auto pools = plan_pools(offers, picture.state, plan.node);
     for (auto& each : pools)
       if (each.obstacle.empty())

@@ -25,8 +25,8 @@ public:
   using offers = std::vector<pool::pool_offer>;
 
   /// `board` is null on a node that is in no cluster: its pools never run, and their changes wait for a restart.
-  pool_updater(process::process_base& self, std::shared_ptr<const pool::pool_board> board)
-      : self_{self}, board_{std::move(board)} {}
+  pool_updater(process::process_base& self, std::shared_ptr<const pool::pool_board> board, market_lookup last_market)
+      : self_{self}, board_{std::move(board)}, last_market_{std::move(last_market)} {}
 
   /// Adds what happens to each pool to `plan`, and gives the offers of `wanted`. The fault is a sentence.
   [[nodiscard]] base::result<offers, std::string> plan(config_plan& plan, const conf::node_config& running,
@@ -62,6 +62,7 @@ private:
 
   process::process_base& self_;
   std::shared_ptr<const pool::pool_board> board_;
+  market_lookup last_market_;
   std::optional<offers> before_; // none: the last change has left the pools alone
 };
 

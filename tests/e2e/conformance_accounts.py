@@ -177,6 +177,24 @@ def a_position_in_another_margin_mode_is_not_flat(binaries, venue):
 
 
 @scenario(needs=lambda venue: venue.entry.get("bybit") == {"category": "linear"})
+def a_removed_pool_does_not_return_in_another_category(binaries, venue):
+    def push(category, connections, code):
+        rig.exchange.update(bybit={"category": category}, connections=connections)
+        return " ".join(rig.ctl(f"config apply {rig.write('pushed.yaml', rig.config)} --cluster", code).split())
+
+    with trading(binaries, venue, is_cluster=True) as (rig, _):
+        pool = rig.exchange["connections"][0]
+        rig.place("long", None)
+        rig.wait_for_order("long", "filled", 1)
+        push("linear", [{"name": "public", "auth": {"method": "none"}}], 0)
+        for name in "orders", "renamed":
+            said = push("spot", [{**pool, "name": name}], 1)
+            expect("the removed pool orders has a position in bybit linear" in said, said)
+        push("linear", [pool], 0)
+        rig.wait_until_ready()
+
+
+@scenario(needs=lambda venue: venue.entry.get("bybit") == {"category": "linear"})
 def a_pool_does_not_start_in_another_category(binaries, venue):
     with trading(binaries, venue, is_cluster=True) as (rig, _):
         rig.exchange["bybit"] = {"category": "spot"}
