@@ -85,6 +85,7 @@ set_tests_properties(some_pools PROPERTIES LABELS chaos TIMEOUT 600)
 set_tests_properties(lives_of_pools pool_mutants lives lives_of_clusters lives_of_three lives_of_logs long_life
   PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 set_tests_properties(long_life PROPERTIES TIMEOUT 2400) # it has one process, beside sweeps that have one for each core
+set_tests_properties(pool_mutants PROPERTIES TIMEOUT 3600) # some 6,000 runs
 add_test(NAME some_etcd COMMAND caf-chaos etcd --seeds 20)
 add_test(NAME etcd_claim_not_seen COMMAND caf-chaos etcd --first 661 --seeds 1)
 add_test(NAME halted_before_its_entry COMMAND caf-chaos etcd --first 47 --seeds 1)
