@@ -14,7 +14,7 @@ namespace cafnode::chaos {
 /// returns.
 class proxy_shim {
 public:
-  /// The fault says which address cannot be had.
+  /// The fault says which address cannot be bound.
   [[nodiscard]] static base::result<std::unique_ptr<proxy_shim>, std::string>
   open(const std::vector<std::string>& names, const socks_access& access);
 

@@ -49,7 +49,7 @@ enum class strategy_act : std::uint8_t {
   cancel,
   fill,  // the market trades with any open order
   hang,  // for `lasts`; then it trades on under the lease that it had
-  die,   // without a word
+  die,   // with no logout
   leave, // it releases its lease
   start, // a new session, if it has died or left
   move,  // to another node

@@ -30,7 +30,7 @@ public:
   [[nodiscard]] task<outcome<done>> start();
   /// Logs out, so that the orders are cancelled at once.
   [[nodiscard]] task<void> stop();
-  /// Ends without a word to the nodes. Requests fail with `why`, unless there is an earlier failure.
+  /// Ends without telling the nodes. Requests fail with `why`, unless there is an earlier failure.
   void fail(error why);
 
   /// Tries until there is an outcome, or the time is over.

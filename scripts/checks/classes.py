@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A new class has at most 30 methods, and one source file defines them. A new source continues no older class.
 
-No two headers define a type of one name: the linker would mix their code without a word.
+No two headers define a type of one name: the linker would silently mix their code.
 """
 import collections
 import pathlib

@@ -136,7 +136,7 @@ class Site:
 
 
 def main(story):
-    """Runs `story` with a Site, in namespaces of its own. Ends with 77 where those cannot be had."""
+    """Runs `story` with a Site, in namespaces of its own. Ends with 77 where it cannot create them."""
     if os.getpid() != 1 or sys.argv[2:] != ["inside"]:
         probe = "ip link add one type bridge; ip link add two type veth; nft add table ip t; setpriv --reuid=4001 true"
         if subprocess.run([*ALONE, "sh", "-ec", probe], check=False).returncode != 0:

@@ -83,7 +83,7 @@ void handshake::on_event(const frame_head& head) {
   finish_if_done();
 }
 
-/// A subscription that is sent before the login's answer may be dropped without a word.
+/// A subscription that is sent before the login's answer may be dropped silently.
 void handshake::on_logged_in() {
   link_.out().emit(venues::stage_reached{venues::stage::subscribing});
   if (!link_.trades()) {

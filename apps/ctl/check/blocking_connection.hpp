@@ -48,7 +48,7 @@ public:
   /// Drops what there is, dials, and waits until the machine takes requests. False: see `end`.
   [[nodiscard]] bool open(venues::machine_config config, base::duration within);
 
-  /// Closes the sockets without a word.
+  /// Closes the sockets, and sends nothing first.
   void drop() { runner_.reset(); }
 
   [[nodiscard]] bool is_ready() { return runner_ && (*runner_)->is_ready(); }

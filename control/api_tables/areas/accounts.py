@@ -151,7 +151,7 @@ AREA = Area("Accounts", (
           "Halts a key, a pool or all, cancels their orders and closes their positions.", {200: FLATTEN_RESULT},
           query=(TIMEOUT,), body=FLATTEN_REQUEST,
           notes="Give exactly one of `key`, `pool` and `all`. The status is 200 also if something is left: read "
-                "`flat`. Without a master the status is 503 or 504, and only this node has halted and closes. See "
+                "`flat`. Without a master the status is 409 or 504, and only this node has halted and closes. See "
                 "[Flatten](../guides/losses.md#flatten)."),
     Route("POST /api/v1/leverage", "trade", "get_from_gateway", "Sets the leverage of an instrument.",
           {200: LEVERAGE}, query=(IGNORED_TIMEOUT,), body=LEVERAGE,
