@@ -272,6 +272,8 @@ foreach(venue IN ITEMS bybit okx binance)
   set_tests_properties(some_${venue}_rare_pools PROPERTIES LABELS chaos TIMEOUT 600)
   set_tests_properties(${venue}_rare_pools PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 endforeach()
+add_test(NAME relayed_exit_refused_again COMMAND caf-chaos pools --venue bybit --first 7970039 --seeds 1)
+set_tests_properties(relayed_exit_refused_again PROPERTIES LABELS chaos TIMEOUT 300)
 
 file(GLOB recordings CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tests/frames/recordings/*.jsonl")
 foreach(recording IN LISTS recordings)

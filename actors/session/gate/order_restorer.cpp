@@ -216,6 +216,9 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
     core_.policy.unsent(at.steady);
     return core_.care.answered(task, {}, core_.book(), at);
   }
+  // The label may be the old one. Its proof of absence holds for a relayed copy too, so a refusal is final again.
+  if (const auto& tenure = core_.context.outside.tenure)
+    tenure->repeated_exits.erase(taken.label);
   const auto& which = one->latest();
   core_.context.notify(fact::order_again{taken.label, task.what.label, which.number, which.report.amount}, at, cause);
   auto done = [this, task = std::move(task), label = taken.label, edit = std::move(edit)](order_outcome said) mutable {
