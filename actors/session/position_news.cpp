@@ -307,6 +307,12 @@ std::function<std::int64_t(const std::string&)> unwatched_times(const session_co
       latest_ms = std::max(latest_ms, at_ms);
       ran_ms = std::max(ran_ms, std::min(each->order.created_ms, at_ms));
     }
+  if (const auto rules = context.outside.risk ? context.outside.risk->rules() : nullptr)
+    for (const auto& [name, row] : rules->positions().rows())
+      if (!row.correction.is_zero() && row.at_ms != 0 && row.at_ms < hour_ago_ms) { // it may have no fill
+        filled_ms.try_emplace(row.instrument, row.at_ms);
+        ran_ms = row.cause == position_cause::set ? std::max(ran_ms, row.at_ms) : ran_ms;
+      }
   if (!filled_ms.empty()) // a trade that the rules have forgotten would be booked again
     ran_ms = std::clamp(context.outside.risk->rules()->positions().remembered_since_ms(), ran_ms, hour_ago_ms);
   const auto earliest_ms = std::min(ran_ms, now_ms - hour_ms * 24 * 7 + hour_ms); // exchanges list a week at once

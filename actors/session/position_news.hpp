@@ -39,7 +39,7 @@ void report_keyless_fill(const session_context& context, const venues::fill_repo
 /// A fill of the connection's own cannot be counted at all.
 void report_uncounted_fill(const session_context& context, const venues::fill_report& fill);
 
-/// From when on no node may have watched an instrument: an hour ago, or our last fill before that. It is over a week
+/// From when on no node may have watched an instrument: an hour ago, or our last change before that. It is over a week
 /// ago only if nothing shows that a node has run since.
 [[nodiscard]] std::function<std::int64_t(const std::string&)> unwatched_times(const session_context& context,
                                                                               std::int64_t now_ms);

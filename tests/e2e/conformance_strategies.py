@@ -216,19 +216,34 @@ async def a_liquidation_is_told_and_restricts_until_the_position_is_set(binaries
         expect([(each["position"], each["certain"]) for each in usage] == [("0", True)], f"a restart has {usage}")
 
 
-@scenario(needs=is_liquidated)
-async def a_liquidation_is_found_after_the_cluster_was_down_for_weeks(binaries, venue):
+async def liquidate_during_outage(binaries, venue, liquidation_day, restart_day):
+    """The days count from the key's only fill."""
     with trading(binaries, venue, is_cluster=True) as (rig, market):
+        def go_to_day(day):
+            market.heal()
+            market.fault("clock_offset", params={"ms": day * 24 * 3_600_000})
         socket = await rig.strategy("maker", f"--max-position {2 * venue.lot}")
         await socket.call("orders.subscribe")
         await place(socket, venue, "long", None, 2)
         await socket.notice("fill")
         for name in rig.names:
             rig.kill(name)
+        go_to_day(liquidation_day)
         market.fault("liquidate")
-        market.fault("clock_offset", params={"ms": 20 * 24 * 3_600_000})
+        go_to_day(restart_day)
         rig.start_all()
-        await eventually("the liquidation is found", lambda: "liquidation" in str(rig.events("position_uncertain")))
+        await eventually("the liquidation is found", lambda: "liquidation" in str(rig.events("position_uncertain")),
+                         seconds=60)  # each week takes a question, and those are seconds apart
+
+
+@scenario(needs=is_liquidated)
+async def a_liquidation_is_found_after_the_cluster_was_down_for_weeks(binaries, venue):
+    await liquidate_during_outage(binaries, venue, 1, 20)
+
+
+@scenario(needs=lambda venue: venue.entry.get("bybit") == {"category": "linear"})
+async def a_recent_liquidation_is_found_first(binaries, venue):
+    await liquidate_during_outage(binaries, venue, 219, 220)
 
 
 @scenario(needs=lambda venue: is_liquidated(venue) and venue.simulator != "deribit")  # its settlement is no trade

@@ -102,7 +102,7 @@ void position_monitor::compare() {
   const auto credits = core_.context.config.query_credits;
   const bool may_ask =
       core_.is_live && token_ == 0 && (core_.context.awaits_positions || core_.context.spending.can_spare(credits, at));
-  if (core_.context.positions == nullptr || !may_ask || ask_search())
+  if (core_.context.positions == nullptr || !may_ask || ask_search(searches_))
     return;
   const auto pause =
       core_.context.positions->use_lag(std::chrono::milliseconds{core_.context.config.care.proof.lag_max_ms});
@@ -114,11 +114,14 @@ void position_monitor::compare() {
       timer_due_ = at + pause;
       timer_ = core_.self.after(pause, [this] { compare(); });
     }
+    if (!core_.context.awaits_positions)
+      ask_search(older_searches_);
     return;
   }
   if (refusals_.wait(*question, at) != base::duration{} || core_.policy.admit_query(credits, at) != gate_verdict::pass)
     return core_.context.positions->failed(key_of(core_), at);
   asked_ = *question;
+  asking_ = nullptr;
   token_ = core_.ask(*question);
 }
 
@@ -135,8 +138,8 @@ bool position_monitor::take(const order_news& news) {
   else if (failed != nullptr && orders::is_final_refusal(failed->disposition) &&
            refusals_.add(asked_, core_.now().steady))
     writer_.tell_refused_query({}, *failed);
-  if (std::exchange(is_searching_, false)) {
-    take_search(trades);
+  if (auto* searches = std::exchange(asking_, nullptr)) {
+    take_search(*searches, trades);
     return true;
   }
   if (sizes != nullptr && sizes->unreadable == 0) {
@@ -208,30 +211,38 @@ void position_monitor::search_outage(const orders::listed_positions& all) {
       add_search(instrument, std::max(since_ms, unwatched_since_ms(instrument)));
 }
 
+/// Exchanges list a week at once, and OKX and Binance keep three months.
 void position_monitor::add_search(const std::string& instrument, std::int64_t since_ms) {
-  if (!CAFNODE_MUTANT(liquidation_in_baseline))
-    searches_.add(instrument, since_ms);
+  constexpr std::int64_t hour_ms = 3'600'000;
+  constexpr std::int64_t day_ms = 24 * hour_ms;
+  if (CAFNODE_MUTANT(liquidation_in_baseline))
+    return;
+  const auto now_ms = core_.context.exchange.ms(core_.now());
+  const auto week_ago_ms = now_ms - 7 * day_ms + hour_ms;
+  searches_.add(instrument, std::max(since_ms, week_ago_ms));
+  if (since_ms < week_ago_ms - hour_ms)
+    older_searches_.add(instrument, std::max(since_ms, now_ms - 89 * day_ms));
 }
 
-bool position_monitor::ask_search() {
-  is_searching_ = !searches_.empty() && !core_.context.positions->is_at_it(key_of(core_));
-  if (!is_searching_)
+bool position_monitor::ask_search(trade_searches& searches) {
+  if (searches.empty() || core_.context.positions->is_at_it(key_of(core_)))
     return false;
   if (core_.policy.admit_query(core_.context.config.query_credits, core_.now().steady) == gate_verdict::pass) {
-    asked_ = searches_.next(core_.context.config.care.wide_lists);
+    asked_ = searches.next(core_.context.config.care.wide_lists);
+    asking_ = &searches;
     token_ = core_.ask(asked_);
   }
   return true;
 }
 
 /// `page` is null if the question has failed.
-void position_monitor::take_search(const venues::fills_listed* page) {
+void position_monitor::take_search(trade_searches& searches, const venues::fills_listed* page) {
   if (page == nullptr)
-    return searches_.failed();
+    return searches.failed();
   for (const auto& each : page->fills)
-    if (searches_.is_wanted(each.instrument, each.at_ms))
+    if (searches.is_wanted(each.instrument, each.at_ms))
       report_forced_trade(core_.context, each, core_.now());
-  searches_.answered(page->has_more ? page->next_ms() : 0);
+  searches.answered(page->has_more ? page->next_ms() : 0);
 }
 
 void position_monitor::publish(const orders::position_finding& found) const {

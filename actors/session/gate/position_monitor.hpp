@@ -51,17 +51,18 @@ private:
   void search_outage(const orders::listed_positions& all);
   void add_search(const std::string& instrument, std::int64_t since_ms);
   /// False: no search waits.
-  bool ask_search();
-  void take_search(const venues::fills_listed* page);
+  bool ask_search(trade_searches& searches);
+  void take_search(trade_searches& searches, const venues::fills_listed* page);
 
   gate_core& core_;
   held_since held_since_;
   ledger_writer& writer_;
   std::uint64_t token_ = 0; // of the question under way; 0: none
   orders::question asked_;
-  trade_searches searches_;
-  bool is_searching_ = false;    // the question under way is a search's
-  std::optional<outage> outage_; // whose trades have not been searched yet
+  trade_searches searches_;          // of the last week; comparisons wait for them
+  trade_searches older_searches_;    // they take a question for each week, so they wait for all else
+  trade_searches* asking_ = nullptr; // whose question is under way; null: a comparison's
+  std::optional<outage> outage_;     // whose trades have not been searched yet
   orders::refused_questions refusals_;
   process::timer timer_;
   base::time_point timer_due_{};
