@@ -37,9 +37,8 @@ noted_market read_note(const orders::order_records& records, const std::string& 
 }
 
 void write_note(orders::order_records& records, const std::string& name, const conf::exchange_config& exchange) {
-  const auto before = records.note(name);
   const auto text = exchange.name + "\n" + conf::market_text(exchange);
-  if (text != before && !(before.empty() && conf::market_of(exchange).empty()))
+  if (text != records.note(name))
     records.write_note(name, text);
 }
 

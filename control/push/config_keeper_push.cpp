@@ -139,8 +139,9 @@ void config_keeper::on_logins_checked(const push_limits& limits, std::string ref
 }
 
 order_obstacle config_keeper::obstacle() {
+  // A node that catches up would take the positions that the others have opened since for those of its old market.
   for (const auto& each : push_->wanted.plan.pools)
-    if (!each.obstacle.empty())
+    if (!each.obstacle.empty() && (!each.mixes_markets || !push_->course.catches_up()))
       return {each.obstacle, false};
   return obstacle_of(push_->wanted.plan, [this](const auto& name) { return look(name); });
 }

@@ -74,6 +74,7 @@ struct planned_pool {
   bool needs_majority = false; // a part of it takes effect when most nodes have it
   std::string obstacle{};      // why it has to be forced; empty: it has not
   std::string waits{};         // why it takes no effect yet; empty: it does
+  bool mixes_markets = false;  // that is its obstacle
 };
 
 /// A rule under `supervisors`, and what it selects on this node.

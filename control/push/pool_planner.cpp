@@ -66,10 +66,18 @@ bool takes_books_elsewhere(const pool_offer& before, const pool_offer& after, co
          });
 }
 
-std::string other_market_text(const std::string& pool) {
+/// A pool of another name takes over the positions of its account.
+std::string why_not_moved(const pool_offer& before, const pool_offer* after, const pool_comparison& offers,
+                          const pool::pool_state& state) {
+  const auto inherits = [&](const pool_offer& successor) {
+    return (after != nullptr ? &successor == after : successor.spec.exchange == before.spec.exchange) &&
+           takes_books_elsewhere(before, successor, state);
+  };
+  if (std::ranges::none_of(offers.after, inherits))
+    return {};
   return fmt::format("the pool {} would take its orders and positions to another venue or category, or to another "
                      "margin mode: add an exchange entry and a pool of other names for that",
-                     pool);
+                     before.spec.name);
 }
 
 /// The log keeps the positions of a removed pool, and a pool of its name or exchange entry inherits them.
@@ -78,17 +86,26 @@ std::string why_not_inherited(const pool_offer& wanted, const pool_comparison& o
     return std::ranges::any_of(instrument.second, [](const auto& row) { return !row.second.size().is_zero(); });
   };
   for (const auto& [name, row] : state.tables().pools) {
-    if (pool::find_offer(offers.before, name) != nullptr ||
+    if (row.spec.count != 0 || // other nodes run it, so its positions are of their market
         (name != wanted.spec.name && row.spec.exchange != wanted.spec.exchange))
       continue;
     const auto market = offers.last_market ? offers.last_market(name) : std::string{};
     if (!market.empty() && market != market_of(wanted) &&
         std::ranges::any_of(state.records()->positions().rows_of(name), has_position))
       return fmt::format("the removed pool {} has a position in {}, which would be taken for one in {}: add an "
-                         "exchange entry and a pool of other names for that",
+                         "exchange entry and a pool of other names, or set that position to 0 if it is closed",
                          name, market, market_of(wanted));
   }
   return {};
+}
+
+std::string why_markets_mix(const pool_offer* before, const pool_offer* after, const pool_comparison& offers,
+                            const pool::pool_state& state) {
+  if (before == nullptr)
+    return why_not_inherited(*after, offers, state);
+  if (auto why = why_not_moved(*before, after, offers, state); !why.empty() || after == nullptr)
+    return why;
+  return market_of(*before) != market_of(*after) ? why_not_inherited(*after, offers, state) : std::string{};
 }
 
 planned_pool plan_pool(const pool_offer* before, const pool_offer* after, const pool::pool_state& state,
@@ -116,8 +133,6 @@ planned_pool plan_pool(const pool_offer* before, const pool_offer* after, const 
         "the pool {} would be removed with {} live order{}, which no node would restore after a loss: cancel {} first",
         planned.name, planned.orders_live, planned.orders_live == 1 ? "" : "s",
         planned.orders_live == 1 ? "it" : "them");
-  else if (stays && takes_books_elsewhere(*before, *after, state))
-    planned.obstacle = other_market_text(planned.name);
   else if (bound != 0)
     planned.obstacle = fmt::format("connections of {} would log out, which cancels the orders that are to end with "
                                    "their session (after_loss: cancel), {} now",
@@ -133,13 +148,10 @@ std::vector<planned_pool> plan_pools(const pool_comparison& offers, const pool::
   const auto add = [&](const pool_offer* before, const pool_offer* after) {
     auto planned = plan_pool(before, after, state, node);
     planned.why = reasons_for(offers.changes, before, after);
-    // A pool of another name takes over the positions of its account.
-    if (after == nullptr && planned.obstacle.empty() && std::ranges::any_of(offers.after, [&](const pool_offer& heir) {
-          return heir.spec.exchange == before->spec.exchange && takes_books_elsewhere(*before, heir, state);
-        }))
-      planned.obstacle = other_market_text(planned.name);
-    if (after != nullptr && planned.obstacle.empty() && (before == nullptr || market_of(*before) != market_of(*after)))
-      planned.obstacle = why_not_inherited(*after, offers, state);
+    if (planned.obstacle.empty()) {
+      planned.obstacle = why_markets_mix(before, after, offers, state);
+      planned.mixes_markets = !planned.obstacle.empty();
+    }
     if (before != nullptr && after != nullptr && abandons_cancel_timer(*before->each.exchange, *after->each.exchange))
       planned.why.emplace_back("but the cancel timer fires once more: its orders are placed again, and lose their "
                                "queue positions");

@@ -49,6 +49,8 @@ public:
 
   [[nodiscard]] push_act next() const noexcept { return act_; }
 
+  [[nodiscard]] bool catches_up() const noexcept { return limits_.catches_up; }
+
   /// Whether the health of what was changed is looked at.
   [[nodiscard]] bool gated() const noexcept { return limits_.healthy_within.count() > 0; }
 

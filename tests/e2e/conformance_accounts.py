@@ -5,7 +5,9 @@ import dataclasses
 import time
 from decimal import Decimal
 
-from conformance_rig import FAR, Rig, prepared, scenario, trading
+from conformance_rig import FAR, Rig, Simulator, exchange_entry, prepared, scenario, trading
+from conformance_venues import VENUES
+from real_cluster import FRANKFURT, TOKYO
 from real_processes import expect, failed, wait_for
 
 
@@ -176,22 +178,54 @@ def a_position_in_another_margin_mode_is_not_flat(binaries, venue):
         rig.start_all()
 
 
+NO_POOL = [{"name": "public", "auth": {"method": "none"}}]
+
+
+def push_exchange(rig, code, **changes):
+    rig.exchange.update(changes)
+    return " ".join(rig.ctl(f"config apply {rig.write('pushed.yaml', rig.config)} --cluster", code).split())
+
+
 @scenario(needs=lambda venue: venue.entry.get("bybit") == {"category": "linear"})
 def a_removed_pool_does_not_return_in_another_category(binaries, venue):
-    def push(category, connections, code):
-        rig.exchange.update(bybit={"category": category}, connections=connections)
-        return " ".join(rig.ctl(f"config apply {rig.write('pushed.yaml', rig.config)} --cluster", code).split())
-
     with trading(binaries, venue, is_cluster=True) as (rig, _):
         pool = rig.exchange["connections"][0]
         rig.place("long", None)
         rig.wait_for_order("long", "filled", 1)
-        push("linear", [{"name": "public", "auth": {"method": "none"}}], 0)
+        push_exchange(rig, 0, connections=NO_POOL)
         for name in "orders", "renamed":
-            said = push("spot", [{**pool, "name": name}], 1)
+            said = push_exchange(rig, 1, bybit={"category": "spot"}, connections=[{**pool, "name": name}])
             expect("the removed pool orders has a position in bybit linear" in said, said)
-        push("linear", [pool], 0)
+        push_exchange(rig, 0, bybit={"category": "linear"}, connections=[pool])
         rig.wait_until_ready()
+
+
+@scenario(needs=lambda venue: venue.simulator == "binance")
+def a_removed_pool_does_not_return_at_another_venue(binaries, venue):
+    bybit = VENUES["bybit-linear"]
+    with trading(binaries, venue, is_cluster=True) as (rig, _), Simulator(binaries, bybit, {}) as other:
+        pool = rig.exchange["connections"][0]
+        rig.place("long", None)
+        rig.wait_for_order("long", "filled", 1)
+        push_exchange(rig, 0, connections=NO_POOL)
+        rig.exchange.clear()
+        said = push_exchange(rig, 1, **exchange_entry("first", bybit, other, [pool]))
+        expect("the removed pool orders has a position in binance" in said, said)
+
+
+@scenario(needs=lambda venue: venue.entry.get("bybit") == {"category": "linear"})
+def a_node_that_was_away_follows_a_pool_to_another_category(binaries, venue):
+    with trading(binaries, venue, is_cluster=True) as (rig, _):
+        pool = rig.exchange["connections"][0]
+        rig.kill(FRANKFURT)
+        wait_for("the node is missed", lambda: "1 not up" in rig.ask(TOKYO, "status")[1])
+        push_exchange(rig, 0, bybit={"category": "spot"})
+        rig.place("coins", None)
+        rig.wait_for_order("coins", "filled", 1)
+        rig.exchange["bybit"] = {"category": "linear"}  # its own file is as it was
+        rig.start(FRANKFURT)
+        wait_for("it is ready", lambda: rig.call(FRANKFURT, "GET", "/readyz")[0] == 200)
+        push_exchange(rig, 0, bybit={"category": "spot"}, connections=[{**pool, "count": 2}])
 
 
 @scenario(needs=lambda venue: venue.entry.get("bybit") == {"category": "linear"})
