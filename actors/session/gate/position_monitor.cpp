@@ -183,7 +183,7 @@ void position_monitor::take_listing(const orders::listed_positions& all) {
     auto earlier = std::ranges::lower_bound(before, row.instrument, {}, &orders::position_row::instrument);
     earlier = earlier != before.end() && earlier->instrument == row.instrument ? earlier : before.end();
     if (row.compared_ms != 0 && !row.beside.is_zero() && earlier != before.end() && earlier->compared_ms == 0)
-      add_search(row.instrument, unwatched_since_ms(row.instrument));
+      add_search(row.instrument, unwatched_since_ms(row.instrument), all.at_ms);
     const bool is_unlisted = is_new && table && table->complete() && table->find(row.instrument) == nullptr;
     if (instruments && (is_unlisted || has_vanished(row, earlier == before.end() ? nullptr : &*earlier)))
       instruments->doubt();
@@ -208,16 +208,15 @@ void position_monitor::search_outage(const orders::listed_positions& all) {
   const auto unwatched_since_ms = unwatched_times(core_.context, all.at_ms);
   for (const auto& instrument : instruments_at_stake(core_.context, since_ms))
     if (all.has_positions(instrument))
-      add_search(instrument, std::max(since_ms, unwatched_since_ms(instrument)));
+      add_search(instrument, std::max(since_ms, unwatched_since_ms(instrument)), all.at_ms);
 }
 
 /// Exchanges list a week at once, and OKX and Binance keep three months.
-void position_monitor::add_search(const std::string& instrument, std::int64_t since_ms) {
+void position_monitor::add_search(const std::string& instrument, std::int64_t since_ms, std::int64_t now_ms) {
   constexpr std::int64_t hour_ms = 3'600'000;
   constexpr std::int64_t day_ms = 24 * hour_ms;
   if (CAFNODE_MUTANT(liquidation_in_baseline))
     return;
-  const auto now_ms = core_.context.exchange.ms(core_.now());
   const auto week_ago_ms = now_ms - 7 * day_ms + hour_ms;
   searches_.add(instrument, std::max(since_ms, week_ago_ms));
   if (since_ms < week_ago_ms - hour_ms)

@@ -49,7 +49,7 @@ private:
   void publish(const orders::position_finding& found) const;
   void take_listing(const orders::listed_positions& all);
   void search_outage(const orders::listed_positions& all);
-  void add_search(const std::string& instrument, std::int64_t since_ms);
+  void add_search(const std::string& instrument, std::int64_t since_ms, std::int64_t now_ms);
   /// False: no search waits.
   bool ask_search(trade_searches& searches);
   void take_search(trade_searches& searches, const venues::fills_listed* page);
