@@ -86,7 +86,12 @@ world::world(const world_plan& plan, const world_plan* hedge_target)
   }
 }
 
-world::~world() = default;
+/// A message that is still on its way can hold a node's journal, which must close before that node's disk goes.
+world::~world() {
+  for (const auto& each : computers_)
+    each->kill();
+  time_.agenda().drop_tasks();
+}
 
 computer* world::find_node(std::string_view name) {
   const auto found = std::ranges::find(computers_, name, [](const auto& each) { return each->name(); });

@@ -32,6 +32,12 @@ public:
       now_ = start_ + (at - start_.steady);
   }
 
+  /// What a task holds may add another task as it ends.
+  void drop_tasks() {
+    while (tasks_.size() != 0)
+      static_cast<void>(std::exchange(tasks_, {}));
+  }
+
   void run_due() { tasks_.run(now_.steady); }
 
 private:
