@@ -25,6 +25,10 @@ void cancel_tries::collect(base::time_point unwanted_since, base::duration patie
   const auto result = under_way_->result.load();
   if (result == cancel_result::pending && now - sent_at_ < patience)
     return;
+  if (result == cancel_result::pending) {
+    silent_gate_ = asked_gate_;
+    silent_until_ = now + patience;
+  }
   if (result == cancel_result::gone)
     may_have_fired_ = under_way_->is_stop;
   if (result != cancel_result::pending && !(result == cancel_result::gone && may_have_fired_))
@@ -47,7 +51,11 @@ void cancel_tries::send(const std::string& instrument, const venues::order_repor
   under_way_->label = order.label;
   under_way_->is_stop = order.trigger && !may_have_fired_;
   sent_at_ = now;
-  process::tell_anonymous(gates[turn_ % gates.size()], relay_cancel{under_way_});
+  if (now < silent_until_ && gates[turn_ % gates.size()].id() == silent_gate_)
+    ++turn_;
+  const auto& gate = gates[turn_ % gates.size()];
+  asked_gate_ = gate.id();
+  process::tell_anonymous(gate, relay_cancel{under_way_});
 }
 
 } // namespace cafnode::session

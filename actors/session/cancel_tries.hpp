@@ -48,6 +48,9 @@ private:
   std::shared_ptr<relayed_cancel> under_way_;
   base::time_point sent_at_{};
   std::size_t turn_ = 0; // among the sessions
+  caf::actor_id asked_gate_ = 0;
+  caf::actor_id silent_gate_ = 0; // it has left a try unanswered, so the others go first until `silent_until_`
+  base::time_point silent_until_{};
 };
 
 } // namespace cafnode::session
