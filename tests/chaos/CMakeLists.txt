@@ -277,7 +277,8 @@ add_test(NAME cancel_passes_a_frozen_gate COMMAND caf-chaos pools --venue bybit 
 add_test(NAME run_ends_with_a_message_on_its_way COMMAND caf-chaos pools --venue bybit --first 6101862 --seeds 1)
 set_tests_properties(relayed_exit_refused_again cancel_passes_a_frozen_gate run_ends_with_a_message_on_its_way
   PROPERTIES LABELS chaos TIMEOUT 300)
-set_tests_properties(run_ends_with_a_message_on_its_way PROPERTIES ENVIRONMENT MALLOC_PERTURB_=165) # spoils freed memory
+set_tests_properties(run_ends_with_a_message_on_its_way
+  PROPERTIES ENVIRONMENT MALLOC_PERTURB_=165) # it spoils freed memory
 
 file(GLOB recordings CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tests/frames/recordings/*.jsonl")
 foreach(recording IN LISTS recordings)
