@@ -285,7 +285,7 @@ inline constexpr std::array pool_mutants{
         .on("binance"),
     pool_mutant{"timer_set_before_logged", "actors/session/exchange_client_orders.cpp",
                 "sets a countdown before the log has its deadline", "I3_lost"}
-        .from_seed(1370) // it is rare
+        .from_seed(2060) // it is rare
         .on("binance"),
     pool_mutant{"egress_ban_cut_short", "actors/egress/share_agent.cpp",
                 "dials in the last second of a ban that another node has heard", "egress_ban_ignored"}
