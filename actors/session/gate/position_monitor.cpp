@@ -115,7 +115,7 @@ void position_monitor::compare() {
       timer_ = core_.self.after(pause, [this] { compare(); });
     }
     if (!core_.context.awaits_positions)
-      ask_search(older_searches_);
+      ask_search(background_searches_);
     return;
   }
   if (refusals_.wait(*question, at) != base::duration{} || core_.policy.admit_query(credits, at) != gate_verdict::pass)
@@ -217,10 +217,11 @@ void position_monitor::add_search(const std::string& instrument, std::int64_t si
   constexpr std::int64_t day_ms = 24 * hour_ms;
   if (CAFNODE_MUTANT(liquidation_in_baseline))
     return;
+  searched_until_ms_ = std::max(searched_until_ms_, now_ms);
   const auto week_ago_ms = now_ms - 7 * day_ms + hour_ms;
   searches_.add(instrument, std::max(since_ms, week_ago_ms));
   if (since_ms < week_ago_ms - hour_ms)
-    older_searches_.add(instrument, std::max(since_ms, now_ms - 89 * day_ms));
+    background_searches_.add(instrument, std::max(since_ms, now_ms - 89 * day_ms));
 }
 
 bool position_monitor::ask_search(trade_searches& searches) {
@@ -234,14 +235,24 @@ bool position_monitor::ask_search(trade_searches& searches) {
   return true;
 }
 
-/// `page` is null if the question has failed.
+/// `page` is null if the question has failed. A busy account has more trades than comparisons can wait for.
 void position_monitor::take_search(trade_searches& searches, const venues::fills_listed* page) {
-  if (page == nullptr)
-    return searches.failed();
-  for (const auto& each : page->fills)
-    if (searches.is_wanted(each.instrument, each.at_ms))
-      report_forced_trade(core_.context, each, core_.now());
-  searches.answered(page->has_more ? page->next_ms() : 0);
+  std::int64_t next_ms = 0;
+  if (page != nullptr) {
+    for (const auto& each : page->fills)
+      if (searches.is_wanted(each.instrument, each.at_ms))
+        report_forced_trade(core_.context, each, core_.now());
+    next_ms = page->has_more && page->next_ms() <= searched_until_ms_ ? page->next_ms() : 0;
+  }
+  if (page != nullptr && (next_ms == 0 || next_ms > asked_.since_ms)) {
+    for (const auto& [instrument, since_ms] : searches.answered(next_ms))
+      background_searches_.add(instrument, since_ms);
+  } else if (searches.failed()) {
+    core_.context.notify(fact::order_alarm{{}, {}}, core_.now(),
+                         fmt::format("the exchange does not list the trades in {}, so a liquidation during an outage "
+                                     "may be unknown: look at the account there",
+                                     asked_.instrument));
+  }
 }
 
 void position_monitor::publish(const orders::position_finding& found) const {

@@ -59,10 +59,11 @@ private:
   ledger_writer& writer_;
   std::uint64_t token_ = 0; // of the question under way; 0: none
   orders::question asked_;
-  trade_searches searches_;          // of the last week; comparisons wait for them
-  trade_searches older_searches_;    // they take a question for each week, so they wait for all else
-  trade_searches* asking_ = nullptr; // whose question is under way; null: a comparison's
-  std::optional<outage> outage_;     // whose trades have not been searched yet
+  trade_searches searches_;            // of the last week; comparisons wait for them
+  trade_searches background_searches_; // of older weeks, and the rest of long ones; they wait for all else
+  std::int64_t searched_until_ms_ = 0; // the stream has told the later trades
+  trade_searches* asking_ = nullptr;   // whose question is under way; null: a comparison's
+  std::optional<outage> outage_;       // whose trades have not been searched yet
   orders::refused_questions refusals_;
   process::timer timer_;
   base::time_point timer_due_{};

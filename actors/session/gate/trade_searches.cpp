@@ -27,7 +27,7 @@ const orders::question& trade_searches::next(const venues::wide_lists& lists) {
   for (const auto& [instrument, since_ms] : made.members)
     made.next.since_ms = std::min(made.next.since_ms, since_ms);
   made.next.instrument = wide;
-  made.questions_left = 10 * questions_max;
+  made.pages_left = 10 * pages_max;
   return made.next;
 }
 
@@ -38,19 +38,35 @@ bool trade_searches::is_wanted(const std::string& instrument, std::int64_t at_ms
   return member != running_->members.end() && at_ms >= member->second;
 }
 
-void trade_searches::answered(std::int64_t next_ms) {
-  if (--running_->questions_left == 0 || next_ms <= running_->next.since_ms)
+trade_searches::start_times trade_searches::answered(std::int64_t next_ms) {
+  running_->next.since_ms = next_ms;
+  if (next_ms == 0)
     running_.reset();
-  else
-    running_->next.since_ms = next_ms;
+  else if (--running_->pages_left == 0)
+    return take_rest();
+  return {};
 }
 
-void trade_searches::failed() {
-  for (const auto& [instrument, since_ms] : running_->members)
-    add(instrument, std::max(since_ms, running_->next.since_ms));
-  reads_singly_ = reads_singly_ || !running_->members.empty();
-  if (!running_->members.empty() || --running_->questions_left == 0)
-    running_.reset();
+bool trade_searches::failed() {
+  if (running_->members.empty()) {
+    if (--running_->failures_left == 0)
+      running_.reset();
+    return !running_;
+  }
+  for (const auto& [instrument, since_ms] : take_rest())
+    add(instrument, since_ms);
+  reads_singly_ = true;
+  return false;
+}
+
+trade_searches::start_times trade_searches::take_rest() {
+  auto rest = std::move(running_->members);
+  if (rest.empty())
+    rest.emplace(running_->next.instrument, 0);
+  for (auto& [instrument, since_ms] : rest)
+    since_ms = std::max(since_ms, running_->next.since_ms);
+  running_.reset();
+  return rest;
 }
 
 } // namespace cafnode::session::gate

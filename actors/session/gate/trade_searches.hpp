@@ -12,7 +12,10 @@ namespace cafnode::session::gate {
 /// instruments of one wide list are read together. Pure.
 class trade_searches {
 public:
-  static constexpr int questions_max = 30; // for one instrument; a wide list gets ten times as many
+  static constexpr int pages_max = 30; // in one turn of an instrument; a wide list gets ten times as many
+  static constexpr int failures_max = 30;
+
+  using start_times = std::map<std::string, std::int64_t>; // by instrument
 
   void add(const std::string& instrument, std::int64_t since_ms);
 
@@ -24,17 +27,19 @@ public:
   /// Whether the running search is for that trade. A wide list also has those of other instruments and times.
   [[nodiscard]] bool is_wanted(const std::string& instrument, std::int64_t at_ms) const;
 
-  /// `next_ms`: where the next page begins; 0: there is none.
-  void answered(std::int64_t next_ms);
-  /// The instruments of a wide list are then read one by one.
-  void failed();
+  /// `next_ms`: where the next page begins; 0: there is none. At the end of its turn, returns what is left to read.
+  [[nodiscard]] start_times answered(std::int64_t next_ms);
+  /// The instruments of a wide list are then read one by one. True: the search is given up.
+  [[nodiscard]] bool failed();
 
 private:
-  using start_times = std::map<std::string, std::int64_t>; // by instrument
+  /// Ends the running search.
+  start_times take_rest();
 
   struct search {
     orders::question next;
-    int questions_left = questions_max;
+    int pages_left = pages_max;
+    int failures_left = failures_max;
     start_times members{}; // of a wide list
   };
 

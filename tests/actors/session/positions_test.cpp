@@ -63,6 +63,26 @@ struct desk : session_world {
   venues::request_id answered = 0;
 };
 
+/// The connection comes back with a position under a limit, and has asked for the trades that it has missed.
+std::shared_ptr<risk::risk_board> return_from_outage(desk& session) {
+  session.list(0);
+  session.list(0);
+  session.peer_says(venues::filled{trade(rest_one(session), 4, session.at_ms)});
+  auto board = session.context->outside.risk = std::make_shared<risk::risk_board>();
+  risk::rule_book rules;
+  risk::command::set_limits limit{risk::pool_scope(session.context->orders->connection())};
+  limit.limits.position = whole(100);
+  static_cast<void>(rules.apply(risk::command::any{limit}, "node"));
+  board->publish(std::move(rules));
+  session.list(4);
+  CHECK(session.request("trades") == 0);
+  for (const bool is_live : {false, true})
+    caf::anon_send(session.process("order_gate"), session::orders_allowed{is_live});
+  session.world.run();
+  session.list(4);
+  return board;
+}
+
 } // namespace
 
 SCENARIO("a position that no trade explains is told, once") {
@@ -127,21 +147,7 @@ SCENARIO("the rules hear of a difference and of a forced trade, but not of what 
 
 SCENARIO("a liquidation during an outage is found although a trade of others has offset it") {
   desk one;
-  one.list(0);
-  one.list(0);
-  one.peer_says(venues::filled{trade(rest_one(one), 4, one.at_ms)});
-  const auto board = one.context->outside.risk = std::make_shared<risk::risk_board>();
-  risk::rule_book rules;
-  risk::command::set_limits limit{risk::pool_scope(one.context->orders->connection())};
-  limit.limits.position = whole(100);
-  static_cast<void>(rules.apply(risk::command::any{limit}, "node"));
-  board->publish(std::move(rules));
-  one.list(4);
-  CHECK(one.request("trades") == 0);
-  for (const bool is_live : {false, true})
-    caf::anon_send(one.process("order_gate"), session::orders_allowed{is_live});
-  one.world.run();
-  one.list(4);
+  const auto board = return_from_outage(one);
   auto forced = trade({}, 30, one.at_ms - 8'000);
   forced.side = venues::side::sell;
   forced.forced = venues::forced_by::liquidation;
@@ -151,6 +157,50 @@ SCENARIO("a liquidation during an outage is found although a trade of others has
   const auto searched = one.request("trades");
   one.list(4);
   CHECK(one.request("trades") == searched); // once for each outage
+}
+
+SCENARIO("a liquidation is found behind many pages of other trades, and the search ends with the outage") {
+  desk session;
+  const auto board = return_from_outage(session);
+  const auto outage_ended_ms = session.at_ms;
+  constexpr int pages = 100;
+  int page = 0;
+  venues::request_id listed = 0;
+  for (int round = 0; round < 10 * pages; ++round) {
+    if (const auto asked = session.request("trades"); std::exchange(listed, asked) != asked) {
+      auto last = trade({}, 30, outage_ended_ms - pages + ++page);
+      if (page == pages)
+        last.forced = venues::forced_by::liquidation;
+      session.peer_says(venues::fills_listed{asked, {last}, true, session.at_ms, 0});
+    }
+    if (const auto asked = session.request("positions"); std::exchange(session.answered, asked) != asked)
+      session.peer_says(venues::positions_listed{asked, {{perpetual, whole(4), {}}}, ++session.at_ms, 0});
+    session.world.pass(2s);
+    session.peer_says(venues::order_updated{}); // a sign of life
+  }
+  CHECK(page == pages + 1);
+  REQUIRE(board->position_reports().size() == 1);
+  CHECK(board->position_reports().front().cause == risk::position_cause::liquidation);
+  CHECK(session.notices->count("order_alarm") == 0);
+}
+
+SCENARIO("a search for liquidations that the exchange keeps failing raises one alarm") {
+  desk session;
+  return_from_outage(session);
+  venues::request_id failed = 0;
+  for (int round = 0; round < 200 && session.notices->count("order_alarm") == 0; ++round) {
+    if (const auto asked = session.request("trades"); std::exchange(failed, asked) != asked) {
+      venues::request_failed failure;
+      failure.request = asked;
+      failure.disposition = venues::disposition::retry;
+      session.peer_says(failure);
+    }
+    session.world.pass(2s);
+    session.peer_says(venues::order_updated{}); // a sign of life
+  }
+  CHECK(session.notices->count("order_alarm") == 1);
+  session.list(4); // comparisons go on
+  CHECK(session.request("trades") == failed);
 }
 
 SCENARIO("what others trade on the account is told as that") {

@@ -18,7 +18,7 @@ struct search_fixture {
     int questions = 0;
     for (; !searches.empty(); ++questions) {
       static_cast<void>(searches.next(lists));
-      searches.answered(0);
+      CHECK(searches.answered(0).empty());
     }
     return questions;
   }
@@ -42,7 +42,7 @@ TEST_CASE_FIXTURE(search_fixture, "those of a chain are searched in its currency
   CHECK(searches.is_wanted("BTC-25JUN27-5-C", 1'005));
   CHECK_FALSE(searches.is_wanted("BTC-25JUN27-5-C", 1'004));
   CHECK_FALSE(searches.is_wanted("BTC-PERPETUAL", 5'000));
-  searches.answered(1'500);
+  CHECK(searches.answered(1'500).empty());
   CHECK(searches.next(lists).since_ms == 1'500);
   CHECK(count_questions() == 2);
 }
@@ -50,13 +50,25 @@ TEST_CASE_FIXTURE(search_fixture, "those of a chain are searched in its currency
 TEST_CASE_FIXTURE(search_fixture, "without that list they are searched one by one, and no search lasts for ever") {
   add_options(20);
   int failures = 0;
+  int given_up = 0;
   for (; !searches.empty(); ++failures) {
     static_cast<void>(searches.next(lists));
-    searches.failed();
+    given_up += searches.failed() ? 1 : 0;
   }
-  CHECK(failures == 1 + 20 * trade_searches::questions_max);
+  CHECK(failures == 1 + 20 * trade_searches::failures_max);
+  CHECK(given_up == 20);
   add_options(20);
   CHECK(count_questions() == 1);
+}
+
+TEST_CASE_FIXTURE(search_fixture, "a long search hands over what is left of each instrument") {
+  add_options(1'000);
+  trade_searches::start_times rest;
+  while (!searches.empty())
+    rest = searches.answered(searches.next(lists).since_ms + 1);
+  REQUIRE(rest.size() == 1'000);
+  CHECK(rest.at("BTC-25JUN27-0-C") == 1'000 + 10 * trade_searches::pages_max);
+  CHECK(rest.at("BTC-25JUN27-999-C") == 1'999);
 }
 
 } // namespace cafnode::session::gate
