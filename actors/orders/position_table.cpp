@@ -82,6 +82,12 @@ const position_table::rows_by_instrument& position_table::rows_of(std::string_vi
   return entry_or_empty(rows_, pool);
 }
 
+bool position_table::has_position(std::string_view pool) const {
+  return std::ranges::any_of(rows_of(pool), [](const auto& instrument) {
+    return std::ranges::any_of(instrument.second, [](const auto& held) { return !held.second.size().is_zero(); });
+  });
+}
+
 position_table::row position_table::without_key(const rows_by_key& rows) noexcept {
   row rest = entry_or_empty(rows, {});
   const bool has_transfers = !rest.transferred.is_zero();

@@ -66,6 +66,9 @@ public:
   [[nodiscard]] const rows_by_key& rows_of(std::string_view pool, std::string_view instrument) const;
   [[nodiscard]] const rows_by_instrument& rows_of(std::string_view pool) const;
 
+  /// Whether the pool or one of its keys holds anything.
+  [[nodiscard]] bool has_position(std::string_view pool) const;
+
   [[nodiscard]] const by_name<rows_by_instrument>& by_pool() const noexcept { return rows_; }
 
   [[nodiscard]] base::change_stamp stamp() const noexcept { return stamp_; }

@@ -42,12 +42,6 @@ void write_note(orders::order_records& records, const std::string& name, const c
     records.write_note(name, text);
 }
 
-bool has_position(const orders::position_table::rows_by_instrument& instruments) {
-  return std::ranges::any_of(instruments, [](const auto& instrument) {
-    return std::ranges::any_of(instrument.second, [](const auto& row) { return !row.second.size().is_zero(); });
-  });
-}
-
 bool has_connection(const conf::exchange_config& exchange, std::string_view name) {
   return std::ranges::any_of(exchange.connections, [name](const conf::connection_config& entry) {
     return entry.name == (entry.count > 1 ? orders::pool_of_connection(name) : name);
@@ -79,7 +73,7 @@ std::optional<std::string> why_positions_would_mix(const orders::order_records& 
       auto noted = read_note(records, connection_note(name));
       if (noted.market.empty()) // it may be one of an entry's `count`
         noted = read_note(records, connection_note(orders::pool_of_connection(name)));
-      if (noted.market.empty() || !has_position(instruments))
+      if (noted.market.empty() || !records.positions().has_position(name))
         continue;
       // A connection of another name takes over the positions of its entry's account.
       for (const auto& exchange : wanted.exchanges)

@@ -82,16 +82,12 @@ std::string why_not_moved(const pool_offer& before, const pool_offer* after, con
 
 /// The log keeps the positions of a removed pool, and a pool of its name or exchange entry inherits them.
 std::string why_not_inherited(const pool_offer& wanted, const pool_comparison& offers, const pool::pool_state& state) {
-  const auto has_position = [](const auto& instrument) {
-    return std::ranges::any_of(instrument.second, [](const auto& row) { return !row.second.size().is_zero(); });
-  };
   for (const auto& [name, row] : state.tables().pools) {
     if (row.spec.count != 0 || // other nodes run it, so its positions are of their market
         (name != wanted.spec.name && row.spec.exchange != wanted.spec.exchange))
       continue;
     const auto market = offers.last_market ? offers.last_market(name) : std::string{};
-    if (!market.empty() && market != market_of(wanted) &&
-        std::ranges::any_of(state.records()->positions().rows_of(name), has_position))
+    if (!market.empty() && market != market_of(wanted) && state.records()->positions().has_position(name))
       return fmt::format("the removed pool {} has a position in {}, which would be taken for one in {}: add an "
                          "exchange entry and a pool of other names, or set that position to 0 if it is closed",
                          name, market, market_of(wanted));

@@ -200,6 +200,17 @@ def a_removed_pool_does_not_return_in_another_category(binaries, venue):
         rig.wait_until_ready()
 
 
+@scenario(needs=lambda venue: venue.entry.get("bybit") == {"category": "linear"})
+def a_position_that_was_only_set_keeps_its_category(binaries, venue):
+    with trading(binaries, venue, is_cluster=True) as (rig, _):
+        pool = rig.exchange["connections"][0]
+        setting = f"position set {venue.instrument} 1 --pool orders --price 60000 --reason earlier".split()
+        wait_for("the position is set", lambda: rig.ask(TOKYO, *setting)[0] == 0)
+        push_exchange(rig, 0, connections=NO_POOL)
+        said = push_exchange(rig, 1, bybit={"category": "spot"}, connections=[pool])
+        expect("the removed pool orders has a position in bybit linear" in said, said)
+
+
 @scenario(needs=lambda venue: venue.simulator == "binance")
 def a_removed_pool_does_not_return_at_another_venue(binaries, venue):
     bybit = VENUES["bybit-linear"]
