@@ -153,10 +153,14 @@ void endpoint_budget::unsent(const charge& what) {
 
 void endpoint_budget::answered(const charge& what, base::time_point now) {
   growth_awaits_answer_ = false;
-  lost(what, now, now); // it has arrived by now
+  count_arrival(what, now, now);
 }
 
 void endpoint_budget::lost(const charge& what, base::time_point now, base::time_point arrives_by) {
+  count_arrival(what, now, arrives_by);
+}
+
+void endpoint_budget::count_arrival(const charge& what, base::time_point now, base::time_point arrives_by) {
   unsent(what);
   for_each(what, [&](const rule_state& rule, window& held) {
     const auto counts_for = rule.rule.window + window_margin;

@@ -84,6 +84,9 @@ private:
   [[nodiscard]] base::duration wait_for(const rule_state& rule, window& held, std::int64_t room,
                                         base::time_point now) const;
 
+  /// Its slot is free one window after it has reached the exchange.
+  void count_arrival(const charge& what, base::time_point now, base::time_point arrives_by);
+
   /// Calls `act(rule, window)` for each rule that counts the request.
   template<class Act>
   void for_each(const charge& what, Act act);
