@@ -65,7 +65,7 @@ private:
   std::string cause_;
 };
 
-/// A weighted product, so that no factor buys another back. docs/guides/egress.md has the table.
+/// A weighted product, so that no factor buys another back. docs/concepts/proxies.md has the table.
 [[nodiscard]] score_view score_of(const route_health& health, std::uint32_t budget_used_permille) noexcept;
 
 } // namespace cafnode::egress

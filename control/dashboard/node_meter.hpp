@@ -24,7 +24,6 @@ class node_meter {
 public:
   static constexpr std::chrono::seconds interval{2};
   static constexpr std::size_t samples_max = 150;
-  static constexpr std::chrono::minutes alarm_shown_for = alarm_tally::shown_for;
 
   /// Both outlive it.
   node_meter(const node_views& views, const dashboard_inputs& inputs) : views_{views}, inputs_{inputs} {}

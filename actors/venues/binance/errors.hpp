@@ -8,7 +8,6 @@
 
 namespace cafnode::binance {
 
-inline constexpr int code_over_weight = -1003;
 inline constexpr int code_too_many_orders = -1015;
 inline constexpr int code_outside_window = -1021;
 inline constexpr int code_unknown_symbol = -1121;

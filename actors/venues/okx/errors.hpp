@@ -10,7 +10,6 @@ namespace cafnode::okx {
 
 inline constexpr int code_over_rate = 50011;
 inline constexpr int code_over_account_rate = 50061;
-inline constexpr int code_stale_signature = 50102;
 inline constexpr int code_no_instrument = 51001;
 inline constexpr int code_no_order = 51603;
 inline constexpr int code_not_logged_in = 60011;

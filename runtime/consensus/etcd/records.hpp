@@ -7,7 +7,7 @@
 
 namespace cafnode::consensus::etcd {
 
-// What the log keeps in etcd; docs/guides/etcd.md has the reasons.
+// What the log keeps in etcd; docs/internals/etcd.md has the reasons.
 
 inline constexpr std::uint32_t latest_format = 1;
 inline constexpr base::duration lease_max = std::chrono::seconds{1};
