@@ -95,20 +95,20 @@ bool chain_cluster::has_kept_home() const {
 }
 
 /// The exchange lists the chain behind its usual options.
-std::vector<desk_option> chain_cluster::read_chain() const {
+std::vector<quoted_option> chain_cluster::read_chain() const {
   const auto answer = answer_of(fmt::format("127.0.0.1:{}", exchange_port_), "GET",
                                 "/api/v2/public/get_book_summary_by_currency?currency=BTC&kind=option");
   const auto& rows = chaos::list_in(answer, "result");
   require(rows.size() >= instruments_, "the exchange lists too few options");
-  std::vector<desk_option> chain;
+  std::vector<quoted_option> chain;
   for (auto index = rows.size() - instruments_; index < rows.size(); ++index)
     chain.push_back({chaos::text_in(rows[index], "instrument_name"),
                      std::llround(rows[index].at("mark_price").to_number<double>() * 10'000)});
   return chain;
 }
 
-quoting_desk chain_cluster::open_desk(std::size_t keys) {
-  std::vector<desk_key> made;
+market_maker chain_cluster::start_maker(std::size_t keys) {
+  std::vector<maker_key> made;
   while (made.size() < keys) {
     const auto name = fmt::format("maker-{}", made.size() + 1);
     const auto key = bed_.ask(chain_home_name, "POST", "/api/v1/keys",
@@ -118,9 +118,9 @@ quoting_desk chain_cluster::open_desk(std::size_t keys) {
                                           name));
     made.push_back({name, chaos::text_in(key, "secret")});
   }
-  quoting_desk desk{std::move(made), read_chain()};
-  desk.log_in(gateway_port(home));
-  return desk;
+  market_maker maker{std::move(made), read_chain()};
+  maker.log_in(gateway_port(home));
+  return maker;
 }
 
 boost::json::value chain_cluster::ask_exchange(const std::string& method, const std::string& target,

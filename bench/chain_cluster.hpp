@@ -1,7 +1,7 @@
 #pragma once
 
+#include "bench/market_maker.hpp"
 #include "bench/pool_bed.hpp"
-#include "bench/quoting_desk.hpp"
 
 #include <array>
 
@@ -24,7 +24,7 @@ public:
   chain_cluster(std::size_t instruments, std::uint32_t orders_per_second, const std::string& folder);
 
   /// Makes so many keys with every limit, and logs them in at the home.
-  [[nodiscard]] quoting_desk open_desk(std::size_t keys);
+  [[nodiscard]] market_maker start_maker(std::size_t keys);
 
   [[nodiscard]] launched_nodes& nodes() noexcept { return bed_.stage(); }
 
@@ -49,7 +49,7 @@ public:
 private:
   void adjust(conf::node_config& node);
   void pin_home();
-  [[nodiscard]] std::vector<desk_option> read_chain() const;
+  [[nodiscard]] std::vector<quoted_option> read_chain() const;
 
   std::size_t instruments_;
   std::uint32_t orders_per_second_;

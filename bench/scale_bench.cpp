@@ -56,15 +56,15 @@ double read_longest_step_ms(chain_cluster& cluster, std::size_t nodes) {
   return 1000 * longest;
 }
 
-/// One desk from its first order until it holds only positions.
+/// One market maker from its first order until it holds only positions.
 class trading_run {
 public:
   trading_run(std::size_t instruments, const scale_options& options)
       : instruments_{instruments},
         idle_time_{options.idle_seconds},
         cluster_{instruments, unlimited_rate, options.folder},
-        desk_{cluster_.open_desk(keys_for(instruments))} {
-    desk_.log_in_bots(cluster_.gateway_port(chain_cluster::home));
+        maker_{cluster_.start_maker(keys_for(instruments))} {
+    maker_.log_in_bots(cluster_.gateway_port(chain_cluster::home));
     note_longest_step("the start");
   }
 
@@ -76,7 +76,7 @@ public:
       progress("rounds", round, rounds);
       measure_round();
     }
-    auto requests = 3 * rounds * desk_.quotes().size();
+    auto requests = 3 * rounds * maker_.quotes().size();
     requests += edit_until_checkpoint(oldest_entry);
     add_ways(ways_before, requests);
     const auto with_positions = measure_idle("positions");
@@ -91,7 +91,7 @@ private:
   /// The first orders wait for mark prices and blocks. They count for the longest step only.
   void warm_up() {
     empty_ = measure_idle("nothing");
-    desk_.place();
+    maker_.place();
     note_longest_step("the first orders");
     with_quotes_ = measure_idle("quotes");
     fill(resting_orders());
@@ -99,18 +99,18 @@ private:
     const auto books = cluster_.ask_exchange("GET", "/books?account=sim-key");
     require(books.as_array().size() == instruments_, "the account lacks a position in an instrument");
     with_both_ = measure_idle("quotes and positions");
-    desk_.edit();
-    desk_.edit_by_label();
-    desk_.cancel_all();
+    maker_.edit();
+    maker_.edit_by_label();
+    maker_.cancel_all();
     note_longest_step("the warm-up");
   }
 
   void measure_round() {
-    measure("place", [this] { desk_.place(); });
-    measure("edit", [this] { desk_.edit(); });
-    measure("edit_by_label", [this] { desk_.edit_by_label(); });
+    measure("place", [this] { maker_.place(); });
+    measure("edit", [this] { maker_.edit(); });
+    measure("edit_by_label", [this] { maker_.edit_by_label(); });
     measure("fill", [this, orders = resting_orders()] { fill(orders); });
-    measure("cancel", [this] { desk_.cancel_all(); });
+    measure("cancel", [this] { maker_.cancel_all(); });
     require(cluster_.ask_exchange("GET", "/orders?account=sim-key").as_array().empty(), "a cancel-all has left orders");
   }
 
@@ -124,9 +124,9 @@ private:
 
   processor_use measure_idle(std::string_view held) {
     progress(fmt::format("at rest with {}", held));
-    desk_.serve_for(settling_time);
+    maker_.serve_for(settling_time);
     const auto before = cluster_.read_processors();
-    desk_.serve_for(idle_time_);
+    maker_.serve_for(idle_time_);
     const processor_use used{before, cluster_.read_processors()};
     note_longest_step(fmt::format("the rest with {}", held));
     return used;
@@ -134,38 +134,38 @@ private:
 
   boost::json::array resting_orders() {
     auto orders = cluster_.ask_exchange("GET", "/orders?account=sim-key").as_array();
-    require(orders.size() == desk_.quotes().size(),
-            fmt::format("{} of {} quotes rest", orders.size(), desk_.quotes().size()));
+    require(orders.size() == maker_.quotes().size(),
+            fmt::format("{} of {} quotes rest", orders.size(), maker_.quotes().size()));
     return orders;
   }
 
-  /// Another trader takes a tenth of each order, with as many fills under way as the desk has requests.
+  /// Another trader takes a tenth of each order, with as many fills under way as the market maker has requests.
   void fill(const boost::json::array& orders) {
-    auto made = desk_.fills();
+    auto made = maker_.fills();
     for (const auto& order : orders) {
-      desk_.serve_until("the fills are logged", [&] { return made - desk_.fills() < quoting_desk::in_flight_max; });
+      maker_.serve_until("the fills are logged", [&] { return made - maker_.fills() < market_maker::in_flight_max; });
       cluster_.ask_exchange("POST", "/market",
                             fmt::format(R"({{"action":"fill","order_id":"{}","amount":0.{}}})",
                                         chaos::text_in(order, "order_id"), order.at("amount").to_number<int>()));
       ++made;
     }
-    desk_.serve_until("the fills are logged", [&] { return desk_.fills() == made; });
+    maker_.serve_until("the fills are logged", [&] { return maker_.fills() == made; });
   }
 
   /// Gives the number of orders and edits that it has sent.
   std::size_t edit_until_checkpoint(const std::string& oldest_entry) {
     progress("edits until the log is trimmed behind a checkpoint");
-    desk_.place();
-    auto requests = desk_.quotes().size();
+    maker_.place();
+    auto requests = maker_.quotes().size();
     for (const auto end = base::clock::now() + checkpoint_patience; cluster_.oldest_log_entry() == oldest_entry;) {
       require(base::clock::now() < end, "the master has made no checkpoint");
       for (const auto look_at = base::clock::now() + 1s; base::clock::now() < look_at;) {
-        desk_.edit();
-        requests += desk_.quotes().size();
+        maker_.edit();
+        requests += maker_.quotes().size();
       }
       note_longest_step("the edits before a checkpoint");
     }
-    desk_.cancel_all();
+    maker_.cancel_all();
     return requests;
   }
 
@@ -198,7 +198,7 @@ private:
     for (const auto& [way, count] : ways)
       if (way != "ahead" && count > 0)
         found_.emplace_back("waited_for_" + way, count);
-    for (const auto& [reason, count] : desk_.refusals())
+    for (const auto& [reason, count] : maker_.refusals())
       found_.emplace_back("refused_" + reason, count);
   }
 
@@ -209,7 +209,7 @@ private:
     std::vector<double> costs;
     for (const auto& span : spans_.at(request))
       costs.push_back(sum_of_nodes(span.*threads) - idle_load * span.seconds);
-    return 1e6 * median_of(costs) / static_cast<double>(desk_.quotes().size());
+    return 1e6 * median_of(costs) / static_cast<double>(maker_.quotes().size());
   }
 
   void add_costs() {
@@ -236,7 +236,7 @@ private:
   std::size_t instruments_;
   std::chrono::seconds idle_time_;
   chain_cluster cluster_;
-  quoting_desk desk_;
+  market_maker maker_;
   processor_use empty_, with_quotes_, with_both_;
   std::map<std::string_view, std::vector<processor_use>> spans_;
   double longest_step_ms_ = 0;
@@ -245,7 +245,7 @@ private:
 };
 
 /// When the exchange got each quote that rests again since the kill, on the clock of its log.
-std::vector<std::int64_t> restored_times_us(const std::string& audit, const std::vector<desk_quote>& quotes,
+std::vector<std::int64_t> restored_times_us(const std::string& audit, const std::vector<maker_quote>& quotes,
                                             std::int64_t killed_us) {
   std::set<std::tuple<std::string, bool, base::numeric>> wanted, seen;
   for (const auto& quote : quotes)
@@ -266,26 +266,26 @@ std::vector<std::int64_t> restored_times_us(const std::string& audit, const std:
 void add_takeover(bench_case& chain, const scale_options& options) {
   progress("takeover: the quotes are placed");
   chain_cluster cluster{options.instruments, options.takeover_rate, options.folder};
-  auto desk = cluster.open_desk(keys_for(options.instruments));
-  desk.place();
-  desk.serve_for(settling_time); // the account saves up its burst again
+  auto maker = cluster.start_maker(keys_for(options.instruments));
+  maker.place();
+  maker.serve_for(settling_time); // the account saves up its burst again
   require(cluster.has_kept_home(), "the home has moved during the run; the machine may be too busy");
   progress("takeover: the home is killed");
   auto& nodes = cluster.nodes();
   const auto killed_us = nodes.now_us();
   nodes.launcher().node_program(chain_cluster::home).kill();
-  desk.log_in(cluster.gateway_port(0));
+  maker.log_in(cluster.gateway_port(0));
   std::vector<std::int64_t> times_us;
   double step_ms = 0;
-  while (times_us.size() < desk.quotes().size() && nodes.now_us() < killed_us + restoring_patience / 1us) {
-    desk.serve_for(2s); // reading the log takes processor time from the nodes
-    times_us = restored_times_us(nodes.audit(), desk.quotes(), killed_us);
+  while (times_us.size() < maker.quotes().size() && nodes.now_us() < killed_us + restoring_patience / 1us) {
+    maker.serve_for(2s); // reading the log takes processor time from the nodes
+    times_us = restored_times_us(nodes.audit(), maker.quotes(), killed_us);
     step_ms = std::max(step_ms, read_longest_step_ms(cluster, chain_cluster::home));
-    progress("quotes restored", times_us.size(), desk.quotes().size());
+    progress("quotes restored", times_us.size(), maker.quotes().size());
   }
   const auto since_kill_ms = [killed_us](std::int64_t at_us) { return static_cast<double>(at_us - killed_us) / 1000; };
-  const bool has_all = times_us.size() == desk.quotes().size();
-  const auto quotes = static_cast<double>(desk.quotes().size());
+  const bool has_all = times_us.size() == maker.quotes().size();
+  const auto quotes = static_cast<double>(maker.quotes().size());
   chain.ours.emplace_back("restored_percent", 100 * static_cast<double>(times_us.size()) / quotes);
   chain.ours.emplace_back("restored_ms", since_kill_ms(has_all ? std::ranges::max(times_us) : nodes.now_us()));
   if (!times_us.empty())

@@ -22,11 +22,11 @@ ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.dont_write_bytecode = True
 sys.path.append(str(ROOT / "clients/python"))
 
-from desk_soak import clock, report  # noqa: E402
-from desk_soak.cluster import Cluster, NoAnswer  # noqa: E402
-from desk_soak.judge import judge  # noqa: E402
-from desk_soak.plan import TRIAL, Broken, CannotRun, Plan  # noqa: E402
-from desk_soak.record import Record  # noqa: E402
+from soak_run import clock, report  # noqa: E402
+from soak_run.cluster import Cluster, NoAnswer  # noqa: E402
+from soak_run.judge import judge  # noqa: E402
+from soak_run.plan import TRIAL, Broken, CannotRun, Plan  # noqa: E402
+from soak_run.record import Record  # noqa: E402
 
 PROGRAMS = ("caf-node", "cafctl", "exchange-sim")
 HELP = {"minutes": "how many minutes the whole run takes, if the machine keeps up; 1440 is 24 hours",
@@ -80,7 +80,7 @@ def reason_of(problem: BaseException) -> str:
 async def soak(cluster: Cluster, record: Record) -> None:
     """Whatever ends it, the record can be judged."""
     try:
-        from desk_soak.conductor import Conductor
+        from soak_run.conductor import Conductor
     except ModuleNotFoundError as why:
         raise CannotRun(f"{sys.executable} lacks a module; scripts/setup.sh installs it: {why}") from why
     logging.basicConfig(filename=cluster.folder / "strategies.log", format="%(asctime)s %(message)s")

@@ -11,10 +11,10 @@ from typing import Callable
 
 sys.dont_write_bytecode = True
 
-from desk_soak import report  # noqa: E402
-from desk_soak.judge import COMPARED, MEASURES, compare_fills, compare_positions, judge  # noqa: E402
-from desk_soak.plan import FAULTS_IN_TURN, CannotRun, Plan  # noqa: E402
-from desk_soak.record import EXCHANGE, Comparison, Life, Record, Recovery, series_by_metric  # noqa: E402
+from soak_run import report  # noqa: E402
+from soak_run.judge import COMPARED, MEASURES, compare_fills, compare_positions, judge  # noqa: E402
+from soak_run.plan import FAULTS_IN_TURN, CannotRun, Plan  # noqa: E402
+from soak_run.record import EXCHANGE, Comparison, Life, Record, Recovery, series_by_metric  # noqa: E402
 
 PLAN = Plan()
 

@@ -13,17 +13,17 @@
 
 namespace cafnode::bench {
 
-struct desk_key {
+struct maker_key {
   std::string name;
   std::string secret;
 };
 
-struct desk_option {
+struct quoted_option {
   std::string name;
   std::int64_t mark = 0; // in ten-thousandths of a coin
 };
 
-struct desk_quote {
+struct maker_quote {
   std::size_t key = 0;
   std::string instrument;
   bool buys = true;
@@ -34,13 +34,13 @@ struct desk_quote {
 /// A market maker with a bid and an ask in each option. The first key quotes half of the chain, so that a cost which
 /// grows with one key's orders shows too. Each command returns when the log has its outcome. Throws std::runtime_error
 /// when nothing has advanced for a while. One thread.
-class quoting_desk {
+class market_maker {
 public:
   /// They differ, so that a fill of the same share of each leaves a position.
   static constexpr std::int64_t bid_amount = 2, ask_amount = 1;
   static constexpr std::size_t in_flight_max = 20;
 
-  quoting_desk(std::vector<desk_key> keys, const std::vector<desk_option>& chain);
+  market_maker(std::vector<maker_key> keys, const std::vector<quoted_option>& chain);
 
   /// Closes all sockets, and logs each key in at this gateway with early events and its order stream.
   void log_in(std::uint16_t port);
@@ -57,7 +57,7 @@ public:
   void serve_until(const std::string& what, const std::function<bool()>& holds);
   void serve_for(std::chrono::milliseconds lasts);
 
-  [[nodiscard]] const std::vector<desk_quote>& quotes() const noexcept { return quotes_; }
+  [[nodiscard]] const std::vector<maker_quote>& quotes() const noexcept { return quotes_; }
 
   /// The numbered fills that the keys have read.
   [[nodiscard]] std::size_t fills() const noexcept { return fills_; }
@@ -79,8 +79,8 @@ private:
   void on_message(const boost::json::object& message);
   void on_response(request asked, const boost::json::object& response);
 
-  std::vector<desk_key> keys_;
-  std::vector<desk_quote> quotes_;
+  std::vector<maker_key> keys_;
+  std::vector<maker_quote> quotes_;
   std::deque<strategy_wire> sockets_; // each key's native socket, then each key's bot
   std::deque<request> unsent_;
   std::map<std::int64_t, request> in_flight_;

@@ -1,4 +1,4 @@
-#include "bench/quoting_desk.hpp"
+#include "bench/market_maker.hpp"
 
 #include "bench/contest.hpp"
 #include "chaos/stage/json_caller.hpp"
@@ -16,25 +16,26 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr auto desk_patience = 40s;
-constexpr auto desk_renewal_period = 5s; // of each key's lease of 30 s
-constexpr auto desk_retry_pause = 100ms;
+constexpr auto maker_patience = 40s;
+constexpr auto maker_renewal_period = 5s; // of each key's lease of 30 s
+constexpr auto maker_retry_pause = 100ms;
 
 /// A fifth away from the mark: within the collar, and too far to be reached by the market during a run.
-desk_quote quote_around(const desk_option& option, std::size_t key, bool buys) {
+maker_quote quote_around(const quoted_option& option, std::size_t key, bool buys) {
   const auto wanted = option.mark * (buys ? 4 : 6) / 5;
   const std::int64_t tick = wanted < 45 ? 1 : 5; // Deribit's tick grows at 0.005
   const auto price = wanted / tick * tick;
   return {key, option.name, buys, base::numeric::scaled(price, 4), base::numeric::scaled(price + tick, 4)};
 }
 
-std::int64_t amount_of(const desk_quote& quote) {
-  return quote.buys ? quoting_desk::bid_amount : quoting_desk::ask_amount;
+std::int64_t amount_of(const maker_quote& quote) {
+  return quote.buys ? market_maker::bid_amount : market_maker::ask_amount;
 }
 
 } // namespace
 
-quoting_desk::quoting_desk(std::vector<desk_key> keys, const std::vector<desk_option>& chain) : keys_{std::move(keys)} {
+market_maker::market_maker(std::vector<maker_key> keys, const std::vector<quoted_option>& chain)
+    : keys_{std::move(keys)} {
   for (std::size_t index = 0; index < chain.size(); ++index) {
     const auto key = index % 2 == 0 || keys_.size() == 1 ? 0 : 1 + index / 2 % (keys_.size() - 1);
     for (const bool buys : {true, false})
@@ -42,12 +43,12 @@ quoting_desk::quoting_desk(std::vector<desk_key> keys, const std::vector<desk_op
   }
 }
 
-void quoting_desk::log_in(std::uint16_t port) {
+void market_maker::log_in(std::uint16_t port) {
   sockets_.clear();
   for (const auto& key : keys_) {
     const auto at_ms = std::chrono::system_clock::now().time_since_epoch() / 1ms;
     unsent_.push_back({sockets_.size(), "login",
-                       fmt::format(R"({{"key":"{}","session":"desk","lease_ms":30000,"early":true,"api_version":2,)"
+                       fmt::format(R"({{"key":"{}","session":"main","lease_ms":30000,"early":true,"api_version":2,)"
                                    R"("timestamp_ms":{},"signature":"{}"}})",
                                    key.name, at_ms, net::hmac_hex(key.secret, fmt::format("{}\n\n", at_ms)))});
     sockets_.emplace_back(port, "/v1");
@@ -60,7 +61,7 @@ void quoting_desk::log_in(std::uint16_t port) {
   }
 }
 
-void quoting_desk::log_in_bots(std::uint16_t port) {
+void market_maker::log_in_bots(std::uint16_t port) {
   for (const auto& key : keys_) {
     unsent_.push_back({sockets_.size(), "public/auth",
                        fmt::format(R"({{"grant_type":"client_credentials","client_id":"{}","client_secret":"{}"}})",
@@ -70,11 +71,11 @@ void quoting_desk::log_in_bots(std::uint16_t port) {
   }
 }
 
-std::string quoting_desk::id_of(std::size_t quote) const {
+std::string market_maker::id_of(std::size_t quote) const {
   return fmt::format("{:07}-{:08}", placements_, quote); // as long as the clients' own IDs
 }
 
-void quoting_desk::place() {
+void market_maker::place() {
   ++placements_;
   for (std::size_t index = 0; index < quotes_.size(); ++index) {
     const auto& quote = quotes_[index];
@@ -88,7 +89,7 @@ void quoting_desk::place() {
   send_all();
 }
 
-void quoting_desk::edit() {
+void market_maker::edit() {
   for (std::size_t index = 0; index < quotes_.size(); ++index) {
     auto& quote = quotes_[index];
     std::swap(quote.price, quote.next_price);
@@ -99,7 +100,7 @@ void quoting_desk::edit() {
   send_all();
 }
 
-void quoting_desk::edit_by_label() {
+void market_maker::edit_by_label() {
   for (std::size_t index = 0; index < quotes_.size(); ++index) {
     auto& quote = quotes_[index];
     std::swap(quote.price, quote.next_price);
@@ -111,14 +112,14 @@ void quoting_desk::edit_by_label() {
   send_all();
 }
 
-void quoting_desk::cancel_all() {
+void market_maker::cancel_all() {
   for (std::size_t key = 0; key < keys_.size(); ++key)
     unsent_.push_back({key, "order.cancel_all", R"({"timeout_ms":30000})"});
   send_all(keys_.size());
 }
 
-void quoting_desk::send_all(std::size_t window) {
-  serve_until("the desk's requests are answered and logged", [&] {
+void market_maker::send_all(std::size_t window) {
+  serve_until("the market maker's requests are answered and logged", [&] {
     while (!unsent_.empty() && in_flight_.size() < window && unsent_.front().not_before <= base::clock::now()) {
       const auto& next = in_flight_[++last_request_] = std::move(unsent_.front());
       unsent_.pop_front();
@@ -129,19 +130,19 @@ void quoting_desk::send_all(std::size_t window) {
   });
 }
 
-void quoting_desk::serve_until(const std::string& what, const std::function<bool()>& holds) {
+void market_maker::serve_until(const std::string& what, const std::function<bool()>& holds) {
   for (advanced_at_ = base::clock::now(); !holds(); serve(10ms))
-    if (base::clock::now() > advanced_at_ + desk_patience)
+    if (base::clock::now() > advanced_at_ + maker_patience)
       require(false, fmt::format("never came true: {} ({} unsent, {} unanswered, {} not logged; last refusal: {})",
                                  what, unsent_.size(), in_flight_.size(), unlogged_.size(), last_refusal_));
 }
 
-void quoting_desk::serve_for(std::chrono::milliseconds lasts) {
+void market_maker::serve_for(std::chrono::milliseconds lasts) {
   for (const auto end = base::clock::now() + lasts; base::clock::now() < end;)
     serve(10ms);
 }
 
-void quoting_desk::serve(std::chrono::milliseconds wait_max) {
+void market_maker::serve(std::chrono::milliseconds wait_max) {
   renew_next_lease();
   std::vector<pollfd> watched;
   watched.reserve(sockets_.size());
@@ -155,14 +156,14 @@ void quoting_desk::serve(std::chrono::milliseconds wait_max) {
 }
 
 /// The keys take turns, so that each measurement has the same share of renewals.
-void quoting_desk::renew_next_lease() {
+void market_maker::renew_next_lease() {
   if (sockets_.size() < keys_.size() || base::clock::now() < renewal_due_)
     return;
-  renewal_due_ = base::clock::now() + std::chrono::microseconds{desk_renewal_period} / std::ssize(keys_);
+  renewal_due_ = base::clock::now() + std::chrono::microseconds{maker_renewal_period} / std::ssize(keys_);
   sockets_[renewals_++ % keys_.size()].write(R"({"jsonrpc":"2.0","id":0,"method":"lease.renew","params":{}})");
 }
 
-void quoting_desk::on_message(const boost::json::object& message) {
+void market_maker::on_message(const boost::json::object& message) {
   if (const auto* id = message.if_contains("id")) {
     if (auto asked = in_flight_.extract(id->to_number<std::int64_t>()))
       on_response(std::move(asked.mapped()), message);
@@ -184,7 +185,7 @@ void quoting_desk::on_message(const boost::json::object& message) {
   }
 }
 
-void quoting_desk::on_response(request asked, const boost::json::object& response) {
+void market_maker::on_response(request asked, const boost::json::object& response) {
   const auto* error = response.if_contains("error");
   if (error == nullptr && chaos::number_in(response.at("result"), "left") == 0) {
     advanced_at_ = base::clock::now();
@@ -198,7 +199,7 @@ void quoting_desk::on_response(request asked, const boost::json::object& respons
   if (constexpr std::string_view first = R"({"first":true)";
       asked.params.starts_with(first) && (data == nullptr || chaos::text_in(*data, "sent") != "no"))
     asked.params.replace(0, first.size(), R"({"first":false)");
-  asked.not_before = base::clock::now() + desk_retry_pause;
+  asked.not_before = base::clock::now() + maker_retry_pause;
   unsent_.push_back(std::move(asked));
 }
 
