@@ -18,6 +18,7 @@ from programs import HERE, exchange, failed
 
 # A recorded list never changes. A release adds a file of its own: start from what --print gives.
 RECORDED = {
+    "0.4.0.txt": "2829bd6d777762cb26b6449549f32a697eb49660fd78f8f6fca74e0391945fed",
     "0456a635.txt": "0bfa70887ce96e8a093c239d0999e6aa05e6a04dddd19c5ef23765c0f934493b",
     "0e2da0c.txt": "b743c10aae54ba7f545092007af22f677925a95b81f5579cd37b1f90723d83ab",
     "9592b07.txt": "f206a86c393eb2568dd715df2760eb854eb0355c2d64639d2214bd94df34c08c",

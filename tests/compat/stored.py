@@ -51,10 +51,12 @@ def after_a_restore(expected, kind):
     for pool, rules in expected.get("hedges", {}).items():
         for rule in rules:
             rule["owed"] = "0"
-        for order in expected["orders"].values():
+        for name, order in expected["orders"].items():
             is_cancelled = order["state"] not in FINISHED and not order.get("protective")
             if rules and order["connection"].startswith(pool) and is_cancelled:
                 order["wanted"] = False
+                if "wanted" in (exported := expected["attempts and fills"][name]):  # since 0.4.0
+                    exported["wanted"] = False
     return expected
 
 
@@ -80,11 +82,18 @@ def shown_by(node, expected, secrets):
     def by(field, rows):
         return {str(each[field]): each for each in rows}
 
+    def history(rows):
+        """It ends with 1 for the gap in which no node ran."""
+        listed = text("history", rows, "--from", "2020-01-01", "-o", "json", codes=(0, 1))
+        return [json.loads(line) for line in listed.splitlines()]
+
     scope = ["--cluster"] if node.name in NODES else []
     readers = {
         "orders": lambda: by("id", lines("order", "ls", "--all")[0]["orders"]),
         "attempts and fills": lambda: by("id", lines("order", "export")),
         "fills": lambda: lines("fills", "--after", "0"),
+        "history of fills": lambda: history("fills"),
+        "history of orders": lambda: history("orders"),
         "own config history": lambda: lines("config", "history")[0],
         "config history": lambda: by("version", lines("config", "history", *scope)[0]["versions"]),
         "config show": lambda: {number: text("config", "show", number, *scope) for number in expected["config show"]},
