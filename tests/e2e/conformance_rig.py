@@ -197,7 +197,7 @@ class Rig(egress_rig.Rig):
         """The node has each of the exchange's fills once, no label made two orders, and nothing raised an alarm."""
         def has_all_fills():
             fills[:] = [sorted((str(each["trade_id"]), Decimal(each[amount])) for each in listed) for listed, amount in
-                        ((self.get("/fills", self.by)["fills"], "amount"),
+                        ((self.get("/fills?limit=10000", self.by)["fills"], "amount"),
                          ([fill for each in markets for fill in each.log("order_filled")
                            if not (self.closes_unlogged and fill["label"].startswith("cafflat"))], "fill_amount"))]
             return fills[0] == fills[1]

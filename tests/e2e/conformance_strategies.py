@@ -246,6 +246,26 @@ async def a_recent_liquidation_is_found_first(binaries, venue):
     await liquidate_during_outage(binaries, venue, 219, 220)
 
 
+@scenario(needs=lambda venue: is_liquidated(venue) and venue.page)  # those list the newest trades first
+async def a_liquidation_is_found_behind_more_trades_than_a_list_has(binaries, venue):
+    with trading(binaries, venue, is_cluster=True) as (rig, market):
+        socket = await rig.strategy("maker", f"--max-position {2 * venue.lot}")
+        await socket.call("orders.subscribe")
+        await place(socket, venue, "long", None, 2)
+        await socket.notice("fill")
+        market.tell("POST", "/market", action="balance", account="sim-key", currency="USDT", amount="100000000")
+        rig.place("large", lots=6_000)
+        for _ in range(104):
+            market.tell("POST", "/market", action="fill_partly", count=50, amount=str(venue.lot))
+        rig.wait_for_order("large", "open", 5_200)
+        for name in rig.names:
+            rig.kill(name)
+        market.fault("liquidate")
+        rig.start_all()
+        await eventually("the liquidation is found", lambda: "liquidation" in str(rig.events("position_uncertain")),
+                         seconds=90)  # the exchange allows ten pages a second
+
+
 @scenario(needs=lambda venue: is_liquidated(venue) and venue.simulator != "deribit")  # its settlement is no trade
 async def a_settlement_reaches_the_strategy_and_the_operator(binaries, venue):
     with prepared(binaries, venue) as (rig, market):

@@ -6,11 +6,13 @@
 namespace cafnode::venues::rest {
 
 bool fill_span::cut(const list_outcome<fill_report>& list, std::int64_t span_max_ms) {
-  const auto reached_ms = list.rows.empty() ? 0 : list.rows.back().at_ms;
-  if (!list.is_too_long || cuts >= cuts_max || reached_ms <= from_ms + 1)
+  if (!list.is_too_long || list.rows.empty() || cuts >= cuts_max)
     return false;
-  until_ms = from_ms + std::min(reached_ms - from_ms, span_max_ms) / 2;
+  const auto newest_ms = std::ranges::max_element(list.rows, {}, &fill_report::at_ms)->at_ms;
+  if (newest_ms <= from_ms + 1)
+    return false;
   ++cuts;
+  until_ms = from_ms + std::max<std::int64_t>(1, std::min(newest_ms - from_ms, span_max_ms) >> cuts);
   return true;
 }
 

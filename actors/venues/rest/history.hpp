@@ -18,8 +18,9 @@ struct fill_span {
   std::int64_t until_ms = 0; // 0: until now
   int cuts = 0;
 
-  /// After a list that was too long, what was read is the newest and the oldest is wanted: ends the span in the middle
-  /// of the rest, which counts as `span_max_ms` at most. False: the list stands as it is.
+  /// After a list that was too long, what was read is the newest and the oldest is wanted. Keeps the first half of the
+  /// time up to the newest trade, or of `span_max_ms`; then a quarter of that, and so on, since each try costs all
+  /// pages. False: the list stands as it is.
   [[nodiscard]] bool cut(const list_outcome<fill_report>& list, std::int64_t span_max_ms);
 
   /// The answer, the oldest first; takes the rows.
