@@ -17,6 +17,9 @@ namespace cafnode::session::gate {
 
 namespace {
 
+constexpr std::chrono::seconds search_pause_min{30};
+constexpr std::chrono::hours search_pause_max{1};
+
 orders::account_positions::comparer key_of(const gate_core& core) {
   return connection_key(core.context.config.path);
 }
@@ -102,7 +105,8 @@ void position_monitor::compare() {
   const auto credits = core_.context.config.query_credits;
   const bool may_ask =
       core_.is_live && token_ == 0 && (core_.context.awaits_positions || core_.context.spending.can_spare(credits, at));
-  if (core_.context.positions == nullptr || !may_ask || ask_search(searches_))
+  // Searches and comparisons take turns, so that neither holds the other up.
+  if (core_.context.positions == nullptr || !may_ask || (asked_search_ == nullptr && ask_search(searches_)))
     return;
   const auto pause =
       core_.context.positions->use_lag(std::chrono::milliseconds{core_.context.config.care.proof.lag_max_ms});
@@ -114,14 +118,14 @@ void position_monitor::compare() {
       timer_due_ = at + pause;
       timer_ = core_.self.after(pause, [this] { compare(); });
     }
-    if (!core_.context.awaits_positions)
+    if (!ask_search(searches_) && !core_.context.awaits_positions && at >= background_due_)
       ask_search(background_searches_);
     return;
   }
   if (refusals_.wait(*question, at) != base::duration{} || core_.policy.admit_query(credits, at) != gate_verdict::pass)
     return core_.context.positions->failed(key_of(core_), at);
   asked_ = *question;
-  asking_ = nullptr;
+  asked_search_ = nullptr;
   token_ = core_.ask(*question);
 }
 
@@ -138,8 +142,9 @@ bool position_monitor::take(const order_news& news) {
   else if (failed != nullptr && orders::is_final_refusal(failed->disposition) &&
            refusals_.add(asked_, core_.now().steady))
     writer_.tell_refused_query({}, *failed);
-  if (auto* searches = std::exchange(asking_, nullptr)) {
-    take_search(*searches, trades);
+  if (asked_search_ != nullptr) {
+    if (!take_search_page(trades) && asked_search_->failed())
+      put_search_off(trades, failed != nullptr && orders::is_final_refusal(failed->disposition));
     return true;
   }
   if (sizes != nullptr && sizes->unreadable == 0) {
@@ -229,30 +234,41 @@ bool position_monitor::ask_search(trade_searches& searches) {
     return false;
   if (core_.policy.admit_query(core_.context.config.query_credits, core_.now().steady) == gate_verdict::pass) {
     asked_ = searches.next(core_.context.config.care.wide_lists);
-    asking_ = &searches;
+    asked_search_ = &searches;
     token_ = core_.ask(asked_);
   }
   return true;
 }
 
-/// `page` is null if the question has failed. A busy account has more trades than comparisons can wait for.
-void position_monitor::take_search(trade_searches& searches, const venues::fills_listed* page) {
-  std::int64_t next_ms = 0;
-  if (page != nullptr) {
-    for (const auto& each : page->fills)
-      if (searches.is_wanted(each.instrument, each.at_ms))
-        report_forced_trade(core_.context, each, core_.now());
-    next_ms = page->has_more && page->next_ms() <= searched_until_ms_ ? page->next_ms() : 0;
-  }
-  if (page != nullptr && (next_ms == 0 || next_ms > asked_.since_ms)) {
-    for (const auto& [instrument, since_ms] : searches.answered(next_ms))
-      background_searches_.add(instrument, since_ms);
-  } else if (searches.failed()) {
-    core_.context.notify(fact::order_alarm{{}, {}}, core_.now(),
-                         fmt::format("the exchange does not list the trades in {}, so a liquidation during an outage "
-                                     "may be unknown: look at the account there",
-                                     asked_.instrument));
-  }
+bool position_monitor::take_search_page(const venues::fills_listed* page) {
+  if (page == nullptr)
+    return false;
+  for (const auto& each : page->fills)
+    if (asked_search_->is_wanted(each.instrument, each.at_ms))
+      report_forced_trade(core_.context, each, core_.now());
+  const auto next_ms = page->has_more && page->next_ms() <= searched_until_ms_ ? page->next_ms() : 0;
+  if (next_ms != 0 && next_ms <= asked_.since_ms)
+    return false;
+  search_pause_ = {};
+  for (const auto& [instrument, since_ms] : asked_search_->answered(next_ms))
+    background_searches_.add(instrument, since_ms);
+  return true;
+}
+
+/// `page` is one that leads to no next page. The search then goes on behind it.
+void position_monitor::put_search_off(const venues::fills_listed* page, bool is_refused) {
+  core_.context.notify(fact::order_alarm{{}, {}}, core_.now(),
+                       fmt::format("the exchange does not list all trades in {}, so a liquidation during an outage "
+                                   "may be unknown: look at the account there",
+                                   asked_.instrument));
+  if (is_refused)
+    return;
+  auto since_ms = asked_.since_ms;
+  if (page != nullptr)
+    since_ms = std::max(since_ms + 1, page->fills.empty() ? 0 : page->fills.back().at_ms);
+  background_searches_.add(asked_.instrument, since_ms);
+  search_pause_ = std::clamp<base::duration>(2 * search_pause_, search_pause_min, search_pause_max);
+  background_due_ = core_.now().steady + search_pause_;
 }
 
 void position_monitor::publish(const orders::position_finding& found) const {

@@ -52,18 +52,22 @@ private:
   void add_search(const std::string& instrument, std::int64_t since_ms, std::int64_t now_ms);
   /// False: no search waits.
   bool ask_search(trade_searches& searches);
-  void take_search(trade_searches& searches, const venues::fills_listed* page);
+  /// False: there is no page, or it gets no further.
+  bool take_search_page(const venues::fills_listed* page);
+  void put_search_off(const venues::fills_listed* page, bool is_refused);
 
   gate_core& core_;
   held_since held_since_;
   ledger_writer& writer_;
   std::uint64_t token_ = 0; // of the question under way; 0: none
   orders::question asked_;
-  trade_searches searches_;            // of the last week; comparisons wait for them
-  trade_searches background_searches_; // of older weeks, and the rest of long ones; they wait for all else
-  std::int64_t searched_until_ms_ = 0; // the stream has told the later trades
-  trade_searches* asking_ = nullptr;   // whose question is under way; null: a comparison's
-  std::optional<outage> outage_;       // whose trades have not been searched yet
+  trade_searches searches_;                // of the last week
+  trade_searches background_searches_;     // of older weeks, and the rest of long ones; they wait for all else
+  std::int64_t searched_until_ms_ = 0;     // the stream has told the later trades
+  trade_searches* asked_search_ = nullptr; // whose question was the latest; null: a comparison's
+  base::duration search_pause_{};          // after a search has kept failing
+  base::time_point background_due_{};
+  std::optional<outage> outage_; // whose trades have not been searched yet
   orders::refused_questions refusals_;
   process::timer timer_;
   base::time_point timer_due_{};

@@ -40,6 +40,7 @@ bool trade_searches::is_wanted(const std::string& instrument, std::int64_t at_ms
 
 trade_searches::start_times trade_searches::answered(std::int64_t next_ms) {
   running_->next.since_ms = next_ms;
+  running_->failures_left = failures_max;
   if (next_ms == 0)
     running_.reset();
   else if (--running_->pages_left == 0)

@@ -12,8 +12,8 @@ namespace cafnode::session::gate {
 /// instruments of one wide list are read together. Pure.
 class trade_searches {
 public:
-  static constexpr int pages_max = 30; // in one turn of an instrument; a wide list gets ten times as many
-  static constexpr int failures_max = 30;
+  static constexpr int pages_max = 30;    // in one turn of an instrument; a wide list gets ten times as many
+  static constexpr int failures_max = 30; // in a row
 
   using start_times = std::map<std::string, std::int64_t>; // by instrument
 
@@ -29,7 +29,7 @@ public:
 
   /// `next_ms`: where the next page begins; 0: there is none. At the end of its turn, returns what is left to read.
   [[nodiscard]] start_times answered(std::int64_t next_ms);
-  /// The instruments of a wide list are then read one by one. True: the search is given up.
+  /// The instruments of a wide list are then read one by one. True: the search has failed too often, and is dropped.
   [[nodiscard]] bool failed();
 
 private:

@@ -1,6 +1,7 @@
 // The gate compares the positions of its account with the exchange's.
 #include "actors/orders/account_positions.hpp"
 #include "actors/risk/risk_board.hpp"
+#include "actors/session/gate/trade_searches.hpp"
 #include "actors/session/messages.hpp"
 #include "tests/actors/session/order_steps.hpp"
 
@@ -61,6 +62,7 @@ struct desk : session_world {
 
   std::int64_t at_ms = 1'000'000;
   venues::request_id answered = 0;
+  venues::request_id searched = 0;
 };
 
 /// The connection comes back with a position under a limit, and has asked for the trades that it has missed.
@@ -81,6 +83,18 @@ std::shared_ptr<risk::risk_board> return_from_outage(desk& session) {
   session.world.run();
   session.list(4);
   return board;
+}
+
+/// Lets time pass. The position stays as it is, and `answer` gets each question for trades.
+void serve_searches(desk& session, base::duration lasts, const std::function<void(venues::request_id)>& answer) {
+  for (; lasts > 0s; lasts -= 2s) {
+    if (const auto asked = session.request("trades"); std::exchange(session.searched, asked) != asked)
+      answer(asked);
+    if (const auto asked = session.request("positions"); std::exchange(session.answered, asked) != asked)
+      session.peer_says(venues::positions_listed{asked, {{perpetual, whole(4), {}}}, ++session.at_ms, 0});
+    session.world.pass(2s);
+    session.peer_says(venues::order_updated{}); // a sign of life
+  }
 }
 
 } // namespace
@@ -165,42 +179,61 @@ SCENARIO("a liquidation is found behind many pages of other trades, and the sear
   const auto outage_ended_ms = session.at_ms;
   constexpr int pages = 100;
   int page = 0;
-  venues::request_id listed = 0;
-  for (int round = 0; round < 10 * pages; ++round) {
-    if (const auto asked = session.request("trades"); std::exchange(listed, asked) != asked) {
-      auto last = trade({}, 30, outage_ended_ms - pages + ++page);
-      if (page == pages)
-        last.forced = venues::forced_by::liquidation;
-      session.peer_says(venues::fills_listed{asked, {last}, true, session.at_ms, 0});
-    }
-    if (const auto asked = session.request("positions"); std::exchange(session.answered, asked) != asked)
-      session.peer_says(venues::positions_listed{asked, {{perpetual, whole(4), {}}}, ++session.at_ms, 0});
-    session.world.pass(2s);
-    session.peer_says(venues::order_updated{}); // a sign of life
-  }
+  serve_searches(session, 1'000s, [&](venues::request_id request) {
+    auto last = trade({}, 30, outage_ended_ms - pages + ++page);
+    if (page == pages)
+      last.forced = venues::forced_by::liquidation;
+    session.peer_says(venues::fills_listed{request, {last}, true, session.at_ms, 0});
+  });
   CHECK(page == pages + 1);
   REQUIRE(board->position_reports().size() == 1);
   CHECK(board->position_reports().front().cause == risk::position_cause::liquidation);
   CHECK(session.notices->count("order_alarm") == 0);
 }
 
-SCENARIO("a search for liquidations that the exchange keeps failing raises one alarm") {
+SCENARIO("a search for liquidations that keeps failing raises an alarm, and holds no comparison up") {
   desk session;
-  return_from_outage(session);
-  venues::request_id failed = 0;
-  for (int round = 0; round < 200 && session.notices->count("order_alarm") == 0; ++round) {
-    if (const auto asked = session.request("trades"); std::exchange(failed, asked) != asked) {
-      venues::request_failed failure;
-      failure.request = asked;
-      failure.disposition = venues::disposition::retry;
-      session.peer_says(failure);
-    }
-    session.world.pass(2s);
-    session.peer_says(venues::order_updated{}); // a sign of life
+  const auto board = return_from_outage(session);
+  auto liquidation = trade({}, 30, session.at_ms - 1);
+  liquidation.forced = venues::forced_by::liquidation;
+  const auto fail = [&](venues::request_id request, venues::disposition disposition) {
+    session.peer_says(venues::request_failed{request, 0, disposition, "no"});
+  };
+  WHEN("the failure passes") {
+    const auto compared = session.answered;
+    serve_searches(session, 120s, [&](venues::request_id request) { fail(request, venues::disposition::retry); });
+    CHECK(session.answered != compared);
+    CHECK(session.notices->count("order_alarm") == 0);
+    serve_searches(session, 300s, [&](venues::request_id request) {
+      if (session.notices->count("order_alarm") == 0)
+        return fail(request, venues::disposition::retry);
+      session.peer_says(venues::fills_listed{request, {liquidation}, false, session.at_ms, 0});
+    });
+    CHECK(session.notices->count("order_alarm") == 1);
+    CHECK(board->position_reports().size() == 1);
   }
-  CHECK(session.notices->count("order_alarm") == 1);
-  session.list(4); // comparisons go on
-  CHECK(session.request("trades") == failed);
+  WHEN("it lasts for hours") {
+    serve_searches(session, 3h, [&](venues::request_id request) { fail(request, venues::disposition::retry); });
+    CHECK(session.notices->count("order_alarm") < 12);
+  }
+  WHEN("a page leads to no next one") {
+    const auto stuck = trade({}, 30, session.at_ms - 2);
+    serve_searches(session, 400s, [&](venues::request_id request) {
+      const bool is_stuck = session.notices->count("order_alarm") == 0;
+      session.peer_says(venues::fills_listed{request, {is_stuck ? stuck : liquidation}, is_stuck, session.at_ms, 0});
+    });
+    CHECK(session.notices->count("order_alarm") == 1);
+    CHECK(board->position_reports().size() == 1);
+  }
+  WHEN("the exchange refuses the query for good") {
+    int questions = 0;
+    serve_searches(session, 1h, [&](venues::request_id request) {
+      ++questions;
+      fail(request, venues::disposition::our_bug);
+    });
+    CHECK(questions == session::gate::trade_searches::failures_max);
+    CHECK(session.notices->count("order_alarm") != 0);
+  }
 }
 
 SCENARIO("what others trade on the account is told as that") {
