@@ -33,8 +33,10 @@ struct checked {
 
 std::string hint_for_unread(const std::string& file) {
   const auto shipped = shipped_scripts();
-  if (shipped.empty() || file.find_first_of("/.") != std::string::npos)
+  if (file.find_first_of("/.") != std::string::npos)
     return "a script is a plain file that you may read";
+  if (shipped.empty())
+    return "the shipped scripts are not in ../share/caf-node/chaos beside this program: name a script's file";
   return "a script is a file, or the name of a shipped one: " + perhaps_meant(file, {shipped.begin(), shipped.end()});
 }
 

@@ -124,7 +124,7 @@ verdict check_certainty(const rule_book& rules, std::string_view pool, const ord
     return std::nullopt;
   return risk_refusal{refusal_reason::halted,
                       fmt::format("{} is reduce-only for {}: after a {} its position is uncertain, until an operator "
-                                  "sets it",
+                                  "runs `cafctl position set`",
                                   position_name(row->instrument, pool), scope_words(row->scope),
                                   to_string(row->cause))};
 }

@@ -241,10 +241,12 @@ std::string order_text(received<api::order_detail> order, const look& how) {
   line("filled", fmt::format("{} of {}, {} left", order.filled(), order.amount(), order.remainder()));
   if (order.filled() != "0" && is_given(order.average_price()))
     line("average price", text_of(order.average_price()));
+  // A stop that the exchange refuses as it fires ends without an order.
+  const auto* unfired = is_order_over(order) ? "made no order" : "not fired";
   if (const auto trigger = text_of(order.trigger_price()); trigger != "-")
     line(order.trigger() == "take_profit" ? "take-profit" : "stop-loss",
-         fmt::format("at a {} price of {}; it has {}fired{}", order.trigger_by(), trigger,
-                     order.fired().get() ? "" : "not ", order.protective().get() ? "; protective" : ""));
+         fmt::format("at a {} price of {}; it has {}{}", order.trigger_by(), trigger,
+                     order.fired().get() ? "fired" : unfired, order.protective().get() ? "; protective" : ""));
   if (const auto partner = text_of(order.pair_with()); partner != "-")
     line("paired with", partner);
   line("connection", text_of(order.connection()));
