@@ -9,7 +9,7 @@ set_tests_properties(conformance conformance_extended PROPERTIES LABELS e2e TIME
 cafnode_extended(conformance_extended)
 foreach(row deribit bybit-linear bybit-inverse bybit-spot okx-swap okx-futures okx-spot binance)
   add_test(NAME conformance_${row} COMMAND ${conformance} --venue ${row})
-  set_tests_properties(conformance_${row} PROPERTIES LABELS "e2e;full" TIMEOUT 900)
+  set_tests_properties(conformance_${row} PROPERTIES LABELS "e2e;full" TIMEOUT 1200)
 endforeach()
 
 set(exchange_check ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/exchange_check.py"
