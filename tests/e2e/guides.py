@@ -65,8 +65,7 @@ ON_THE_DEMO = {
     "monitoring": Guide(),
     "risk": Guide(
         before={"key create maker": [REVOKE_MAKER],
-                "position set": [REVOKE_MAKER, "cafctl key create maker --pool perps", "cafctl halt --pool perps",
-                                 "cafctl order cancel --all --protective"]},
+                "position set": ["cafctl halt --pool quotes", "cafctl order cancel --all --protective"]},
         after={"limit set": ["cafctl limit ls | grep 'quotes .*BTC-PERPETUAL .*50000'"],
                "cafctl halt": ["cafctl key ls | grep -E '^maker +halted'"]}),
     "stops": Guide(
