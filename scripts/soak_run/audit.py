@@ -7,10 +7,10 @@ from typing import Any, AsyncIterator, Awaitable, Callable, Container, Iterable
 
 from .clock import DAY_SECONDS, WallClock
 from .cluster import PATIENCE_SECONDS, Cluster, Process, trouble_after
-from .desk import Desk
 from .judge import compare_fills, compare_positions, examples
 from .plan import KEEP_DAYS
 from .record import Comparison, Record
+from .strategies import Strategies
 
 DAY_MS = 1_000 * DAY_SECONDS
 PAGE_ROWS = 10_000
@@ -35,15 +35,15 @@ def date_of(unix_ms: int) -> str:
 
 
 class Audit:
-    def __init__(self, cluster: Cluster, desk: Desk, record: Record, first_day_ms: int) -> None:
-        self._cluster, self._desk, self._record, self._first_day_ms = cluster, desk, record, first_day_ms
+    def __init__(self, cluster: Cluster, strategies: Strategies, record: Record, first_day_ms: int) -> None:
+        self._cluster, self._strategies, self._record, self._first_day_ms = cluster, strategies, record, first_day_ms
 
     async def positions(self, listed: Container[str] | None = None) -> None:
         """While nothing trades. With `listed`, expired options are left out: a node reads deliveries only later."""
         async def compare() -> list[Comparison]:
             books = await self._cluster.exchange.get("/books")
             theirs = {each["instrument"]: Decimal(each["size"]) for each in books}
-            views = {"the strategies": self._desk.positions()}
+            views = {"the strategies": self._strategies.positions()}
             for node in self._cluster.nodes:
                 rows = (await node.get("/api/v1/positions"))["positions"]
                 views[node.name] = {each["instrument"]: Decimal(each["ours"]) for each in rows}

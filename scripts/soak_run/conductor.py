@@ -7,12 +7,12 @@ from typing import Callable
 from . import clock
 from .audit import Audit
 from .cluster import PATIENCE_SECONDS, Cluster, require
-from .desk import Desk
 from .faults import Faults
 from .flow import TURN_SECONDS, Flow
 from .plan import Broken
 from .probes import Probes
 from .record import Record
+from .strategies import Strategies
 
 EVENING = 0.8  # the share of a day's fills that comes before its measurements
 NIGHT = 0.9  # and before its expiry
@@ -25,18 +25,18 @@ class Conductor:
         self._cluster, self._record, self._plan, self._say = cluster, record, record.plan, say
         self._wall = clock.WallClock()
         self._wall.jump_to(clock.next_time_of_day(clock.EXPIRY_SECONDS + 3_600))
-        self._desk = Desk(cluster, record)
-        self._flow = Flow(cluster, self._desk, record)
-        self._probes = Probes(cluster, self._desk, self._flow, record)
-        self._faults = Faults(cluster, self._desk, self._flow, record)
+        self._strategies = Strategies(cluster, record)
+        self._flow = Flow(cluster, self._strategies, record)
+        self._probes = Probes(cluster, self._strategies, self._flow, record)
+        self._faults = Faults(cluster, self._strategies, self._flow, record)
         today_ms = 1_000 * (clock.next_time_of_day(0) - clock.DAY_SECONDS)
-        self._audit = Audit(cluster, self._desk, record, today_ms)
+        self._audit = Audit(cluster, self._strategies, record, today_ms)
 
     async def run(self) -> None:
         await self._cluster.start()
         async with asyncio.TaskGroup() as tasks, contextlib.AsyncExitStack() as stack:
-            await self._desk.log_in(stack, tasks)
-            self._desk.follow_chain(await self._cluster.marks())
+            await self._strategies.log_in(stack, tasks)
+            self._strategies.follow_chain(await self._cluster.marks())
             await require("the chain is quoted", self._faults.missing_quotes)
             self._say(f"{self._plan.keys} keys have {self._plan.quotes} quotes")
             for each in self._flow.run(), self._probes.run():
@@ -46,7 +46,7 @@ class Conductor:
             async with self._flow.paused():
                 self._say("comparing the positions")
                 await self._audit.attempts()
-                await self._audit.positions(self._desk.instruments() if self._plan.trial else None)
+                await self._audit.positions(self._strategies.instruments() if self._plan.trial else None)
         self._say("reading the histories")
         await self._audit.fills(self._flow.trade_ids)
         await self._audit.days()
@@ -78,7 +78,7 @@ class Conductor:
     async def _take_stock(self) -> None:
         await require("the book is whole", self._faults.missing_quotes)
         await self._audit.attempts()
-        await self._audit.positions(self._desk.instruments())
+        await self._audit.positions(self._strategies.instruments())
         await self._probes.measure_edits()
 
     async def _trade_until(self, day: float) -> None:
@@ -92,5 +92,5 @@ class Conductor:
                 made, made_at = self._record.fills, time.monotonic()
             if time.monotonic() - made_at > patience:
                 raise Broken(f"no fill for {patience:.0f} s: the log lacks the last fills, or no quote rests")
-            await self._desk.mend()
+            await self._strategies.mend()
             await asyncio.sleep(TURN_SECONDS)

@@ -8,10 +8,10 @@ from typing import AsyncIterator
 
 from . import clock
 from .cluster import PATIENCE_SECONDS, Cluster, Process, require, trouble_after
-from .desk import LOGGED_SECONDS, Desk
 from .flow import Flow
 from .plan import EXPIRY_FAULT
 from .record import Record, Recovery
+from .strategies import LOGGED_SECONDS, Strategies
 
 FROZEN_SECONDS = 8  # beyond the node lease, and beyond `lost_after` on a busy host
 KILL_BEFORE_EXPIRY_SECONDS = 0.1  # the takeover has begun, and no quote is restored yet
@@ -19,8 +19,8 @@ LEAD_SECONDS = 2  # of trading before an expiry
 
 
 class Faults:
-    def __init__(self, cluster: Cluster, desk: Desk, flow: Flow, record: Record) -> None:
-        self._cluster, self._desk, self._flow, self._record = cluster, desk, flow, record
+    def __init__(self, cluster: Cluster, strategies: Strategies, flow: Flow, record: Record) -> None:
+        self._cluster, self._strategies, self._flow, self._record = cluster, strategies, flow, record
         self._victims = itertools.cycle(cluster.nodes[1:])
         self._counted_lost = 0
 
@@ -36,7 +36,7 @@ class Faults:
         async with self._flow.paused():
             wall.jump_to(at - LEAD_SECONDS)
         await self._flow.release_reserve()
-        old = self._desk.instruments()
+        old = self._strategies.instruments()
         await clock.sleep_until(at - LEAD_SECONDS / 2)
         self._flow.replaces = False  # to a replacement, an expired quote would look lost
         await clock.sleep_until(at - KILL_BEFORE_EXPIRY_SECONDS)
@@ -49,7 +49,7 @@ class Faults:
                 marks = await self._cluster.marks()
                 if len(marks) != len(old) or marks.keys() == old:
                     return "the chain is not renewed"
-                self._desk.follow_chain(marks)
+                self._strategies.follow_chain(marks)
                 return ""
             await require("the exchange lists new options", follow)
         if victim:
@@ -58,19 +58,19 @@ class Faults:
 
     async def missing_quotes(self, lost_home: Process | None = None) -> str:
         """Lets the strategies mend what they can. Empty if each option has two orders, and the nodes know so."""
-        await self._desk.mend()
+        await self._strategies.mend()
         witness = next(each for each in self._cluster.nodes if each.is_running)
-        pool, wanted = await self._cluster.pool(witness), len(self._desk.quotes)
+        pool, wanted = await self._cluster.pool(witness), len(self._strategies.quotes)
         if lost_home and not lost_home.is_running and pool["home"] == lost_home.name:
             return f"{lost_home.name} is still the home"
         if pool["open"] != wanted or pool["in_doubt"]:
             return (f"of {wanted} quotes, {pool['open']} are open and {pool['in_doubt']} in doubt; {pool['troubles']}; "
-                    f"the last refusal was {self._desk.last_refusal or 'none'}")
+                    f"the last refusal was {self._strategies.last_refusal or 'none'}")
         counts = collections.Counter(each["instrument_name"] for each in await self._cluster.exchange.get("/orders"))
-        if wrong := {name for name in self._desk.instruments() if counts[name] != 2}:
+        if wrong := {name for name in self._strategies.instruments() if counts[name] != 2}:
             return f"{len(wrong)} options have not two orders at the exchange, such as {min(wrong)}"
-        if not await self._desk.edit(self._desk.draw(1)):
-            return f"an edit fails: {self._desk.last_refusal}"
+        if not await self._strategies.edit(self._strategies.draw(1)):
+            return f"an edit fails: {self._strategies.last_refusal}"
         return ""
 
     async def come_home(self) -> None:
@@ -133,7 +133,7 @@ class Faults:
         if len(sockets) == 1 and sockets <= {each["id"] for each in await exchange.get("/connections")}:
             return
         async with self._flow.edits.paused(), self._flow.replacements.paused():
-            await self._desk.replace(self._desk.quotes)
+            await self._strategies.replace(self._strategies.quotes)
             await require("the quotes are replaced", self.missing_quotes)
 
     @contextlib.asynccontextmanager
@@ -141,10 +141,10 @@ class Faults:
         """Fills and edits go on. No further quote is replaced, so that the book can be seen whole."""
         await self._flow.release_reserve()
         day, began = self._flow.day, time.monotonic()
-        self._flow.replaces, self._desk.fault_at = False, began
+        self._flow.replaces, self._strategies.fault_at = False, began
         yield
         trouble = await trouble_after(PATIENCE_SECONDS, lambda: self.missing_quotes(lost_home))
         into.append(Recovery(kind, day, lost_home.name if lost_home else "",
-                             None if trouble else time.monotonic() - began, self._desk.lost - self._counted_lost,
+                             None if trouble else time.monotonic() - began, self._strategies.lost - self._counted_lost,
                              trouble))
-        self._flow.replaces, self._desk.fault_at, self._counted_lost = True, float("inf"), self._desk.lost
+        self._flow.replaces, self._strategies.fault_at, self._counted_lost = True, float("inf"), self._strategies.lost

@@ -7,8 +7,8 @@ import time
 from typing import AsyncIterator, Awaitable, Callable
 
 from .cluster import Cluster, NoAnswer
-from .desk import Desk
 from .record import Record
+from .strategies import Strategies
 
 FILL_AMOUNT = "0.1"
 TURN_SECONDS = 0.1
@@ -41,8 +41,8 @@ class Stream:
 
 
 class Flow:
-    def __init__(self, cluster: Cluster, desk: Desk, record: Record) -> None:
-        self._cluster, self._desk, self._record, plan = cluster, desk, record, record.plan
+    def __init__(self, cluster: Cluster, strategies: Strategies, record: Record) -> None:
+        self._cluster, self._strategies, self._record, plan = cluster, strategies, record, record.plan
         self.seconds = plan.seconds
         self.trade_ids = array.array("q")  # rising
         self.fills = Stream(self, plan.fills, self._fill)
@@ -97,11 +97,11 @@ class Flow:
                 self._logged = max(self._logged, bisect.bisect_right(self.trade_ids, int(each["trade_id"])))
 
     async def _edit(self, count: int) -> int:
-        done = await self._desk.edit(self._desk.draw(count))
+        done = await self._strategies.edit(self._strategies.draw(count))
         self._record.edits += done
         return done
 
     async def _replace(self, count: int) -> int:
-        done = await self._desk.replace(self._desk.draw(count)) if self.replaces else 0
+        done = await self._strategies.replace(self._strategies.draw(count)) if self.replaces else 0
         self._record.replacements += done
         return done

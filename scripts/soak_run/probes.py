@@ -5,10 +5,10 @@ import pathlib
 import time
 
 from .cluster import Cluster, NoAnswer, Process
-from .desk import Desk
 from .flow import Flow
 from .plan import Broken
 from .record import Life, Record, series_by_metric
+from .strategies import Strategies
 
 SAMPLES = 300  # of a run that keeps its time
 SAMPLE_SECONDS_MIN = 0.5
@@ -38,8 +38,8 @@ def read_process(pid: int) -> dict[str, float]:
 
 
 class Probes:
-    def __init__(self, cluster: Cluster, desk: Desk, flow: Flow, record: Record) -> None:
-        self._cluster, self._desk, self._flow, self._record = cluster, desk, flow, record
+    def __init__(self, cluster: Cluster, strategies: Strategies, flow: Flow, record: Record) -> None:
+        self._cluster, self._strategies, self._flow, self._record = cluster, strategies, flow, record
         self._lives: dict[tuple[str, int | None], Life] = {}
 
     async def run(self) -> None:
@@ -62,8 +62,8 @@ class Probes:
         for _ in range(EDIT_ROUNDS):
             began, used = time.monotonic(), thread_seconds(home.pid, TRADING_THREAD)
             count = 0
-            for _ in range(-(-EDITS_PER_ROUND // len(self._desk.quotes))):
-                count += await self._desk.edit(self._desk.draw(EDITS_PER_ROUND))
+            for _ in range(-(-EDITS_PER_ROUND // len(self._strategies.quotes))):
+                count += await self._strategies.edit(self._strategies.draw(EDITS_PER_ROUND))
             rounds.append((count, thread_seconds(home.pid, TRADING_THREAD) - used, time.monotonic() - began))
         life, loads = self._life_of(home), []
         for _ in range(EDIT_ROUNDS):

@@ -41,7 +41,7 @@ class Quote:
     placed_at: float = 0
 
 
-class Desk:
+class Strategies:
     def __init__(self, cluster: Cluster, record: Record) -> None:
         self._cluster, self._record = cluster, record
         self.clients: list[cafnode.Client] = []
