@@ -48,6 +48,12 @@ bool has_closing_order(const pool_holdings& pool, const std::string& instrument,
       pool.orders, [&](const held_order& order) { return order.is_closing && is_of_holder(order, instrument, key); });
 }
 
+/// Null: the stop's own order is settled, so all its fills are known.
+const held_order* order_of_stop(const flatten_rule& rule, const pool_holdings& pool) {
+  const auto found = rule.stop ? std::ranges::find(pool.orders, rule.stop->stop, &held_order::name) : pool.orders.end();
+  return found != pool.orders.end() ? &*found : nullptr;
+}
+
 } // namespace
 
 /// A position that is still open, and the order for it.
@@ -253,6 +259,14 @@ void target_run::plan_order(turn& now, leg& planned) const {
                   std::move(limit.why_not));
   else if (now.rule.stop && has_closing_order(pool, listed->name, order.key)) // a second one would close what is kept
     planned.block(obstacle::own_orders, "an order that could close it may still be open");
+  // The stop's own order is for the same amount, so the two must never be live together.
+  if (const auto* stop = planned.why == obstacle::none ? order_of_stop(now.rule, pool) : nullptr) {
+    planned.block(obstacle::own_orders, "the stop's own order may still be open");
+    if (stop->is_wanted && now.at >= known.cancels_due) {
+      now.step.cancels.emplace_back(pool.name, stop->name);
+      known.cancels_due = now.at + known.pause;
+    }
+  }
 }
 
 void target_run::send_orders(turn& now) {
