@@ -177,6 +177,7 @@ struct intent {
   bool has_fired = false;  // for good: no later attempt has a trigger
   std::string partner{};   // the id of the order that ends when this one is filled, and the reverse
   bool is_resized = false; // its user has asked for another amount since it has a partner
+  numeric edited_amount{}; // of a protective stop, by its latest edit; zero: it had none
 
   /// Of a stop that has not fired; else none.
   [[nodiscard]] std::optional<venues::trigger> trigger() const noexcept {
@@ -189,6 +190,9 @@ struct intent {
   [[nodiscard]] const attempt& latest() const noexcept;
 
   [[nodiscard]] numeric remainder() const { return amount - filled; }
+
+  /// What a protective stop is meant to close. `amount` can be less, since exchanges cut an order to the position.
+  [[nodiscard]] numeric amount_to_close() const { return edited_amount.is_zero() ? asked.amount : edited_amount; }
 };
 
 /// A ledger knows the order `bid-1` of the key `maker` as `bid-1@maker`, so each key has IDs of its own.

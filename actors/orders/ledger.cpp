@@ -197,6 +197,9 @@ applied ledger::apply(const command::edit& what) {
   return change_attempt(what.label, [&](intent& one, attempt& which) {
     which.edit = what.to;
     one.is_resized |= !one.partner.empty() && !what.to.is_unknown() && what.to.amount != which.report.amount;
+    // The stop may fire before a report shows the edit, so a lower amount counts at once.
+    if (one.asked.is_protective && !what.to.is_unknown() && what.to.amount < which.report.amount)
+      one.edited_amount = what.to.amount + (one.filled - which.traded);
     // No report shows that an edit to the terms it has already is through: it waits for terms that no order has.
     if (what.to.is_shown_by(which.report))
       which.edit->amount = {};
@@ -315,6 +318,8 @@ applied ledger::apply(const command::amended& what) {
     if (!wants_again(one) || what.amount <= one.filled)
       return false;
     one.is_resized |= !one.partner.empty() && what.amount != one.amount;
+    if (one.asked.is_protective && what.amount != one.amount)
+      one.edited_amount = what.amount;
     one.amount = what.amount;
     one.price = what.price;
     if (what.trigger_price && one.trigger())

@@ -181,9 +181,12 @@ bool ledger::hear(intent& one, attempt& which, const command::reported& what, ap
   if (!which.is_over()) {
     const bool keeps_terms =
         which.has_unknown_edit() && is_over(news.state) && CAFNODE_MUTANT(restored_with_logged_terms);
+    const bool is_raised = one.asked.is_protective && shows_change(which, news) && news.amount > which.report.amount;
     const bool changed = hear_living(which, std::move(news), what.asked_ms);
     if (changed && !keeps_terms)
       follow(one, which);
+    if (changed && is_raised)
+      one.edited_amount = one.amount;
     return changed;
   }
   if (!takes_back(which, news))

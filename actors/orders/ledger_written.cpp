@@ -127,7 +127,8 @@ void ledger::shelve(std::uint64_t number) {
       at = at->second.intent == number ? order_ids_.erase(at) : std::next(at);
   if (!one.id.empty() && !CAFNODE_MUTANT(id_left_indexed))
     ids_.erase(one.id);
-  const bool may_have_left = one.remainder() > numeric{} || one.filled < one.asked.amount || one.asked.follows_position;
+  const bool may_have_left =
+      one.remainder() > numeric{} || one.filled < one.amount_to_close() || one.asked.follows_position;
   if (one.asked.is_protective && one.is_wanted && may_have_left &&
       std::ranges::any_of(one.attempts, &attempt::is_known) && std::ranges::count(failed_stops_, number) == 0) {
     if (failed_stops_.size() >= failed_stops_max)

@@ -115,7 +115,7 @@ void fields(Archive& all, order_origin& of) {
 template<class Archive>
 void fields(Archive& all, intent& of) {
   all(of.unknown, of.number, of.id, of.placed_ms, of.asked, of.amount, of.price, of.is_wanted, of.filled, of.attempts,
-      of.fills, of.note, of.origin, of.trigger_price, of.has_fired, of.partner, of.is_resized);
+      of.fills, of.note, of.origin, of.trigger_price, of.has_fired, of.partner, of.is_resized, of.edited_amount);
   if constexpr (Archive::is_reading)
     if (of.attempts.empty())
       all.refuse();

@@ -44,7 +44,7 @@ failed_stop failed_stop_of(const orders::intent& stop) {
                      latest.report.state == venues::order_state::cancelled &&
                          latest.report.cause() == venues::cancel_cause::user};
   failed.is_filled = stop.remainder() <= base::numeric{};
-  failed.order.amount = failed.is_filled ? stop.asked.amount - stop.filled : stop.remainder();
+  failed.order.amount = failed.is_filled ? stop.amount_to_close() - stop.filled : stop.remainder();
   return failed;
 }
 
