@@ -110,6 +110,14 @@ void mirror_holders(risk::pool_holdings& pool, const risk::holder_sizes& sizes) 
   mirror.finish();
 }
 
+/// The owner of a connection goes on counting its fills while the log takes none.
+void add_unlogged_fills(risk::pool_holdings& pool, const session::connection_record& own,
+                        const orders::ledger& logged) {
+  if (const auto ledger = own.orders())
+    for (const auto& [instrument, size] : ledger->book().sums().all())
+      pool.unlogged[instrument] += size - logged.sums().of({}, instrument);
+}
+
 /// A copy of the mark prices. What it was asked for is wanted from its end on.
 class mark_reader {
 public:
@@ -289,6 +297,8 @@ void holdings_reader::read_pools(copy& into, risk::which_orders which) const {
         if (each.pool == name) {
           const auto ledger = picture.state.ledger(connection);
           risk::add_orders(made, ledger->book(), made.is_retired ? risk::which_orders::all : which);
+          if (const auto own = !to.is_current && each.node == inputs_.node ? inputs_.board->find(connection) : nullptr)
+            add_unlogged_fills(made, *own, ledger->book());
           // The log has no comparisons. A connection makes one as soon as it is live.
           made.is_read = made.is_read || each.said.is_live || !ledger->book().sums().all().empty();
           if (const auto* owner = pool::row_of(tables.nodes, each.node);

@@ -49,8 +49,8 @@ session::order_outcome as_not_begun(session::order_outcome said) {
   said.text =
       fmt::format("this node has halted and cancels what it can reach, but the log has not taken the flatten: {}",
                   said.text.substr(0, said.text.find("; nothing was changed")));
-  said.hint = "the flatten stands until a resume. Meanwhile, for a pool or all, this node closes what it can reach at "
-              "the exchange: check there";
+  said.hint = "the flatten stands until a resume. Meanwhile, for a pool or all, this node closes what it can reach, "
+              "except a position that is larger than it counts: check at the exchange. --account closes that too";
   return said;
 }
 

@@ -26,6 +26,16 @@ bool offsets_other_leg(const holdings& held, std::string_view scope, const venue
   return false;
 }
 
+/// Whether the pools' fills explain all of this position. Only then does reduce-only keep an order from what others
+/// hold, however often and by however many nodes it is sent.
+bool is_all_ours(const holdings& held, const std::string& account, const std::string& instrument, numeric size) {
+  auto ours = account_size(held, account, instrument);
+  for (const auto& pool : held.pools)
+    if (const auto* unlogged = pool.account == account ? entry_of(pool.unlogged, instrument) : nullptr)
+      ours += *unlogged;
+  return std::clamp(size, std::min(numeric{}, ours), std::max(numeric{}, ours)) == size;
+}
+
 } // namespace
 
 bool account_close::may_close(const holdings& held, const pool_holdings& pool, const venues::instrument_rules& listed,
@@ -37,7 +47,7 @@ bool account_close::may_close(const holdings& held, const pool_holdings& pool, c
   if (do_others_hold || !listed.enforces_reduce_only() || offsets_other_leg(held, scope_, listed, size, accounts))
     return false;
   if (!closes_outside_)
-    return !counted.is_zero() && pool.outside_size(listed.name).is_zero();
+    return is_all_ours(held, pool.account, listed.name, size) && pool.outside_size(listed.name).is_zero();
   return counted.is_zero() || !held.is_current || now >= began_ + logged_orders_first_for;
 }
 

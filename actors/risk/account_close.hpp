@@ -18,7 +18,7 @@ public:
     std::set<std::string> readings{}; // the accounts whose positions the exchange is to be asked for now
   };
 
-  /// `scope` is a pool, or all. Without `closes_outside`, an instrument of which others hold something is left alone.
+  /// `scope` is a pool, or all. Without `closes_outside`, a position that our fills do not explain is left alone.
   account_close(std::string scope, base::numeric slippage, bool closes_outside, base::time_point now)
       : scope_{std::move(scope)}, slippage_{slippage}, closes_outside_{closes_outside}, began_{now} {}
 

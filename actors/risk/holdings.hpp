@@ -71,6 +71,8 @@ struct pool_holdings {
   bool is_witnessed = false;
   /// In a cluster: the only keys whose orders may be missing. Orders without a key may be missing too.
   std::optional<std::set<std::string, std::less<>>> unswept_keys{};
+  /// While the node is out of touch with the log: what the fills of its own connections add to `sizes`, by instrument.
+  rule_book::by_name<base::numeric> unlogged{};
 
   /// Whether all orders and fills of this key are here; of the whole pool, if `key` is empty.
   [[nodiscard]] bool is_complete_for(std::string_view key) const {
