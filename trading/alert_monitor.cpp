@@ -1,5 +1,6 @@
 #include "trading/alert_monitor.hpp"
 
+#include "actors/risk/past_alerts.hpp"
 #include "actors/session/board.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
@@ -31,6 +32,12 @@ void add_lost_nodes(std::vector<risk::alert_condition>& to, const guard_inputs& 
                     alert_monitor::node_lost_after, inputs.master->lease.left().epoch != 0});
 }
 
+/// In a cluster the master tells of them. An alert is raised only once, so it waits until the node is the master.
+void add_past_alerts(std::vector<risk::alert_condition>& to, const guard_inputs& inputs, const risk::holdings& held) {
+  if (!inputs.master || inputs.master->lease.left().epoch != 0)
+    std::ranges::move(risk::past_alerts(*held.rules), std::back_inserter(to));
+}
+
 } // namespace
 
 void alert_monitor::look_at_margins(const guard_inputs& inputs, const risk::holdings& held, base::time_point now) {
@@ -59,6 +66,7 @@ void alert_monitor::look(const guard_inputs& inputs, const risk::holdings& held,
   look_at_margins(inputs, held, now.steady);
   auto conditions = margins_;
   add_lost_connections(conditions, *inputs.board);
+  add_past_alerts(conditions, inputs, held);
   if (inputs.nodes && inputs.master)
     add_lost_nodes(conditions, inputs);
   const auto step = states_.next(std::move(conditions), now.steady);

@@ -4,6 +4,7 @@
 #include "actors/orders/order_stream.hpp"
 #include "actors/orders/trading_thread.hpp"
 #include "actors/risk/cancel_counts.hpp"
+#include "actors/risk/noticed_copy.hpp"
 #include "actors/risk/order_check.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "actors/session/messages.hpp"
@@ -24,6 +25,7 @@ using namespace std::chrono_literals;
 
 const observe::channel own_rules_log{"orders"};
 
+constexpr std::string_view rules_read_note = "rules read";
 constexpr auto lease_tick = 50ms;
 constexpr auto idle_tick = 400ms; // less than the shortest lease
 constexpr auto sweep_every = 1s;  // for connections that were added with old orders
@@ -99,6 +101,11 @@ own_rules::own_rules(own_rules_inputs inputs)
   rules_.use_large_room(true);
   if (!inputs_.is_clustered && records)
     open_positions();
+  // The restart would turn the copy's leases into flattens. The first tick clears the note.
+  if (auto halt = risk::halt_for_copy(*records_, base::to_unix_ms(inputs_.clock->now().wall))) {
+    halt->rule.is_local = inputs_.is_clustered;
+    rules_.apply(*halt, inputs_.node);
+  }
   if (!inputs_.is_clustered && rules_.version() != 0) {
     rules_.restart();
     store(risk::written(rules_));
@@ -208,6 +215,9 @@ void own_rules::change(const risk::command::any& what, const session::on_outcome
 }
 
 void own_rules::follow() {
+  // The counter follows only this journal. With this note it also shows a copy of the log that lacks a revocation.
+  if (auto version = std::to_string(inputs_.risk->rules()->version()); version != records_->note(rules_read_note))
+    records_->write_note(std::string{rules_read_note}, std::move(version));
   const auto halts = inputs_.risk->rules()->only_halts();
   if (auto bytes = risk::written(halts); bytes != stored_ && (halts.version() != 0 || !stored_.empty())) {
     store(std::move(bytes));
@@ -242,8 +252,24 @@ bool own_rules::apply_position_reports() {
   return count < reports.size();
 }
 
+/// Whoever notices a copy halts on the board at once. The note goes only after the journal has that halt.
+void own_rules::store_halt_for_copy() {
+  if (records_->note(orders::noticed_copy_note).empty())
+    return;
+  const auto halts = inputs_.risk->local_halts();
+  if (inputs_.is_clustered)
+    follow();
+  else
+    for (const auto& [scope, halt] : halts) {
+      static_cast<void>(apply(risk::command::halt{scope, halt, 0}));
+      inputs_.risk->drop_local_halt(scope);
+    }
+  records_->write_note(std::string{orders::noticed_copy_note}, {});
+}
+
 base::duration own_rules::tick() {
   const auto now = inputs_.clock->now().steady;
+  store_halt_for_copy();
   if (!inputs_.is_clustered)
     for (const auto& each : inputs_.risk->leases().due(rules_, inputs_.node, now))
       static_cast<void>(apply(each));

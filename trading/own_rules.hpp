@@ -68,6 +68,7 @@ private:
   void store_and_publish(const unstored& pending);
   [[nodiscard]] risk::trading_state state();
   void open_positions();
+  void store_halt_for_copy();
   std::size_t cancel_forbidden();
   void store(std::string bytes);
 

@@ -1,6 +1,7 @@
 #include "trading/target_runner.hpp"
 
 #include "actors/orders/order_records.hpp"
+#include "actors/orders/rollback_mark.hpp"
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "actors/session/board.hpp"
@@ -118,7 +119,9 @@ void target_runner::recall_unlogged(base::moment now) {
     const auto* wanted = command ? std::get_if<risk::command::flatten>(&*command) : nullptr;
     if (wanted == nullptr || memory_.unlogged.contains(wanted->scope))
       continue;
-    if (wanted->at_ms >= base::to_unix_ms(now.wall - recalled_within))
+    if (wanted->at_ms <= orders::rolled_back_ms(*inputs_.notes))
+      give_up(wanted->scope, "it is from a backup or a copy of the state", now);
+    else if (wanted->at_ms >= base::to_unix_ms(now.wall - recalled_within))
       memory_.unlogged[wanted->scope] = {*wanted, afters[place], reads[place], now.steady + request_max};
     else
       give_up(wanted->scope, fmt::format("it is over {} minutes old", recalled_within.count()), now);
@@ -155,6 +158,8 @@ void target_runner::advance(base::moment now) {
     return;
   const auto held = read();
   advance_unlogged(held, now);
+  if (const auto* past = held.rules->unconfirmed_past(); past != nullptr && past->is_local)
+    return; // these targets are suspended as soon as the rules have that halt
   for (const auto& [scope, rule] : held.rules->standing_targets()) {
     if (is_mine(*rule)) {
       is_hurried_ = is_hurried_ || !rule->is_overdue();

@@ -14,7 +14,7 @@ struct feature {
 };
 
 /// Of this build. Raise it by one for the features that a release adds.
-inline constexpr std::uint32_t newest_level = 9;
+inline constexpr std::uint32_t newest_level = 10;
 
 /// Those that are no single kind of command. Each kind has its row beside its `fields`.
 namespace features {
@@ -24,6 +24,7 @@ inline constexpr feature live_changes{4, "changes of a running pool"};
 inline constexpr feature same_label{5, "resending under the same label"};
 inline constexpr feature loss_windows{6, "cancel timers or contract sizes"};
 inline constexpr feature hedge_rules{6, "hedge rules"};
+inline constexpr feature past_states{10, "halts for a log that was recovered or put back"};
 inline constexpr feature format_7{7, "format 7"};
 inline constexpr feature wide_numbers{7, "numbers with more than 8 places or above 92233720368"};
 inline constexpr feature reducing_orders{8, "reduce-only orders that pass limits"};

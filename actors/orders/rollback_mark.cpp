@@ -97,6 +97,7 @@ void mark_put_back(const archive_writer& to, std::uint64_t leaps, std::int64_t n
   const auto until_ms = last_placed_ms(archive, std::max(now_ms, time_in(note_in(archive, rollback_note))));
   const auto skipped = leaps * numbers_after_rollback;
   to.write(ledger_archive::note(rollback_note, std::to_string(until_ms)));
+  to.write(ledger_archive::note(noticed_copy_note, std::to_string(until_ms)));
   to.write(ledger_archive::last_fill(archive.fills().last() + skipped));
   for (const auto& [name, each] : archive.ledgers()) {
     to.write(ledger_archive::record(name, skip_past(each.book, each.book.last_number() + skipped)));
@@ -127,6 +128,7 @@ void mark_rollback(order_records& records) {
   for (const auto& each : records.opened())
     until_ms = each->read([until_ms](const ledger& book) { return last_placed_ms(book, until_ms); });
   records.write_note(std::string{rollback_note}, std::to_string(until_ms));
+  records.write_note(std::string{noticed_copy_note}, std::to_string(until_ms));
 }
 
 void mark_restored(ledger_archive& archive, std::int64_t taken_ms) {
@@ -149,8 +151,8 @@ std::string check_against_counter(ledger_archive& found, store::journal& journal
   std::string news;
   if (age == journal_age::put_back) {
     mark_put_back(to, counted.generation - std::min(*generation, counted.generation) + 1, now_ms);
-    news = "the state was put back from a copy: it is behind its counter. No order from before is placed again. Repeat "
-           "what was changed since the copy: revoked keys, limits, halts and cancels";
+    news = "the state was put back from a copy: it is behind its counter. Trading is halted, and no order from before "
+           "is placed again. Repeat what was changed since the copy: revoked keys, limits, halts and cancels";
   } else if (age == journal_age::unconfirmed && note != from_backup && mark_unconfirmed(to)) {
     news = "no counter confirms that the state is the latest, so no order from before this start is placed again. Keep "
            "the folder of --counter through restarts";

@@ -22,6 +22,9 @@ struct rollback_gap;
 /// Likewise for the last start at which no counter confirmed the journal: it may have been rolled back then.
 [[nodiscard]] std::int64_t unconfirmed_ms(const order_records& records);
 
+/// Set when the node notices a copy, until the rules have the halt for it. It has the time of `rolled_back_ms`.
+inline constexpr std::string_view noticed_copy_note = "noticed copy";
+
 /// Notes that all orders which are not settled are from before a rollback.
 void mark_rollback(order_records& records);
 

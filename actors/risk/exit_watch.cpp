@@ -251,6 +251,8 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
   if (!(is_large || has_other_size(pool, exit)) || !now.held.stores_values || !pool.is_complete ||
       CAFNODE_MUTANT(exit_not_trimmed))
     return;
+  if (now.held.rules->unconfirmed_past() != nullptr) // positions from the past must not cost anybody a stop
+    return;
   const auto entries = entries_before(pool, exit);
   const auto own =
       exit.follows_position ? std::max(numeric{}, size) : own_share(now.held, pool, exit, surplus).value_or(numeric{});

@@ -96,9 +96,12 @@ read_version read_version_of(const command::any& what) {
       what);
 }
 
-void make_automatic(flatten_rule& rule) {
-  rule.is_attended = false;
-  rule.is_automatic = true;
+void suspend(flatten_rule& target) {
+  if (target.is_over || CAFNODE_MUTANT(old_target_revived))
+    return;
+  target.is_over = target.is_suspended = true;
+  // Whoever waits for the target must not take its end for a closed position.
+  target.left = {{.instrument = "any instrument", .why = "it is suspended, since it rests on a state from the past"}};
 }
 
 } // namespace
@@ -148,7 +151,17 @@ halt_rule stricter_of(const halt_rule& older, halt_rule newer) {
   if (older.mode == halt_mode::halted)
     newer.mode = halt_mode::halted;
   newer.keeps_orders = newer.keeps_orders && older.keeps_orders;
+  newer.past_mark = newer.past_mark != 0 ? newer.past_mark : older.past_mark;
   return newer;
+}
+
+command::halt halt_for_past(std::string reason, std::uint64_t mark, std::int64_t at_ms) {
+  return {.scope = std::string{all_scope},
+          .rule = {.keeps_orders = true,
+                   .reason = std::move(reason),
+                   .at_ms = at_ms,
+                   .past_mark = std::max<std::uint64_t>(mark, 1)},
+          .read = 0};
 }
 
 instrument_limits scope_limits::of(std::string_view instrument) const {
@@ -191,6 +204,9 @@ public:
 private:
   rule_result start_flatten(const command::flatten& what, halt_mode mode);
   rule_result note_stop_progress(flatten_rule& target, const command::flatten_progress& what);
+  /// False: it is suspended.
+  bool make_automatic(flatten_rule& target) const;
+  void suspend_targets(rule_result& result);
 
   rule_book& book_;
   std::string sender_;
@@ -207,8 +223,9 @@ rule_result rule_book::apply(const command::any& what, const std::string& sender
     return {crossed_text(scope)};
   // A halt is never refused for being late: what is stricter of the two stays.
   editor edit{*this, sender};
-  auto result = would_undo ? edit.take(command::halt{scope, stricter_of(halts_.at(scope), halt->rule)})
-                           : std::visit([&](const auto& one) { return edit.take(one); }, what);
+  auto result = would_undo
+                    ? edit.take(command::halt{scope, stricter_of(halts_.at(scope), halt->rule), {}, halt->is_waived})
+                    : std::visit([&](const auto& one) { return edit.take(one); }, what);
   if (!result.refusal.empty())
     return result;
   ++version_;
@@ -337,24 +354,56 @@ rule_result rule_book::editor::take(const command::halt& what) {
     return {std::move(why)};
   if (book_.halts_.size() >= book_.bound(scopes_max) && !book_.halts_.contains(what.scope) && what.scope != all_scope)
     return {"there is no room for more halts: halt all instead"};
+  const auto known = book_.halts_.find(what.scope);
+  const auto known_past = known != book_.halts_.end() ? known->second.past_mark : 0;
+  rule_result result;
+  if (what.rule.past_mark != 0 && what.rule.past_mark != known_past)
+    suspend_targets(result);
+  if (what.is_waived)
+    return result;
   const auto flatten = book_.flattens_.find(what.scope);
   const bool is_closing = flatten != book_.flattens_.end() && !flatten->second.is_over;
   if (is_closing)
     flatten->second.lifts_halt = false;
-  const auto& rule = book_.halts_[what.scope] = is_closing ? stricter_of({}, what.rule) : what.rule;
-  return {{},
-          {{happened::halted, what.scope,
-            fmt::format("{}{}{}", rule.mode == halt_mode::halted ? "no order passes" : "only reduce-only orders pass",
-                        what.rule.reason.empty() ? "" : ": ", what.rule.reason)}}};
+  auto& rule = book_.halts_[what.scope] = is_closing ? stricter_of({}, what.rule) : what.rule;
+  rule.past_mark = rule.past_mark != 0 ? rule.past_mark : known_past; // only a resume confirms a state
+  result.news.insert(
+      result.news.begin(),
+      {happened::halted, what.scope,
+       fmt::format("{}{}{}", rule.mode == halt_mode::halted ? "no order passes" : "only reduce-only orders pass",
+                   what.rule.reason.empty() ? "" : ": ", what.rule.reason)});
+  return result;
+}
+
+/// An old lease of a key that is flattened at its end would become a target later, so it ends here.
+void rule_book::editor::suspend_targets(rule_result& result) {
+  rule_result unheard;
+  for (const auto& [number, lease] : std::map{book_.leases_})
+    if (const auto* key = book_.find_key(lease.key); key != nullptr && key->flatten_slippage) {
+      result.news.push_back(end_lease(number, "it is of a state from the past"));
+      flatten_deserted(lease.key, unheard);
+    }
+  for (auto* targets : {&book_.flattens_, &book_.stop_targets_})
+    for (auto& [name, target] : *targets)
+      suspend(target);
+}
+
+bool rule_book::editor::make_automatic(flatten_rule& target) const {
+  target.is_attended = false;
+  target.is_automatic = true;
+  if (book_.unconfirmed_past() != nullptr)
+    suspend(target);
+  return !target.is_suspended;
 }
 
 rule_result rule_book::editor::take(const command::resume& what) {
   rule_result result;
   for (auto& [name, target] : book_.stop_targets_)
-    if (!target.is_over && target.stop && target.stop->scope() == what.scope) {
+    if (target.stop && target.stop->scope() == what.scope) {
       if (target.is_overdue())
         result.news.push_back({happened::protection_restored, what.scope, "the stop " + name + " is withdrawn"});
       target.is_over = true;
+      target.is_suspended = false;
     }
   if (book_.halts_.erase(what.scope) == 0) {
     result.refusal = why_unknown(what.scope);
@@ -534,8 +583,9 @@ rule_result rule_book::editor::take(const command::close_for_stop& what) {
       return {fmt::format("the remainders of {} stops are being closed already", book_.bound(stop_targets_max))};
     targets.erase(oldest);
   }
-  targets[rest.name()] = {
-      .number = ++book_.last_flatten_, .slippage = what.slippage, .node = sender_, .is_automatic = true, .stop = rest};
+  targets[rest.name()] = {.number = ++book_.last_flatten_, .slippage = what.slippage, .node = sender_, .stop = rest};
+  if (!make_automatic(targets[rest.name()]))
+    return {};
   return {{},
           {{happened::stop_continued, rest.scope(),
             fmt::format("the stop {} has left {} {} open, which the nodes now close", rest.name(),
@@ -606,8 +656,8 @@ rule_result rule_book::editor::take(const command::loss_reached& what) {
                                         : take(command::halt{what.scope, halt});
   if (!result.refusal.empty())
     return result;
-  if (limit->flatten_slippage)
-    make_automatic(book_.flattens_.at(what.scope));
+  if (limit->flatten_slippage && !make_automatic(book_.flattens_.at(what.scope)))
+    result.news.pop_back(); // no flatten has started
   found->second.is_loss_reached = true;
   result.news.insert(result.news.begin(), {happened::loss_limit_reached, what.scope, text});
   return result;
@@ -633,9 +683,9 @@ void rule_book::editor::flatten_deserted(const std::string& key, rule_result& re
   const auto begun = take(command::flatten{scope, *slippage, "its lease has ended"});
   if (!begun.refusal.empty())
     return result.news.push_back({happened::flatten_failed, scope, begun.refusal});
-  make_automatic(book_.flattens_.at(scope));
   book_.flattens_.at(scope).lifts_halt = !was_halted;
-  result.news.push_back(begun.news.back());
+  if (make_automatic(book_.flattens_.at(scope)))
+    result.news.push_back(begun.news.back());
 }
 
 rule_news rule_book::editor::end_lease(std::uint64_t number, const std::string& why) {
@@ -691,6 +741,11 @@ std::vector<std::pair<std::string, const flatten_rule*>> rule_book::standing_tar
     if (!target.is_over)
       targets.emplace_back(scope, &target);
   return targets;
+}
+
+const halt_rule* rule_book::unconfirmed_past() const {
+  const auto halt = halts_.find(all_scope);
+  return halt != halts_.end() && halt->second.past_mark != 0 ? &halt->second : nullptr;
 }
 
 const strategy_key* rule_book::find_key(std::string_view name) const {

@@ -36,6 +36,7 @@ inline constexpr std::string_view stop_continued = "stop_continued";
 inline constexpr std::string_view stop_completed = "stop_completed";
 inline constexpr std::string_view protection_missing = "protection_missing";
 inline constexpr std::string_view protection_restored = "protection_restored";
+inline constexpr std::string_view state_unconfirmed = "state_unconfirmed";
 inline constexpr std::string_view leverage_set = "leverage_set";
 inline constexpr std::string_view state_inconsistent = "state_inconsistent";
 inline constexpr std::string_view margin_low = "margin_low";
@@ -43,16 +44,17 @@ inline constexpr std::string_view exchange_lost = "exchange_lost";
 inline constexpr std::string_view node_lost = "node_lost";
 inline constexpr std::string_view alert_cleared = "alert_cleared";
 inline constexpr std::array kinds{
-    key_created,         key_revoked,        limits_changed,     halted,         resumed,         lease_ended,
-    position_uncertain,  position_set,       loss_limit_reached, loss_unknown,   flatten_started, flatten_done,
-    flatten_failed,      state_inconsistent, positions_moved,    stop_continued, stop_completed,  protection_missing,
-    protection_restored, leverage_set,       margin_low,         exchange_lost,  node_lost,       alert_cleared};
+    state_unconfirmed, key_created,     key_revoked,        limits_changed,     halted,
+    resumed,           lease_ended,     position_uncertain, position_set,       loss_limit_reached,
+    loss_unknown,      flatten_started, flatten_done,       flatten_failed,     state_inconsistent,
+    positions_moved,   stop_continued,  stop_completed,     protection_missing, protection_restored,
+    leverage_set,      margin_low,      exchange_lost,      node_lost,          alert_cleared};
 
 /// Whether money is at risk until a person acts.
 [[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {
-  return kind == position_uncertain || kind == loss_limit_reached || kind == loss_unknown || kind == flatten_failed ||
-         kind == state_inconsistent || kind == protection_missing || kind == margin_low || kind == exchange_lost ||
-         kind == node_lost;
+  return kind == state_unconfirmed || kind == position_uncertain || kind == loss_limit_reached ||
+         kind == loss_unknown || kind == flatten_failed || kind == state_inconsistent || kind == protection_missing ||
+         kind == margin_low || kind == exchange_lost || kind == node_lost;
 }
 
 /// Whether the alert hooks hear of it, on a single node as in a cluster.
@@ -97,6 +99,7 @@ struct flatten_rule {
   base::unknown_fields unknown{};
   bool closes_account = false;
   std::optional<stop_rest> stop{};
+  bool is_suspended = false; // it is over because it rests on a state from the past, and no person has decided on it
 
   [[nodiscard]] bool is_overdue() const noexcept { return !is_over && !left.empty(); }
 };
@@ -135,6 +138,10 @@ void set_read_version(command::any& what, std::uint64_t version);
 
 /// `newer`, made as strict as `older`.
 [[nodiscard]] halt_rule stricter_of(const halt_rule& older, halt_rule newer);
+
+/// For a state that lacks what came after it. Such a state wants nothing: the command suspends every target, and its
+/// halt suspends each automatic target that would begin before the resume. Resting orders and a stricter halt stay.
+[[nodiscard]] command::halt halt_for_past(std::string reason, std::uint64_t mark, std::int64_t at_ms);
 
 /// Keys, limits, halts, leases and corrections of positions. The same commands make the same book on every node. Pure.
 class rule_book {
@@ -193,6 +200,9 @@ public:
 
   /// The flattens and the rests of stops that are not over, each with its scope.
   [[nodiscard]] std::vector<std::pair<std::string, const flatten_rule*>> standing_targets() const;
+
+  /// The halt of a state from the past which no person has confirmed yet; null: there is none.
+  [[nodiscard]] const halt_rule* unconfirmed_past() const;
 
   /// Whether a person has resumed the scope after that version. It is not known below features::large_books.
   [[nodiscard]] bool is_resumed_after(std::string_view scope, std::uint64_t version) const;

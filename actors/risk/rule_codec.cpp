@@ -40,7 +40,7 @@ void fields(Archive& all, revoke_key& of) {
 
 template<class Archive>
 void fields(Archive& all, halt& of) {
-  all(of.scope, of.rule, of.read);
+  all(of.scope, of.rule, of.read, of.is_waived);
 }
 
 template<class Archive>

@@ -153,6 +153,8 @@ struct halt_rule {
   std::int64_t at_ms = 0;
   bool is_local = false; // this node has taken it, and the log does not have it yet; never set in the log
   base::unknown_fields unknown{};
+  /// Tells one restore, recovery or noticed copy from the next; 0: the halt has no such cause. See halt_for_past.
+  std::uint64_t past_mark = 0;
 };
 
 /// The version of the rules that a command's node had read when it was asked. If the command's scope has changed since,
@@ -188,6 +190,7 @@ struct halt {
   std::string scope;
   halt_rule rule{};
   read_version read{};
+  bool is_waived = false; // a person wants no halt for this past, so only its targets are suspended
 };
 
 struct resume {

@@ -29,7 +29,7 @@ void fields(Archive& all, scope_limits& of) {
 
 template<class Archive>
 void fields(Archive& all, halt_rule& of) {
-  all(of.unknown, of.mode, of.keeps_orders, of.reason, of.at_ms, of.is_local);
+  all(of.unknown, of.mode, of.keeps_orders, of.reason, of.at_ms, of.is_local, of.past_mark);
 }
 
 template<class Archive>
@@ -97,7 +97,7 @@ void fields(Archive& all, stop_rest& of) {
 template<class Archive>
 void fields(Archive& all, flatten_rule& of) {
   all(of.unknown, of.number, of.slippage, of.node, of.is_attended, of.lifts_halt, of.is_over, of.left, of.is_automatic,
-      of.closes_account, of.stop);
+      of.closes_account, of.stop, of.is_suspended);
 }
 
 template<class Archive>

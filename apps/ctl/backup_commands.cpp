@@ -123,6 +123,7 @@ base::result<restore_target, ctl_fault> target_of(const backup_request& request,
                         own.region, header.log && !request.is_orders_only};
   target.has_orders = header.has_orders && target.node == header.node;
   target.is_halted = request.is_halted;
+  target.has_config = !request.is_orders_only;
   std::error_code ignored;
   target.has_history = header.has_history && !std::filesystem::exists(history_folder(target.folder), ignored);
   if (!target.has_log && !target.has_orders)

@@ -15,7 +15,7 @@ struct backup_request {
   std::string cluster;     // that the backup has to be of
   std::string node;        // that is restored; by default the one that saved it
   bool is_orders_only = false;
-  bool is_halted = false;
+  bool is_halted = true;
   bool omits_history = false;
 };
 

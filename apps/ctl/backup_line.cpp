@@ -34,8 +34,8 @@ void add_backup(CLI::App& app, line& said) {
       ->check(check_text);
   restore->add_flag("--orders-only", request->is_orders_only,
                     "Restore only the node's own orders, and keep the rest of the folder");
-  restore->add_flag("--halted", request->is_halted,
-                    "Send no order until `cafctl resume --all`; resting orders are kept");
+  restore->add_flag("--halted,!--no-halted", request->is_halted,
+                    "Send no order until `cafctl resume --all`, which is the default; resting orders are kept");
 }
 
 } // namespace cafnode::ctl

@@ -1,11 +1,11 @@
 #include "apps/ctl/backup_state.hpp"
 
 #include "actors/orders/rollback_mark.hpp"
-#include "actors/pool/state/queue_reader.hpp"
+#include "actors/pool/state/restored_queue.hpp"
 #include "actors/risk/rule_codec.hpp"
+#include "apps/ctl/backup_config.hpp"
 #include "apps/ctl/backup_history.hpp"
 #include "runtime/consensus/log/bytes.hpp"
-#include "runtime/consensus/log/queue_key.hpp"
 #include "runtime/consensus/log/restored_log.hpp"
 #include "runtime/store/disk_folder.hpp"
 #include "runtime/store/open_journal.hpp"
@@ -38,30 +38,24 @@ consensus::kept_state log_of(backup_state& saved, const restore_target& target, 
       voter, std::chrono::seconds{(now_ms - saved.header.taken_ms) / 1000});
 }
 
-/// Having read no version of the rules, it leaves a stricter halt of the backup in force.
-risk::command::any halt_of_restore(std::int64_t now_ms) {
-  return risk::command::halt{
-      std::string{risk::all_scope}, {risk::halt_mode::halted, true, "restored from a backup", now_ms}, 0};
-}
-
 /// Rules that cannot be read stay as they are: the node halts for that by itself.
-void halt_in_journal(backup_state& saved, std::int64_t now_ms) {
-  auto& note = saved.orders->notes()[risk::rules_note(saved.header.log.has_value())];
+void halt_in_journal(backup_state& saved, const restore_target& target, risk::command::halt halt) {
+  const bool is_clustered = saved.header.log.has_value();
+  halt.rule.is_local = is_clustered && !target.has_log; // so the node writes it to the log that it finds
+  auto& note = saved.orders->notes()[risk::rules_note(is_clustered)];
   if (auto rules = note.empty() ? std::optional{risk::rule_book{}} : risk::read_rules(note)) {
-    rules->apply(halt_of_restore(now_ms), saved.header.node);
+    rules->apply(halt, saved.header.node);
     note = risk::written(*rules);
   }
 }
 
-/// The halt is the last entry of the pools' queue, so every node reads it before it gets a connection.
-void halt_in_log(backup_state& saved, std::int64_t now_ms) {
-  std::uint64_t last = 0;
-  for (const auto& each : saved.log_values)
-    last = std::max(last, consensus::number_in(pool::pool_queue, each->key));
-  pool::batch entry;
-  entry.commands.emplace_back(pool::command::rule{0, risk::written(halt_of_restore(now_ms))});
-  saved.log_values.push_back(std::make_shared<const consensus::value>(consensus::value{
-      consensus::key_in(pool::pool_queue, last + 1), pool::written(entry), ++saved.header.log->revision}));
+void halt_restored_state(backup_state& saved, const restore_target& target, std::int64_t now_ms) {
+  auto halt = risk::halt_for_past("restored from a backup", static_cast<std::uint64_t>(now_ms), now_ms);
+  halt.is_waived = !target.is_halted;
+  if (target.has_orders)
+    halt_in_journal(saved, target, halt);
+  if (target.has_log)
+    pool::append_halt(saved.log_values, ++saved.header.log->revision, halt);
 }
 
 /// Root restores for the node's user.
@@ -146,12 +140,12 @@ maybe_fault restore_state(backup_state saved, const restore_target& target, std:
   if (const auto synced = is_new ? store::sync_name_of(folder) : store::done{}; !synced)
     return store::system_fault(synced.fault(), "cannot keep the new folder " + folder);
   std::vector<std::string> paths;
-  maybe_fault wrong;
-  if (target.is_halted && target.has_orders)
-    halt_in_journal(saved, now_ms);
-  if (target.is_halted && target.has_log)
-    halt_in_log(saved, now_ms);
-  if (target.has_orders) {
+  auto config = restore_config(saved, target, now_ms);
+  maybe_fault wrong = config.fault;
+  for (const auto& file : config.files)
+    wrong = wrong ? wrong : give_owner_of(folder, file);
+  halt_restored_state(saved, target, now_ms);
+  if (target.has_orders && !wrong) {
     orders::mark_restored(*saved.orders, saved.header.taken_ms);
     wrong = write_journal(folder, paths.emplace_back(folder + "/orders"), *saved.orders);
   }
@@ -168,6 +162,8 @@ maybe_fault restore_state(backup_state saved, const restore_target& target, std:
   std::error_code ignored;
   for (std::size_t i = 0; wrong && i < paths.size(); ++i)
     fs::remove_all(i < published ? paths[i] : paths[i] + std::string{unfinished}, ignored);
+  for (std::size_t i = 0; wrong && i < config.files.size(); ++i)
+    fs::remove(config.files[i], ignored);
   if (wrong && is_new)
     fs::remove(folder, ignored);
   return wrong;

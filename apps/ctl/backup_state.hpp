@@ -33,15 +33,16 @@ struct restore_target {
   bool has_log = false;
   bool has_orders = false;
   bool has_history = false;
-  bool is_halted = false; // all trading is, from the node's first moment on
+  bool is_halted = true; // all trading is, from the node's first moment on
+  bool has_config = false;
 };
 
 /// Why nothing may be restored there; none: it may. Only with `beside_others` may the folder hold anything, and then no
 /// order journal.
 [[nodiscard]] std::optional<store::fault> why_occupied(const std::string& folder, bool beside_others);
 
-/// Writes the journals and the history into the folder, which is made if it is missing, and gives them its owner. After
-/// a fault nothing of them is left.
+/// Writes the journals, the configuration and the history into the folder, which is made if it is missing, and gives
+/// them its owner. After a fault nothing of them is left.
 [[nodiscard]] std::optional<store::fault> restore_state(backup_state saved, const restore_target& target,
                                                         std::int64_t now_ms);
 

@@ -19,7 +19,7 @@ cafnode_module(daemon
   HEADERS app.hpp options.hpp
   SOURCES app.cpp cluster_news.cpp cluster_part.cpp cluster_settings.cpp config_desk.cpp end_limit.cpp machine_watch.cpp
           master_part.cpp options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
-          alert_sink.cpp gateway_part.cpp document_file.cpp rollout_part.cpp egress_events.cpp
+          alert_sink.cpp gateway_part.cpp rollout_part.cpp egress_events.cpp
           etcd_part.cpp history_part.cpp market_notes.cpp supervisor_check.cpp ${daemon_sources}
   DEPS cafnode::node cafnode::assembly cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host
        cafnode::net

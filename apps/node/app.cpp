@@ -252,6 +252,7 @@ std::optional<exit_code> running_node::listen_for_control() {
   backup_source saved{config_.name, config_.region, CAFNODE_VERSION, &clock_, records_, {}, sight_->views.history};
   if (is_clustered())
     saved.log = [this]() -> cluster::cluster_log& { return cluster_->cluster_log(); };
+  saved.config = [latest = opened_.for_backups] { return *latest->load(); };
   actions.backup = make_backup_service(std::move(saved));
   auto views = sight_->views;
   views.records = records_;

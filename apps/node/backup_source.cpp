@@ -1,5 +1,6 @@
 #include "apps/node/backup_source.hpp"
 
+#include "control/config/saved_config.hpp"
 #include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/store/open_journal.hpp"
 
@@ -57,10 +58,12 @@ std::optional<std::string> copy_log(cluster::cluster_log& log, backup_content& i
   return std::nullopt;
 }
 
-std::optional<std::string> copy_orders(store::journal& journal, backup_content& into) {
+std::optional<std::string> copy_orders(store::journal& journal, std::string config, backup_content& into) {
   orders::ledger_archive archive;
   if (const auto wrong = store::replay_journal(journal, archive))
     return "the order journal cannot be read: " + wrong->message;
+  if (!config.empty())
+    archive.notes().insert_or_assign(std::string{control::saved_config_note}, std::move(config));
   archive.write([&into](std::string_view item) { into.orders_items.emplace_back(item); });
   into.header.has_orders = true;
   return std::nullopt;
@@ -75,7 +78,7 @@ base::result<backup_content, std::string> take_backup(const backup_source& from)
   backup_content content;
   auto wrong = from.log ? copy_log(from.log(), content) : std::nullopt;
   if (!wrong && journal)
-    wrong = copy_orders(*journal, content);
+    wrong = copy_orders(*journal, from.config ? from.config() : std::string{}, content);
   if (wrong)
     return base::failure{std::move(*wrong)};
   content.header.node = from.node;

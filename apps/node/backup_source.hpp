@@ -21,6 +21,7 @@ struct backup_source {
   std::shared_ptr<const orders::order_records> records;
   std::function<cluster::cluster_log&()> log;  // empty: the node is in no cluster
   std::shared_ptr<history::service> history{}; // null: it keeps none
+  std::function<std::string()> config{};       // gives control::saved_config
 };
 
 /// The state of a node at one moment. It shares the values with the log.

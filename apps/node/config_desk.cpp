@@ -3,12 +3,12 @@
 #include "apps/node/actions.hpp"
 #include "apps/node/alert_sink.hpp"
 #include "apps/node/cluster_settings.hpp"
-#include "apps/node/document_file.hpp"
 #include "apps/node/own_machine.hpp"
 #include "apps/node/rehearsal.hpp"
 #include "apps/node/rollout_part.hpp"
 #include "control/config/sqlite_config_store.hpp"
 #include "control/dashboard/dashboard_inputs.hpp"
+#include "control/rollout/document_file.hpp"
 #include "control/telemetry/board_metrics.hpp"
 #include "history/service.hpp"
 #include "runtime/observe/log.hpp"
@@ -89,7 +89,7 @@ std::optional<std::string> composed_text(const node_options& options,
 std::optional<std::string> resume_document(const node_options& options, opened_config& opened,
                                            std::vector<std::string>& notes) {
   std::string note;
-  auto document = load_document(opened.place, note);
+  auto document = control::rollout::load_document(opened.place, note);
   auto text = document.hash.empty() ? std::nullopt : composed_text(options, document, note);
   // A later version may have dropped what this one lacks, such as the file of an old key.
   const auto read = text ? read_config(options, {}, *text) : conf::loaded{};
@@ -161,6 +161,7 @@ opened_config open_config(const node_options& options, const conf::loaded& file,
     chosen = control::choose_start(*opened.store, begins, text, file_name(options), read, now);
   }
   opened.chosen = std::move(chosen).value();
+  opened.for_backups->store(std::make_shared<const std::string>(control::saved_config(*opened.store)));
   opened.chosen.notes.insert(opened.chosen.notes.begin(), notes.begin(), notes.end());
   return opened;
 }
@@ -207,7 +208,10 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
     if (const auto sink = alerts.lock())
       sink->use(wanted.alerts);
   };
-  outside.show = [host, sight, of_cluster](std::uint64_t version, bool drifts) {
+  outside.show = [host, sight, of_cluster, store = outside.store, for_backups = inputs.opened->for_backups,
+                  shown = std::pair<std::uint64_t, bool>{}](std::uint64_t version, bool drifts) mutable {
+    if (std::exchange(shown, {version, drifts}) != std::pair{version, drifts})
+      for_backups->store(std::make_shared<const std::string>(control::saved_config(*store)));
     if (of_cluster->differs.exchange(drifts) != drifts)
       report_drift(host->system());
     sight->metrics.gauge_of(observe::metric::config_version).set(static_cast<double>(version));

@@ -3,11 +3,13 @@
 #include "apps/node/market_notes.hpp"
 #include "apps/node/options.hpp"
 #include "apps/node/sight.hpp"
+#include "control/config/saved_config.hpp"
 #include "control/push/config_keeper.hpp"
 #include "control/push/config_startup.hpp"
 #include "control/rollout/status_table.hpp"
 #include "runtime/host/actor_host.hpp"
 
+#include <atomic>
 #include <chrono>
 #include <functional>
 #include <memory>
@@ -16,12 +18,16 @@
 
 namespace cafnode::node {
 
+/// The latest control::saved_config. Only the keeper's thread may read the store, and backups have their own thread.
+using config_for_backups = std::atomic<std::shared_ptr<const std::string>>;
+
 /// What a node begins with, and where its versions are kept.
 struct opened_config {
   std::shared_ptr<control::config_store> store;
   std::string place; // of the store; empty: in memory
   control::chosen_start chosen;
   std::shared_ptr<control::rollout::status_table> of_cluster = std::make_shared<control::rollout::status_table>();
+  std::shared_ptr<config_for_backups> for_backups = std::make_shared<config_for_backups>();
 };
 
 /// Opens the store in the folder that the options name, and chooses what the node begins with. A store that cannot be

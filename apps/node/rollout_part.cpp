@@ -2,7 +2,7 @@
 
 #include "apps/node/asker.hpp"
 #include "apps/node/config_desk.hpp"
-#include "apps/node/document_file.hpp"
+#include "control/rollout/document_file.hpp"
 #include "control/rollout/service.hpp"
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/observe/log.hpp"
@@ -28,7 +28,7 @@ rollout_parts rollout_parts_of(const cluster_inputs& inputs) {
   sight.metrics.add_reading(observe::metric::cluster_config_in_sync, {},
                             [status] { return status->in_sync ? 1.0 : 0.0; });
   const auto save = [folder = inputs.state_folder](const rollout::applied_document& document) {
-    if (const auto why = save_document(folder, document); !why.empty())
+    if (const auto why = rollout::save_document(folder, document); !why.empty())
       config_log.error("after a restart the node must read the cluster's configuration from the log",
                        {observe::kv("err", why)});
   };

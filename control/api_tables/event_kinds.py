@@ -146,8 +146,10 @@ STRATEGIES = (
                          "liquidation. `subject` is the account.",
            "exchange_lost": "A trading connection outside the pools has not been live for 30 s. `subject` is its name.",
            "node_lost": "The node `subject` has been down for a minute. The master tells of it."}),
-    Event({"alert_cleared": "One of those three alerts is over. `subject` is the same as the alert's."},
-          Field("alert", Words("margin_low", "exchange_lost", "node_lost"))),
+    Event({"state_unconfirmed": "The state is [from the past](../concepts/orders.md#state-from-the-past). The halt or "
+                                "a suspended flatten of the `subject` waits for a person."}),
+    Event({"alert_cleared": "One of those four alerts is over. `subject` is the same as the alert's."},
+          Field("alert", Words("margin_low", "exchange_lost", "node_lost", "state_unconfirmed"))),
     Event({"leverage_set": "The exchange has taken a new leverage. `subject` is `key:NAME`, or `pool:NAME` if an "
                            "operator has asked. `cause` has the instrument and the leverage."}),
     Event({"state_inconsistent": "The node's [own check](../concepts/guarantees.md#the-state-checks-itself) "

@@ -1,8 +1,8 @@
 # The versions of the configuration: a module of its own, without actors.
 cafnode_module(config_store COLD
   HEADERS config_store.hpp config_version.hpp sqlite_config_store.hpp sqlite_file.hpp store_files.hpp
-          store_folder.hpp version_rules.hpp
+          saved_config.hpp store_folder.hpp version_rules.hpp
   SOURCES config_version.cpp memory_config_store.cpp sqlite_config_store.cpp sqlite_file.cpp store_folder.cpp
-          version_rules.cpp
+          saved_config.cpp version_rules.cpp
   DEPS cafnode::base
   PRIVATE_DEPS OpenSSL::Crypto SQLite::SQLite3 fmt::fmt)

@@ -83,7 +83,9 @@ void follower::apply(const version& target, applied_document next) {
   wanted.limits.catches_up = target.progress != progress::rolling;
   wanted.limits.healthy_within =
       std::chrono::milliseconds{target.progress == progress::rolling ? target.healthy_within_ms : 0};
-  if (next.hash.empty()) {
+  if (next.hash.empty() && next.own_version == 0) { // a restored node has no version from before the document
+    wanted.text = conf::print_config(context_.given().read_file(), false);
+  } else if (next.hash.empty()) {
     wanted.what = config_question::rollback;
     wanted.version = next.own_version;
   } else if (auto text = compose_text(context_.given().read_file(), wanted.name, next)) {

@@ -2,6 +2,7 @@
 
 #include "runtime/base/record_codec.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -62,6 +63,14 @@ struct cluster_state {
   std::vector<version> versions{};       // oldest first
   std::vector<released_node> released{}; // in order; all but the last have finished
 };
+
+/// The newest version that was rolled out to its end; null: there is none.
+[[nodiscard]] inline const version* last_good(const cluster_state& state) noexcept {
+  const auto found = std::find_if(state.versions.rbegin(), state.versions.rend(), [](const version& each) {
+    return each.progress == progress::committed || each.progress == progress::stable;
+  });
+  return found == state.versions.rend() ? nullptr : &*found;
+}
 
 /// `config/trial/REQUESTER`: asks every node whether it could run a document.
 struct trial {

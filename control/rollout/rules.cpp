@@ -14,13 +14,6 @@ bool is_released(const cluster_state& state, std::string_view node) noexcept {
   return std::ranges::count(state.released, node, &released_node::name) != 0;
 }
 
-const version* last_good(const cluster_state& state) noexcept {
-  const auto found = std::find_if(state.versions.rbegin(), state.versions.rend(), [](const version& each) {
-    return each.progress == progress::committed || each.progress == progress::stable;
-  });
-  return found == state.versions.rend() ? nullptr : &*found;
-}
-
 cluster_state undone(cluster_state state, const std::string& failure, std::int64_t now_ms) {
   const auto* good = last_good(state);
   auto& failed = state.versions.back();

@@ -4,6 +4,7 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "actors/risk/past_alerts.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/accounts/account_json.hpp"
 #include "control/generated/node.hpp"
@@ -192,13 +193,15 @@ std::vector<std::string> risk_troubles(const node_views& views) {
     if (!flatten.is_over && flatten.left.empty())
       all.push_back(
           fmt::format("the flatten of {} is running: `cafctl account show` shows what is left", in_words(scope)));
-    else if (!flatten.left.empty())
+    else if (!flatten.left.empty() && !flatten.is_suspended)
       all.push_back(fmt::format("the flatten of {} has failed: {}{}", in_words(scope), risk::left_text(flatten.left),
                                 flatten.is_over ? "" : ". It goes on until a resume"));
   for (const auto& [name, target] : rules->stop_targets())
     if (!target.is_over)
       all.push_back(fmt::format("the stop {} has not closed its position, and the nodes try until a resume{}", name,
                                 target.left.empty() ? "" : ": " + risk::left_text(target.left)));
+  for (auto& alert : risk::suspended_targets(*rules))
+    all.push_back(std::move(alert.text));
   std::ranges::move(views.risk->alerts(), std::back_inserter(all));
   if (const auto gaps = views.risk->gaps())
     for (const auto& [scope, gap] : *gaps)

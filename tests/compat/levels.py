@@ -54,7 +54,7 @@ def wide_numbers_wait_for_the_last_node(binaries, _):
         end(cluster, FRANKFURT, signal.SIGTERM)
         start_release(cluster)
         wait_for("it says why", lambda: "a later version wrote" in cluster.log(FRANKFURT))
-        says(cluster, TOKYO, "pool show quotes", "level 9,", f"not reading the pools' log: {FRANKFURT};")
+        says(cluster, TOKYO, "pool show quotes", "level 10,", f"not reading the pools' log: {FRANKFURT};")
         cluster.place(TOKYO, "second")
         ends_with(cluster, TOKYO, "order cancel --all --pool quotes --timeout 20s", 0, "2 orders cancelled")
 

@@ -169,7 +169,8 @@ def restore_backup(binaries, backup, homes, inspected):
     """Empties all state folders, and restores the backup in the first."""
     for home in homes:
         shutil.rmtree(home / "state")
-    for words in (["restore", backup, "--state", homes[0] / "state"], ["inspect", backup, "-o", "json"]):
+    for words in (["restore", backup, "--state", homes[0] / "state", "--no-halted"],
+                  ["inspect", backup, "-o", "json"]):
         done = run(binaries / "cafctl", "backup", *words)
         expect(done.returncode == 0, f"cafctl backup {words[0]}: {done.stderr}")
     found = list(differences(inspected, json.loads(done.stdout), "backup inspect"))

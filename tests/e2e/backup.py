@@ -115,8 +115,15 @@ def lose_and_fill(one, lose, order):
     fill(one, wait_for("it is placed again", lambda: set(resting(one, order)) - set(first)).pop())
 
 
+def resume(one, by):
+    """Confirms a state from the past."""
+    says(one, by, "status", "halted")
+    says(one, by, "resume --all", "resumed")
+
+
 def goes_on_safely(one, by, target, before):
-    """Nothing was placed since `before`, and a new order has a new label."""
+    """It is halted, nothing was placed since `before`, and a new order has a new label."""
+    resume(one, by)
     new = one.place(by, "new", target)
     wait_for("the exchange has logged it", lambda: new["order"]["label"] in one.market.audit.read_text())
     expect(placed(one) == before + 1, "only the new order was placed")

@@ -215,6 +215,7 @@ def lose_and_restore(site, exchange, trader, start):
     wait_for("all vote again", lambda: site.run("cafctl node ls").count(" voter ") == 3)
     wait_for_pool(site, 2)
     wait_for("the fill is found", lambda: f"order-{filled}" in site.run("cafctl fills", check=False))
+    site.run("cafctl resume --all")
     with trader.flow():
         expect(before.items() <= exchange.book().items(), "a resting order did not outlast the restore")
     wait_for("every order rests once", lambda: exchange.book().keys() == trader.placed - {filled})

@@ -143,6 +143,7 @@ def restore_of_etcd(binaries, _):
         wait_for("the alarm", lambda: "orders_given_up" in cluster.log(SINGAPORE))
         says(cluster, FRANKFURT, "log get user/after", "yes")
         wait_for("the pool's orders are given up", lambda: not cluster.book())
+        ends_with(cluster, TOKYO, "resume --all", 0)
         cluster.place(TOKYO, "c")
 
 
@@ -182,6 +183,7 @@ def change_of_backend(binaries, _):
             says(cluster, FRANKFURT, "log watch", *(f"user/{each + 1}" for each in range(number)))
             says(cluster, FRANKFURT, "order show a", "50000")
             wait_for("the alarm", lambda: any("orders_given_up" in cluster.ask(name, "status")[1] for name in ALL))
+            ends_with(cluster, FRANKFURT, "resume --all", 0)
             cluster.place(FRANKFURT, f"new-{number}")
             expect((folder / TOKYO / "log").exists() != bool(backend), "only an embedded log stays in the folder")
 

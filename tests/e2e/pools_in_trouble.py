@@ -146,6 +146,8 @@ def recovered_log(binaries, _):
         ends_with(one, behind, "log recover --accept-loss", 0)
         says(one, behind, "pool show quotes", "is healthy", "orders_given_up")
         says(one, behind, "order show a", "given up", "cancelled")
+        says(one, behind, "status", "the log was recovered")
+        ends_with(one, behind, "resume --all", 0)
         one.place(behind, "b", "quotes-1")
         expect(len(one.book()) == 1, "what was cancelled in the lost entries does not come back")
 

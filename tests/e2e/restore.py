@@ -32,10 +32,8 @@ async def restore_halted(binaries, is_alone):
         for name, side, amount in ("long", "buy", 30), ("short", "sell", 10):
             await (await login(name)).place("a", None, amount, side, type="market")
         await eventually("both have traded", lambda: nodes.ask(TOKYO, "fills")[1].count(BTC) >= 2)
-        for name in nodes.names:
-            nodes.kill(name)
-            shutil.rmtree(folder / name)
-        restore = f"backup restore {folder}/saved --state {folder / TOKYO} --halted"
+        lose_state(nodes)
+        restore = f"backup restore {folder}/saved --state {folder / TOKYO}"
         if not is_alone:
             (folder / "single.yaml").write_text("apiVersion: caf-node/v1\nkind: Node\nexchanges: []\n")
             ends_with(nodes, TOKYO, f"{restore} --config {folder}/single.yaml", 6, "is of a single node")
@@ -108,6 +106,8 @@ async def only_the_latest_state_restores(binaries):
         alarms = nodes.call(TOKYO, "GET", "/api/v1/events?kind=order_alarm")[1]
         expect("behind its counter" in alarms, f"no alarm tells of the copy: {alarms}")
         ends_with(nodes, TOKYO, "status", 0, "revoked keys, limits, halts, cancels")
+        says(nodes, TOKYO, f"order place quotes buy 10 {BTC} --price 50000", "halted (the state was put back")
+        nodes.ctl("resume --all")
         nodes.ctl("alarm ack")
         expect("put back" not in nodes.ask(TOKYO, "status")[1], "the status still has the alarm")
         place("b")
@@ -120,5 +120,64 @@ async def only_the_latest_state_restores(binaries):
         expect(done.returncode == 78 and "inside the state folder" in done.stderr, done.stderr)
 
 
+def lose_state(nodes):
+    for name in nodes.names:
+        nodes.kill(name)
+        shutil.rmtree(nodes.plan.folder / name)
+
+
+async def flatten_of_a_backup(binaries, is_alone):
+    with trading_nodes(binaries, is_alone) as nodes:
+        folder, secret = nodes.plan.folder, nodes.key("maker", "--lease off")
+
+        def offer(**book):
+            nodes.tell_exchange("/market", action="price", instrument=BTC, price="60000", **book)
+
+        def held():
+            return sum(float(book["size"]) for book in nodes.market.ask("/books") if book["instrument"] == BTC)
+
+        def alerts():
+            return "".join(nodes.call(name, "GET", "/api/v1/events?kind=state_unconfirmed")[1] for name in nodes.names)
+        offer(liquidity="100000")
+        maker = await Socket.open(nodes.url(), "maker", secret)
+        await maker.place("first", None, 30, "buy", type="market")
+        await eventually("it holds", lambda: held() == 30)
+        offer(gap=True)
+        nodes.ask(TOKYO, "flatten", "--key", "maker", "--timeout", "1s")
+        says(nodes, TOKYO, "status", "the flatten of key maker")
+        nodes.ctl("config set restart.intensity=17" + ("" if is_alone else " --cluster"))
+        nodes.ctl(f"backup save {folder}/saved")
+        offer(liquidity="100000")
+        await eventually("it is flat", lambda: held() == 0)
+        await eventually("the flatten ends", lambda: "flatten of" not in nodes.ask(TOKYO, "status")[1])
+        nodes.ctl("resume --key maker")
+        await maker.place("second", None, 20, "buy", type="market")
+        await eventually("it holds again", lambda: held() == 20)
+        lose_state(nodes)
+        nodes.ctl(f"backup restore {folder}/saved --state {folder / TOKYO}")
+        nodes.start(TOKYO)
+        says(nodes, TOKYO, "config show", "intensity: 17")
+        expect(len(nodes.ctl("config history")["versions"]) == 1, "the node began with another configuration")
+        for name in nodes.names[1:]:
+            nodes.start(name)
+        nodes.wait_until_ready()
+        await eventually("both alerts", lambda: "--key maker" in alerts() and "resume --all" in alerts())
+        nodes.ctl("resume --all")
+        says(nodes, TOKYO, "fills", "bought 20")
+        ends_with(nodes, TOKYO, "status", 1, "`cafctl flatten --key maker` confirms it")
+        expect(held() == 20, "the flatten of the backup has sold")
+        ends_with(nodes, TOKYO, "flatten --key maker --timeout 30s", 0)
+        expect(held() == 0 and "confirms it" not in nodes.ask(TOKYO, "status")[1], "the confirmed flatten is not done")
+
+
+async def a_restored_node_suspends_its_flatten(binaries):
+    await flatten_of_a_backup(binaries, True)
+
+
+async def a_restored_cluster_suspends_its_flatten(binaries):
+    await flatten_of_a_backup(binaries, False)
+
+
 if __name__ == "__main__":
-    check_async("restore", [one_node_is_restored_halted, a_cluster_is_restored_halted, only_the_latest_state_restores])
+    check_async("restore", [one_node_is_restored_halted, a_cluster_is_restored_halted, only_the_latest_state_restores,
+                            a_restored_node_suspends_its_flatten, a_restored_cluster_suspends_its_flatten])

@@ -134,7 +134,7 @@ void drop_owed_hedges(pool_tables& tables) {
   const auto is_flat = [&tables](const std::string& pool) {
     return std::ranges::any_of(tables.rules.flattens(), [&pool](const auto& each) {
       return risk::key_in(each.first).empty() && risk::reaches(each.first, pool) && each.second.is_over &&
-             std::ranges::count(each.second.left, pool, &risk::position_left::pool) == 0;
+             !each.second.is_suspended && std::ranges::count(each.second.left, pool, &risk::position_left::pool) == 0;
     });
   };
   for (auto& [number, cover] : tables.covers)
@@ -145,6 +145,13 @@ void drop_owed_hedges(pool_tables& tables) {
       for (const auto& each : row.open) // it comes back unfilled, or is undone
         row.owed += -each.amount;
     }
+}
+
+/// The lost entries may have revoked a key, lowered a limit or ended a flatten.
+risk::rule_result halt_old_log(pool_tables& tables, const std::string& sender, std::string reason) {
+  if (tables.agreed_level < orders::features::past_states.level)
+    return {};
+  return tables.rules.apply(risk::halt_for_past(std::move(reason), tables.revision, 0), sender);
 }
 
 /// A log that has lost entries counts only the orders from before, so a count of 0 must not read as "nothing is lost".
@@ -479,6 +486,8 @@ void pool_state::give_up_orders(bool is_restored) {
     pool.cover_remainders.clear();
   hedge_book{is_, *this, news_.events}.give_up();
   is_.extension.edits = {};
+  if (!is_restored) // a restore writes its own halt, which a person can waive
+    enforce(halt_old_log(is_, sender_, "the log was recovered"));
   if (is_.rules.version() != 0)
     stream()->use_id(is_.revision + 1);
   for (auto& [name, row] : is_.connections) {
@@ -505,12 +514,14 @@ void pool_state::give_up_orders(bool is_restored) {
 /// The exchange shows orders of this connection that the log never had: all of the log is an old copy.
 void pool_state::take_rollback(connection_row& row, std::uint64_t given_up) {
   news_.has_only_orders = false;
-  if (row.given_up == 0 || row.given_up < row.planned) // else it is known
+  if (row.given_up == 0 || row.given_up < row.planned) { // else it is known
+    enforce(halt_old_log(is_, sender_, "the log was put back from a copy"));
     tell(happened::orders_given_up, row.pool,
          with_unknown_orders(
              "the log was put back from a copy: orders that rest are adopted, and no other is placed again or covered",
              live_orders(row.pool)),
          event_fields::orders_given_up{.orders = live_orders(row.pool)});
+  }
   row.given_up = std::max(row.given_up, given_up);
   for (auto& [name, each] : is_.connections)
     each.given_up = std::max(each.given_up, each.planned);

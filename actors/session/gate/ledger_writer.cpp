@@ -5,8 +5,8 @@
 #include "actors/orders/ledger_change.hpp"
 #include "actors/orders/legs.hpp"
 #include "actors/orders/rollback.hpp"
-#include "actors/orders/rollback_mark.hpp"
 #include "actors/orders/stop_rules.hpp"
+#include "actors/risk/noticed_copy.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/order_owner.hpp"
 #include "actors/session/position_news.hpp"
@@ -35,6 +35,14 @@ std::string_view words_of(orders::alarm_kind alarm) {
     break;
   }
   return {};
+}
+
+/// The node's other connections may be live already, so the halt cannot wait for the journal.
+void mark_copy(const session_context& context, const base::moment& now) {
+  auto& records = context.orders->records();
+  orders::mark_rollback(records);
+  if (const auto halt = risk::halt_for_copy(records, base::to_unix_ms(now.wall)); halt && context.outside.risk)
+    context.outside.risk->halt_here(halt->scope, halt->rule);
 }
 
 /// Whether the report says no more than that an edit of ours is through.
@@ -509,7 +517,7 @@ bool ledger_writer::notice_rollback(const std::string& label, const std::string&
       tenure->records->write(tenure->ledger, orders::command::unwanted{skipped_, std::string{orders::rollback_note}});
   }
   if (is_news && !tenure)
-    orders::mark_rollback(context.orders->records());
+    mark_copy(context, core_.now());
   if (is_news)
     core_.raise_as_owner(
         {label, {}}, "the state was put back from a copy: the exchange shows a label that it never gave out. Orders "

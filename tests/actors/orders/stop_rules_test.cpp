@@ -179,4 +179,25 @@ TEST_CASE("no stop goes into a log that an older node reads") {
   CHECK(command::missing_feature(command::place{"s", stop_fixture::stop_terms()}, features::stops.level - 1));
 }
 
+TEST_CASE_FIXTURE(stop_fixture, "a stop is meant to close its edited amount, and not what the exchange has cut it to") {
+  const auto edit_to = [this](std::int64_t amount) {
+    book.apply(command::edit{label, {whole(amount), at("s").price, fence_ms, {}, whole(90)}});
+  };
+  const auto report_amount = [this](std::int64_t amount, std::int64_t at_ms) {
+    auto said = report(label, state::untriggered, 0, at_ms, "S1");
+    said.trigger = {whole(90)};
+    said.amount = whole(amount);
+    book.apply(command::reported{said});
+  };
+  edit_to(4);
+  CHECK(at("s").amount_to_close() == whole(4));
+  report_amount(4, 2);
+  edit_to(12);
+  CHECK(at("s").amount_to_close() == whole(4));
+  report_amount(12, 3);
+  report_amount(7, 4);
+  CHECK(at("s").amount == whole(7));
+  CHECK(at("s").amount_to_close() == whole(12));
+}
+
 } // namespace cafnode::test

@@ -78,4 +78,21 @@ SCENARIO("a rollback that one connection reports holds for all, and nothing from
   CHECK_FALSE(rig.state.tables().covers.begin()->second.is_wanted);
 }
 
+SCENARIO("a log that is recovered or put back halts all trading, but an older log replays as it was judged") {
+  for (const bool is_recovered : {true, false})
+    for (const auto level : {orders::features::past_states.level - 1, orders::newest_level}) {
+      pool_rig rig;
+      start_with_order(rig, level);
+      rig.apply({.node = "master", .run = 1, .level = level});
+      REQUIRE(rig.state.tables().agreed_level == level);
+      auto first = rig.next_of("a1", command::sign{});
+      first.revision = 2 * consensus::revision_leap;
+      if (is_recovered)
+        static_cast<void>(rig.state.apply(first));
+      else
+        rig.write("q-1", orders::command::unwanted{77, std::string{orders::rollback_note}});
+      CHECK((rig.state.tables().rules.unconfirmed_past() != nullptr) == (level == orders::newest_level));
+    }
+}
+
 } // namespace cafnode::pool

@@ -221,11 +221,32 @@ TEST_CASE_FIXTURE(exit_rig, "a stop for a part of a position is no alert") {
 }
 
 TEST_CASE_FIXTURE(account_rig, "without a log an account is closed by the exchange's word, once") {
+  pool().unlogged["LINEAR"] = dec("1");
   const auto order = orders_at("6").at(0);
   CHECK((order.amount == dec("6") && order.price == dec("99") && order.is_reduce_only));
   CHECK(closing.next(held, {"x/main"}, marks(), now + 1min).orders.empty()); // it needs a new reading
   CHECK(orders_at("0").empty());
   CHECK(orders_at("4").empty());
+}
+
+TEST_CASE_FIXTURE(account_rig, "without a log a position that our fills do not explain is left alone") {
+  CHECK(orders_at("30").empty());
+  CHECK(orders_at("-2").empty());
+  CHECK(orders_at("3").at(0).amount == dec("3"));
+}
+
+TEST_CASE_FIXTURE(exit_rig, "no stop is cut to a position of a state from the past") {
+  auto rules = *held.rules;
+  accept(rules, halt_for_past("restored", 1, 1));
+  held.rules = std::make_shared<rule_book>(rules);
+  trade("LINEAR", "5", "100", "b");
+  trade("LINEAR", "-5", "100");
+  step();
+  CHECK(step().resizes.empty());
+  accept(rules, command::resume{"all"});
+  held.rules = std::make_shared<rule_book>(rules);
+  step();
+  CHECK(step().resizes.size() == 1);
 }
 
 TEST_CASE_FIXTURE(account_rig, "closing an account spares what is outside unless asked, and strips no hedge") {

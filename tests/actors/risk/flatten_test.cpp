@@ -511,4 +511,16 @@ TEST_CASE("the stops that the rules remember have a bound, and no standing one i
   CHECK(rules.stop_targets().size() == rule_book::stop_targets_max);
 }
 
+TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop is closed only once the stop's own order is settled") {
+  rule.stop = stop_rest{"stop@a", "p", "a", "LINEAR", venues::side::sell, dec("2"), dec("3")};
+  pool().orders = {{"a", "LINEAR", venues::side::sell, dec("2"), "stop@a"}};
+  const auto first = step();
+  CHECK((first.orders.empty() && first.cancels.size() == 1));
+  pool().orders.at(0).is_wanted = false;
+  CHECK(step().orders.empty());
+  trade("LINEAR", "-1", "129");
+  pool().orders.clear();
+  CHECK(step().orders.at(0).amount == dec("1"));
+}
+
 } // namespace cafnode::risk

@@ -4,14 +4,13 @@
 
 #include <string>
 
-namespace cafnode::node {
+namespace cafnode::control::rollout {
 
 /// The cluster's document that the node ran last, from `STATE/cluster-config`; empty where there is none. A file that
 /// cannot be read is left alone, and `note` says so: the node then takes the document from the log.
-[[nodiscard]] control::rollout::applied_document load_document(const std::string& state_folder, std::string& note);
+[[nodiscard]] applied_document load_document(const std::string& state_folder, std::string& note);
 
 /// Replaces that file whole, and waits for the disk. Gives why it could not; empty: done, or there is no state folder.
-[[nodiscard]] std::string save_document(const std::string& state_folder,
-                                        const control::rollout::applied_document& document);
+[[nodiscard]] std::string save_document(const std::string& state_folder, const applied_document& document);
 
-} // namespace cafnode::node
+} // namespace cafnode::control::rollout

@@ -1,4 +1,4 @@
-#include "apps/node/document_file.hpp"
+#include "control/rollout/document_file.hpp"
 
 #include "runtime/base/descriptor.hpp"
 
@@ -8,7 +8,7 @@
 #include <system_error>
 #include <unistd.h>
 
-namespace cafnode::node {
+namespace cafnode::control::rollout {
 
 namespace {
 
@@ -18,23 +18,23 @@ std::string document_path(const std::string& state_folder) {
 
 } // namespace
 
-control::rollout::applied_document load_document(const std::string& state_folder, std::string& note) {
+applied_document load_document(const std::string& state_folder, std::string& note) {
   const auto path = document_path(state_folder);
   if (state_folder.empty() || ::access(path.c_str(), F_OK) != 0)
     return {};
   const auto bytes = conf::read_text_file(path);
-  auto read = bytes ? control::rollout::decode<control::rollout::applied_document>(bytes.value()) : std::nullopt;
+  auto read = bytes ? decode<applied_document>(bytes.value()) : std::nullopt;
   if (!read)
     note = path + " cannot be read: the node takes the cluster's configuration from the log";
-  return std::move(read).value_or(control::rollout::applied_document{});
+  return std::move(read).value_or(applied_document{});
 }
 
-std::string save_document(const std::string& state_folder, const control::rollout::applied_document& document) {
+std::string save_document(const std::string& state_folder, const applied_document& document) {
   if (state_folder.empty())
     return {};
   const auto path = document_path(state_folder);
   const auto draft = path + ".new";
-  const auto bytes = control::rollout::encode(document);
+  const auto bytes = encode(document);
   const base::descriptor file{::open(draft.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600)};
   if (file.get() >= 0)
     errno = ENOSPC; // of a short write
@@ -45,4 +45,4 @@ std::string save_document(const std::string& state_folder, const control::rollou
   return path + " cannot be written: " + why.message();
 }
 
-} // namespace cafnode::node
+} // namespace cafnode::control::rollout
