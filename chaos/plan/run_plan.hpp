@@ -103,6 +103,7 @@ struct account_plan {
   std::vector<account_event> events{};
   bool tries_protection = false; // instead of those events
   bool tries_takeover = false;   // likewise
+  bool tries_restore = false;    // likewise
 };
 
 struct run_plan {

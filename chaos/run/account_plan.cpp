@@ -43,7 +43,8 @@ run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue) {
   plan.world.time_of_day = std::chrono::hours{12};
   if (venue == conf::venue::binance)
     plan.world.exchange_settings.insert(1, R"("counts_open_reduce_only":true,)");
-  plan.account = account_plan{.tries_protection = true};
+  const bool tries_restore = seed % 5 == 0;
+  plan.account = account_plan{.tries_protection = !tries_restore, .tries_restore = tries_restore};
   return plan;
 }
 

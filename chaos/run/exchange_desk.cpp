@@ -90,7 +90,9 @@ bool exchange_desk::fill(const std::string& order_id, const std::string& amount)
 
 void exchange_desk::set_price(const std::string& instrument, const std::string& price, const std::string& liquidity,
                               std::string_view trouble) {
-  json::object move{{"action", "price"}, {"instrument", instrument}, {"price", price}, {"liquidity", liquidity}};
+  json::object move{{"action", "price"}, {"instrument", instrument}, {"price", price}};
+  if (liquidity != "0") // the simulator refuses the whole move for an amount of zero
+    move["liquidity"] = liquidity;
   if (!trouble.empty())
     move[trouble] = true;
   call("POST", "/market", json::serialize(move));

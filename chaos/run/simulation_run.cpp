@@ -194,6 +194,14 @@ void simulation_run::run() {
                               [this] { return is_settled(); }, [this](std::string line) { note(std::move(line)); }};
     open_account(*world_, plan_, hooks);
     warm_up();
+    if (plan_.account->tries_restore) { // the other rules know no state that forgets, so the history is closed first
+      auto all = with_keys(history());
+      const auto found = try_account(*world_, plan_, hooks);
+      observer_.look();
+      all.observed = overdue_;
+      all.fingerprint = fingerprint_of(*world_);
+      return close_history(std::move(all), found);
+    }
     const auto found = try_account(*world_, plan_, hooks);
     pass_until(recovery_max, [this] { return is_settled(); });
     observer_.look();

@@ -353,6 +353,8 @@ inline constexpr std::array protection_mutants{
                    "closed_late"},
     driver::mutant{"exit_not_trimmed", "actors/risk/exit_watch.cpp", "lets a stop sell another key's position",
                    "closed_others"},
+    driver::mutant{"old_target_revived", "actors/risk/rule_book.cpp", "goes on with the flatten of a backup",
+                   "past_traded"},
 };
 
 /// Those of `caf-chaos takeover`.

@@ -7,6 +7,7 @@
 #include "chaos/run/push_load.hpp"
 #include "chaos/strategies/account_trial.hpp"
 #include "chaos/strategies/protection_trial.hpp"
+#include "chaos/strategies/restore_trial.hpp"
 #include "chaos/strategies/stop_checker.hpp"
 #include "chaos/strategies/takeover_trial.hpp"
 
@@ -30,6 +31,7 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
   }
   if (choice.kind == run_kind::protection) {
     add(protection_hazards, 40);
+    add(restore_hazards, 10);
     return all;
   }
   if (choice.kind == run_kind::takeover) {

@@ -7,6 +7,7 @@
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run/node_text.hpp"
 #include "chaos/strategies/protection_trial.hpp"
+#include "chaos/strategies/restore_trial.hpp"
 #include "chaos/strategies/takeover_trial.hpp"
 #include "sim/dialects/deribit/instruments.hpp"
 #include "trading/strategy_service.hpp"
@@ -267,6 +268,8 @@ void open_account(world& where, const run_plan& plan, const account_hooks& hooks
 }
 
 strategy_findings try_account(world& where, const run_plan& plan, const account_hooks& hooks) {
+  if (plan.account->tries_restore)
+    return try_restore(where, plan, hooks);
   if (plan.account->tries_takeover)
     return try_takeover(where, plan, hooks);
   return plan.account->tries_protection ? try_protection(where, plan, hooks) : account_trial{where, plan, hooks}.run();

@@ -4,7 +4,9 @@
 #include "chaos/world/memory_socket.hpp"
 #include "chaos/world/virtual_folder.hpp"
 #include "chaos/world/virtual_journal.hpp"
+#include "chaos/world/virtual_log.hpp"
 #include "runtime/store/sync_counter.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -17,6 +19,18 @@ namespace {
 constexpr std::chrono::milliseconds kill_grace{1500}; // of a node that stops, beside its drain_timeout
 constexpr std::chrono::seconds revival{1};            // of a node that ended by itself
 constexpr std::chrono::seconds put_back_takes{8};
+
+std::map<std::string, std::string> contents_of(virtual_disk& disk) {
+  std::map<std::string, std::string> files;
+  for (const auto& name : disk.list()) {
+    const auto file = disk.open(name, false).value();
+    auto& content = files[name];
+    content.resize(disk.size(file).value());
+    static_cast<void>(disk.read(file, 0, content));
+    disk.close(file);
+  }
+  return files;
+}
 
 } // namespace
 
@@ -71,6 +85,7 @@ void computer::start() {
                                          node_surroundings{exchange_, io_, weather_, told_, traits_.cluster});
   if (serves_strategies_)
     node_->open_gateway();
+  confirm_copy();
 }
 
 void computer::serve_strategies() {
@@ -136,15 +151,10 @@ void computer::fail_writes(int error) {
   traits_.cluster.log_disk.fail_writes(error == ENOSPC ? EDQUOT : error); // as where blocks are never written over
 }
 
-void computer::copy_state() {
-  auto& files = copy_.emplace();
-  for (const auto& name : disk_.list()) {
-    const auto file = disk_.open(name, false).value();
-    auto& content = files[name];
-    content.resize(disk_.size(file).value());
-    static_cast<void>(disk_.read(file, 0, content));
-    disk_.close(file);
-  }
+void computer::copy_state(bool has_log) {
+  copy_ = contents_of(disk_);
+  if (has_log)
+    log_copy_ = contents_of(traits_.cluster.log_disk);
 }
 
 void computer::put_back_state() {
@@ -152,6 +162,24 @@ void computer::put_back_state() {
   put_back_until_ = world_.now().steady + put_back_takes;
   if (copy_)
     disk_.replace_all(*copy_);
+  if (log_copy_)
+    traits_.cluster.log_disk.replace_all(*log_copy_);
+}
+
+void computer::replace_state(const store::digest* log) {
+  kill();
+  disk_.replace_all({});
+  auto& log_disk = traits_.cluster.log_disk;
+  log_disk.replace_all({});
+  traits_.cluster.has_lost_log = true;
+  if (log != nullptr)
+    write_virtual_log(log_disk, *log);
+}
+
+/// The runs that put back only a journal check its orders and searches, so their operator resumes at once.
+void computer::confirm_copy() {
+  if (copy_ && !log_copy_ && node_->strategies().board()->rules()->unconfirmed_past() != nullptr)
+    node_->strategies().change(risk::command::resume{std::string{risk::all_scope}}, revival, [](const auto&) {});
 }
 
 void computer::end_process() {

@@ -75,12 +75,15 @@ public:
   /// As virtual_disk does, for the log of its cluster as well.
   void fail_writes(int error);
 
-  /// Copies the disk of its orders as it is now.
-  void copy_state();
+  /// Copies the disk of its orders as it is now, and with `has_log` that of its cluster's log.
+  void copy_state(bool has_log = false);
 
   /// Kills the process and puts the last copy back, if there is one. That takes so long that whatever the process has
   /// sent shows at the exchange before the next start.
   void put_back_state();
+
+  /// Kills the process and empties its disks. The log's disk then holds `log`, unless that is null.
+  void replace_state(const store::digest* log);
 
   /// What its node told, over all starts.
   [[nodiscard]] told_log& told() noexcept { return told_; }
@@ -93,6 +96,7 @@ public:
 
 private:
   void end_process();
+  void confirm_copy();
 
   /// The orders as the disk has them; null: it does not give them.
   [[nodiscard]] std::shared_ptr<orders::order_records> open_orders(std::uint64_t seed);
@@ -107,7 +111,8 @@ private:
   link_weather weather_;
   virtual_disk disk_;
   std::optional<std::map<std::string, std::string>> copy_; // of that: the contents, by name
-  virtual_disk counter_disk_;                              // no copy has it, and it never fails
+  std::optional<std::map<std::string, std::string>> log_copy_;
+  virtual_disk counter_disk_; // no copy has it, and it never fails
   base::time_point put_back_until_{};
   base::rng damage_;         // of what a loss of power leaves
   base::rng counter_damage_; // likewise

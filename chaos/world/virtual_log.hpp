@@ -10,4 +10,7 @@ namespace cafnode::chaos {
 [[nodiscard]] std::unique_ptr<cluster::cluster_log> open_virtual_log(cluster::log_inputs inputs, cluster_place& where,
                                                                      sim::agenda& io, std::uint64_t segment_bytes);
 
+/// Makes a log that holds `content` on an empty disk.
+void write_virtual_log(virtual_disk& disk, const store::digest& content);
+
 } // namespace cafnode::chaos

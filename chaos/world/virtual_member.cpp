@@ -49,7 +49,7 @@ struct virtual_member::parts {
   /// The log is kept short, so that nodes begin from snapshots.
   base::result<node::cluster_ports, node::join_fault> open(cluster::log_inputs inputs) {
     inputs.who.limits.kept_bytes = has_pool ? 8'192 * where.log_scale : 100;
-    inputs.who.founding_wait = {}; // a run is short, and loses no disk
+    inputs.who.founding_wait = std::chrono::seconds{where.has_lost_log ? 10 : 0}; // most runs are short
     inputs.on_lease = [this](base::lease granted) { note(is_sealed ? base::lease{} : granted); };
     log = open_virtual_log(std::move(inputs), where, io, has_pool ? 65'536 : 8'192);
     if (!log)

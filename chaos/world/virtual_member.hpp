@@ -47,6 +47,7 @@ struct cluster_place {
   std::size_t log_scale = 1;                      // see pool_plan
   std::function<std::uint32_t()> disk_permille{}; // of its disk that is in use; empty: not measured
   virtual_etcd* etcd = nullptr;                   // null: the log is embedded
+  bool has_lost_log = false;                      // so it must not found another
 };
 
 /// Gives a virtual node the sockets, the disk and the clock of its part in a cluster, and shows that part. The node
