@@ -388,7 +388,7 @@ void pool_state::take(const command::rule& what) {
     for (auto& [name, row] : is_.connections)
       reserve_book{*this, row}.keep_standing_in(limits->scope, limits->instrument);
   if (const auto* halt = std::get_if<risk::command::halt>(&*wanted);
-      halt != nullptr && result.refusal.empty() && has_conditional_rules(is_))
+      halt != nullptr && !halt->is_waived && result.refusal.empty() && has_conditional_rules(is_))
     halt_blocks(is_, halt->scope);
   if (const auto* lost = std::get_if<risk::command::loss_reached>(&*wanted); lost != nullptr && result.refusal.empty())
     halt_blocks(is_, lost->scope);
