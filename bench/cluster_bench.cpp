@@ -90,7 +90,7 @@ void add_talk(report& out, const cluster_options& options) {
       "control: {{port: 0, socket: {0}.sock}}\ncluster: {{identity: {0}.pem, port: {2}, seeds: '{3},{4}'}}\n",
       file, all.name(place), all.port(place), all.address(0), all.address(1));
   const auto program = std::filesystem::read_symlink("/proc/self/exe").replace_filename("caf-node");
-  ::execl(program.c_str(), "caf-node", "--config", (file + ".yaml").c_str(), nullptr);
+  ::execl(program.c_str(), "caf-node", "--config", (file + ".yaml").c_str(), "--state", file.c_str(), nullptr);
   throw std::runtime_error{"there is no " + program.string()};
 }
 

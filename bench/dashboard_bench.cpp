@@ -115,7 +115,7 @@ exchanges:
 )",
                                                       folder, exchange_port);
   auto node = chaos::program::run({std::filesystem::read_symlink("/proc/self/exe").parent_path() / "caf-node",
-                                   {"--config", folder + "/node.yaml"},
+                                   {"--config", folder + "/node.yaml", "--state", folder + "/state"},
                                    folder + "/node.log"});
   require(node.has_value(), "caf-node does not start");
   return std::move(node).value();

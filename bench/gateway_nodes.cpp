@@ -152,10 +152,8 @@ void gateway_nodes::start(std::size_t place) {
   auto command = plan_.launcher;
   command.insert(command.end(), {(plan_.programs.empty() ? program_folder() : plan_.programs) / "caf-node", "--config",
                                  file(place, ".yaml")});
-  if (plan_.pool) {
-    ::mkdir(file(place, "").c_str(), 0700);
-    command.insert(command.end(), {"--state", file(place, "")});
-  }
+  ::mkdir(file(place, "").c_str(), 0700);
+  command.insert(command.end(), {"--state", file(place, "")});
   auto node = chaos::program::run({command.front(), {command.begin() + 1, command.end()}, file(place, ".log")});
   require(node.has_value(), node ? "" : "caf-node does not start: " + node.fault());
   running_.push_back(std::move(node).value());

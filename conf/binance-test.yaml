@@ -1,7 +1,7 @@
 # Binance's demo of USD-M futures. Choose one-way mode and make an API key at https://demo.binance.com, then:
 #   export CAF_BINANCE_API_KEY=...  CAF_BINANCE_API_SECRET=...
 #   cafctl exchange check conf/binance-test.yaml
-#   caf-node --region tokyo --config conf/binance-test.yaml
+#   caf-node --region tokyo --name binance-test --config conf/binance-test.yaml
 apiVersion: caf-node/v1
 kind: Node
 

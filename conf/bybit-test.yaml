@@ -2,7 +2,7 @@
 # https://testnet.bybit.com, then:
 #   export CAF_BYBIT_API_KEY=...  CAF_BYBIT_API_SECRET=...
 #   cafctl exchange check conf/bybit-test.yaml
-#   caf-node --region singapore --config conf/bybit-test.yaml
+#   caf-node --region singapore --name bybit-test --config conf/bybit-test.yaml
 apiVersion: caf-node/v1
 kind: Node
 

@@ -1,7 +1,7 @@
 # Deribit's test exchange. Make an account and an API key at https://test.deribit.com (scopes account:read_write and
 # trade:read_write), then:
 #   export CAF_DERIBIT_CLIENT_ID=...  CAF_DERIBIT_CLIENT_SECRET=...
-#   caf-node --region tokyo --config conf/deribit-test.yaml
+#   caf-node --region tokyo --name deribit-test --config conf/deribit-test.yaml
 apiVersion: caf-node/v1
 kind: Node
 

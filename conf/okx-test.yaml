@@ -2,7 +2,7 @@
 # trade. Then:
 #   export CAF_OKX_API_KEY=...  CAF_OKX_API_SECRET=...  CAF_OKX_PASSPHRASE=...
 #   cafctl exchange check conf/okx-test.yaml
-#   caf-node --region hong-kong --config conf/okx-test.yaml
+#   caf-node --region hong-kong --name okx-test --config conf/okx-test.yaml
 apiVersion: caf-node/v1
 kind: Node
 

@@ -1,6 +1,6 @@
 # A pool: four connections that belong to the cluster. The same file is for every node; see docs/concepts/pools.md.
 #
-#   caf-node --config conf/pool.yaml --region tokyo --name tokyo-1 --cluster-identity tokyo-1.pem --seed ... --state DIR
+#   caf-node --config conf/pool.yaml --region tokyo --name tokyo-1 --cluster-identity tokyo-1.pem --seed ...
 apiVersion: caf-node/v1
 kind: Node
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/session/board.hpp"
+#include "control/events/alarm_tally.hpp"
 #include "control/tree/tree_view.hpp"
 #include "runtime/observe/event_log.hpp"
 #include "runtime/process/dead_letters.hpp"
@@ -107,7 +108,9 @@ struct node_views {
   /// Set by the gateway while it has no room for another socket.
   std::shared_ptr<std::atomic<bool>> is_gateway_full = std::make_shared<std::atomic<bool>>(false);
 
-  std::shared_ptr<history::service> history = {}; // null: the node has no state folder
+  std::shared_ptr<standing_alarms> alarms = std::make_shared<standing_alarms>(); // among `events`
+
+  std::shared_ptr<history::service> history = {}; // null: it is not told here
 };
 
 } // namespace cafnode::control

@@ -285,10 +285,8 @@ std::string status_json(const node_views& views) {
   const tree_counts tree = views.tree->counts();
   const auto wrong = what_is_wrong(views, sum, tree);
   const auto [halts, restrictions] = describe_halts(views);
-  const auto recent = [&views, now](alarm_tally::level level) {
-    alarm_tally tally{level};
-    tally.collect(*views.events, now.steady);
-    return tally.describe();
+  const auto standing = [&views](alarm_tally::level level) {
+    return views.alarms->tally(level, *views.events).describe();
   };
   const api::connection_counts connections{
       .total = sum.connections, .live = sum.live(), .phases = describe_phases(sum)};
@@ -310,9 +308,9 @@ std::string status_json(const node_views& views) {
       .dead_letters = describe_dead_letters(views.dead_letters ? views.dead_letters() : process::dead_letter_report{}),
       .halts = halts,
       .restrictions = restrictions,
-      .alarm = recent(alarm_tally::level::alarm),
-      .warning = recent(alarm_tally::level::warning),
-      .rollback = recent(alarm_tally::level::rollback),
+      .alarm = standing(alarm_tally::level::alarm),
+      .warning = standing(alarm_tally::level::warning),
+      .rollback = standing(alarm_tally::level::rollback),
       .egress = describe_proxy_counts(view_of(views.egress.get())),
       .chaos = api::chaos_counts{.allowed = views.chaos != nullptr, .faults = views.chaos ? views.chaos->count() : 0},
       .cluster = views.cluster ? std::optional{describe_cluster(views)} : std::nullopt,

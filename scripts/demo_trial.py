@@ -22,7 +22,8 @@ def node_command(folder: TrialFolder, member: Member, others: list[Member], log:
     seeds = ",".join(f"127.0.0.1:{each.link_port}" for each in (*(others or [member]), member))
     return [str(each) for each in (
         folder.binaries / "caf-node", "--region", member.region, "--name", member.name, "--config", folder.node_file,
-        "--state", folder.run / member.name, "--cluster-identity", folder.run / f"{member.name}.pem",
+        "--state", folder.run / member.name, "--counter", folder.run / f"{member.name}.counter",
+        "--cluster-identity", folder.run / f"{member.name}.pem",
         "--cluster-port", member.link_port, "--seed", seeds, "--control-port", member.control_port,
         "--control-socket", member.socket, "--log-file", log, "--allow-chaos", "--private")]
 

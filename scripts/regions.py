@@ -76,4 +76,4 @@ class cluster_plan:
             config.write_text(CONFIG.format(port=exchange_port) + more)
         self.is_written = True
         return [self.binaries / "caf-node", "--config", config, "--control-port", "0", "--control-socket",
-                self.folder / f"{each.name}.sock", *self.flags_of(each)]
+                self.folder / f"{each.name}.sock", "--state", self.folder / each.name, *self.flags_of(each)]

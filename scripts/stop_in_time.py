@@ -78,7 +78,8 @@ def start(binaries, folder, prefix, out, config, begun):
     file = folder / "node.yaml"
     file.write_text(CONFIG.format(folder=folder, drain=DRAIN_SECONDS, log="" if out else f', file: "{folder}/node.log"',
                                   **config))
-    node = subprocess.Popen([*prefix, binaries / "caf-node", "--config", file], stdin=subprocess.DEVNULL,
+    node = subprocess.Popen([*prefix, binaries / "caf-node", "--config", file, "--state", folder / "state"],
+                            stdin=subprocess.DEVNULL,
                             stdout=out or subprocess.DEVNULL, stderr=out or subprocess.DEVNULL,
                             env={**os.environ, "HANG_SECRET": "x" * 8})
     deadline = time.monotonic() + 30

@@ -86,9 +86,10 @@ class storm:
     def start_node(self, log, errors):
         config = self.folder / "storm.yaml"
         config.write_text(CONFIG.format(log=log, drain=DRAIN_SECONDS, port=self.port))
-        return subprocess.Popen([self.bin / "caf-node", "--config", config], stdin=subprocess.DEVNULL, stdout=errors,
-                                stderr=errors, env={**os.environ, "STORM_SECRET": "sim-secret",
-                                                    "XDG_RUNTIME_DIR": str(self.folder), "RUNTIME_DIRECTORY": ""})
+        return subprocess.Popen([self.bin / "caf-node", "--config", config, "--state", self.folder / "state"],
+                                stdin=subprocess.DEVNULL, stdout=errors, stderr=errors,
+                                env={**os.environ, "STORM_SECRET": "sim-secret", "XDG_RUNTIME_DIR": str(self.folder),
+                                     "RUNTIME_DIRECTORY": ""})
 
     def await_control(self, node, log):
         """The path of the control API's socket; None when the node ended before it had one."""

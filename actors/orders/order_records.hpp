@@ -60,9 +60,6 @@ public:
 
   void use_level(std::uint32_t level) noexcept { level_ = level; }
 
-  /// Whether anything outlives the process.
-  [[nodiscard]] bool is_durable() const noexcept { return journal_ != nullptr; }
-
   /// For backups. Null: nothing is written.
   [[nodiscard]] const std::shared_ptr<store::journal>& journal() const noexcept { return journal_; }
 

@@ -154,8 +154,8 @@ std::string check_against_counter(ledger_archive& found, store::journal& journal
     news = "the state was put back from a copy: it is behind its counter. Trading is halted, and no order from before "
            "is placed again. Repeat what was changed since the copy: revoked keys, limits, halts and cancels";
   } else if (age == journal_age::unconfirmed && note != from_backup && mark_unconfirmed(to)) {
-    news = "no counter confirms that the state is the latest, so no order from before this start is placed again. Keep "
-           "the folder of --counter through restarts";
+    news = "no counter confirms that the state is the latest, as after a reboot. So no order from before this start is "
+           "placed again; those that still rest are kept";
   }
   if (counter == nullptr) {
     if (note != no_counter) // a counter that returns has missed this run

@@ -10,6 +10,7 @@
 #include "runtime/identity/credential.hpp"
 #include "runtime/identity/node_name.hpp"
 #include "runtime/store/disk_folder.hpp"
+#include "runtime/store/state_folder.hpp"
 
 #include <fmt/format.h>
 
@@ -97,6 +98,16 @@ std::optional<ctl_fault> why_not_of(const std::string& cluster, const store::bac
                       "`cafctl backup inspect` shows what a backup is of");
 }
 
+/// The folder that the node takes when it is started with the same options.
+store::result<std::string> state_folder_for(const backup_request& request, const std::string& node) {
+  if (!request.state_folder.empty())
+    return request.state_folder;
+  std::error_code ignored;
+  if (std::filesystem::absolute(request.config_file, ignored).lexically_normal().parent_path() == "/etc/caf-node")
+    return std::string{store::service_state_folder};
+  return store::default_state_folder(node);
+}
+
 base::result<restore_target, ctl_fault> target_of(const backup_request& request, const store::backup_header& header) {
   const auto configured = request.config_file.empty() ? identity::node_name{} : identity_in(request.config_file);
   if (!configured)
@@ -116,11 +127,11 @@ base::result<restore_target, ctl_fault> target_of(const backup_request& request,
   if (!request.node.empty() && !own.cluster.empty() && request.node != own.node)
     return base::failure{
         wrong_backup(request.config_file + " is of " + own.node + ", not of " + request.node, "leave out --name")};
-  restore_target target{request.state_folder,
-                        !request.node.empty() ? request.node
-                        : !own.node.empty()   ? own.node
-                                              : header.node,
-                        own.region, header.log && !request.is_orders_only};
+  const auto& node = !request.node.empty() ? request.node : !own.node.empty() ? own.node : header.node;
+  const auto folder = state_folder_for(request, node);
+  if (!folder)
+    return base::failure{ctl_fault{exit_code::bad_config, "bad_config", folder.fault().message, folder.fault().hint}};
+  restore_target target{folder.value(), node, own.region, header.log && !request.is_orders_only};
   target.has_orders = header.has_orders && target.node == header.node;
   target.is_halted = request.is_halted;
   target.has_config = !request.is_orders_only;
@@ -179,6 +190,8 @@ exit_code restore_backup(const options& chosen, const backup_request& request) {
   const auto& target = found.value();
   if (const auto wrong = why_occupied(target.folder, request.is_orders_only))
     return fail(chosen, {exit_code::conflict, "exists", wrong->message, wrong->hint});
+  if (const auto wrong = request.state_folder.empty() ? store::make_folders(target.folder) : std::nullopt)
+    return fail(chosen, {exit_code::failed, "failed", wrong->message, "name another folder with --state"});
   auto summary = backup_summary(saved.value(), request.file);
   const auto now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
   if (const auto wrong = restore_state(std::move(saved).value(), target, now_ms))

@@ -23,8 +23,11 @@ void add_backup(CLI::App& app, line& said) {
   add_offline(*add_command("inspect", "Check a backup, and say what it holds; works offline", inspect_backup), said);
   CLI::App* restore = add_command("restore", "Make a node's state folder from a backup; works offline", restore_backup);
   add_offline(*restore, said);
-  restore->add_option("--state", request->state_folder, "The node's state folder, which must be empty or absent")
-      ->required()
+  restore
+      ->add_option(
+          "--state", request->state_folder,
+          "The node's state folder, which must be empty or absent; by default the one that the node would take")
+      ->envname("CAF_NODE_STATE")
       ->check(check_text);
   restore->add_option("--config", request->config_file, "The node's configuration, which tells its name and cluster")
       ->check(check_text);

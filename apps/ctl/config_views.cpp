@@ -199,7 +199,7 @@ std::string config_status_text(received<api::config_status> status, const look& 
   line("why", text_of(status.why()));
   line("source", text_of(status.source()));
   line("hash", text_of(status.hash()));
-  line("kept in", !is_given(status.store()) ? "memory only: a restart goes back to the file (--state keeps versions)"
+  line("kept in", !is_given(status.store()) ? "memory only: a restart goes back to the file (the node's log says why)"
                                             : text_of(status.store()));
   line("file", text_of(status.file()));
   line("drift", text_of(status.drift()));

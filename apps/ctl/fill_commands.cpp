@@ -40,8 +40,6 @@ public:
           node_.get("/api/v1/fills?" + own_ + (after_.empty() ? fmt::format("limit={}", count_) : "after=" + after_));
       if (!page)
         return page.fault();
-      if (begins_anew(page.value()))
-        continue;
       take(page.value());
       if (!is_given(page.body().next()))
         return std::nullopt;
@@ -49,22 +47,10 @@ public:
   }
 
 private:
-  /// A node without a state folder counts from the beginning in each of its lives.
-  bool begins_anew(received<api::fill_page> page) {
-    const std::string since = text_of(page.numbered_since_ms());
-    const std::string before = std::exchange(since_, since);
-    if (before.empty() || before == since)
-      return false;
-    base::write_error("cafctl: the node has restarted and did not keep its fills: some may be missing here\n");
-    after_ = "0";
-    return true;
-  }
-
   void take(received<api::fill_page> page) {
     if (page.missed().get() && page.last().get() < number_of(after_))
-      base::write_error(fmt::format("cafctl: there is no fill with number {}: the latest has number {}; a node without "
-                                    "--state counts from 1 each time that it is started\n",
-                                    after_, page.last()));
+      base::write_error(
+          fmt::format("cafctl: there is no fill with number {}: the latest has number {}\n", after_, page.last()));
     else if (page.missed().get() && page.first().get() <= number_of(after_))
       base::write_error(fmt::format("cafctl: some fills after number {} are missing at this node\n", after_));
     else if (page.missed().get())
@@ -88,7 +74,6 @@ private:
   std::string own_;
   bool has_told_of_own_ = false;
   std::string after_; // empty: begin with the latest
-  std::string since_;
 };
 
 } // namespace

@@ -189,9 +189,7 @@ std::string log_text(received<api::master_status> master, const look& how) {
                             master.node(), master.epoch(), log.last_index(), log.durable(), log.commit(),
                             log.snapshot_index()));
   out += titled("values", fmt::format("{}, of {} bytes", log.keys(), log.bytes()));
-  out += titled("disk", !is_given(log.folder()) ? tinted("none (no --state): each start loses the log", tint::warn, how)
-                                                : text_of(log.folder()) + "; a synced write takes " +
-                                                      micro_text(master.log().write_us().get()));
+  out += titled("disk", text_of(log.folder()) + "; a synced write takes " + micro_text(master.log().write_us().get()));
   return out +
          seats_text(master, how,
                     {{"TERM", align::right}, {"LAST", align::right}, {"ON DISK", align::right}, {"LAG", align::right}},

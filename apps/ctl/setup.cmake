@@ -5,7 +5,8 @@ cafnode_module(setup
   SOURCES setup/cluster_commands.cpp setup/cluster_folder.cpp setup/cluster_layout.cpp setup/credential_checks.cpp
           setup/doctor.cpp setup/doctor_command.cpp setup/findings.cpp setup/host_list.cpp setup/machine_checks.cpp
           setup/network_checks.cpp setup/node_probe.cpp setup/proxy_sample.cpp setup/etcd_check.cpp
+          setup/examined_host.cpp
   DEPS cafnode::ctl
   PRIVATE_DEPS cafnode::api_structs cafnode::egress_core cafnode::etcd_access cafnode::etcd_log cafnode::file_plan
-               fmt::fmt)
+               cafnode::store fmt::fmt)
 list(APPEND cafctl_sources setup_line.cpp)

@@ -106,7 +106,9 @@ void add_doctor(CLI::App& app, line& said) {
       ->check(check_text)
       ->capture_default_str();
   doctor
-      ->add_option("--state", *state_folder, "The node's state folder; by default the one that `cluster init` proposes")
+      ->add_option(
+          "--state", *state_folder,
+          "The node's state folder; by default the one that `cluster init` proposes, or else the node's default")
       ->envname(conf::state_variable)
       ->check(check_text);
   add_offline(*doctor, said);

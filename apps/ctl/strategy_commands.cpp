@@ -73,8 +73,6 @@ exit_code tell_change(const options& chosen, const answer& said, const std::stri
   const received<api::limit_change> change{said.value()}; // any change of the rules, with warnings or without
   for (const auto each : change.warnings())
     base::write_error(fmt::format("cafctl: warning: {}\n", each));
-  if (!change.durable().get())
-    base::write_error("cafctl: this node has no state folder (--state), so a restart forgets this\n");
   return exit_code::ok;
 }
 

@@ -12,7 +12,7 @@ cafnode_module(node
           rehearsal.cpp
   DEPS cafnode::base cafnode::conf cafnode::control cafnode::faults cafnode::host cafnode::session cafnode::supervision
        cafnode::file_plan cafnode::trading
-  PRIVATE_DEPS cafnode::tcp_links cafnode::venues cafnode::net cafnode::observe fmt::fmt)
+  PRIVATE_DEPS cafnode::tcp_links cafnode::venues cafnode::net cafnode::observe cafnode::store fmt::fmt)
 
 # All of the daemon but its command line.
 cafnode_module(daemon
@@ -20,7 +20,8 @@ cafnode_module(daemon
   SOURCES app.cpp cluster_news.cpp cluster_part.cpp cluster_settings.cpp config_desk.cpp end_limit.cpp machine_watch.cpp
           master_part.cpp options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
           alert_sink.cpp gateway_part.cpp rollout_part.cpp egress_events.cpp
-          etcd_part.cpp history_part.cpp market_notes.cpp supervisor_check.cpp ${daemon_sources}
+          etcd_part.cpp history_part.cpp market_notes.cpp supervisor_check.cpp counter_folder.cpp stored_alarms.cpp
+          ${daemon_sources}
   DEPS cafnode::node cafnode::assembly cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host
        cafnode::net
        cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway

@@ -87,7 +87,7 @@ private:
   std::shared_ptr<orders::order_records> records_;
   std::optional<assembled_node> core_;    // goes before the host: its seats are of the engine
   std::unique_ptr<gateway_part> gateway_; // null: it is turned off
-  std::optional<history_part> history_;   // none: the node has no state folder
+  std::optional<history_part> history_;   // none until the records are open
   caf::actor root_;
 };
 
@@ -138,7 +138,7 @@ void running_node::allow_chaos() {
 
 std::optional<exit_code> running_node::open_records() {
   auto opened = open_orders(
-      options_, seed_of(config_, clock_), base::to_unix_ms(clock_.now().wall),
+      options_, config_.name, seed_of(config_, clock_), base::to_unix_ms(clock_.now().wall),
       [this](std::string_view text) { tell_beside_log(control::telemetry::journal_alarm, std::string{text}); });
   if (!opened) {
     const auto& why = opened.fault();
@@ -147,8 +147,8 @@ std::optional<exit_code> running_node::open_records() {
   }
   records_ = std::move(opened).value();
   sight_->look_at(records_);
-  if (records_->is_durable())
-    history_.emplace(*sight_, config_, options_.state_folder);
+  recall_alarms(*sight_, *records_);
+  history_.emplace(*sight_, config_, options_.state_folder);
   return std::nullopt;
 }
 
@@ -245,8 +245,7 @@ std::optional<exit_code> running_node::listen_for_control() {
     add_cluster(actions, host_->system(), cluster_); // it answers only once the node has joined
     add_pools(actions, host_->system(), sight_->views);
   }
-  if (history_)
-    history_->use_cluster(actions.ask_node);
+  history_->use_cluster(actions.ask_node);
   if (const auto refused = listen_for_strategies(actions))
     return refused;
   backup_source saved{config_.name, config_.region, CAFNODE_VERSION, &clock_, records_, {}, sight_->views.history};
@@ -331,13 +330,13 @@ void running_node::read_again() {
 }
 
 exit_code running_node::serve() {
-  for (const auto& note : opened_.chosen.notes)
-    log.warn(note);
   if (const auto unused = conf::unused_proxy_variables(config_); !unused.empty())
     log.warn(unused + ": " + std::string{conf::proxy_variables_advice});
   sight_->open_alerts(config_);
   if (const auto refused = open_records()) // before there is any thread that could dial
     return *refused;
+  for (const auto& note : opened_.chosen.notes) // a folder that is in use needs no word on its versions
+    log.warn(note);
   make_host();
   allow_chaos();
   if (!assemble())
@@ -349,15 +348,16 @@ exit_code running_node::serve() {
     return *refused;
   if (!start_tree())
     return exit_code::bad_config;
-  if (history_)
-    history_->start(records_, seed_of(config_, clock_));
+  store_alarms(*sight_, records_);
+  history_->start(records_, seed_of(config_, clock_));
   control_->serve();
   if (gateway_)
     gateway_->serve();
   sight_->stage->store(control::node_stage::serving);
-  log.info("the node is up", {observe::kv("control", control_->address()), observe::kv("socket", control_->socket()),
-                              observe::kv("gateway", sight_->views.gateway_url),
-                              observe::kv("version", CAFNODE_VERSION), observe::kv("pid", own_pid())});
+  log.info("the node is up",
+           {observe::kv("control", control_->address()), observe::kv("socket", control_->socket()),
+            observe::kv("gateway", sight_->views.gateway_url), observe::kv("state", options_.state_folder),
+            observe::kv("version", CAFNODE_VERSION), observe::kv("pid", own_pid())});
   return end(serve_until_end({*host_, root_, *control_, sight_->views, drain_}, bell_, [this] { read_again(); }));
 }
 

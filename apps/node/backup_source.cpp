@@ -72,13 +72,10 @@ std::optional<std::string> copy_orders(store::journal& journal, std::string conf
 } // namespace
 
 base::result<backup_content, std::string> take_backup(const backup_source& from) {
-  const auto& journal = from.records->journal();
-  if (!journal && !from.log)
-    return base::failure{std::string{"this node runs without --state, so it has nothing to back up"}};
   backup_content content;
   auto wrong = from.log ? copy_log(from.log(), content) : std::nullopt;
-  if (!wrong && journal)
-    wrong = copy_orders(*journal, from.config ? from.config() : std::string{}, content);
+  if (!wrong)
+    wrong = copy_orders(*from.records->journal(), from.config ? from.config() : std::string{}, content);
   if (wrong)
     return base::failure{std::move(*wrong)};
   content.header.node = from.node;

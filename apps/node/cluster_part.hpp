@@ -28,7 +28,7 @@ class assembled_node;
 struct cluster_inputs {
   host::actor_host* host = nullptr;
   const conf::node_config* config = nullptr; // with the node's name
-  std::string state_folder;                  // empty: none
+  std::string state_folder;
   std::uint64_t seed = 1;
   std::shared_ptr<cluster::cluster_board> board;
   node_sight* sight = nullptr;

@@ -29,15 +29,13 @@ std::string file_name(const node_options& options) {
 
 std::shared_ptr<control::config_store> open_store(const node_options& options, std::string& place,
                                                   std::vector<std::string>& notes) {
-  if (!options.state_folder.empty()) {
-    auto opened = control::open_sqlite_config_store(options.state_folder);
-    if (opened) {
-      place = options.state_folder;
-      return std::move(opened).value();
-    }
-    notes.push_back(opened.fault().message + (opened.fault().hint.empty() ? "" : ": " + opened.fault().hint) +
-                    "; versions of the configuration are kept in memory only");
+  auto opened = control::open_sqlite_config_store(options.state_folder);
+  if (opened) {
+    place = options.state_folder;
+    return std::move(opened).value();
   }
+  notes.push_back(opened.fault().message + (opened.fault().hint.empty() ? "" : ": " + opened.fault().hint) +
+                  "; versions of the configuration are kept in memory only");
   return control::make_memory_config_store();
 }
 
@@ -141,8 +139,7 @@ opened_config open_config(const node_options& options, const conf::loaded& file,
   opened.store = open_store(options, opened.place, notes);
   std::string why;
   const bool is_clustered = options.insecure_dev || !file.config.cluster.identity.empty();
-  if (std::error_code ignored;
-      !is_clustered && !options.state_folder.empty() && std::filesystem::exists(options.state_folder + "/log", ignored))
+  if (std::error_code ignored; !is_clustered && std::filesystem::exists(options.state_folder + "/log", ignored))
     notes.push_back(
         options.state_folder +
         " holds a cluster's log, but this node is in no cluster: the cluster's halts, limits and keys do not apply");
@@ -175,6 +172,9 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
   control::config_outside outside;
   outside.store = inputs.opened->store;
   outside.store_place = inputs.opened->place;
+  // The cluster's configuration is in the log.
+  outside.forgets_pushes =
+      outside.store_place.empty() && !options->insecure_dev && start.read.config.cluster.identity.empty();
   outside.find = [host, sight](const std::string& path) { return find_process(*sight->tree, host->services(), path); };
   outside.read = [options](std::string name, std::string text) {
     return read_config(*options, std::move(name), std::move(text));

@@ -51,23 +51,21 @@ open_etcd_log(cluster::log_inputs inputs, const conf::cluster_config& config, co
   if (!access)
     return base::failure{access.fault()};
   cluster::etcd_inputs etcd{nullptr, access.value().prefix};
-  if (!state_folder.empty()) {
-    const auto folder = state_folder + "/log";
-    auto restored = restored_in(folder, inputs.who);
-    if (!restored)
-      return base::failure{restored.fault()};
-    etcd.restored = std::move(restored).value();
-    if (etcd.restored)
-      etcd.on_restored = [folder] { remove_restored(folder); };
-    const auto marker = etcd_marker_in(state_folder);
-    if (auto why = why_bound_to_prefix(state_folder, etcd.prefix))
-      return base::failure{std::move(*why)};
-    const bool is_marked = std::ifstream{marker}.peek() != std::ifstream::traits_type::eof();
-    // Never rewritten: a crash could leave it empty.
-    if (!is_marked && !(std::ofstream{marker} << etcd.prefix << '\n' << std::flush))
-      etcd_channel.warn(marker.string() +
-                        " cannot be written, so a later change of cluster.log or of the prefix would not be noticed");
-  }
+  const auto folder = state_folder + "/log";
+  auto restored = restored_in(folder, inputs.who);
+  if (!restored)
+    return base::failure{restored.fault()};
+  etcd.restored = std::move(restored).value();
+  if (etcd.restored)
+    etcd.on_restored = [folder] { remove_restored(folder); };
+  const auto marker = etcd_marker_in(state_folder);
+  if (auto why = why_bound_to_prefix(state_folder, etcd.prefix))
+    return base::failure{std::move(*why)};
+  const bool is_marked = std::ifstream{marker}.peek() != std::ifstream::traits_type::eof();
+  // Never rewritten: a crash could leave it empty.
+  if (!is_marked && !(std::ofstream{marker} << etcd.prefix << '\n' << std::flush))
+    etcd_channel.warn(marker.string() +
+                      " cannot be written, so a later change of cluster.log or of the prefix would not be noticed");
   etcd.client = cluster::etcd_gateway::make_client(std::move(access).value().client);
   return std::unique_ptr<cluster::cluster_log>{std::make_unique<cluster::etcd_log>(std::move(inputs), std::move(etcd))};
 }

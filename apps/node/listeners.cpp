@@ -7,6 +7,7 @@
 #include "runtime/net/local_folders.hpp"
 #include "runtime/net/tls_context.hpp"
 #include "runtime/observe/log.hpp"
+#include "runtime/store/state_folder.hpp"
 
 #include <fmt/format.h>
 
@@ -95,20 +96,12 @@ prepared<net::local_socket> taken(base::result<net::local_socket, net::local_soc
       control_failure{helps ? exit_code::temporary : exit_code::bad_config, "control.socket: " + made.fault().text}};
 }
 
-/// A node's name as that of a file.
-std::string file_name(std::string name) {
-  for (auto& letter : name)
-    if (letter == '/' || (letter == '.' && &letter == &name.front()))
-      letter = '-';
-  return name;
-}
-
 prepared<net::local_socket> usual_socket(const conf::node_config& config) {
   using kind = net::local_socket_fault::kind;
   const auto folder =
       net::control_socket_folders([](const char* name) { return std::getenv(name); }, ::geteuid()).front();
   net::sweep_local_sockets(folder);
-  const auto usual = folder + "/" + file_name(config.name);
+  const auto usual = folder + "/" + store::file_name_of_node(config.name);
   auto made = net::local_socket::listen(usual + ".sock");
   if (made || made.fault().why != kind::in_use)
     return taken(std::move(made));

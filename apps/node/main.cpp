@@ -85,6 +85,18 @@ void explain_built_in(const std::string& setting) {
                setting.empty() ? "" : " without ", setting.c_str());
 }
 
+exit_code run_with_state(const conf::loaded& config, node_options options) {
+  if (options.state_folder.empty()) {
+    const auto folder = make_default_state_folder(config.config);
+    if (!folder) {
+      std::fprintf(stderr, "caf-node: %s: %s\n", folder.fault().message.c_str(), folder.fault().hint.c_str());
+      return folder.fault().lasts ? exit_code::bad_config : exit_code::temporary;
+    }
+    options.state_folder = folder.value();
+  }
+  return run_node(config, options);
+}
+
 int start(const conf::loaded& config, const node_options& options) {
   const auto setting = ordinary_setting(options);
   if (setting.empty() && !options.overrides.empty()) {
@@ -94,7 +106,7 @@ int start(const conf::loaded& config, const node_options& options) {
     std::fprintf(stderr, "caf-node: %s\n", wrong->c_str());
     return static_cast<int>(exit_code::bad_config);
   }
-  const auto code = run_node(config, options);
+  const auto code = run_with_state(config, options);
   const bool has_key = is_set("CAF_DERIBIT_CLIENT_ID") && is_set("CAF_DERIBIT_CLIENT_SECRET");
   if (code == exit_code::bad_config && options.config_file.empty() && !has_key)
     explain_built_in(setting);
@@ -136,13 +148,13 @@ void add_path_options(CLI::App& app, node_options& options) {
       ->check(check_text)
       ->envname(conf::config_variable);
   app.add_option("--state", options.state_folder,
-                 "The folder for orders and configuration versions; by default $CAF_NODE_STATE or $STATE_DIRECTORY. "
-                 "Without a folder, a restart loses them")
+                 "The folder for orders, rules, the history and configuration versions; by default $CAF_NODE_STATE, "
+                 "$STATE_DIRECTORY, or caf-node/NAME in $XDG_STATE_HOME or ~/.local/state")
       ->check(check_text)
       ->envname(is_set(conf::state_variable) ? conf::state_variable : "STATE_DIRECTORY");
   app.add_option("--counter", options.counter_folder,
                  "The folder for a counter that detects a state folder put back from an old copy. It must lie outside "
-                 "the state folder; by default STATE-counter")
+                 "the state folder; by default it is in memory, in the runtime folder")
       ->check(check_text);
 }
 

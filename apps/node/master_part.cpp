@@ -11,10 +11,6 @@ namespace {
 
 const observe::channel master_log{"master"};
 
-std::unique_ptr<cluster::cluster_log> embedded_log(cluster::log_inputs inputs) {
-  return std::make_unique<cluster::log_desk>(std::move(inputs));
-}
-
 } // namespace
 
 base::result<std::unique_ptr<cluster::cluster_log>, join_fault> open_log_desk(const cluster_inputs& inputs,
@@ -28,11 +24,6 @@ base::result<std::unique_ptr<cluster::cluster_log>, join_fault> open_log_desk(co
   }
   if (auto why = why_not_embedded(inputs.state_folder))
     return base::failure{join_fault{true, std::move(*why)}};
-  if (inputs.state_folder.empty()) {
-    master_log.warn("the cluster's log is kept in memory only: a restart loses it; start the node with "
-                    "--state FOLDER");
-    return embedded_log(std::move(wanted));
-  }
   inputs.master->folder = inputs.state_folder + "/log";
   auto opened = cluster::open_log_folder(inputs.master->folder, wanted.who.cluster, config.name,
                                          [](std::string_view text) { master_log.warn(std::string{text}); });
@@ -44,7 +35,7 @@ base::result<std::unique_ptr<cluster::cluster_log>, join_fault> open_log_desk(co
   wanted.journal = std::move(found.journal);
   wanted.kept = std::move(found.kept);
   wanted.who.has_past = found.has_past;
-  return embedded_log(std::move(wanted));
+  return std::unique_ptr<cluster::cluster_log>{std::make_unique<cluster::log_desk>(std::move(wanted))};
 }
 
 } // namespace cafnode::node

@@ -1,6 +1,8 @@
 #include "apps/node/options.hpp"
 
+#include "apps/node/own_machine.hpp"
 #include "conf/variables.hpp"
+#include "runtime/store/state_folder.hpp"
 
 #include <cstdio>
 #include <cstdlib>
@@ -24,6 +26,14 @@ void add_overrides(conf::loaded& config, const node_options& options) {
   // Later ones win: the file, then the environment, then the command line.
   conf::apply_overrides(config, conf::overrides_from_environment([](const char* name) { return std::getenv(name); }));
   conf::apply_overrides(config, options.overrides);
+}
+
+store::result<std::string> make_default_state_folder(const conf::node_config& config) {
+  auto folder = store::default_state_folder(config.name.empty() ? host_name() : config.name);
+  if (const auto wrong = folder ? store::make_folders(folder.value()) : std::nullopt)
+    return base::failure{store::fault{"the state cannot be kept in " + folder.value() + ": " + wrong->message,
+                                      "name another folder with --state, or set XDG_STATE_HOME", wrong->lasts}};
+  return folder;
 }
 
 void print_faults(const conf::loaded& config, bool json) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "conf/loader.hpp"
+#include "runtime/store/fault.hpp"
 
 #include <string>
 #include <vector>
@@ -20,8 +21,8 @@ enum class exit_code : int {
 struct node_options {
   enum class what { run, check_config, print_config, print_schema } what = what::run;
   std::string config_file;    // empty: the built-in default
-  std::string state_folder;   // where versions of the configuration are kept; empty: in memory only
-  std::string counter_folder; // empty: beside the state folder
+  std::string state_folder;   // empty only until `make_default_state_folder`
+  std::string counter_folder; // empty: in a runtime folder
   bool show_origin = false;
   bool json = false; // faults of the configuration as JSON
   bool allow_chaos = false;
@@ -35,6 +36,9 @@ struct node_options {
 
 /// Puts over `config` what flags and environment say.
 void add_overrides(conf::loaded& config, const node_options& options);
+
+/// Makes the state folder of a node that was given none, and gives its path.
+[[nodiscard]] store::result<std::string> make_default_state_folder(const conf::node_config& config);
 
 /// Prints what is wrong with the configuration on standard error; as JSON if asked.
 void print_faults(const conf::loaded& config, bool json);

@@ -53,13 +53,10 @@ private:
 };
 
 remembered_nodes::remembered_nodes(std::string state_folder)
-    : folder_{std::move(state_folder)},
-      writer_{folder_.empty() ? nullptr : std::make_shared<writer>(folder_ + "/nodes")} {}
+    : folder_{std::move(state_folder)}, writer_{std::make_shared<writer>(folder_ + "/nodes")} {}
 
 std::vector<std::string> remembered_nodes::read() const {
   std::vector<std::string> addresses;
-  if (folder_.empty())
-    return addresses;
   std::ifstream file{folder_ + "/nodes"};
   for (std::string line; addresses.size() < addresses_max && std::getline(file, line);)
     if (!line.empty() && line.size() <= 253)
@@ -71,8 +68,7 @@ void remembered_nodes::write(const std::vector<std::string>& addresses) const {
   std::string text;
   for (const auto& each : addresses)
     text.append(each).push_back('\n');
-  if (writer_)
-    writer_->submit(std::move(text));
+  writer_->submit(std::move(text));
 }
 
 } // namespace cafnode::node

@@ -10,7 +10,6 @@ namespace cafnode::node {
 /// seeds may be gone. What cannot be read or written is missed by nobody but the next start.
 class remembered_nodes {
 public:
-  /// An empty folder: nothing is kept.
   explicit remembered_nodes(std::string state_folder);
 
   [[nodiscard]] std::vector<std::string> read() const;
@@ -22,7 +21,7 @@ private:
   class writer;
 
   std::string folder_;
-  std::shared_ptr<writer> writer_; // null: nothing is kept
+  std::shared_ptr<writer> writer_;
 };
 
 } // namespace cafnode::node

@@ -59,6 +59,7 @@ node_sight::node_sight(const conf::node_config& config, const base::clock_source
   views.dashboard->page = web::embedded_page();
   views.dashboard->measure = [machine = machine_watch{""}]() mutable { return machine.look(); };
   told = std::make_shared<control::telemetry>(tree, views.events, metrics);
+  told->count_alarms_in(views.alarms);
   add_metrics(metrics, board, tree, clock, config);
   metrics.add_reading(observe::metric::ready, {},
                       [this] { return control::readiness_of(views).is_ready() ? 1.0 : 0.0; });

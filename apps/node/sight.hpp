@@ -51,4 +51,11 @@ struct node_sight {
   control::node_views views;               // refers to `metrics`
 };
 
+/// Shows the alarms that earlier processes have left. The hooks get the latest again, since the end of its process may
+/// have kept it from them. After `open_alerts`.
+void recall_alarms(const node_sight& sight, const orders::order_records& records);
+
+/// Stores the alarms now, and after each change. Only once the trading thread runs.
+void store_alarms(const node_sight& sight, const std::shared_ptr<orders::order_records>& records);
+
 } // namespace cafnode::node

@@ -112,7 +112,6 @@ void node_meter::count_fills() {
 }
 
 void node_meter::take_sample() {
-  alarms_.collect(*views_.events, views_.clock->now().steady);
   count_connections();
   count_fills();
   const auto health = own_health(views_, inputs_);
@@ -134,7 +133,6 @@ void node_meter::take_sample() {
 }
 
 std::string node_meter::summary_json() {
-  alarms_.collect(*views_.events, views_.clock->now().steady);
   count_connections();
   count_fills();
   const auto sites = inputs_.sites.current();
@@ -159,18 +157,19 @@ std::string node_meter::summary_json() {
                                         .deserted = deserted_orders(views_),
                                         .own_open = own_open_,
                                         .own_in_doubt = own_in_doubt_};
-  return api::to_json(api::node_summary{.name = views_.facts.name,
-                                        .started = views_.facts.started.wall,
-                                        .location = api::if_any(sites.node, describe_place),
-                                        .chaos_allowed = views_.chaos != nullptr,
-                                        .cpu_permille = latest.cpu_permille,
-                                        .memory_permille = latest.memory_permille,
-                                        .state = to_string(verdict.health),
-                                        .why = verdict.why,
-                                        .alarm = alarms_.describe(),
-                                        .orders = counts,
-                                        .egress = describe_proxy_counts(egress),
-                                        .exchanges = api::list_of(sites.exchanges, exchange)});
+  return api::to_json(
+      api::node_summary{.name = views_.facts.name,
+                        .started = views_.facts.started.wall,
+                        .location = api::if_any(sites.node, describe_place),
+                        .chaos_allowed = views_.chaos != nullptr,
+                        .cpu_permille = latest.cpu_permille,
+                        .memory_permille = latest.memory_permille,
+                        .state = to_string(verdict.health),
+                        .why = verdict.why,
+                        .alarm = views_.alarms->tally(alarm_tally::level::alarm, *views_.events).describe(),
+                        .orders = counts,
+                        .egress = describe_proxy_counts(egress),
+                        .exchanges = api::list_of(sites.exchanges, exchange)});
 }
 
 api::exchange_history node_meter::history_of(const std::string& exchange) const {

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "control/dashboard/dashboard_inputs.hpp"
-#include "control/events/alarm_tally.hpp"
 #include "control/node_views.hpp"
 
 #include <chrono>
@@ -72,7 +71,6 @@ private:
   std::uint64_t own_open_ = 0, own_in_doubt_ = 0;      // outside pools
   std::uint64_t last_own_fill_ = 0, last_pool_fill_ = 0;
   std::deque<sample> samples_;
-  alarm_tally alarms_;
 };
 
 } // namespace cafnode::control

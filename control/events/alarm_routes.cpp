@@ -20,25 +20,26 @@ namespace {
 const observe::channel alarm_log{"alarm"};
 
 /// What one acknowledgement covers.
-struct standing_alarms {
+struct covered_alarms {
   std::vector<observe::event> latest; // of each sort
   std::uint64_t count = 0;
   std::uint64_t through = 0; // the last event that was looked at
 };
 
-standing_alarms take_alarms(const node_views& views) {
-  standing_alarms all{{}, 0, views.events->last_seq()};
-  for (const auto level : {alarm_tally::level::alarm, alarm_tally::level::warning, alarm_tally::level::rollback}) {
-    alarm_tally recent{level};
-    recent.collect(*views.events, views.clock->now().steady);
-    // A rollback is among the alarms, unless it is older than they are shown.
-    all.count =
-        level == alarm_tally::level::rollback ? std::max(all.count, recent.count()) : all.count + recent.count();
-    if (const auto& last = recent.last();
-        last && std::ranges::count(all.latest, last->seq, &observe::event::seq) == 0) {
+covered_alarms take_alarms(const node_views& views) {
+  covered_alarms all{{}, 0, views.events->last_seq()};
+  for (const auto level : alarm_tally::levels) {
+    const auto standing = views.alarms->tally(level, *views.events);
+    const auto last = standing.last();
+    if (!last)
+      continue;
+    if (level != alarm_tally::level::rollback) // a rollback is among the alarms
+      all.count += standing.count();
+    if (std::ranges::none_of(all.latest, [&last](const observe::event& listed) {
+          return listed.seq == last->seq && listed.cause == last->cause;
+        }))
       all.latest.push_back(*last);
-      all.through = std::max(all.through, last->seq);
-    }
+    all.through = std::max(all.through, last->seq);
   }
   if (views.pools)
     for (auto& [pool, call] : views.pools->take_calls_for_help()) {
@@ -69,6 +70,7 @@ void post_alarms_acknowledge(api_call& call) {
                            fmt::format("{} has acknowledged this node's alarms", who),
                            {},
                            fields});
+    views.alarms->collect(*views.events);
   }
   api::list<api::node_event> latest;
   for (const auto& each : taken.latest)

@@ -52,7 +52,7 @@ void answer_from_history(const api_call& call, const reading<history::query>& wa
   if (!wanted)
     return call.fail(wanted.fault());
   if (!call.views.history)
-    return call.fail({503, "unavailable", "this node keeps no history", "start it with --state FOLDER"});
+    return call.fail({503, "unavailable", "this node keeps no history", {}});
   const auto answer = [reply = call.reply, kind = wanted.value().kind,
                        is_copy = wanted.value().is_copy](const history::page_result& page) {
     if (!page)

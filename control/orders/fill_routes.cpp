@@ -66,7 +66,6 @@ struct fill_listing {
   std::uint64_t first = 0;
   std::uint64_t last = 0;
   std::optional<std::uint64_t> own_last{};
-  std::optional<std::int64_t> numbered_since_ms{};
   bool is_missed = false;
   std::uint64_t next = 0;
 };
@@ -76,7 +75,7 @@ std::string fill_page_json(const fill_listing& listing, api::list<api::numbered_
                                      .first = listing.first,
                                      .last = listing.last,
                                      .own_last = listing.own_last,
-                                     .numbered_since_ms = listing.numbered_since_ms,
+                                     .numbered_since_ms = std::nullopt,
                                      .missed = listing.is_missed,
                                      .next = api::only_if(listing.next != 0, std::to_string(listing.next))});
 }
@@ -130,8 +129,6 @@ void get_fills(api_call& call) {
   listing.last = last;
   if (pooled) // those of its own connections have numbers of their own
     listing.own_last = call.views.records->latest_fills(1).empty() ? 0 : call.views.records->fill_numbers().second;
-  if (!pooled && !records.is_durable()) // each of the node's lives begins to count anew
-    listing.numbered_since_ms = base::to_unix_ms(call.views.facts.started.wall);
   // A number that was never given comes from a life of which this node has no record.
   listing.is_missed = goes_on && after.value() > 0 && (after.value() + 1 < first || (after.value() > last && !pooled));
   if (goes_on && listing.fills.size() == limit.value() && listing.fills.back().number < last)

@@ -49,6 +49,7 @@ struct config_outside {
   std::function<std::string()> egress_trouble{};
   std::shared_ptr<supervision::tuning_registry> tunings{}; // null: the supervisors keep to their plans
   market_lookup last_market{};                             // may be empty
+  bool forgets_pushes = false;                             // a restart would undo them, so they are refused
 };
 
 /// What the node has begun with.

@@ -222,6 +222,12 @@ void config_keeper::let_orders_go(const push& ended) {
 }
 
 void config_keeper::change() {
+  if (outside_.forgets_pushes && push_->source != version_source::sighup) {
+    push_->course.not_proposed(
+        "the stored versions cannot be opened, so a restart would undo this: nothing was changed. "
+        "Edit the node's file and send it SIGHUP; its log says how to repair the store");
+    return go_on();
+  }
   const auto proposed = outside_.store->propose({base::to_unix_ms(now().wall), push_->who, push_->why, push_->source,
                                                  push_->wanted.plan.hash, push_->wanted.text});
   if (!proposed) {

@@ -20,7 +20,7 @@ std::string document_path(const std::string& state_folder) {
 
 applied_document load_document(const std::string& state_folder, std::string& note) {
   const auto path = document_path(state_folder);
-  if (state_folder.empty() || ::access(path.c_str(), F_OK) != 0)
+  if (::access(path.c_str(), F_OK) != 0)
     return {};
   const auto bytes = conf::read_text_file(path);
   auto read = bytes ? decode<applied_document>(bytes.value()) : std::nullopt;
@@ -30,8 +30,6 @@ applied_document load_document(const std::string& state_folder, std::string& not
 }
 
 std::string save_document(const std::string& state_folder, const applied_document& document) {
-  if (state_folder.empty())
-    return {};
   const auto path = document_path(state_folder);
   const auto draft = path + ".new";
   const auto bytes = encode(document);

@@ -10,7 +10,7 @@ namespace cafnode::control::rollout {
 /// cannot be read is left alone, and `note` says so: the node then takes the document from the log.
 [[nodiscard]] applied_document load_document(const std::string& state_folder, std::string& note);
 
-/// Replaces that file whole, and waits for the disk. Gives why it could not; empty: done, or there is no state folder.
+/// Replaces that file whole, and waits for the disk. Gives why it could not; empty: done.
 [[nodiscard]] std::string save_document(const std::string& state_folder, const applied_document& document);
 
 } // namespace cafnode::control::rollout

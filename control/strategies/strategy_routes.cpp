@@ -127,13 +127,11 @@ void change_rules(const api_call& call, risk::command::any what,
   if (!deadline)
     return call.fail(deadline.fault());
   const auto& views = call.views;
-  const bool is_durable = views.pools || (views.records && views.records->is_durable());
   node_views shown_views;
   shown_views.risk = views.risk;
   call.actions.strategies->change(
       std::move(what), deadline.value(),
-      [reply = call.reply, respond = std::move(respond), is_durable,
-       shown_views](const session::order_outcome& outcome) {
+      [reply = call.reply, respond = std::move(respond), shown_views](const session::order_outcome& outcome) {
         if (!outcome.is_done() && outcome.is_answered())
           return reply->send(to_response({409, "conflict", outcome.text, {}}));
         if (!outcome.is_done()) {
@@ -144,7 +142,7 @@ void change_rules(const api_call& call, risk::command::any what,
         }
         const auto [halts, restrictions] = describe_halts(shown_views);
         reply->send(
-            {200, "application/json", respond({.durable = is_durable, .halts = halts, .restrictions = restrictions})});
+            {200, "application/json", respond({.durable = true, .halts = halts, .restrictions = restrictions})});
       });
 }
 

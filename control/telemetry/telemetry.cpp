@@ -100,7 +100,10 @@ void telemetry::put(const observe::channel& log, observe::level severity, observ
 
 void telemetry::publish_beside_log(observe::event happened) {
   published_.increment();
+  const bool is_alarm = alarms_ && alarm_tally::counts(happened);
   events_->publish(std::move(happened));
+  if (is_alarm)
+    alarms_->collect(*events_);
 }
 
 } // namespace cafnode::control

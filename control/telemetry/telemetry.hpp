@@ -1,5 +1,6 @@
 #pragma once
 
+#include "control/events/alarm_tally.hpp"
 #include "control/telemetry/event_counts.hpp"
 #include "control/tree/tree_view.hpp"
 #include "runtime/faults/fault_wish.hpp"
@@ -39,6 +40,9 @@ public:
   /// Before anything is published. `hooks` must not wait.
   void send_alerts_to(std::function<void(observe::event)> hooks) { hooks_ = std::move(hooks); }
 
+  /// Before anything is published.
+  void count_alarms_in(std::shared_ptr<standing_alarms> alarms) { alarms_ = std::move(alarms); }
+
   /// Hands an event to the alert hooks. Those of connections that need a person get there by `publish`.
   void alert(observe::event happened) const;
 
@@ -59,6 +63,7 @@ private:
 
   std::shared_ptr<tree_view> tree_;
   std::shared_ptr<observe::event_log> events_;
+  std::shared_ptr<standing_alarms> alarms_; // may be null
   event_counts counts_;
   observe::counter& published_;
   std::function<void(observe::event)> hooks_;

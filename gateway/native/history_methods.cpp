@@ -50,7 +50,7 @@ void list_history(native_call& call) {
     return;
   const auto& service = call.context().inputs.history;
   if (!service)
-    return call.refuse(refusal_reason::not_durable, "this node runs without --state, and keeps no history");
+    return call.refuse(refusal_reason::not_durable, "this node keeps no history");
   const auto answer = [respond = call.respond, post = call.context().loop.post](const history::page_result& page) {
     if (page)
       post([respond, text = history::page_json(Kind, page.value())] { respond(text); });

@@ -18,4 +18,10 @@ inline constexpr const char* service_socket_folder = "/run/caf-node/control";
 [[nodiscard]] std::vector<std::string> control_socket_folders(const std::function<const char*(const char*)>& look_up,
                                                               uid_t user);
 
+/// Where nodes of a user keep what has to outlive the process, and what no copy of a disk may have. The best place is
+/// first: $RUNTIME_DIRECTORY, `caf-node` in $XDG_RUNTIME_DIR, `caf-node` in /run/user/UID, /dev/shm/caf-node-UID. The
+/// first three only where the folder that is named is the user's.
+[[nodiscard]] std::vector<std::string> counter_folders(const std::function<const char*(const char*)>& look_up,
+                                                       uid_t user);
+
 } // namespace cafnode::net

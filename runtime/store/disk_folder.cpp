@@ -158,7 +158,8 @@ fault held_by_another(const std::string& path, int lock) {
   std::array<char, 20> text{};
   const auto length = ::pread(lock, text.data(), text.size(), 0);
   const std::string who = length > 0 ? "process " + std::string{text.data(), static_cast<std::size_t>(length)} : "";
-  return {path + " is in use by " + (who.empty() ? "another process" : who), "each node needs a folder of its own"};
+  return {path + " is in use by " + (who.empty() ? "another process" : who),
+          "each node needs a folder of its own: stop that process, or give this node another name or folder"};
 }
 
 result<int> take_lock(const std::string& path, int folder) {

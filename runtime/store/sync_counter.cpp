@@ -76,6 +76,16 @@ result<std::shared_ptr<sync_counter>> sync_counter::open(std::unique_ptr<files> 
   return counter;
 }
 
+void sync_counter::move(files& from, files& to) {
+  std::array<char, slot_count * slot_distance> bytes{};
+  const auto source = from.open(counter_file, false);
+  if (!source || !source.value()->read(0, bytes) || !from.remove(counter_file) || !from.sync_names() ||
+      to.open(counter_file, false))
+    return;
+  if (const auto target = to.open(counter_file, true); target && target.value()->write(0, {bytes.data(), bytes.size()}))
+    static_cast<void>(to.sync_names());
+}
+
 void sync_counter::follow(std::uint64_t generation, std::uint64_t first) {
   const std::lock_guard held{mutex_};
   first_ = counter_value{found_.id, generation, first};

@@ -27,6 +27,10 @@ public:
   /// Where `folder` has no readable counter, one with the id `new_id` is made.
   [[nodiscard]] static result<std::shared_ptr<sync_counter>> open(std::unique_ptr<files> folder, std::uint64_t new_id);
 
+  /// Takes the counter out of `from`, and gives it to `to` unless that has one. It is never in both: after a fault or
+  /// a crash it may be in neither, which confirms nothing.
+  static void move(files& from, files& to);
+
   /// As it was opened.
   [[nodiscard]] const counter_value& found() const noexcept { return found_; }
 

@@ -34,7 +34,8 @@ def survey_running_node(survey, binaries, home):
             "not_found": [*here, "conn", "show", "nobody"],
             "conflict": [*here, "sup", "restart", "tokyo"]})
         note(survey, binaries, "caf-node", {
-            "port_in_use": ["--config", home / "node.yaml", "--control-socket", "off", "--control-port", port]})
+            "port_in_use": ["--config", home / "node.yaml", "--state", home / "second", "--control-socket", "off",
+                            "--control-port", port]})
         note(survey, binaries, "exchange-sim", {"port_in_use": ["--port", port, "--no-control"]})
         node.process.terminate()
         survey.add("exit caf-node", f"stopped={node.process.wait(60)}")

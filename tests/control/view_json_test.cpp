@@ -59,21 +59,21 @@ SCENARIO("the status adds up what the connections count") {
   CHECK(status->at("/events/last_seq") == "0");
 }
 
-SCENARIO("the status has the alarms of orders for a quarter of an hour") {
+SCENARIO("the status has the alarms of orders however old they are") {
   api_rig rig;
   const auto happen = [&rig](const char* kind) { rig.events->publish({0, rig.clock->now(), kind, {}, {}, {}, {}}); };
   happen("order_alarm");
   happen("position_differs");
   happen("reconciled");
   happen("upkeep_failed");
-  rig.clock->pass(14min);
+  rig.clock->pass(48h);
   CHECK(rig.ask("GET", "/api/v1/status")->at("/warning/count") == "1");
   CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/count") == "2");
   CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/last/kind") == "position_differs");
-  rig.clock->pass(1min);
-  CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm") == "none");
+  for (std::size_t count = 0; count < observe::event_log_config{}.events_max; ++count)
+    happen("reconciled");
   happen("order_alarm");
-  CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/count") == "1");
+  CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/count") == "3");
 }
 
 SCENARIO("an acknowledgement ends the alarms that were there, and is recorded with who made it") {
@@ -97,19 +97,14 @@ SCENARIO("an acknowledgement ends the alarms that were there, and is recorded wi
   CHECK(rig.ask("GET", "/api/v1/status")->at("/alarm/count") == "1"); // it came in between
 }
 
-SCENARIO("a state that was put back is shown for an hour or until it is acknowledged, whatever alarm follows") {
+SCENARIO("a state that was put back is shown until it is acknowledged, whatever alarm follows") {
   api_rig rig;
   rig.events->publish({0, rig.clock->now(), "order_alarm", {}, "the state was put back from a copy: so", {}, {}});
   rig.happened("order_alarm");
-  rig.clock->pass(59min);
+  rig.clock->pass(48h);
   CHECK(rig.ask("GET", "/api/v1/status")->at("/state") == "ok");
   CHECK(rig.ask("GET", "/api/v1/status")->at("/rollback/last/cause") == "the state was put back from a copy: so");
-  WHEN("it is acknowledged") {
-    CHECK(rig.ask("POST", "/api/v1/alarms/acknowledge")->at("/count") == "1");
-  }
-  WHEN("the hour is over") {
-    rig.clock->pass(1min);
-  }
+  CHECK(rig.ask("POST", "/api/v1/alarms/acknowledge")->at("/count") == "2");
   CHECK(rig.ask("GET", "/api/v1/status")->at("/rollback/count") == "none");
 }
 

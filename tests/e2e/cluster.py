@@ -7,6 +7,7 @@ import http.client
 import re
 import signal
 import subprocess
+import tempfile
 import time
 import urllib.request
 
@@ -94,7 +95,8 @@ def a_killed_node(one):
 
 def a_stolen_name(one):
     """Another process with the same certificate is refused while the owner lives."""
-    command = one.command(FRANKFURT, control_socket=one.plan.folder / "thief.sock", cluster_port=free_ports(1)[0])
+    command = one.command(FRANKFURT, control_socket=one.plan.folder / "thief.sock", cluster_port=free_ports(1)[0],
+                          state=one.plan.folder / "thief")
     process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     try:
         wait_for("the thief hears that its name is taken",
@@ -107,7 +109,8 @@ def a_stolen_name(one):
 
 
 def refused(one, words, *more, **changes):
-    done = subprocess.run([*one.command(TOKYO, control_socket="off", **changes), *more], capture_output=True, text=True)
+    command = one.command(TOKYO, control_socket="off", state=tempfile.mkdtemp(dir=one.plan.folder), **changes)
+    done = subprocess.run([*command, *more], capture_output=True, text=True)
     expect(done.returncode == 78 and words in done.stderr, done.stderr)
 
 

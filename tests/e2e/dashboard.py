@@ -136,7 +136,7 @@ def over_tls(binaries, _):
         (folder / "node.yaml").write_text(f"""{{apiVersion: caf-node/v1, kind: Node, exchanges: [],
             node: {{location: [-33.87, 151.21]}}, control: {{port: {port}, socket: {folder}/sock,
             tls: {{certificate: {folder}/crt, key: {folder}/key}}, tokens: {{trade: {folder}/token}}}}}}""")
-        with subprocess.Popen([binaries / "caf-node", "--config", folder / "node.yaml"],
+        with subprocess.Popen([binaries / "caf-node", "--config", folder / "node.yaml", "--state", folder / "state"],
                               stderr=subprocess.DEVNULL) as process:
             try:
                 command = [binaries / "cafctl", "--addr", folder / "sock", "ui", "--print"]

@@ -53,7 +53,7 @@ class Trial:
         self.temporary = tempfile.TemporaryDirectory(prefix="trial-")
         self.folder = pathlib.Path(self.temporary.name)
         self.state = self.folder / "caf-node/trial/run"
-        self.environment = {"XDG_RUNTIME_DIR": str(self.folder)}
+        self.environment = {"XDG_RUNTIME_DIR": str(self.folder), "XDG_STATE_HOME": str(self.folder / "states")}
         self.environment.update({name: os.environ[name] for name in ("LD_LIBRARY_PATH",) if name in os.environ})
         if user:
             os.chown(self.folder, user, user)
@@ -254,9 +254,9 @@ def other_calls_are_no_trial(binaries, market):
 
         flags = ("--config", "node.yaml", "--name", "tokyo-1", "--control-port")
         key = {"CAF_DERIBIT_CLIENT_ID": "sim-key", "CAF_DERIBIT_CLIENT_SECRET": "sim-secret"}
-        trial.start("tokyo", *flags, str(market.port), **key).says("in use; --control-port")
-        trial.start("tokyo", *flags, "0", "--insecure-dev", "--cluster-port", str(market.port), **key).says(
-            "in use; --cluster-port")
+        trial.start("tokyo", *flags, str(market.port), "--state", "first", **key).says("in use; --control-port")
+        trial.start("tokyo", *flags, "0", "--state", "second", "--insecure-dev", "--cluster-port", str(market.port),
+                    **key).says("in use; --cluster-port")
         trial.start("tokyo").says("waiting for 2 more")
         real = trial.start("tokyo", *flags, "0", **key)
         real.says("the node is up")

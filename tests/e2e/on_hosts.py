@@ -78,7 +78,8 @@ class OnHosts(unittest.TestCase):
         with self.log.open("w") as log:
             node = subprocess.Popen(
                 [*before, BIN / "caf-node", "--config", "node.yaml", "--region", "tokyo", "--control-port", "0",
-                 "--control-socket", self.socket, *flags], cwd=self.folder, stdout=log, stderr=log, **more)
+                 "--control-socket", self.socket, "--state", "state", *flags],
+                cwd=self.folder, stdout=log, stderr=log, **more)
         self.addCleanup(node.wait)
         self.addCleanup(node.kill)
         self.wait_for(lambda: "the node is up" in self.log.read_text() or node.poll() is not None)
@@ -115,11 +116,11 @@ class OnHosts(unittest.TestCase):
 
     def change_and_restart(self, between, before=()):
         (self.folder / "next.yaml").write_text(EMPTY + "drain_timeout: 7s\n")
-        node = self.start("--state", "state", before=before)
+        node = self.start(before=before)
         self.ctl("config", "apply", "next.yaml")
         self.stop(node)
         subprocess.run(between, shell=True, check=True, cwd=self.folder)
-        self.start("--state", "state", before=before)
+        self.start(before=before)
         self.assertIn("drain_timeout: 7s", self.ctl("config", "show"))
 
     def test_state_directory_of_systemd_keeps_a_configuration(self):
@@ -151,7 +152,7 @@ class OnHosts(unittest.TestCase):
         self.addCleanup(exchange.wait)
         self.addCleanup(exchange.kill)
         (self.folder / "node.yaml").write_text(TRADING.replace("PORT", port))
-        node = self.start("--state", "state", env={"SIM_SECRET": "sim-secret"})
+        node = self.start(env={"SIM_SECRET": "sim-secret"})
         place = "order place --id one alpha buy 10 BTC-PERPETUAL --price 1000".split()
         self.wait_for(lambda: self.try_ctl(*place).returncode == 0)
         resource.prlimit(node.pid, resource.RLIMIT_FSIZE, (0, 0))  # no overwrite either, as on a full ZFS

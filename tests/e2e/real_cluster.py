@@ -73,7 +73,7 @@ class ground:
     def start(self, name, *more, program=None, **changes):
         (self.plan.folder / name).mkdir(mode=0o700, exist_ok=True)
         with open(self.plan.folder / f"{name}.log", "ab") as log:
-            command = [*self.command(name, state=self.plan.folder / name, **changes), *more]
+            command = [*self.command(name, **changes), *more]
             self.processes[name] = subprocess.Popen(command, executable=program, stdout=log, stderr=log)
 
     def log(self, name):

@@ -16,6 +16,10 @@ import tempfile
 import threading
 import time
 
+# No program of a test gets the real home folder for its default state folder.
+DEFAULT_STATES = tempfile.TemporaryDirectory(prefix="states-")
+os.environ["XDG_STATE_HOME"] = DEFAULT_STATES.name
+
 PATIENCE_SECONDS = 20
 CONFIG = """apiVersion: caf-node/v1
 kind: Node
@@ -90,7 +94,8 @@ class node:
         config = self.folder / "node.yaml"
         config.write_text(CONFIG.format(folder=self.folder, port=port))
         self.process = subprocess.Popen([binaries / "caf-node", "--config", config, *flags],
-                                        env={**os.environ, "CHAOS_SECRET": "sim-secret"})
+                                        env={**os.environ, "CHAOS_SECRET": "sim-secret",
+                                             "XDG_STATE_HOME": str(self.folder)})
 
     def __enter__(self):
         wait_for("the node is up", lambda: "the node is up" in self.log())

@@ -1,8 +1,11 @@
 #!/usr/bin/env python3
 """What strategies and operators meet after a state was restored from a backup, or put back from a copy."""
 import http.client
+import os
 import shutil
 import subprocess
+import tempfile
+from unittest import mock
 
 from gateway_rig import BTC, Socket, check_async, eventually, signed, trading_nodes
 from master import ends_with, says
@@ -72,8 +75,9 @@ async def a_cluster_is_restored_halted(binaries):
 
 
 async def only_the_latest_state_restores(binaries):
-    with trading_nodes(binaries, True) as nodes:
-        state, copy, counter = (nodes.plan.folder / (TOKYO + end) for end in ("", ".copy", "-counter"))
+    with (tempfile.TemporaryDirectory() as runtime, mock.patch.dict(os.environ, XDG_RUNTIME_DIR=runtime),
+          trading_nodes(binaries, True) as nodes):
+        state, copy = (nodes.plan.folder / (TOKYO + end) for end in ("", ".copy"))
 
         def place(name):
             line = f"order place --id {name} quotes buy 10 {BTC} --price 50000"
@@ -112,7 +116,7 @@ async def only_the_latest_state_restores(binaries):
         expect("put back" not in nodes.ask(TOKYO, "status")[1], "the status still has the alarm")
         place("b")
         crash()
-        shutil.rmtree(counter)
+        shutil.rmtree(f"{runtime}/caf-node")  # as a reboot does
         stays_lost("b", "no counter confirmed")
         crash()
         done = subprocess.run([binaries / "caf-node", "--config", nodes.plan.folder / f"{TOKYO}.yaml", "--state", state,

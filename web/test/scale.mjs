@@ -93,7 +93,13 @@ function startNode(node, exchangePort, firstPort) {
   };
   writeFileSync(join(folder, `${node}.secret`), `sim-secret-${node + 1}`, {mode: 0o600});
   writeFileSync(join(folder, `${node}.yaml`), JSON.stringify(config));
-  start("caf-node", ["--config", join(folder, `${node}.yaml`), "--insecure-dev"]);
+  start("caf-node", [
+    "--config",
+    join(folder, `${node}.yaml`),
+    "--state",
+    join(folder, `${node}.state`),
+    "--insecure-dev",
+  ]);
 }
 
 async function placeOrders(node) {

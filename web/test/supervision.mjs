@@ -60,7 +60,8 @@ function startNode(region, number, count, ...flags) {
     ],
   };
   writeFileSync(join(folder, `${region}.yaml`), JSON.stringify(config));
-  return start("caf-node", "--config", join(folder, `${region}.yaml`), "--insecure-dev", ...flags);
+  const state = join(folder, `${region}.state`);
+  return start("caf-node", "--config", join(folder, `${region}.yaml`), "--state", state, "--insecure-dev", ...flags);
 }
 
 const cafctl = (region, ...words) =>

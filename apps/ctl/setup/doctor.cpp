@@ -11,7 +11,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <filesystem>
 #include <functional>
 #include <future>
 #include <grp.h>
@@ -70,15 +69,6 @@ conf::loaded load_config(const std::string& file, findings& found) {
   if (std::string name(256, '\0'); read.config.name.empty() && ::gethostname(name.data(), name.size() - 1) == 0)
     read.config.name = name.substr(0, name.find('\0'));
   return read;
-}
-
-std::string state_folder_of(const doctor_request& request, const conf::node_config& config) {
-  const auto folder = std::filesystem::absolute(request.config_file).lexically_normal().parent_path();
-  if (!request.state_folder.empty())
-    return request.state_folder;
-  if (folder == service_folder)
-    return "/var/lib/caf-node";
-  return config.cluster.identity == folder / "node.pem" ? (folder / "state").string() : ""; // as `cluster init` has it
 }
 
 std::vector<std::string> other_seeds(const conf::cluster_config& cluster) {
@@ -175,7 +165,8 @@ diagnosis examine_host(const doctor_request& request) {
   const auto read = load_config(request.config_file, result.found);
   if (!read.usable())
     return result;
-  examined_host host{read.config, state_folder_of(request, read.config), std::nullopt, request.timeout};
+  examined_host host{read.config, state_folder_of(request.state_folder, request.config_file, read.config), std::nullopt,
+                     request.timeout};
   result.found.push_back(probe_node(host, request.socket));
   for (const auto& each : host.node ? host.node->troubles : std::vector<std::string>{})
     result.found.push_back({"status", verdict::warn, each, "`cafctl status` shows when that has ended"});

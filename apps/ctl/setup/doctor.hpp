@@ -9,7 +9,7 @@ namespace cafnode::setup {
 
 struct doctor_request {
   std::string config_file;
-  std::string state_folder; // empty: the service's for its file, else `state` beside the file if that is a cluster's
+  std::string state_folder; // empty: see state_folder_of
   std::chrono::milliseconds timeout{};
   std::string socket{}; // of the node, where its flags have given it another name or socket than its file; may be empty
 };

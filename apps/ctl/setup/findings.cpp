@@ -168,8 +168,8 @@ finding assess(const priority_facts& priority) {
 
 findings assess(const disk_facts& disk) {
   if (disk.folder.empty())
-    return {{"disk", verdict::warn, "no state folder is named",
-             "pass --state, here and to the node: without one it forgets orders when it stops"}};
+    return {{"disk", verdict::warn, "no state folder is named, and this user has no home folder",
+             "pass --state, here and to the node"}};
   if (!disk.error.empty())
     return {{"disk", verdict::fail, fmt::format("{}: {}", disk.folder, disk.error),
              "give the node's user a folder of its own, with mode 0700 and room"}};

@@ -136,7 +136,7 @@ LOG_STATUS = Object(
     "log_status", "This node's copy of the cluster's log.",
     Field("id", OrNull(TEXT), "16 hex digits, drawn when the log was bootstrapped; null before that"),
     Field("recoveries", INTEGER, "how often the log was recovered"),
-    Field("folder", OrNull(TEXT), "null if the log is on etcd, or is kept in memory only"),
+    Field("folder", OrNull(TEXT), "null if the log is on etcd"),
     Field("snapshot_index", INTEGER, "the last entry in the snapshot"),
     Field("commit", INTEGER, "the last entry that is known to be committed"),
     Field("durable", INTEGER, "the last entry that is stored"),

@@ -47,7 +47,7 @@ CONFIG_STATUS = Object(
     Field("proposed", INTEGER, "the version of the change under way; 0 without a change, or before it has a number"),
     Field("trouble", TEXT, "a failure of the version store or of an undo, or an unsafe strategy in the node's file; "
                            "empty if there is none"),
-    Field("store", TEXT, "where the versions are kept; empty if they are only in memory"),
+    Field("store", TEXT, "where the versions are kept; empty if that store cannot be opened"),
     Field("file", TEXT, "the node's own file; empty if it has none"),
     Field("drift", TEXT, "how the file differs from the running version, or why it cannot be read; else empty"),
     Field("after_restart", ListOf(CONFIG_CHANGE), "the stored changes that wait for a restart of the node"),

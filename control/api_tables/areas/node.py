@@ -70,8 +70,8 @@ DEAD_LETTERS = Object(
 
 ALARM_TALLY = Object(
     "alarm_tally",
-    "Recent events that need a person. They do not change the node's `state`. Only events count that the node still "
-    "keeps, and that nobody has [acknowledged](../guides/monitoring.md#acknowledge-an-alarm).",
+    "Events that need a person, and that nobody has [acknowledged](../guides/monitoring.md#acknowledge-an-alarm). They "
+    "do not change the node's `state`. An event from before a restart has the `seq` 0.",
     Field("count", INTEGER, "the events since the tally was last absent"),
     Field("last", NODE_EVENT))
 
@@ -114,9 +114,9 @@ NODE_STATUS = Object(
     Field("supervision", SUPERVISION_COUNTS),
     Field("dead_letters", DEAD_LETTERS),
     *HALTS_AND_RESTRICTIONS,
-    optional("alarm", ALARM_TALLY, "for 15 minutes after an [alarm](../guides/monitoring.md#alarms)"),
-    optional("warning", ALARM_TALLY, "for 15 minutes after an `upkeep_failed` or an `alert_failed`"),
-    optional("rollback", ALARM_TALLY, "for an hour after an alarm about a state that was put back from a copy"),
+    optional("alarm", ALARM_TALLY, "after an [alarm](../guides/monitoring.md#alarms)"),
+    optional("warning", ALARM_TALLY, "after an `upkeep_failed` or an `alert_failed`"),
+    optional("rollback", ALARM_TALLY, "after an alarm about a state that was put back from a copy"),
     optional("egress", PROXY_COUNTS, "absent without proxies"),
     Field("chaos", CHAOS_COUNTS),
     optional("cluster", CLUSTER_COUNTS, "absent if the node is in no cluster"),

@@ -206,9 +206,7 @@ FILL_PAGE = Object(
     Field("last", INTEGER, "the number of the latest fill"),
     optional("own_last", INTEGER,
              "the number of the latest fill of the node's own connections, or 0; present if the page lists the pools"),
-    Field("numbered_since_ms", OrNull(INTEGER),
-          "Unix time of the node's start, if it has no state directory: the numbering restarts whenever this time "
-          "changes. Null if the numbers outlive a restart"),
+    Field("numbered_since_ms", OrNull(INTEGER), "always null, since the numbers outlive a restart"),
     Field("missed", BOOLEAN, "some fills behind `after` are gone, or the node has never given that number"),
     Field("next", OrNull(TEXT), "the `after` of the next page; null on the last page, and without `after`"))
 

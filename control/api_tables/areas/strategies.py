@@ -112,7 +112,7 @@ STRATEGIES = Object(
 
 RULE_CHANGE = Object(
     "rule_change", "The result of a change of keys, limits, halts or positions.",
-    Field("durable", BOOLEAN, "the change outlives a restart; false on a single node without a state directory"),
+    Field("durable", BOOLEAN, "the change outlives a restart; always true"),
     *HALTS_AND_RESTRICTIONS)
 
 LIMIT_WARNINGS = Field("warnings", ListOf(TEXT), "the limits that do not hold as they were written")

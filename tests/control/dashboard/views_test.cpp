@@ -158,12 +158,14 @@ TEST_CASE("orders sent stay counted when their connection has moved away") {
   CHECK(dashboard->at("/cluster/master") == "tokyo-1");
 }
 
-TEST_CASE("an alarm about an order stays on the dashboard for a while") {
+TEST_CASE("an alarm about an order stays on the dashboard until it is acknowledged") {
   test::api_rig rig;
   for (const auto* kind : {"order_alarm", "order_alarm", "phase_changed"})
     rig.happened(kind);
   CHECK(rig.ask("GET", "/api/v1/dashboard")->at("/nodes/0/alarm/count") == "2");
-  rig.clock->pass(15min);
+  rig.clock->pass(48h);
+  CHECK(rig.ask("GET", "/api/v1/dashboard")->at("/nodes/0/alarm/count") == "2");
+  CHECK(rig.ask("POST", "/api/v1/alarms/acknowledge")->at("/count") == "2");
   CHECK(rig.ask("GET", "/api/v1/dashboard")->at("/nodes/0/alarm") == "null");
 }
 
