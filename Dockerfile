@@ -15,9 +15,11 @@ RUN groupadd --gid 7700 caf-node \
  && apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends ca-certificates /tmp/caf-node_*.deb \
  && rm -rf /tmp/caf-node_*.deb /var/lib/apt/lists/* \
- && install -d -o caf-node -g caf-node -m 0700 /var/lib/caf-node /var/lib/caf-node-counter
+ && install -d -o caf-node -g caf-node -m 0700 /var/lib/caf-node
 USER 7700:7700
-VOLUME /var/lib/caf-node /var/lib/caf-node-counter
+# A variable, since flags replace CMD. The default folder is named after the host, which is new in each container.
+ENV CAF_NODE_STATE=/var/lib/caf-node
+VOLUME /var/lib/caf-node
 EXPOSE 7601/tcp 7610/tcp 7700/tcp 7700/udp
 ENTRYPOINT ["caf-node"]
-CMD ["--config", "/etc/caf-node/node.yaml", "--state", "/var/lib/caf-node"]
+CMD ["--config", "/etc/caf-node/node.yaml"]

@@ -113,16 +113,12 @@ spec:
             - {name: caf-node-2, mountPath: /etc/caf-node/caf-node-2, readOnly: true}
             - {name: exchange, mountPath: /etc/caf-node/exchange, readOnly: true}
             - {name: state, mountPath: /var/lib/caf-node}
-            - {name: counter, mountPath: /var/lib/caf-node-counter}
             - {name: run, mountPath: /run/caf-node}
       volumes:
         - {name: caf-node-0, secret: {secretName: caf-node-0, defaultMode: 0440}}
         - {name: caf-node-1, secret: {secretName: caf-node-1, defaultMode: 0440}}
         - {name: caf-node-2, secret: {secretName: caf-node-2, defaultMode: 0440}}
         - {name: exchange, secret: {secretName: exchange, defaultMode: 0440}}
-        # Pools need no counter. With connections of the nodes' own, give it a claim, or a new pod gives their lost
-        # orders up.
-        - {name: counter, emptyDir: {}}
         - {name: run, emptyDir: {}}
   volumeClaimTemplates:
     - metadata: {name: state}

@@ -142,9 +142,8 @@ class Containers(unittest.TestCase):
         self.assertIn("$root/" + re.search(r"/src/(\S+)/caf-node_", IMAGE["COPY"])[1],
                       (ROOT / "scripts/package.sh").read_text())
         command = json.loads(IMAGE["ENTRYPOINT"]) + json.loads(IMAGE["CMD"])
-        state = command[command.index("--state") + 1]
-        self.assertEqual(IMAGE["VOLUME"].split(), [state, f"{state}-counter"])
-        self.assertIn(f"{state}-counter", MOUNTS)
+        self.assertEqual(IMAGE["ENV"], f"CAF_NODE_STATE={IMAGE['VOLUME']}")
+        self.assertIn(IMAGE["VOLUME"], MOUNTS)
         self.run_here(*(word.replace("/etc/caf-node", str(ROOT / "packaging")) for word in command), "--check-config")
         self.assertEqual(set(IMAGE["EXPOSE"].split()),
                          {f"{port}/{kind}" for port, kind in listeners_of(self.config_of(PODS[0]))})

@@ -43,17 +43,17 @@ class Host:
         self.name, self.address, self.root = name, ADDRESSES[name], folder / name
         self.home = self.root / "home/trader"
         self.node = None
-        for path in ("etc/caf-node", "home/trader", "run/caf-node", "var/lib/caf-node", "var/lib/caf-node-counter",
-                     "tmp"):
+        for path in ("dev/shm", "etc/caf-node", "home/trader", "run/caf-node", "var/lib/caf-node", "tmp"):
             (self.root / path).mkdir(parents=True)
-        for path, user in (("home/trader", "trader"), ("run/caf-node", "caf-node"), ("var/lib/caf-node", "caf-node"),
-                           ("var/lib/caf-node-counter", "caf-node")):
+        for path, user in (("home/trader", "trader"), ("run/caf-node", "caf-node"), ("var/lib/caf-node", "caf-node")):
             os.chown(self.root / path, USERS[user], USERS[user])
-        (self.root / "tmp").chmod(0o1777)
+        for path in ("dev/shm", "tmp"):
+            (self.root / path).chmod(0o1777)
         (self.root / "etc/passwd").write_text("".join(f"{user}:x:{id}:{id}::/:/bin/sh\n" for user, id in USERS.items()))
         (self.root / "etc/group").write_text("".join(f"{user}:x:{id}:\n" for user, id in USERS.items()))
         shutil.copy("/etc/ld.so.cache", self.root / "etc")
-        own = "for each in etc home run var/lib tmp; do mount -nc --bind $each /$each; done; echo; exec sleep 900"
+        own = ("for each in dev/shm etc home run var/lib tmp; do mount -nc --bind $each /$each; done; "
+               "echo; exec sleep 900")
         holder = subprocess.Popen(["unshare", "--net", "--mount", "sh", "-ec", own], cwd=self.root,
                                   stdout=subprocess.PIPE)
         holder.stdout.readline()
@@ -80,8 +80,7 @@ class Host:
         if line == "sudo systemctl enable --now caf-node":
             unit = re.search(r"^ExecStart=(.*)", (ROOT / "packaging/caf-node.service.in").read_text(), re.M)[1]
             unit = unit.replace("@bin_dir@", "/usr/local/bin").replace("@config_dir@", "/etc/caf-node")
-            state = "/var/lib/caf-node:/var/lib/caf-node-counter"
-            self.start(f"env STATE_DIRECTORY={state} RUNTIME_DIRECTORY=/run/caf-node {unit}", "caf-node")
+            self.start(f"env STATE_DIRECTORY=/var/lib/caf-node RUNTIME_DIRECTORY=/run/caf-node {unit}", "caf-node")
         elif line.startswith("caf-node "):
             self.start(line)
         else:
