@@ -13,7 +13,7 @@ cafnode_script_test(protection ${CAFNODE_CLIENT_PYTHON}
 cafnode_script_test(unreached_orders ${CAFNODE_CLIENT_PYTHON}
   EXTENDED another_connection_cancels_on_the_other_exchanges a_former_name_on_the_other_exchanges_and_in_a_cluster
     a_flatten_without_a_master_outlives_its_node a_halt_names_a_node_that_it_has_not_reached
-    a_resume_ends_a_flatten_that_the_log_never_had)
+    a_resume_ends_a_flatten_that_the_log_never_had a_stops_cancel_is_stored_before_it_leaves_without_the_log)
 add_test(NAME bad_day COMMAND ${CAFNODE_CLIENT_PYTHON} "${CMAKE_CURRENT_SOURCE_DIR}/bad_day.py"
                               --bin $<TARGET_FILE_DIR:caf-node>)
 set_tests_properties(bad_day PROPERTIES LABELS "e2e;full" TIMEOUT 400 RUN_SERIAL TRUE) # the demo takes its usual ports

@@ -1,13 +1,17 @@
 #!/usr/bin/env python3
 """Cancels and flattens that lack their usual way: the connection is down or renamed, or the node restarts."""
+import concurrent.futures
 import signal
 from decimal import Decimal
 
 from conformance_rig import FAR, prepared, trading
 from conformance_venues import VENUES
+from gateway_rig import BTC, trading_nodes
 from losses import BYBIT, buy_with_stop, holding, lots_held, move
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
 from real_processes import check, expect, wait_for
+
+SHOW_STOP = ("order", "show", "stop", "-o", "json")
 
 
 def cancel_for_a_connection_that_is_down(binaries, row):
@@ -94,6 +98,23 @@ def a_cancel_without_a_master_outlives_its_node(binaries, _):
         rig.wait_for_order("unwanted", "cancelled")
 
 
+def a_stops_cancel_is_stored_before_it_leaves_without_the_log(binaries, _):
+    with trading_nodes(binaries) as nodes:
+        nodes.ctl(f"order place quotes buy 10 {BTC} --market")
+        nodes.ctl(f"order place quotes-1 sell 10 {BTC} --trigger-price 50000 --protective --id stop")
+        owner = next(row["node"] for row in nodes.ctl("pool show quotes")["connections"] if row["name"] == "quotes-1")
+        for name in set(ALL) - {owner}:
+            nodes.kill(name)
+        with concurrent.futures.ThreadPoolExecutor() as threads:
+            threads.submit(nodes.ask, owner, "order", "cancel", "stop")
+            wait_for("the exchange has the cancel", lambda: not nodes.book())
+            nodes.kill(owner)
+        for name in (owner, *set(ALL) - {owner}):
+            nodes.start(name)
+        wait_for("the log has the cancel", lambda: '"wanted":false' in nodes.ask(owner, *SHOW_STOP)[1])
+        wait_for("the stop is over", lambda: nodes.ctl("order show stop", owner)["state"] == "cancelled")
+
+
 def is_in_journal(rig, note):
     return any(note in each.read_bytes() for each in rig.folder.rglob("*") if each.is_file())
 
@@ -153,4 +174,5 @@ if __name__ == "__main__":
         a_single_node_flattens_before_it_stops, another_connection_cancels_on_the_other_exchanges,
         a_former_name_on_the_other_exchanges_and_in_a_cluster, a_cancel_without_a_master_outlives_its_node,
         a_flatten_without_a_master_outlives_its_node, a_resume_ends_a_flatten_that_the_log_never_had,
-        a_halt_names_a_node_that_it_has_not_reached], at_once=2)
+        a_halt_names_a_node_that_it_has_not_reached, a_stops_cancel_is_stored_before_it_leaves_without_the_log],
+        at_once=2)

@@ -99,7 +99,17 @@ void order_router::ask_own(pool_request wanted, std::string preferred, on_answer
 void order_router::store_kept_cancels() {
   if (at_.picture.has_caught_up) // before that their orders cannot be found, and their time would run out
     std::erase_if(stored_.recalled(), [this](const auto& cancel) { return keep_cancel(cancel.first, cancel.second); });
-  stored_.store(kept_);
+  // A protective stop's cancel leaves without the log after a while, and a later owner would take it for a person's.
+  auto waiting = kept_;
+  for (const auto& [number, request] : jobs_) {
+    const auto* cancel = std::get_if<session::cancel_order>(&request.wanted.wish);
+    if (cancel == nullptr || request.intent == 0 || !request.done || drops_cancels())
+      continue;
+    if (const auto* order = row_of(at_.picture.state.ledger(request.connection)->book().live(), request.intent);
+        order != nullptr && order->is_wanted && order->asked.is_protective)
+      waiting.emplace(request.wanted.target, cancel->name);
+  }
+  stored_.store(std::move(waiting));
 }
 
 bool order_router::keep_cancel(const std::string& target, const std::string& name) {
