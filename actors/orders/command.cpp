@@ -141,15 +141,20 @@ void fields(Archive& all, timer_set& of) {
   all(of.instrument, of.earliest_ms, of.latest_ms, of.set_ms);
 }
 
+template<class Archive>
+void fields(Archive& all, alarm_raised& of) {
+  all(of.label);
+}
+
 std::optional<feature> missing_feature(const any& command, std::uint32_t level) {
   static constexpr auto kinds =
-      std::to_array<feature>({{1, "place"},          {1, "place_again"}, {1, "unsent"},       {1, "refused"},
-                              {1, "acknowledged"},   {1, "reported"},    {1, "traded"},       {1, "lost"},
-                              {1, "doubted"},        {1, "edit"},        {1, "edit_settled"}, {1, "absent"},
-                              {1, "forgotten"},      {1, "trades_lost"}, {1, "unwanted"},     {1, "wanted_after_all"},
-                              {1, "started"},        {1, "place_ahead"}, {1, "named"},        {2, "amended"},
-                              {2, "errored"},        {2, "leg_traded"},  {2, "expired"},      {6, "timer_set"},
-                              {6, "label_cancelled"}});
+      std::to_array<feature>({{1, "place"},           {1, "place_again"},  {1, "unsent"},       {1, "refused"},
+                              {1, "acknowledged"},    {1, "reported"},     {1, "traded"},       {1, "lost"},
+                              {1, "doubted"},         {1, "edit"},         {1, "edit_settled"}, {1, "absent"},
+                              {1, "forgotten"},       {1, "trades_lost"},  {1, "unwanted"},     {1, "wanted_after_all"},
+                              {1, "started"},         {1, "place_ahead"},  {1, "named"},        {2, "amended"},
+                              {2, "errored"},         {2, "leg_traded"},   {2, "expired"},      {6, "timer_set"},
+                              {6, "label_cancelled"}, {10, "alarm_found"}, {10, "alarm_raised"}});
   if (const auto* placed = level < features::stops.level ? std::get_if<place>(&command) : nullptr) {
     if (placed->terms.trigger || !placed->partner.empty())
       return features::stops;

@@ -192,10 +192,25 @@ struct label_cancelled {
   base::unknown_fields unknown{};
 };
 
+/// The owner of a pool's connection raises this `order_alarm` once the log has the record. The log keeps the alarm
+/// until `alarm_raised`, and raises it itself if the owner is lost before that.
+struct alarm_found {
+  std::string label;
+  std::string order_id;
+  std::string subject;
+  std::string cause;
+  base::unknown_fields unknown{};
+};
+
+struct alarm_raised {
+  std::string label;
+};
+
 /// Alternatives are appended, never moved.
-using any = std::variant<place, place_again, unsent, refused, acknowledged, reported, traded, lost, doubted, edit,
-                         edit_settled, absent, forgotten, trades_lost, unwanted, wanted_after_all, started, place_ahead,
-                         named, amended, errored, leg_traded, expired, timer_set, label_cancelled>;
+using any =
+    std::variant<place, place_again, unsent, refused, acknowledged, reported, traded, lost, doubted, edit, edit_settled,
+                 absent, forgotten, trades_lost, unwanted, wanted_after_all, started, place_ahead, named, amended,
+                 errored, leg_traded, expired, timer_set, label_cancelled, alarm_found, alarm_raised>;
 
 /// What a node of this level lacks to read the command; none: nothing.
 [[nodiscard]] std::optional<feature> missing_feature(const any& command, std::uint32_t level);

@@ -47,12 +47,14 @@ std::pair<std::uint64_t, std::string> number_and_id_in(std::string_view packed) 
 
 } // namespace
 
-ended_shelf::ended_shelf(std::size_t max) : max_{max} {
+ended_shelf::ended_shelf(std::size_t max)
+    : max_{max}, spared_numbers_{std::min(max / 5, ids_of_key_max), std::min(max, spared_max)} {
   CAFNODE_INVARIANT(max > 0, "a shelf needs room");
 }
 
 void ended_shelf::put(intent one) {
   erase(one.number);
+  count_id(one.id);
   unpacked_ = std::make_shared<const intent>(std::move(one));
   if (count_ >= max_) // every node forgets the oldest at the same command
     pack();
@@ -79,8 +81,45 @@ bool ended_shelf::put_packed(std::string_view packed) {
   const auto [number, id] = number_and_id_in(packed);
   if (number == 0)
     return false;
+  count_id(id);
   add(number, id, packed);
   return true;
+}
+
+void ended_shelf::count_id(std::string_view id) {
+  if (id.empty())
+    return;
+  spared_numbers_.enter_window(key_of_id(id));
+  forget_surplus(key_of_id(id));
+}
+
+void ended_shelf::spare(std::uint64_t number, std::string_view id, std::string_view packed) {
+  spared_.insert_or_assign(number, std::string{packed});
+  spared_numbers_.spare(key_of_id(id), number);
+  forget_surplus(key_of_id(id));
+}
+
+void ended_shelf::forget_surplus(std::string_view key) {
+  while (const auto number = spared_numbers_.take_surplus(key))
+    if (const auto packed = spared_.extract(*number))
+      forget_id(*number, number_and_id_in(packed.mapped()).second);
+}
+
+void ended_shelf::forget_id(std::uint64_t number, std::string_view id) {
+  auto& ids = ids_[hash_of(id) % shards];
+  if (const auto named = ids.find(hash_of(id)); named != ids.end() && named->second == number)
+    ids.erase(named);
+}
+
+void ended_shelf::for_each_spared(const std::function<void(std::string_view)>& each) const {
+  spared_numbers_.for_each([&](std::uint64_t number) { each(spared_.at(number)); });
+}
+
+void ended_shelf::put_spared(const intent& order) {
+  erase(order.number);
+  ids_.resize(shards);
+  ids_[hash_of(order.id) % shards].try_emplace(hash_of(order.id), order.number);
+  spare(order.number, order.id, packed_form(order));
 }
 
 void ended_shelf::add(std::uint64_t number, std::string_view id, std::string_view packed) {
@@ -108,10 +147,14 @@ void ended_shelf::drop_oldest() {
     const auto found = places.find(number);
     if (found == places.end() || found->second.block != first_block_ || found->second.begin != begin)
       continue; // it was taken away, or put anew
-    const auto hash = hash_of(number_and_id_in(bytes_at(found->second)).second);
-    auto& ids = ids_[hash % shards];
-    if (const auto named = ids.find(hash); named != ids.end() && named->second == number)
-      ids.erase(named);
+    const auto packed = bytes_at(found->second);
+    if (const auto id = number_and_id_in(packed).second; !id.empty()) {
+      spared_numbers_.leave_window(key_of_id(id));
+      if (is_sparing_ && !spared_numbers_.is_busy(key_of_id(id)))
+        spare(number, id, packed);
+      else
+        forget_id(number, id);
+    }
     places.erase(found);
     --count_;
   }
@@ -134,8 +177,10 @@ std::string_view ended_shelf::bytes_at(const place& where) const {
 std::optional<intent> ended_shelf::find(std::uint64_t number) const {
   if (is_unpacked(number))
     return *unpacked_;
-  const auto* where = find_place(number);
-  return where == nullptr ? std::nullopt : unpacked(bytes_at(*where));
+  if (const auto* where = find_place(number))
+    return unpacked(bytes_at(*where));
+  const auto spared = spared_.find(number);
+  return spared == spared_.end() ? std::nullopt : unpacked(spared->second);
 }
 
 std::shared_ptr<const intent> ended_shelf::peek(std::uint64_t number) const {
@@ -147,8 +192,14 @@ std::shared_ptr<const intent> ended_shelf::peek(std::uint64_t number) const {
 
 void ended_shelf::erase(std::uint64_t number) {
   pack();
-  if (!places_.empty() && places_[number % shards].erase(number) > 0)
+  if (const auto* where = find_place(number)) {
+    if (const auto id = number_and_id_in(bytes_at(*where)).second; !id.empty())
+      spared_numbers_.leave_window(key_of_id(id));
+    places_[number % shards].erase(number);
     --count_;
+  } else if (const auto packed = spared_.extract(number)) {
+    spared_numbers_.erase(key_of_id(number_and_id_in(packed.mapped()).second), number);
+  }
 }
 
 std::uint64_t ended_shelf::number_of_id(std::string_view id) const {

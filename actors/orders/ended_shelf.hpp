@@ -1,12 +1,14 @@
 #pragma once
 
 #include "actors/orders/intent.hpp"
+#include "actors/orders/spared_ids.hpp"
 
 #include <boost/unordered/unordered_flat_map.hpp>
 
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,9 +20,18 @@ namespace cafnode::orders {
 
 /// Intents that are settled, packed: a million of them take some 200 MB, and putting one there never takes long. The
 /// oldest make room for the newest.
+///
+/// An intent that leaves the shelf is *spared* while its ID is among the latest of its key, so that a repeated request
+/// finds it. Only `find`, `peek`, `number_of_id` and `erase` see those.
 class ended_shelf {
 public:
+  static constexpr std::size_t ids_of_key_max = 50'000; // and a fifth of the shelf at most
+  static constexpr std::size_t spared_max = 100'000;    // and as many as the shelf at most
+
   explicit ended_shelf(std::size_t max);
+
+  /// Nothing is spared until this is set, as in records from before features::ids_by_key.
+  void spare_ids(bool is_sparing) noexcept { is_sparing_ = is_sparing; }
 
   /// Puts it on top of the others; one that is there under its number is replaced.
   void put(intent one);
@@ -66,6 +77,10 @@ public:
   /// Puts a packed one on top. False: it cannot be read.
   [[nodiscard]] bool put_packed(std::string_view packed);
 
+  /// The spared intents, packed. `put_spared` takes them back in this order.
+  void for_each_spared(const std::function<void(std::string_view)>& each) const;
+  void put_spared(const intent& order);
+
 private:
   /// So many packed intents one behind the other; it goes as a whole.
   struct block {
@@ -94,6 +109,10 @@ private:
   /// Where `pack` will put it.
   [[nodiscard]] std::uint64_t place_of_unpacked() const;
   void drop_oldest();
+  void count_id(std::string_view id);
+  void spare(std::uint64_t number, std::string_view id, std::string_view packed);
+  void forget_surplus(std::string_view key);
+  void forget_id(std::uint64_t number, std::string_view id);
   void for_latest_packed(const std::function<bool(std::string_view)>& each) const;
   [[nodiscard]] const place* find_place(std::uint64_t number) const;
   [[nodiscard]] std::string_view bytes_at(const place& where) const;
@@ -105,6 +124,9 @@ private:
   std::vector<number_map> places_; // both are empty until the first order: 512 empty maps take 24 kB
   std::vector<id_map> ids_;
   std::shared_ptr<const intent> unpacked_; // the newest; null: all are in the blocks
+  bool is_sparing_ = false;
+  spared_ids<std::uint64_t> spared_numbers_;
+  std::map<std::uint64_t, std::string> spared_; // packed, by number
 };
 
 } // namespace cafnode::orders

@@ -49,6 +49,8 @@ inline constexpr feature kept_credits{9, "saved credits that stay with a node be
 inline constexpr feature block_rules{9,
                                      "blocks for families of instruments, standing reserves, or spare codes of keys"};
 inline constexpr feature large_books{9, "higher bounds of keys, limits and corrected positions"};
+inline constexpr feature ids_by_key{10, "IDs that are remembered for each key"};
+inline constexpr feature logged_alarms{10, "alarms that outlive a connection's owner"};
 } // namespace features
 
 } // namespace cafnode::orders

@@ -49,6 +49,7 @@ applied kept_ledger::apply(const command::any& what, bool defers_event) {
   if (is_of_another(what, *this, *records_))
     return {};
   const auto level = records_->level();
+  book_.use_level(level);
   if (level >= newest_level)
     return apply_and_write(what, defers_event);
   auto fitted = what;

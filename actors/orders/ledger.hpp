@@ -94,6 +94,14 @@ public:
   applied apply(const command::timer_set& what);
   applied apply(const command::label_cancelled& what);
 
+  /// These two change no ledger. The pools' state reads them.
+  static applied apply(const command::alarm_found& /*alarm*/) { return {}; }
+
+  static applied apply(const command::alarm_raised& /*alarm*/) { return {}; }
+
+  /// Of the records that the next commands are written to, or read from.
+  void use_level(std::uint32_t level) noexcept { ended_.spare_ids(level >= features::ids_by_key.level); }
+
   /// For a `place` that was set aside: the orders after it keep the numbers that are in their labels.
   /// Likewise for those that an earlier owner may have sent without a record.
   void skip_number(std::uint64_t count = 1) noexcept { last_ += count; }

@@ -182,6 +182,7 @@ std::string ledger_archive::take_command(const std::string& name, ledger& book, 
   }
   if (std::holds_alternative<command::started>(what))
     fills_.leave_out_numbers();
+  book.use_level(level());
   auto done = book.apply(what);
   if (done.fill) {
     done.fill->ledger = name;

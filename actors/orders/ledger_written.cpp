@@ -149,6 +149,8 @@ void ledger::write(const std::function<void(std::string_view)>& item) const {
     item(text.assign(ended).append(packed));
     return true;
   });
+  const auto spared = record_of(item_kind::spared);
+  ended_.for_each_spared([&](std::string_view packed) { item(text.assign(spared).append(packed)); });
   item(record_of(item_kind::legs, stored_legs{legs_, sums_.legs()}));
   item(record_of(item_kind::key_positions, sums_.saved_keys()));
   item(record_of(item_kind::losses, losses_));
@@ -179,6 +181,8 @@ bool ledger::recall(std::string_view item) {
     touched_.push_back(kept->first);
   } else if (const auto* settled = std::get_if<item_kind::ended>(&read)) {
     ended_.put(*settled);
+  } else if (const auto* spared = std::get_if<item_kind::spared>(&read)) {
+    ended_.put_spared(*spared);
   } else if (auto* stored = std::get_if<item_kind::legs>(&read)) {
     legs_ = std::move(stored->legs);
     sums_.restore_legs(std::move(stored->sums));

@@ -174,6 +174,11 @@ void fields(Archive& all, label_cancelled& of) {
   all(of.unknown, of.label, of.earliest_ms, of.latest_ms);
 }
 
+template<class Archive>
+void fields(Archive& all, alarm_found& of) {
+  all(of.unknown, of.label, of.order_id, of.subject, of.cause);
+}
+
 } // namespace command
 
 template<class Archive>
@@ -189,11 +194,11 @@ void fields(Archive& all, key_positions& of) {
 }
 
 /// One item of a ledger's snapshot.
-using ledger_item = std::variant<ledger_head, intent, intent, stored_legs, key_positions, loss_windows>;
+using ledger_item = std::variant<ledger_head, intent, intent, stored_legs, key_positions, loss_windows, intent>;
 
 /// The indexes of its alternatives.
 namespace item_kind {
-inline constexpr std::size_t head = 0, live = 1, ended = 2, legs = 3, key_positions = 4, losses = 5;
+inline constexpr std::size_t head = 0, live = 1, ended = 2, legs = 3, key_positions = 4, losses = 5, spared = 6;
 } // namespace item_kind
 
 // -- the stream of strategies' orders ---------------------------------------------------------------------------------

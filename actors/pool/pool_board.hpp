@@ -31,8 +31,16 @@ struct pool_picture {
   by_name<cancel_times> cancels_timed{};   // by pool
   /// By connection and intent: since when this node knows the order as unwanted, until it knows that it is gone.
   std::map<std::pair<std::string, std::uint64_t>, base::time_point> unwanted{};
+  std::shared_ptr<orders::order_records> notes{}; // of the node's own journal; null: no call outlives the keeper
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return state.tables(); }
+
+  /// Takes over the calls that earlier keepers have stored in that journal, and stores later calls there.
+  void keep_calls_in(std::shared_ptr<orders::order_records> journal);
+  /// For an event of the entry that was applied last.
+  void call_for_help(const observe::event& call);
+  /// Whether an earlier keeper has raised the calls of the entry that was applied last.
+  [[nodiscard]] bool has_called_for_help() const;
 
   [[nodiscard]] venue_terms terms_of(std::string_view pool) const {
     const auto found = venues.find(pool);
@@ -61,9 +69,7 @@ public:
   }
 
   /// A person has seen the calls for help. Gives them.
-  [[nodiscard]] by_name<observe::event> take_calls_for_help() const {
-    return read([](const pool_picture& picture) { return std::exchange(picture.calls_for_help, {}); });
-  }
+  [[nodiscard]] by_name<observe::event> take_calls_for_help() const;
 
   /// What this node's configuration wants of pools, and how far that has come.
   [[nodiscard]] offer_board& offers() const noexcept { return *offers_; }

@@ -24,12 +24,14 @@ constexpr std::size_t late_fills_at_once = 64; // so that orders and cancels do 
 
 /// The first entry after a restore gives orders up. The run that wrote it may have ended before reading it.
 void raise_missed_alarm(keeper_context& at, std::vector<observe::event> events) {
+  if (events.empty() || at.picture.has_called_for_help())
+    return;
   for (auto& each : events) {
     if (each.kind != happened::orders_given_up)
       continue;
     each.at = at.self.now();
     each.fields.push_back(observe::kv("replayed", true));
-    at.picture.calls_for_help[each.subject] = each;
+    at.picture.call_for_help(each);
     at.inputs.tell(std::move(each), true);
   }
 }

@@ -17,7 +17,8 @@ const observe::channel config_log{"config"};
 
 observe::level level_of_pool_event(std::string_view name) {
   namespace kind = pool::happened;
-  if (kind::needs_person(name) || risk::happened::needs_person(name) || name == kind::replacement_failed)
+  if (kind::needs_person(name) || risk::happened::needs_person(name) || name == kind::replacement_failed ||
+      name == kind::order_alarm)
     return observe::level::error;
   const bool is_warning = name == kind::degraded || name == kind::lost || name == kind::forecast_raised;
   return is_warning ? observe::level::warn : observe::level::info;

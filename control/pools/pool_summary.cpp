@@ -3,6 +3,7 @@
 #include "actors/pool/plan/node_selector.hpp"
 #include "control/pools/forecast_summary.hpp"
 #include "control/pools/hedge_summary.hpp"
+#include "runtime/observe/timestamp.hpp"
 
 #include <fmt/format.h>
 
@@ -127,11 +128,9 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
                     master));
   if (picture.tables().lacks_second_region(pool))
     all.emplace_back("its durability is global, and one region is left: no order is sent");
-  if (const auto* failed = pool::row_of(picture.calls_for_help, pool.name);
-      failed != nullptr && picture.seen.now - failed->at.steady < std::chrono::hours{1})
-    all.push_back(
-        fmt::format("{} within the last hour, look at `cafctl position ls`, then `cafctl alarm ack`; {} min ago: {}",
-                    failed->kind, (picture.seen.now - failed->at.steady) / std::chrono::minutes{1}, failed->cause));
+  if (const auto* failed = pool::row_of(picture.calls_for_help, pool.name))
+    all.push_back(fmt::format("{} at {}, look at `cafctl position ls`, then `cafctl alarm ack`: {}", failed->kind,
+                              observe::to_rfc3339(failed->at.wall), failed->cause));
   if (const auto* times = pool::row_of(picture.cancels_timed, pool.name); times != nullptr && times->overdue() != 0)
     all.push_back(fmt::format("cancels are overdue, {} now: these orders may still trade; cancel them at the exchange",
                               times->overdue()));

@@ -41,7 +41,7 @@ def wide_numbers_wait_for_the_last_node(binaries, _):
             code, said = cluster.ask(TOKYO, *line.split())
             expect(code != 0 and LACKS in said, f"`{line}` ends with {code}: {said}")
         expect(len(cluster.book()) == 1, "nothing was sent")
-        says(cluster, TOKYO, "pool show quotes", f"level 6 of 9; the switch waits for {FRANKFURT}\n")
+        says(cluster, TOKYO, "pool show quotes", f"level 6 of 10; the switch waits for {FRANKFURT}\n")
 
         expect(end(cluster, FRANKFURT, signal.SIGTERM) == 0, "the release has met nothing that it cannot read")
         cluster.start(FRANKFURT)

@@ -131,6 +131,7 @@ caf::behavior pool_keeper::behave() {
   if (const auto named = process::services_of(system()).names().claim(keeper_name, caf::actor{this}); !named)
     throw std::runtime_error{named.fault().text};
   parts_ = std::make_unique<parts>(*this);
+  parts_->picture->keep_calls_in(inputs_->notes);
   inputs_->board->show(parts_->picture);
   begun_ = now().steady;
   log_id_ = inputs_->master->latest().owner.id;
@@ -327,14 +328,14 @@ void pool_keeper::on_applied(const batch& entry, pool_news news) {
   // One node sends the alerts of an entry: its writer, or the master where that is not known.
   const bool alerts = is_own || (entry.is_unreadable && inputs_->master->lease.left().epoch != 0);
   for (auto& each : news.events) {
-    const bool is_alert =
-        alerts && (each.kind == happened::degraded || each.kind == happened::recovered ||
-                   each.kind == happened::forecast_raised || happened::needs_person(each.kind) || stops_trading(each));
+    const bool is_alert = alerts && (each.kind == happened::degraded || each.kind == happened::recovered ||
+                                     each.kind == happened::forecast_raised || each.kind == happened::order_alarm ||
+                                     happened::needs_person(each.kind) || stops_trading(each));
     each.at = now();
     if (!parts_->picture->has_caught_up) // it happened before this run, at a time that the log does not keep
       each.fields.push_back(observe::kv("replayed", true));
     if (happened::needs_person(each.kind))
-      parts_->picture->calls_for_help[each.subject] = each;
+      parts_->picture->call_for_help(each);
     inputs_->tell(std::move(each), is_alert);
   }
 }

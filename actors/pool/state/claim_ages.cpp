@@ -1,5 +1,7 @@
 #include "actors/pool/state/claim_ages.hpp"
 
+#include "actors/orders/features.hpp"
+#include "actors/orders/intent.hpp"
 #include "actors/pool/state/pool_spec.hpp"
 
 #include <algorithm>
@@ -35,17 +37,41 @@ std::optional<std::string> age_queue::take_overdue() {
 }
 
 void claim_ages::use_level(std::uint32_t level) {
-  if (are_apart_ == (level >= 2))
+  const auto wanted = level >= orders::features::ids_by_key.level ? sorting::by_key
+                      : level >= 2                                ? sorting::cluster_apart
+                                                                  : sorting::together;
+  if (sorting_ == wanted)
     return;
   claim_ages sorted;
-  sorted.are_apart_ = !are_apart_;
+  sorted.sorting_ = wanted;
   for_each([&sorted](const std::string& key) { sorted.add(key); });
   *this = std::move(sorted);
 }
 
 void claim_ages::add(std::string key) {
-  auto& queue = are_apart_ && key.find(own_id_sign) != std::string::npos ? of_cluster_ : of_users_;
-  queue.add(std::move(key));
+  if (sorting_ != sorting::together && key.find(own_id_sign) != std::string::npos)
+    return of_cluster_.add(std::move(key));
+  if (sorting_ != sorting::by_key)
+    return of_users_.add(std::move(key));
+  spared_.enter_window(orders::key_of_id(key));
+  of_users_.add(std::move(key));
+  if (const auto displaced = of_users_.take_overdue()) {
+    spared_.leave_window(orders::key_of_id(*displaced));
+    spared_.spare(orders::key_of_id(*displaced), *displaced);
+  }
+}
+
+std::optional<std::string> claim_ages::take_overdue_of_user(const std::string& added) {
+  return sorting_ == sorting::by_key ? spared_.take_surplus(orders::key_of_id(added)) : of_users_.take_overdue();
+}
+
+void claim_ages::put_back_of_user(std::string key) {
+  if (sorting_ == sorting::by_key)
+    spared_.spare(orders::key_of_id(key), key);
+  else if (sorting_ == sorting::cluster_apart)
+    of_users_.put_back(std::move(key));
+  else
+    of_users_.add(std::move(key));
 }
 
 } // namespace cafnode::pool

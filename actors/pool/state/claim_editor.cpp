@@ -30,25 +30,24 @@ bool claim_editor::claim(const std::string& pool, const std::string& id, claim_r
     return false;
   auto& ages = tables_.claim_order;
   ages.use_level(level);
-  ages.add(claim_key(pool, id));
-  make_room(ages.of_users(), level >= 2 ? &claim_editor::evict_of_user : &claim_editor::evict_in_format_1);
-  make_room(ages.of_cluster(), &claim_editor::evict_of_cluster);
+  const auto added = claim_key(pool, id);
+  ages.add(added);
+  const auto evict_user = level >= 2 ? &claim_editor::evict_of_user : &claim_editor::evict_in_format_1;
+  for (int looks = 0; looks < evictions_at_once; ++looks)
+    if (auto key = ages.take_overdue_of_user(added); key && !forget(*key, evict_user))
+      ages.put_back_of_user(std::move(*key));
+  for (int looks = 0; looks < evictions_at_once; ++looks)
+    if (auto key = ages.of_cluster().take_overdue(); key && !forget(*key, &claim_editor::evict_of_cluster))
+      ages.of_cluster().put_back(std::move(*key));
   return true;
 }
 
-void claim_editor::make_room(age_queue& queue, eviction evict) {
-  for (int looks = 0; looks < evictions_at_once; ++looks) {
-    auto key = queue.take_overdue();
-    if (!key)
-      return;
-    const auto slash = key->find('/');
-    if ((this->*evict)(key->substr(0, slash), key->substr(slash + 1)))
-      tables_.claims.erase(*key);
-    else if (evict == &claim_editor::evict_in_format_1)
-      queue.add(std::move(*key));
-    else
-      queue.put_back(std::move(*key));
-  }
+bool claim_editor::forget(const std::string& key, eviction evict) {
+  const auto slash = key.find('/');
+  if (!(this->*evict)(key.substr(0, slash), key.substr(slash + 1)))
+    return false;
+  tables_.claims.erase(key);
+  return true;
 }
 
 /// As nodes of format 1 do it: a part stays while any part of its order is unsettled, an order while a part is known.

@@ -24,7 +24,7 @@ private:
   /// False: the id has to stay.
   using eviction = bool (claim_editor::*)(const std::string& pool, const std::string& id);
 
-  void make_room(age_queue& queue, eviction evict);
+  bool forget(const std::string& key, eviction evict);
   bool evict_in_format_1(const std::string& pool, const std::string& id);
   bool evict_of_user(const std::string& pool, const std::string& id);
   bool evict_of_cluster(const std::string& pool, const std::string& id);

@@ -130,7 +130,7 @@ template<class Archive>
 void fields(Archive& all, connection_row& of) {
   all(of.unknown, of.pool, of.number, of.traits, of.remembered, of.epoch, of.node, of.heir, of.before, of.cause, of.why,
       of.hindrance, of.was_released, of.is_starting, of.said, of.unswept, of.has_other_ids, of.inherited, of.planned,
-      of.given_up, of.halted_until_ms, of.records, of.reserves, of.lost_reserves);
+      of.given_up, of.halted_until_ms, of.records, of.reserves, of.lost_reserves, of.alarms);
 }
 
 template<class Archive>

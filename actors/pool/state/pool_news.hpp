@@ -23,6 +23,9 @@ inline constexpr std::array kinds{
     cover_held,    cover_ended, cover_failed, orders_given_up,    forecast_raised, forecast_cleared, record_set_aside,
     cancel_overdue};
 
+/// An event of sessions. The pools tell it only in the place of an owner that was lost.
+inline constexpr std::string_view order_alarm = "order_alarm";
+
 /// Nothing but a person can mend these.
 [[nodiscard]] constexpr bool needs_person(std::string_view kind) noexcept {
   return kind == cover_failed || kind == orders_given_up || kind == record_set_aside;

@@ -53,6 +53,8 @@ pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
 pool_news pool_state::apply(const batch& what) {
   ++is_.applied;
   is_.rules.use_large_room(is_.agreed_level >= orders::features::large_books.level);
+  // Commands are held to the levels up to this one before they reach a ledger.
+  shelf_->records->use_level(std::max(is_.agreed_level, orders::features::large_books.level));
   sender_ = what.node;
   news_.has_only_orders = what.number > 1 && std::ranges::all_of(what.commands, is_about_orders);
   if (const auto before = std::exchange(is_.revision, what.revision);
@@ -339,6 +341,9 @@ void pool_state::hand_over(const std::string& name, connection_row& row, std::st
          event_fields::connection_lost{.node = row.node, .orders = ledger(name)->live_count()});
     cover_loss(name, row);
   }
+  for (const auto& alarm : std::exchange(row.alarms, {}))
+    tell(happened::order_alarm, alarm.subject, alarm.cause,
+         event_fields::order_alarm{.label = alarm.label, .order_id = alarm.order_id});
   if (!row.node.empty())
     row.before = row.node;
   row.has_other_ids &= !row.unswept.instruments.empty();

@@ -20,6 +20,7 @@ namespace cafnode::pool {
 class pool_state {
 public:
   static constexpr std::size_t claims_max = claim_ages::kept;
+  static constexpr std::size_t alarms_max = 16; // that wait for the owner of a connection
   static constexpr std::size_t covers_max = 10'000;
   static constexpr std::size_t accounts_max = 64;   // beyond that only keys in use are kept
   static constexpr std::size_t fills_kept = 10'000; // by a checkpoint

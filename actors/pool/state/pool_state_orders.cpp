@@ -159,6 +159,16 @@ std::string with_unknown_orders(const std::string& cause, std::size_t known) {
   return known != 0 ? cause : cause + ". It has no live order of this pool, but lacks any that was placed later";
 }
 
+void track_alarms(connection_row& row, const orders::command::any& what) {
+  using orders::command::alarm_found;
+  if (const auto* found = std::get_if<alarm_found>(&what);
+      found != nullptr && row.alarms.size() < pool_state::alarms_max)
+    row.alarms.push_back(*found);
+  if (const auto* raised = std::get_if<orders::command::alarm_raised>(&what))
+    if (const auto alarm = std::ranges::find(row.alarms, raised->label, &alarm_found::label); alarm != row.alarms.end())
+      row.alarms.erase(alarm);
+}
+
 } // namespace
 
 orders::applied pool_state::change(const std::string& connection, const orders::command::any& what) {
@@ -197,6 +207,7 @@ void pool_state::take(const command::record& what) {
     row->records = what.number;
   if (const auto* mark = std::get_if<orders::command::unwanted>(&wanted); mark && mark->note == orders::rollback_note)
     take_rollback(*row, mark->intent);
+  track_alarms(*row, wanted);
   take_request(*row, what, wanted);
 }
 

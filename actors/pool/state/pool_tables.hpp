@@ -90,9 +90,10 @@ struct connection_row {
   /// The end of its label blocks at the latest halt. Orders of a block that began by then are from before that halt.
   std::int64_t halted_until_ms = 0;
   base::unknown_fields unknown{};
-  std::uint64_t records = 0;      // the number of this epoch's latest; needs features::early_events
-  risk::reserves reserves{};      // of a home
-  risk::reserves lost_reserves{}; // of its lost owners, until all that they may have sent is known
+  std::uint64_t records = 0;                          // the number of this epoch's latest; needs features::early_events
+  risk::reserves reserves{};                          // of a home
+  risk::reserves lost_reserves{};                     // of its lost owners, until all that they may have sent is known
+  std::vector<orders::command::alarm_found> alarms{}; // that its owner has not raised yet
 
   [[nodiscard]] bool takes_orders() const noexcept { return said.is_live && said.is_swept && heir.empty(); }
 

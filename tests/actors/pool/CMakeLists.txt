@@ -8,6 +8,6 @@ cafnode_test(pool_tests
     live_change_test.cpp pool_planner_test.cpp
     health_test.cpp hedge_book_test.cpp hedge_plan_test.cpp
     closed_link_test.cpp evacuation_test.cpp spare_plan_test.cpp topology_test.cpp trend_test.cpp direct_test.cpp
-    answer_watch_test.cpp witness_book_test.cpp block_uses_test.cpp
+    answer_watch_test.cpp witness_book_test.cpp block_uses_test.cpp stored_alarms_test.cpp
   DEPS cafnode::consensus cafnode::control cafnode::pool_orders LABELS unit
   EXTENDED "*of the best by exhaustive search*")

@@ -28,7 +28,64 @@ batch split_orders(const pool_rig& rig, std::size_t from, std::size_t to) {
   return many;
 }
 
+void agree_on(pool_rig& rig, std::uint32_t level) {
+  rig.up["a1"].level = level;
+  rig.join({"a1"});
+  rig.apply({.node = "master", .run = 1, .level = level});
+  rig.pass(1s);
+  REQUIRE(rig.state.tables().level() == level);
+}
+
+void bar_ids(pool_rig& rig, const std::string& key, std::size_t count) {
+  auto many = rig.next_of("a1", command::sign{});
+  for (std::size_t number = 0; number < count; ++number)
+    many.commands.emplace_back(
+        command::bar{"q-1", rig.row("q-1").epoch, orders::keyed_id(std::to_string(number), key)});
+  rig.state.apply(many);
+}
+
+/// Places orders that end at once, and whose ids are those that `bar_ids` takes.
+void finish_orders(pool_rig& rig, const std::string& key, std::size_t count) {
+  for (std::size_t number = 0; number < count; ++number) {
+    const auto id = orders::keyed_id(std::to_string(number), key);
+    rig.write("q-1", pool_rig::order(id));
+    rig.write("q-1", orders::command::unsent{rig.state.order("q", id).value().latest().report.label});
+  }
+}
+
 } // namespace
+
+SCENARIO("a busy key frees only its own ids and finished orders, once the log has that level") {
+  for (const auto level : {orders::features::large_books.level, orders::features::ids_by_key.level}) {
+    CAPTURE(level);
+    pool_rig rig;
+    agree_on(rig, level);
+    finish_orders(rig, "quiet", 1);
+    finish_orders(rig, "maker", rig.row("q-1").remembered + 1);
+    bar_ids(rig, "busy", pool_state::claims_max + 1);
+    rig.state = pool_state::recall(rig.state.checkpoint()).value();
+    const bool is_kept = level >= orders::features::ids_by_key.level;
+    CHECK((rig.state.tables().claim_of("q", "0@quiet") != nullptr) == is_kept);
+    CHECK(rig.state.ledger("q-1")->has_id("0@quiet") == is_kept);
+    CHECK(rig.state.tables().claim_of("q", "0@busy") == nullptr);
+    CHECK(rig.state.tables().claim_of("q", "1@busy") != nullptr);
+  }
+}
+
+SCENARIO("the ids of many busy keys have a bound, and a checkpoint changes nothing of what is forgotten") {
+  pool_rig rig;
+  agree_on(rig, orders::newest_level);
+  bar_ids(rig, "quiet", 1'000);
+  for (const auto* key : {"a", "b", "c"})
+    bar_ids(rig, key, pool_state::claims_max);
+  auto replayed = std::exchange(rig.state, pool_state::recall(rig.state.checkpoint()).value());
+  bar_ids(rig, "d", 10'000);
+  std::swap(rig.state, replayed);
+  bar_ids(rig, "d", 10'000);
+  CHECK(rig.state.tables().claims.size() == pool_state::claims_max + claim_ages::spared_max);
+  CHECK(rig.state.tables().claim_of("q", "0@quiet") != nullptr);
+  CHECK((rig.state.checkpoint() == replayed.checkpoint()));
+}
 
 SCENARIO("an order in parts takes one of the ids that are remembered") {
   pool_rig rig;
