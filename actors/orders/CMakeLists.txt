@@ -8,7 +8,7 @@ cafnode_module(orders
     stop_rules.hpp exposure_book.hpp order_stream.hpp order_view.hpp rollback.hpp rollback_check.hpp rollback_mark.hpp
     loss_windows.hpp early_stream.hpp marker.hpp features.hpp ../old_formats/codec.hpp ../old_formats/orders.hpp
     position_table.hpp trading_thread.hpp ledger_pools.hpp fill_sums.hpp ended_stops.hpp label_index.hpp
-    spared_ids.hpp
+    spared_ids.hpp checked_time.hpp
   SOURCES
     command.cpp ended_shelf.cpp fill_feed.cpp instrument_book.cpp instrument_reading.cpp
     instrument_table.cpp kept_ledger.cpp ledger_archive.cpp name_distance.cpp number_rules.cpp

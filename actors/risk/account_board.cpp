@@ -12,6 +12,32 @@ account_view account_board::view(const account_query& query) const {
   return source ? source(query) : account_view{};
 }
 
+void account_board::hear_exchange_time(const std::string& exchange, const orders::clock_reading& reading,
+                                       base::moment now) {
+  const std::lock_guard guard{mutex_};
+  time_.hear_exchange(exchange, reading, now);
+}
+
+void account_board::hear_node_time(const std::string& node, std::int64_t exchange_ms, base::moment now) {
+  const std::lock_guard guard{mutex_};
+  time_.hear_node(node, exchange_ms, now);
+}
+
+std::optional<std::int64_t> account_board::confirmed_ms(base::moment now) const {
+  const std::lock_guard guard{mutex_};
+  return time_.ms(now);
+}
+
+std::optional<std::int64_t> account_board::first_hand_ms(base::moment now) const {
+  const std::lock_guard guard{mutex_};
+  return time_.first_hand_ms(now);
+}
+
+base::moment account_board::dated(base::moment now) const {
+  const auto unix_ms = confirmed_ms(now);
+  return unix_ms ? orders::dated(now, *unix_ms) : now;
+}
+
 void account_board::want_valuation() {
   const std::lock_guard guard{mutex_};
   is_valuation_wanted_ = true;

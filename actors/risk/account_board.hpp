@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/risk/account_view.hpp"
+#include "actors/risk/confirmed_time.hpp"
 #include "actors/venues/market_data.hpp"
 #include "runtime/base/time.hpp"
 
@@ -70,6 +71,14 @@ public:
   /// Gives each once.
   [[nodiscard]] std::optional<dated_valuation> take_valuation();
 
+  // The node's one confirmed_time.
+  void hear_exchange_time(const std::string& exchange, const orders::clock_reading& reading, base::moment now);
+  void hear_node_time(const std::string& node, std::int64_t exchange_ms, base::moment now);
+  [[nodiscard]] std::optional<std::int64_t> confirmed_ms(base::moment now) const;
+  [[nodiscard]] std::optional<std::int64_t> first_hand_ms(base::moment now) const;
+  /// Gives `now` with the confirmed time as its wall time. It stays as it is while no time is confirmed.
+  [[nodiscard]] base::moment dated(base::moment now) const;
+
   // For the gateway.
   /// `wake` is called by `hurry`, and must return at once. An empty one ends that.
   void on_hurry(std::function<void()> wake);
@@ -107,6 +116,7 @@ private:
   };
 
   mutable std::mutex mutex_;
+  confirmed_time time_;
   viewer source_;
   std::function<void()> wake_;
   bool is_valuation_wanted_ = false;

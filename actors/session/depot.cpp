@@ -10,11 +10,11 @@
 #include "actors/session/recording/recorder.hpp"
 #include "actors/session/restart_scope.hpp"
 #include "actors/session/tenure.hpp"
+#include "actors/session/time_sharer.hpp"
 #include "conf/fingerprint.hpp"
 #include "conf/secret_source.hpp"
 #include "conf/venue_profile.hpp"
 #include "runtime/base/points.hpp"
-#include "runtime/process/tell.hpp"
 
 #include <fmt/format.h>
 
@@ -49,18 +49,6 @@ std::shared_ptr<Kept> shared_by(std::map<Key, std::weak_ptr<Kept>>& all, const K
   if (!found)
     place = found = make();
   return found;
-}
-
-/// A client that is not running learns the time when it connects.
-auto time_sharer(std::shared_ptr<orders::clock_step_finder> steps, std::shared_ptr<board> all, std::string exchange) {
-  return [steps = std::move(steps), all = std::move(all),
-          exchange = std::move(exchange)](const orders::clock_reading& reading) {
-    if (!steps->shows_step_back(reading) || CAFNODE_MUTANT(clock_step_not_shared))
-      return;
-    for (const auto& record : all->all())
-      if (record->exchange() == exchange)
-        process::tell_anonymous(record->client(), clock_set_back{reading.exchange_ms, reading.asked, reading.read});
-  };
 }
 
 template<class Map>
@@ -263,8 +251,8 @@ depot::shared_place depot::place_for(const std::shared_ptr<const wanted_connecti
                                                        base::to_unix_ms(inputs_.clock->now().wall));
   place->context = {seated, &seated->context};
   place->context->outside.share_time =
-      time_sharer(shared_by(clocks_, exchange.name, [] { return std::make_shared<orders::clock_step_finder>(); }),
-                  inputs_.board, exchange.name);
+      time_sharer{shared_by(clocks_, exchange.name, [] { return std::make_shared<orders::clock_step_finder>(); }),
+                  inputs_.board, exchange.name, inputs_.risk, inputs_.clock};
   place->context->outside.record->hold_orders(holds_new);
   if (spare) {
     place->seat->pass_to(wanted->name);

@@ -113,8 +113,8 @@ void exchange_client::on_settled(const runner_input& input) {
   if (const auto exchange_ms = runner_->machine().take_exchange_ms(); exchange_ms != 0) {
     const auto asked = runner_->machine().exchange_ms_asked_at();
     context_->exchange.heard(exchange_ms, at, asked);
-    if (asked && context_->outside.share_time)
-      context_->outside.share_time({exchange_ms, *asked, at});
+    if (context_->outside.share_time)
+      context_->outside.share_time({exchange_ms, asked.value_or(base::time_point{}), at});
   }
   settle_spending();
   if (input.what == runner_input::kind::frame)

@@ -221,6 +221,13 @@ base::result<cluster::cluster_log*, join_fault> assembled_node::join(cluster_par
   agent.log = ports.log;
   agent.board = boards_.nodes;
   agent.on_change = std::bind_front(&cluster_events::on_member, wiring.events);
+  agent.exchange_time = [risk = depot_.risk, clock = depot_.clock] {
+    return risk->accounts().first_hand_ms(clock->now());
+  };
+  agent.on_exchange_time = [risk = depot_.risk, clock = depot_.clock](const std::string& node,
+                                                                      std::int64_t exchange_ms) {
+    risk->accounts().hear_node_time(node, exchange_ms, clock->now());
+  };
   if (parts.runs_pools) {
     auto offers = pool::offers_of(first_config_);
     if (!offers)

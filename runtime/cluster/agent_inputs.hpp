@@ -34,6 +34,11 @@ struct agent_inputs {
 
   /// Hears where the others are, to begin with after a restart.
   std::function<void(const std::vector<std::string>& addresses)> remember;
+
+  /// The time that this node has heard from exchanges, in Unix ms, and the hearer of other nodes' such times.
+  std::function<std::optional<std::int64_t>()> exchange_time;
+  std::function<void(const std::string& node, std::int64_t exchange_ms)> on_exchange_time;
+
   /// What stands on the links and the log: started after them, and stopped before.
   std::vector<supervision::child_spec> tenants;
 };

@@ -7,7 +7,7 @@ namespace cafnode::cluster {
 
 /// What agents say to each other, and the values in it. Append, never renumber.
 enum class agent_word : std::uint16_t {
-  gossip = 1,   // told: as greeting.hpp writes it
+  gossip = 1,   // told: as greeting.hpp writes it; the exchanges' time in Unix ms, or 0
   question = 2, // for the control API: text. Answered with a piece
   more = 3,     // of an answer: its number. Likewise
   piece = 4,    // the number under which there is more, or 0; text; why there is no answer

@@ -137,10 +137,11 @@ void node_agent::settle() {
 parcel node_agent::own_gossip() const {
   auto news = members_.to_tell();
   news.sent_us = now().wall.time_since_epoch().count();
+  const std::int64_t exchange_ms = inputs_.exchange_time ? inputs_.exchange_time().value_or(0) : 0;
   auto text = written(news);
-  if (text.size() > parcel_bytes_max) // at least who this node is, and how it sees the others
+  if (text.size() + sizeof(exchange_ms) > parcel_bytes_max) // at least who this node is, and how it sees the others
     text = written(gossip{{members_.self()}, {}, news.sent_us});
-  return parcel_of(agent_word::gossip, text);
+  return parcel_of(agent_word::gossip, text, exchange_ms);
 }
 
 void node_agent::tell_all() {

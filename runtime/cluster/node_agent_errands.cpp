@@ -22,6 +22,11 @@ void deliver_found(caf::response_promise& user, const remote_process& found, con
     user.deliver(process::make_reason(process::reason_code::refused, why_not));
 }
 
+/// Sums of times within these bounds cannot overflow.
+bool is_plausible(std::int64_t unix_ms) {
+  return unix_ms > 0 && unix_ms < 95'000'000'000'000;
+}
+
 } // namespace
 
 void node_agent::on_parcel(const parcel& what) {
@@ -31,8 +36,12 @@ void node_agent::on_parcel(const parcel& what) {
       return;
     asker.deliver(not_known(what));
   } else if (std::string text; open(what, agent_word::gossip, text)) {
-    if (gossip news; read(text, news) && !news.members.empty())
+    if (gossip news; read(text, news) && !news.members.empty()) {
+      if (std::int64_t exchange_ms = 0;
+          inputs_.on_exchange_time && open(what, agent_word::gossip, text, exchange_ms) && is_plausible(exchange_ms))
+        inputs_.on_exchange_time(news.members.front().node, exchange_ms);
       return on_gossip(news);
+    }
   }
   ++unknown_parcels_;
 }

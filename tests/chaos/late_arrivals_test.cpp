@@ -17,7 +17,7 @@ constexpr auto dial_freed = driver::mutant{"dial_counted_when_sent", "actors/egr
                                            "counts a dial through a proxy from when it began"};
 constexpr auto step_ignored = driver::mutant{"clock_step_taken_for_delay", "actors/orders/exchange_clock.cpp",
                                              "takes a clock that was set back for a slow answer"};
-constexpr auto step_unshared = driver::mutant{"clock_step_not_shared", "actors/session/depot.cpp",
+constexpr auto step_unshared = driver::mutant{"clock_step_not_shared", "actors/session/time_sharer.cpp",
                                               "leaves each connection to find out alone that a clock was set back"};
 constexpr auto guessed_deadline = driver::mutant{"failed_renewal_is_deadline", "actors/venues/binance/countdown.cpp",
                                                  "expects the countdown to fire after a renewal that has failed"};
