@@ -26,7 +26,7 @@ void read_report(gateway_context& context, const std::string& account, const tra
             report->balances = read.balances;
             report->total = read.total;
           }
-          report->at_ms = base::to_unix_ms(clock->now().wall);
+          report->at_ms = base::to_unix_ms(board->accounts().dated(clock->now()).wall);
           if (--*unanswered == 0)
             board->accounts().set_report(account, *report);
         });

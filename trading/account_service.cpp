@@ -89,6 +89,15 @@ std::vector<venues::funding_payment> merged_payments(const std::vector<venues::f
   return all;
 }
 
+/// In days since 1970; 0: the books are empty.
+std::int64_t latest_booked_day(const risk::holdings& held) {
+  std::int64_t day = 0;
+  for (const auto& pool : held.pools)
+    for (const auto& [holder, row] : pool.profits.rows)
+      day = std::max(day, row.day);
+  return day;
+}
+
 void mark_retired(const orders::order_records& records, const risk::holdings& held) {
   std::set<std::string, std::less<>> retired;
   for (const auto& pool : held.pools)
@@ -124,13 +133,23 @@ std::shared_ptr<const risk::rate_table> account_service::rates_of(const risk::ho
   return rates_;
 }
 
+/// Without a confirmed time the day that the books have goes on, so its loss still counts.
+std::int64_t account_service::valuation_ms(const risk::holdings& held) const {
+  const auto now = inputs_.clock->now();
+  if (const auto confirmed_ms = inputs_.risk->accounts().confirmed_ms(now))
+    return *confirmed_ms;
+  const auto day_start_ms = latest_booked_day(held) * risk::day_ms;
+  const auto host_ms = base::to_unix_ms(now.wall);
+  return day_start_ms == 0 ? host_ms : std::clamp(host_ms, day_start_ms, day_start_ms + risk::day_ms - 1);
+}
+
 risk::account_view account_service::view(const risk::account_query& query) {
   const auto now = inputs_.clock->now();
   const auto reading = read(risk::which_orders::stops);
   const auto& held = *reading;
   bool is_loading = false;
   const auto prices = marks(&is_loading);
-  auto made = risk::value_holdings(held, query, *rates_of(held), prices, base::to_unix_ms(now.wall));
+  auto made = risk::value_holdings(held, query, *rates_of(held), prices, valuation_ms(held));
   for (auto& each : made.accounts) {
     const auto report = inputs_.risk->accounts().report_of(each.name, now.steady);
     is_loading = is_loading || !report;
@@ -202,8 +221,7 @@ void account_service::read_wallets(const risk::holdings& held, const risk::heard
 }
 
 risk::scope_losses account_service::limited_losses(const risk::holdings& held, const risk::heard_marks& marks) {
-  return risk::losses_of(held, risk::loss_limited_scopes(*held.rules), *rates_of(held), marks,
-                         base::to_unix_ms(inputs_.clock->now().wall));
+  return risk::losses_of(held, risk::loss_limited_scopes(*held.rules), *rates_of(held), marks, valuation_ms(held));
 }
 
 std::vector<risk::position_left> account_service::outside_pools(const std::string& scope) const {
@@ -220,7 +238,9 @@ std::vector<risk::position_left> account_service::outside_pools(const std::strin
 }
 
 void account_service::keep_books(const risk::holdings& held, const risk::heard_marks& prices) {
-  const auto now = inputs_.clock->now();
+  const auto host_now = inputs_.clock->now();
+  const auto confirmed_ms = inputs_.risk->accounts().confirmed_ms(host_now);
+  const auto now = orders::dated(host_now, confirmed_ms.value_or(0));
   {
     const std::lock_guard guard{mutex_};
     if (now.steady < books_due_)
@@ -231,6 +251,8 @@ void account_service::keep_books(const risk::holdings& held, const risk::heard_m
     return;
   if (held.is_current && held.is_counted) {
     mark_retired(*reader_.records(), held);
+    if (!confirmed_ms)
+      return;
     book_market(held, prices, now);
     book_funding(held, now);
     book_operator_closes(held, now);

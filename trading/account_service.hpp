@@ -34,13 +34,15 @@ public:
   [[nodiscard]] base::numeric traded_after(const std::string& pool, const risk::holder_name& holder,
                                            std::int64_t after_ms) const;
 
-  /// Books the contracts, prices, rates and funding that the pools lack, once a second at most.
+  /// Books the contracts, prices, rates and funding that the pools lack, once a second at most. They are dated, so it
+  /// books nothing while no time is confirmed.
   void keep_books(const risk::holdings& held, const risk::heard_marks& prices);
 
   /// Names each sum or index of this node's orders and rules that differs from what it is made of.
   [[nodiscard]] std::vector<std::string> verify() const;
 
 private:
+  [[nodiscard]] std::int64_t valuation_ms(const risk::holdings& held) const;
   [[nodiscard]] std::shared_ptr<const risk::rate_table> rates_of(const risk::holdings& held);
   [[nodiscard]] std::vector<risk::pool_fill> latest_fills(std::size_t count) const;
   void book_operator_closes(const risk::holdings& held, base::moment now) const;

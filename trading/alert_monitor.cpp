@@ -1,5 +1,6 @@
 #include "trading/alert_monitor.hpp"
 
+#include "actors/risk/host_alerts.hpp"
 #include "actors/risk/past_alerts.hpp"
 #include "actors/session/board.hpp"
 #include "runtime/cluster/cluster_board.hpp"
@@ -38,7 +39,33 @@ void add_past_alerts(std::vector<risk::alert_condition>& to, const guard_inputs&
     std::ranges::move(risk::past_alerts(*held.rules), std::back_inserter(to));
 }
 
+void add_wrong_clock(std::vector<risk::alert_condition>& to, const guard_inputs& inputs, base::moment now) {
+  if (const auto error = risk::clock_error_text(inputs.strategies->board()->accounts().confirmed_ms(now), now);
+      !error.empty())
+    to.push_back({.kind = risk::happened::clock_wrong,
+                  .subject = inputs.node,
+                  .text = fmt::format("the clock of {} is {} the exchange's", inputs.node, error),
+                  .raised_after = alert_monitor::clock_wrong_after,
+                  .remedy = "; the trading day goes by the exchange's: check the host's time service"});
+}
+
 } // namespace
+
+void tell_alerts(const risk::alert_states::step& step, base::moment now,
+                 const std::function<void(observe::event)>& tell) {
+  for (const auto& alert : step.raised)
+    if (alert.is_told_here)
+      tell({0, now, std::string{alert.kind}, alert.subject, alert.text + alert.remedy, {}, {}});
+  for (const auto& alert : step.cleared)
+    if (alert.is_told_here)
+      tell({0,
+            now,
+            std::string{risk::happened::alert_cleared},
+            alert.subject,
+            "this is over: " + alert.text,
+            {},
+            {observe::kv("alert", alert.kind)}});
+}
 
 void alert_monitor::look_at_margins(const guard_inputs& inputs, const risk::holdings& held, base::time_point now) {
   if (!held.is_current)
@@ -69,20 +96,10 @@ void alert_monitor::look(const guard_inputs& inputs, const risk::holdings& held,
   add_past_alerts(conditions, inputs, held);
   if (inputs.nodes && inputs.master)
     add_lost_nodes(conditions, inputs);
-  const auto step = states_.next(std::move(conditions), now.steady);
-  for (const auto& alert : step.raised)
-    if (alert.is_told_here)
-      inputs.tell({0, now, std::string{alert.kind}, alert.subject, alert.text, {}, {}});
-  for (const auto& alert : step.cleared)
-    if (alert.is_told_here)
-      inputs.tell({0,
-                   now,
-                   std::string{risk::happened::alert_cleared},
-                   alert.subject,
-                   "this is over: " + alert.text,
-                   {},
-                   {observe::kv("alert", alert.kind)}});
-  inputs.strategies->board()->publish_alerts(risk::happened::margin_low, states_.texts_of(risk::happened::margin_low));
+  add_wrong_clock(conditions, inputs, now);
+  tell_alerts(states_.next(std::move(conditions), now.steady), now, inputs.tell);
+  for (const auto kind : {risk::happened::margin_low, risk::happened::clock_wrong})
+    inputs.strategies->board()->publish_alerts(kind, states_.texts_of(kind));
 }
 
 } // namespace cafnode::trading

@@ -6,12 +6,17 @@
 
 namespace cafnode::trading {
 
-/// Tells of little margin, a lost exchange and a node that stays down. Of the guard's thread.
+/// Publishes the events of the alerts that were raised or cleared.
+void tell_alerts(const risk::alert_states::step& step, base::moment now,
+                 const std::function<void(observe::event)>& tell);
+
+/// Tells of little margin, a lost exchange, a node that stays down and a wrong clock. Of the guard's thread.
 class alert_monitor {
 public:
   static constexpr std::chrono::seconds look_every{1};
   static constexpr std::chrono::seconds exchange_lost_after{30};
   static constexpr std::chrono::seconds node_lost_after{60};
+  static constexpr std::chrono::seconds clock_wrong_after{3};
   static constexpr std::chrono::seconds cleared_after{3};
 
   void look(const guard_inputs& inputs, const risk::holdings& held, base::moment now);

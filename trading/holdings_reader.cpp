@@ -4,6 +4,7 @@
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "actors/risk/account_board.hpp"
 #include "actors/risk/retired_pools.hpp"
 #include "actors/session/depot.hpp"
 #include "runtime/base/mirror_map.hpp"
@@ -206,7 +207,7 @@ public:
 };
 
 holdings_reader::holdings_reader(const account_inputs& inputs)
-    : inputs_{inputs}, started_ms_{base::to_unix_ms(inputs.clock->now().wall)} {}
+    : inputs_{inputs}, started_{inputs.clock->now().steady} {}
 
 holdings_reader::~holdings_reader() = default;
 
@@ -214,7 +215,8 @@ std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders w
   const auto kept = copies_.lend();
   auto& held = kept->held;
   const auto before = std::pair{held.rules, held.stores_values};
-  kept->begin(started_ms_);
+  const auto now = inputs_.risk->accounts().dated(inputs_.clock->now());
+  kept->begin(base::to_unix_ms((now + (started_ - now.steady)).wall));
   orders::on_trading_thread([&] {
     held.rules = inputs_.risk->rules();
     if (inputs_.pools)
@@ -398,13 +400,15 @@ risk::heard_marks holdings_reader::marks(bool* is_loading) const {
       *is_loading = true;
     return read.mark;
   };
-  const auto latest = [reader, now](const std::string& exchange,
-                                    const std::string& instrument) -> std::optional<risk::dated_price> {
+  const auto latest = [reader, now,
+                       board = inputs_.risk](const std::string& exchange,
+                                             const std::string& instrument) -> std::optional<risk::dated_price> {
     const auto read = reader->ask(exchange, instrument);
     const auto mark = read.mark ? read.mark : read.old_mark;
     if (!mark)
       return std::nullopt;
-    return risk::dated_price{*mark, base::to_unix_ms(now.wall) -
+    // It is dated only now, since the caller may have found a confirmed time after this reader was made.
+    return risk::dated_price{*mark, base::to_unix_ms(board->accounts().dated(now).wall) -
                                         std::chrono::floor<std::chrono::milliseconds>(read.age).count()};
   };
   return {fresh, latest};

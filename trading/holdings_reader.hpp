@@ -53,7 +53,7 @@ private:
   [[nodiscard]] std::map<risk::account_instrument, base::numeric> compared_positions() const;
 
   const account_inputs& inputs_;
-  std::int64_t started_ms_;
+  base::time_point started_;
   base::spare_objects<copy> copies_;
   base::spare_objects<risk::mark_board> marks_;
   std::mutex mutex_; // of `contracts_`

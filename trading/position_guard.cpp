@@ -190,7 +190,7 @@ private:
   void look_at_holdings(const risk::holdings& held, const risk::heard_marks& marks) {
     inputs_.accounts->keep_books(held, marks);
     check_limits(held, marks);
-    targets_.watch_exits(held, marks, now());
+    targets_.watch_exits(held, marks, inputs_.strategies->board()->accounts().dated(now()));
     targets_.memory().alerts.look(inputs_, held, now());
   }
 

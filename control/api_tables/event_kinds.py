@@ -148,8 +148,15 @@ STRATEGIES = (
            "node_lost": "The node `subject` has been down for a minute. The master tells of it."}),
     Event({"state_unconfirmed": "The state is [from the past](../concepts/orders.md#state-from-the-past). The halt or "
                                 "a suspended flatten of the `subject` waits for a person."}),
-    Event({"alert_cleared": "One of those four alerts is over. `subject` is the same as the alert's."},
-          Field("alert", Words("margin_low", "exchange_lost", "node_lost", "state_unconfirmed"))),
+    Event({"clock_wrong": "The clock of the node `subject` is over a minute off the "
+                          "[confirmed time](../guides/operations.md#a-wrong-clock).",
+           "disk_filling": "The state disk of the node `subject` is "
+                           "[short of room](../guides/history.md#a-disk-that-fills).",
+           "retention_held": "The node `subject` has a `history.keep_days` that would delete rows, and nobody has "
+                             "[forced it](../guides/history.md#retention). `cause` says how many."}),
+    Event({"alert_cleared": "An alert of the kind `alert` is over. `subject` is the same as the alert's."},
+          Field("alert", Words("margin_low", "exchange_lost", "node_lost", "state_unconfirmed", "clock_wrong",
+                               "disk_filling", "retention_held"))),
     Event({"leverage_set": "The exchange has taken a new leverage. `subject` is `key:NAME`, or `pool:NAME` if an "
                            "operator has asked. `cause` has the instrument and the leverage."}),
     Event({"state_inconsistent": "The node's [own check](../concepts/guarantees.md#the-state-checks-itself) "

@@ -2,6 +2,7 @@
 
 #include "actors/egress/views.hpp"
 #include "actors/pool/state/pool_news.hpp"
+#include "actors/risk/host_alerts.hpp"
 #include "actors/risk/rule_book.hpp"
 #include "actors/session/notice.hpp"
 #include "control/cluster/role_event.hpp"
@@ -29,6 +30,7 @@ std::set<std::string, std::less<>> known_kinds() {
   kinds.insert(fault_event_kinds.begin(), fault_event_kinds.end());
   kinds.insert(pool::happened::kinds.begin(), pool::happened::kinds.end());
   kinds.insert(risk::happened::kinds.begin(), risk::happened::kinds.end());
+  kinds.insert(risk::happened::host_alerts.begin(), risk::happened::host_alerts.end());
   kinds.insert(egress::happened::kinds.begin(), egress::happened::kinds.end());
   kinds.emplace(telemetry::log_failing);
   kinds.emplace(telemetry::journal_alarm);

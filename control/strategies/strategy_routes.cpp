@@ -213,6 +213,16 @@ std::optional<api_fault> why_no_position(const node_views& views, risk::command:
   return why_not_listed(views, {what.scope, what.instrument}, {what.pool});
 }
 
+/// A booking's date can turn the trading day. Without a confirmed time it stays within the day that the books have.
+std::int64_t booking_ms(const node_views& views) {
+  const auto now = views.clock->now();
+  if (const auto confirmed_ms = views.risk->accounts().confirmed_ms(now))
+    return *confirmed_ms;
+  const auto day_start_ms = views.risk->accounts().view().day_start_ms;
+  return std::clamp(base::to_unix_ms(now.wall), day_start_ms,
+                    day_start_ms + std::chrono::milliseconds{std::chrono::days{1}}.count() - 1);
+}
+
 /// Sizes that look like a slip of the unit or the sign. Only the operator knows, so none is refused.
 std::vector<std::string> position_warnings(const node_views& views, const risk::command::set_position& what) {
   auto all = risk::contradictions(views.risk->accounts().view(), what);
@@ -380,7 +390,7 @@ void post_position(api_call& call) {
   if (!read.value().has_was)
     what.was = counted_position(call.views, what);
   what.by += call.request.origin == net::http_origin::tcp ? " (with a token)" : " (at the node's socket)";
-  what.at_ms = base::to_unix_ms(call.views.clock->now().wall);
+  what.at_ms = booking_ms(call.views);
   const auto warnings = position_warnings(call.views, what);
   const auto respond = [what, warnings](const api::rule_change& change) {
     return api::to_json(api::position_change{.base = change,

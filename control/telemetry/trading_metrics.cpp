@@ -112,6 +112,11 @@ void renew_trading_metrics(observe::registry& to, const node_views& views) {
   const auto pooled = fills_in(pool_records(views));
   put_reading(to, metric::fills, {"own"}, static_cast<double>(own));
   put_reading(to, metric::fills, {"pools"}, static_cast<double>(pooled));
+  if (const auto now = views.clock->now(); views.risk)
+    to.gauge_of(metric::clock_ahead)
+        .set(std::chrono::duration<double>{
+            std::chrono::floor<std::chrono::milliseconds>(now.wall - views.risk->accounts().dated(now).wall)}
+                 .count());
   // Margin costs requests to the exchanges, so one node reports it, and only once there was a trade.
   if (!views.risk || (views.master && views.master->latest().master != views.facts.name))
     return;

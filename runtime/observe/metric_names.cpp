@@ -112,8 +112,8 @@ std::vector<const metric_spec*> all() {
                              &position_unprotected, &day_profit, &limit_used, &margin_used, &liquidation_distance});
   specs.insert(specs.end(), {&history_failing, &history_gaps, &direct_requests, &longest_step});
   specs.insert(specs.end(), of_cluster.begin(), of_cluster.end());
-  const auto egress = of_egress();
-  specs.insert(specs.end(), egress.begin(), egress.end());
+  for (const auto& more : {of_egress(), std::vector{&disk_free, &disk_filling, &clock_ahead}})
+    specs.insert(specs.end(), more.begin(), more.end());
   return specs;
 }
 

@@ -136,6 +136,16 @@ inline const metric_spec history_failing{
     metric_kind::gauge, "caf_node_history_failing", "1 while the history cannot be written.", {}, {}};
 inline const metric_spec history_gaps{
     metric_kind::gauge, "caf_node_history_gaps", "Spans of time for which the history lacks rows.", {}, {}};
+inline const metric_spec disk_free{
+    metric_kind::gauge, "caf_node_disk_free_bytes", "Free room on the state folder's disk.", {}, {}};
+inline const metric_spec disk_filling{
+    metric_kind::gauge, "caf_node_disk_filling", "1 while the state folder's disk is short of room.", {}, {}};
+inline const metric_spec clock_ahead{
+    metric_kind::gauge,
+    "caf_node_clock_ahead_seconds",
+    "How far the host's clock is ahead of the confirmed time; 0 within a second, or if unknown.",
+    {},
+    {}};
 inline const metric_spec limit_used{metric_kind::gauge,
                                     "caf_node_limit_used_ratio",
                                     "Of a limit of a key or a pool: loss, position.",
