@@ -1,5 +1,6 @@
 #include "actors/session/instrument_check.hpp"
 
+#include "actors/orders/checked_time.hpp"
 #include "actors/orders/instrument_book.hpp"
 
 #include <fmt/format.h>
@@ -29,11 +30,16 @@ std::optional<orders::checked_order> checked(const session_context& context, con
                                true};
 }
 
+/// A host's clock that is ahead must not refuse the exits of an instrument as expired.
+base::moment checked_moment(const session_context& context, base::moment now) {
+  return orders::dated(now, orders::checked_ms(context.exchange, now));
+}
+
 } // namespace
 
 std::optional<std::string> why_not(const session_context& context, const place_order& wanted, base::moment now) {
   const auto& book = context.outside.instruments;
-  return book ? book->why_not(*checked(context, wanted), now) : std::nullopt;
+  return book ? book->why_not(*checked(context, wanted), checked_moment(context, now)) : std::nullopt;
 }
 
 std::optional<std::string> why_not(const session_context& context, const edit_order& wanted, base::moment now) {
@@ -44,7 +50,7 @@ std::optional<std::string> why_not(const session_context& context, const edit_or
     return fmt::format("{} of it are filled already, which leaves nothing to change: cancel it instead",
                        orders.live().at(orders.number_of(wanted.name)).filled.to_string());
   }
-  return book && terms ? book->why_not(*terms, now) : std::nullopt;
+  return book && terms ? book->why_not(*terms, checked_moment(context, now)) : std::nullopt;
 }
 
 } // namespace cafnode::session

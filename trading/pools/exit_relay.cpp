@@ -1,5 +1,6 @@
 #include "trading/pools/exit_relay.hpp"
 
+#include "actors/orders/checked_time.hpp"
 #include "actors/pool/plan/distribution.hpp"
 #include "actors/session/messages.hpp"
 #include "runtime/base/points.hpp"
@@ -62,13 +63,14 @@ void exit_relay::hand_over(const std::string& connection, const berth& silent) {
   for (const auto& [number, order] : book.live()) {
     const auto& attempt = order.latest();
     const auto& label = attempt.report.label;
-    const auto age_ms = base::to_unix_ms(at_.self.now().wall) - attempt.planned_ms;
+    const auto exchange_ms = at_.stamp_ms() + tenure.exchange_lead_ms;
+    const auto age_ms = orders::checked_ms(base::to_unix_ms(at_.self.now().wall), exchange_ms) - attempt.planned_ms;
     if (!order.asked.reduce_only || attempt.is_known() || attempt.is_over() || age_ms < unanswered_for.count() ||
         tenure.repeated_exits.contains(label))
       continue;
     // Without its record, this node is cut off from the others too, and its successor takes the repetition.
     if (logged.find_attempt(label) != nullptr) {
-      const auto sent_ms = at_.stamp_ms() + tenure.exchange_lead_ms - age_ms;
+      const auto sent_ms = exchange_ms - age_ms;
       const auto node = witness_after(connection, pool, sent_ms + way_ms);
       if (node.empty() || !silent.is_current() || find_unanswered(pool, book, label) == nullptr)
         continue;

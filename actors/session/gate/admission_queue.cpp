@@ -1,5 +1,6 @@
 #include "actors/session/gate/admission_queue.hpp"
 
+#include "actors/orders/checked_time.hpp"
 #include "actors/orders/order_names.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/gate/early_news.hpp"
@@ -489,7 +490,7 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
   const auto& wanted = order.wanted;
   auto& context = core_.context;
   auto& promise = order.promise;
-  orders::command::place what{wanted.id, terms_of(wanted), base::to_unix_ms(order.asked.wall),
+  orders::command::place what{wanted.id, terms_of(wanted), orders::checked_ms(context.exchange, order.asked),
                               core_.valid_until_ms(order.asked), wanted.origin};
   what.origin.is_in_label = !what.origin.key.empty() && context.can_write(orders::features::keys_in_labels);
   what.is_first = wanted.id_use == id_use::first;

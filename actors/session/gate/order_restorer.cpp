@@ -1,5 +1,6 @@
 #include "actors/session/gate/order_restorer.hpp"
 
+#include "actors/orders/checked_time.hpp"
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/number_rules.hpp"
 #include "actors/orders/restore_rules.hpp"
@@ -29,14 +30,14 @@ bool keeps_label(const gate_core& core, const orders::intent* lost) {
 bool may_be_forgotten(const gate_core& core, const orders::intent& one, const base::moment& at) {
   const auto& proof = core.context.config.care.proof;
   return proof.cancels_absent && one.latest().ending == orders::ending::absent &&
-         base::to_unix_ms(at.wall) - one.latest().planned_ms > proof.closed_kept_ms;
+         orders::checked_ms(core.context.exchange, at) - one.latest().planned_ms > proof.closed_kept_ms;
 }
 
 bool is_past_its_day(const gate_core& core, const orders::intent& one, const base::moment& at) {
   const auto& config = core.context.config;
   const auto exchange_ms = core.context.exchange.ms(at);
   return orders::outlives_its_day(one, exchange_ms + config.gate.valid_for.count(),
-                                  exchange_ms - base::to_unix_ms(at.wall), config.care.day_ends_at);
+                                  exchange_ms - orders::checked_ms(core.context.exchange, at), config.care.day_ends_at);
 }
 
 /// A protective stop that was cancelled for an edit is placed again within the node's lease, even if the log is lost
@@ -75,8 +76,9 @@ bool order_restorer::is_lost_for_long(const orders::intent& one) const {
   const auto had = std::find_if(one.attempts.rbegin(), one.attempts.rend(), [](const orders::attempt& each) {
     return each.ending == orders::ending::told && (each.report.lacks & venues::field_updated) == 0;
   });
-  const auto age_ms = had == one.attempts.rend() ? base::to_unix_ms(core_.now().wall) - one.attempts.front().planned_ms
-                                                 : core_.context.exchange.ms(core_.now()) - had->report.updated_ms;
+  const auto age_ms = had == one.attempts.rend()
+                          ? orders::checked_ms(core_.context.exchange, core_.now()) - one.attempts.front().planned_ms
+                          : core_.context.exchange.ms(core_.now()) - had->report.updated_ms;
   return age_ms > risk_.restore_within(one).count();
 }
 
@@ -158,8 +160,8 @@ void order_restorer::place_lost() {
 
 void order_restorer::doubt_next_attempt(const orders::errand& task, const base::moment& at) {
   const auto valid_until_ms = core_.context.exchange.ms(at + core_.context.config.gate.valid_for);
-  const auto planned =
-      core_.apply(orders::command::place_again{task.intent, base::to_unix_ms(at.wall), valid_until_ms});
+  const auto planned = core_.apply(
+      orders::command::place_again{task.intent, orders::checked_ms(core_.context.exchange, at), valid_until_ms});
   if (planned.changed)
     writer_.doubt(planned.label, "an earlier owner may have placed this stop after an edit");
   else if (!planned.refusal.empty())
@@ -205,9 +207,9 @@ void order_restorer::place_again(orders::errand task, const base::moment& at) {
   const bool is_announced =
       replaced && may_leave_unlogged(core_, lost) && core_.context.orders->records().is_synced(replaced.mapped());
   const auto overdue_ms = core_.overdue_ms(lost != nullptr && lost->trigger());
-  const auto taken =
-      core_.apply(orders::command::place_again{intent, base::to_unix_ms(at.wall), core_.valid_until_ms(at) + overdue_ms,
-                                               cleared.evidence, keeps_label(core_, lost)});
+  const auto taken = core_.apply(orders::command::place_again{intent, orders::checked_ms(core_.context.exchange, at),
+                                                              core_.valid_until_ms(at) + overdue_ms, cleared.evidence,
+                                                              keeps_label(core_, lost)});
   cleared = {};
   if (!taken.refusal.empty())
     writer_.give_up(intent, taken.refusal);

@@ -1,5 +1,6 @@
 #include "actors/session/gate/reconciler.hpp"
 
+#include "actors/orders/checked_time.hpp"
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/marker.hpp"
 #include "actors/orders/order_names.hpp"
@@ -36,7 +37,7 @@ bool may_prove_wrongly(const gate_core& core) {
 
 /// Whether a recent order was taken for one that never arrived, by this gate or an earlier one on any node.
 bool has_recent_absence(const gate_core& core) {
-  const auto since_ms = base::to_unix_ms(core.now().wall - absence_watched_for);
+  const auto since_ms = orders::checked_ms(core.context.exchange, core.now() + -absence_watched_for);
   const auto was_absent = [since_ms](const orders::intent& one) {
     return std::ranges::any_of(one.attempts, [since_ms](const orders::attempt& each) {
       return each.planned_ms >= since_ms &&
