@@ -18,6 +18,7 @@ cafnode_module(gateway PRECOMPILED node
     market/exchange_connection.hpp market/exchange_dialer.hpp market/feed_item.hpp market/feed_publisher.hpp
     market/handover.hpp market/overlap_filter.hpp market/read_queue.hpp market/silence_watch.hpp market/source_spec.hpp
     market/exchange_route.hpp market/feed_clock.hpp market/feed_watch.hpp market/topic_health.hpp
+    market/market_clock.hpp
     backlog_table.hpp early_orders.hpp native/status_reader.hpp refused_logins.hpp status_board.hpp wait_table.hpp
     native/rpc_responder.hpp rpc/json_buffer.hpp rpc/plain_request.hpp
     account_reads.hpp account_views.hpp market/polled_topics.hpp
@@ -35,6 +36,7 @@ cafnode_module(gateway PRECOMPILED node
     market/exchange_connection.cpp market/exchange_dialer.cpp market/feed_item.cpp market/feed_publisher.cpp
     market/handover.cpp market/overlap_filter.cpp market/read_queue.cpp market/exchange_route.cpp
     market/feed_clock.cpp market/polled_topics.cpp native/rpc_responder.cpp rpc/plain_request.cpp account_reads.cpp
+    market/market_clock.cpp
     account_views.cpp native/account_methods.cpp native/api_version.cpp native/history_methods.cpp
     backlog_table.cpp early_orders.cpp refused_logins.cpp status_board.cpp wait_table.cpp
     "${CMAKE_CURRENT_BINARY_DIR}/openrpc_document.cpp"

@@ -10,16 +10,24 @@ namespace {
 
 constexpr std::size_t relay_token_bytes = 24;
 
+event_loop market_loop_of(const gateway_inputs& inputs) {
+  auto loop = inputs.loop;
+  if (inputs.market_clock)
+    loop.clock = inputs.market_clock.get();
+  return loop;
+}
+
 } // namespace
 
 gateway_context::gateway_context(gateway_inputs given, relay_finder find_relay)
     : inputs{std::move(given)},
       loop{inputs.loop},
+      market_loop{market_loop_of(inputs)},
       risk{inputs.strategies->board()},
       hub{std::make_shared<control::subscription_hub>(loop.post, topic_table::topics_max)},
       relay_token{loop.random_hex(relay_token_bytes)},
       names{inputs.names},
-      market{loop,
+      market{market_loop,
              names,
              risk->marks(),
              inputs.config.raw_market_data,

@@ -48,7 +48,8 @@ struct gateway_inputs {
   std::function<void(observe::event)> publish{}; // of refused logins and of leverage; may be empty
   /// Shared by all incarnations, or a restart would end these sessions and cancel their orders.
   std::shared_ptr<sessions_by_key> kept_sessions = std::make_shared<sessions_by_key>();
-  std::shared_ptr<history::service> history{}; // null: the node keeps none
+  std::shared_ptr<history::service> history{};              // null: the node keeps none
+  std::shared_ptr<const base::clock_source> market_clock{}; // set by the gateway_service
 };
 
 /// An order, an edit or a cancel of the native API, until its response.
@@ -90,6 +91,7 @@ struct gateway_context {
 
   const gateway_inputs inputs;
   const event_loop& loop;
+  const event_loop market_loop; // the same, with the market's clock
   const std::shared_ptr<risk::risk_board> risk;
   const std::shared_ptr<control::subscription_hub> hub;
   const std::string relay_token; // with which other nodes ask for market data

@@ -1,9 +1,12 @@
 #include "gateway/gateway_service.hpp"
 
+#include "actors/risk/account_board.hpp"
 #include "gateway/gateway.hpp"
 #include "gateway/market/connection_registry.hpp"
+#include "gateway/market/market_clock.hpp"
 #include "runtime/net/http_error.hpp"
 #include "runtime/process/spawn.hpp"
+#include "trading/strategy_service.hpp"
 
 #include <list>
 
@@ -77,6 +80,10 @@ private:
 
 gateway_service::gateway_service(gateway_inputs inputs) : inputs_{std::make_unique<gateway_inputs>(std::move(inputs))} {
   inputs_->loop.connections = std::make_shared<connection_registry>();
+  inputs_->market_clock =
+      std::make_shared<market_clock>(*inputs_->loop.clock, [risk = inputs_->strategies->board()](base::moment now) {
+        return risk->accounts().confirmed_ms(now);
+      });
 }
 
 gateway_service::~gateway_service() = default;
