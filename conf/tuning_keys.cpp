@@ -17,9 +17,11 @@ constexpr std::array tuning_keys{
     key{scope::node, "node.io_spin_for", value_form::duration, 1, 60'000, apply_effect::restart_node,
         pushed_by::operate, false, [](const scopes& o) -> field { return &o.node->io_spin_for; },
         "A spinning thread sleeps after this long without a message or a timer."},
-    key{scope::node, "history.keep_days", value_form::integer, 1, 3'660, apply_effect::live, pushed_by::operate, false,
+    key{scope::node, "history.keep_days", value_form::integer, 0, 3'660, apply_effect::live, pushed_by::operate, false,
         [](const scopes& o) -> field { return &o.node->history_keep_days; },
-        "The history keeps today and so many days before it, in UTC. A lower value deletes older rows at once."},
+        "The history keeps today and so many days before it, in UTC; with 0 it keeps all. A value that would delete "
+        "rows "
+        "at once needs `--force`."},
     key{scope::connection, "pool.predict", value_form::choice, 0, 0, apply_effect::live, pushed_by::operate, false,
         [](const scopes& o) -> field { return &o.connection->pool.predict; },
         "When a trend of this node nears its limit: `advise` reports it, `act` also moves connections and mastership "

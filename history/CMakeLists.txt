@@ -8,7 +8,9 @@ cafnode_module(history_store COLD
 cafnode_module(history COLD
   HEADERS collector.hpp day_profits.hpp gap_filler.hpp recorder.hpp
     mapping_guard.hpp service.hpp
+    disk_room.hpp retention.hpp
   SOURCES collector.cpp day_profits.cpp gap_filler.cpp recorder.cpp
     mapping_guard.cpp service.cpp
+    retention.cpp
   DEPS cafnode::history_store cafnode::orders cafnode::risk
   PRIVATE_DEPS fmt::fmt)

@@ -3,6 +3,7 @@
 #include "actors/orders/trading_thread.hpp"
 #include "actors/risk/account_board.hpp"
 #include "history/day_profits.hpp"
+#include "history/disk_room.hpp"
 #include "history/gaps.hpp"
 #include "history/mapping_guard.hpp"
 
@@ -28,9 +29,18 @@ recorder::recorder(recorder_inputs inputs) : inputs_{std::move(inputs)}, filler_
     sources_.push_back({pools_source, inputs_.pools});
 }
 
-void recorder::keep_days(std::uint32_t days) {
-  if (std::exchange(keep_days_, days) != days)
+void recorder::expire_before(std::int64_t before_ms) {
+  if (std::exchange(expired_before_ms_, before_ms) != before_ms)
     expiry_due_ = {};
+}
+
+base::result<std::int64_t, std::string> recorder::count_before(std::int64_t before_ms) const {
+  if (!store_)
+    return base::failure{summary_.trouble};
+  const auto rows = store_->count_before(before_ms);
+  if (!rows)
+    return base::failure{rows.fault().message};
+  return rows.value();
 }
 
 bool recorder::step(base::moment now) {
@@ -80,8 +90,9 @@ store_result<bool> recorder::try_step(base::moment now) {
   const auto now_ms = base::to_unix_ms(now.wall);
   bool has_more = false;
   // First, since it is what makes room on a full disk.
-  if (keep_days_ != 0 && now.steady >= expiry_due_) {
-    const auto expired = store_->expire((now_ms / day_ms - keep_days_) * day_ms);
+  if (expired_before_ms_ != 0 && now.steady >= expiry_due_ &&
+      (!inputs_.free_bytes || inputs_.free_bytes() >= disk_floor_bytes)) {
+    const auto expired = store_->expire(expired_before_ms_);
     if (const auto done = expired ? summarize(false) : base::failure{expired.fault()}; !done)
       return base::failure{done.fault()};
     has_more = expired.value();
@@ -138,7 +149,7 @@ store_result<stored> recorder::write(const batch& rows) {
     const auto unused = store_->unused_bytes();
     if (!unused)
       return base::failure{unused.fault()};
-    if (free + static_cast<std::uint64_t>(unused.value()) < disk_reserve_bytes)
+    if (free < disk_floor_bytes || free + static_cast<std::uint64_t>(unused.value()) < disk_reserve_bytes)
       return base::failure{store_fault{control::store_errc::full,
                                        fmt::format("the disk of {} has less than {} MiB free, which are left to orders",
                                                    inputs_.folder, disk_reserve_bytes >> 20U),

@@ -49,7 +49,10 @@ public:
 
   explicit recorder(recorder_inputs inputs);
 
-  void keep_days(std::uint32_t days);
+  /// Rows from before that time are to be deleted; 0: none.
+  void expire_before(std::int64_t before_ms);
+  /// How many rows that would be. The fault says why they cannot be counted.
+  [[nodiscard]] base::result<std::int64_t, std::string> count_before(std::int64_t before_ms) const;
 
   /// Writes a few rows, and deletes a few. True: call it again at once.
   bool step(base::moment now);
@@ -94,8 +97,8 @@ private:
   base::backoff backoff_{retries};
   base::time_point retry_due_{};
   base::time_point expiry_due_{};
-  std::uint32_t keep_days_ = 0; // 0: nothing expires
-  file_stamp left_as_{};        // when this thread last used the file
+  std::int64_t expired_before_ms_ = 0;
+  file_stamp left_as_{}; // when this thread last used the file
   summary summary_;
 };
 

@@ -30,11 +30,6 @@ void service::stop() {
     waiting.done(base::failure{std::string{"the node is stopping"}});
 }
 
-void service::keep_days(std::uint32_t days) {
-  const std::lock_guard guard{mutex_};
-  keep_days_ = days;
-}
-
 bool service::read(query wanted, on_page done, std::string key) {
   const std::lock_guard guard{mutex_};
   if (is_stopped_ || queries_.size() >= queries_max ||
@@ -55,7 +50,6 @@ void service::run(const std::stop_token& stop, recorder& file, const peer_access
     std::unique_lock guard{mutex_};
     if (!has_more)
       changed_.wait_for(guard, stop, step_every, [this] { return has_answer_ || !queries_.empty(); });
-    file.keep_days(keep_days_);
     const bool has_answer = std::exchange(has_answer_, false);
     const auto answer = std::exchange(answer_, std::nullopt);
     std::optional<waiting_query> asked;
@@ -65,6 +59,7 @@ void service::run(const std::stop_token& stop, recorder& file, const peer_access
     }
     const auto shown = summary_;
     guard.unlock();
+    file.expire_before(expired_before_(file));
     if (has_answer)
       file.on_answer(answer, clock_.now());
     has_more = file.step(clock_.now());

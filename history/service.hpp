@@ -25,14 +25,14 @@ public:
 
   using on_page = std::function<void(page_result)>;
 
-  /// `clock` outlives it. Queries wait until `start`.
-  service(const base::clock_source& clock, std::uint32_t keep_days) : clock_{clock}, keep_days_{keep_days} {}
+  /// `clock` outlives its thread. Before each step that thread asks `expired_before` for the time before which rows are
+  /// deleted. Queries wait until `start`.
+  service(const base::clock_source& clock, std::function<std::int64_t(const recorder&)> expired_before)
+      : clock_{clock}, expired_before_{std::move(expired_before)} {}
 
   void start(recorder_inputs inputs, peer_access peers);
   /// Fails the queries that wait. Afterwards nothing that `start` was given is used any more.
   void stop();
-
-  void keep_days(std::uint32_t days);
 
   /// `done` is called once, on the history's thread. False: too many wait, or it has stopped, and `done` is not called.
   [[nodiscard]] bool read(query wanted, on_page done, std::string key = {});
@@ -51,9 +51,9 @@ private:
   void ask_peer(recorder& file, const peer_access& peers);
 
   const base::clock_source& clock_;
+  std::function<std::int64_t(const recorder&)> expired_before_;
   mutable std::mutex mutex_; // of all below
   std::condition_variable_any changed_;
-  std::uint32_t keep_days_;
   bool is_stopped_ = false;
   std::deque<waiting_query> queries_;
   bool has_answer_ = false;

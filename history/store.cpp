@@ -392,6 +392,13 @@ store_result<std::int64_t> store::first_number(std::string_view source) const {
   return select.number(0);
 }
 
+store_result<std::int64_t> store::count_before(std::int64_t before_ms) const {
+  std::string sum = "select 0";
+  for (const auto kind : {row_kind::fills, row_kind::orders, row_kind::days})
+    sum += fmt::format(" + (select count(*) from {} where place < '{}')", to_string(kind), place_at(before_ms));
+  return file_.ask(sum);
+}
+
 store_result<std::int64_t> store::unused_bytes() const {
   return file_.ask("select freelist_count * page_size from pragma_freelist_count, pragma_page_size");
 }

@@ -31,6 +31,9 @@ public:
   /// Deletes some rows from before that time, and notes them as a gap. True: call it again.
   [[nodiscard]] store_result<bool> expire(std::int64_t before_ms);
 
+  /// The rows that `expire` would delete in all.
+  [[nodiscard]] store_result<std::int64_t> count_before(std::int64_t before_ms) const;
+
   /// With the stored gaps that concern the query.
   [[nodiscard]] store_result<batch> read(const query& wanted) const;
 

@@ -2,10 +2,12 @@
 
 #include "apps/ctl/views.hpp"
 #include "control/generated/received.hpp"
+#include "history/disk_room.hpp"
 
 #include <fmt/format.h>
 
 #include <cerrno>
+#include <sys/statvfs.h>
 #include <system_error>
 #include <unistd.h>
 
@@ -27,6 +29,16 @@ bool write_all(int descriptor, std::string_view bytes) {
 
 ctl_fault cannot_write(const std::string& name) {
   return {exit_code::failed, "failed", "cannot write " + name + ": " + std::generic_category().message(errno), {}};
+}
+
+/// A history can have gigabytes, and the backup may be on the node's own disk.
+bool takes_last_room(int descriptor, std::uint64_t written_bytes) {
+  constexpr std::uint64_t small_backup_bytes = 64 * history::mebibyte;
+
+  struct statvfs disk {};
+
+  return written_bytes > small_backup_bytes && ::fstatvfs(descriptor, &disk) == 0 && disk.f_blocks != 0 &&
+         std::uint64_t{disk.f_bavail} * disk.f_frsize < history::disk_floor_bytes;
 }
 
 } // namespace
@@ -64,6 +76,10 @@ base::result<std::string, ctl_fault> download_backup(const options& chosen, int 
     if (const auto trouble = taken.body().history_trouble(); bytes.empty())
       return is_given(trouble) ? text_of(trouble) : std::string{};
     offset += bytes.size();
+    if (with_history && takes_last_room(descriptor, offset))
+      return base::failure{ctl_fault{exit_code::failed, "failed",
+                                     name + " would fill its disk, which may stop a node's orders",
+                                     "save it on another disk, or with --no-history"}};
   }
 }
 

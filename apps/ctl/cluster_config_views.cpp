@@ -53,6 +53,8 @@ void add_differences(received<api::config_plan> plan, nodes_by_line& lines) {
                       each.effect() == "restart_node" ? ", after a restart" : ""));
   for (const auto& why : plan_reasons(plan))
     add(why);
+  if (const auto obstacle = text_of(plan.deletion().obstacle()); obstacle != "-")
+    add("needs --force: " + obstacle);
 }
 
 std::string differences_text(const std::vector<received<api::config_plan>>& plans, const look& how) {

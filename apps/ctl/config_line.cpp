@@ -18,7 +18,8 @@ void add_config_order(CLI::App& command, line& said) {
                   "Undo the change unless interrupted connections are live within this time; 0: do not wait")
       ->check([](const std::string& text) { return is_zero_span(text) ? "" : check_span(text); })
       ->default_str("30s");
-  command.add_flag("--force", said.config.force, "Go on even if that interrupts connections with orders");
+  command.add_flag("--force", said.config.force,
+                   "Go on even if that interrupts connections with orders, or deletes rows of the history");
 }
 
 CLI::App* add_rollback(CLI::App& config, line& said) {

@@ -226,6 +226,8 @@ std::string config_plan_text(received<api::config_plan> plan, const std::string&
   out += changes_text(plan.node_changes(), "the node, at once:", how);
   out += changes_text(plan.after_restart(), "only after a restart of the node:", how);
   out += overridden_text(plan, how);
+  if (const auto obstacle = text_of(plan.deletion().obstacle()); obstacle != "-")
+    out += wrapped(tinted("needs --force: ", tint::bad, how) + obstacle, 2, how) + "\n";
   out += fmt::format("{} to start, {} to stop, {} to restart, {} changed in place, {} untouched\n",
                      plan.counts().start().get(), plan.counts().stop().get(),
                      plan.counts().restart().get() + plan.counts().replace().get(), plan.counts().change().get(),

@@ -21,7 +21,7 @@ cafnode_module(daemon
           master_part.cpp options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
           alert_sink.cpp gateway_part.cpp rollout_part.cpp egress_events.cpp
           etcd_part.cpp history_part.cpp market_notes.cpp supervisor_check.cpp counter_folder.cpp stored_alarms.cpp
-          ${daemon_sources}
+          ${daemon_sources} housekeeping.cpp
   DEPS cafnode::node cafnode::assembly cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host
        cafnode::net
        cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway

@@ -31,11 +31,11 @@ constexpr std::chrono::milliseconds kill_grace{1500};
 constexpr std::chrono::milliseconds end_grace{1900};
 
 void tell_rule_news(control::telemetry& told, observe::event happened) {
-  const bool needs_person = risk::happened::needs_person(happened.kind);
+  const bool needs_person = risk::happened::needs_person(happened.kind) || risk::happened::is_host_alert(happened.kind);
   if (const auto level = needs_person ? observe::level::error : observe::level::info; observe::channel::enabled(level))
     log.write(level, happened.kind, {observe::kv("subject", happened.subject), observe::kv("cause", happened.cause)});
   told.publish_beside_log(happened);
-  if (risk::happened::is_alert(happened.kind))
+  if (needs_person || risk::happened::is_alert(happened.kind))
     told.alert(std::move(happened));
 }
 
@@ -148,7 +148,14 @@ std::optional<exit_code> running_node::open_records() {
   records_ = std::move(opened).value();
   sight_->look_at(records_);
   recall_alarms(*sight_, *records_);
-  history_.emplace(*sight_, config_, options_.state_folder);
+  history_.emplace(
+      *sight_,
+      housekeeping_inputs{
+          .state_folder = options_.state_folder,
+          .keep_days = config_.history_keep_days,
+          .is_config_final = [is_alone = !is_clustered(),
+                              status = opened_.of_cluster] { return is_alone || status->is_final; },
+          .tell = [told = sight_->told](observe::event happened) { tell_rule_news(*told, std::move(happened)); }});
   return std::nullopt;
 }
 
@@ -174,7 +181,8 @@ bool running_node::assemble() {
                   {},
                   sight_->risk,
                   sight_->egress},
-                 config_outside_of({host_.get(), sight_.get(), &opened_, &options_, config_.name, set_drain, records_}),
+                 config_outside_of({host_.get(), sight_.get(), &opened_, &options_, config_.name, set_drain, records_,
+                                    history_ ? history_->housekeeping() : nullptr}),
                  std::move(start),
                  &host_->aside(),
                  {nodes_, master_, sight_->pools},

@@ -3,6 +3,7 @@
 #include "apps/node/actions.hpp"
 #include "apps/node/alert_sink.hpp"
 #include "apps/node/cluster_settings.hpp"
+#include "apps/node/housekeeping.hpp"
 #include "apps/node/own_machine.hpp"
 #include "apps/node/rehearsal.hpp"
 #include "apps/node/rollout_part.hpp"
@@ -10,7 +11,6 @@
 #include "control/dashboard/dashboard_inputs.hpp"
 #include "control/rollout/document_file.hpp"
 #include "control/telemetry/board_metrics.hpp"
-#include "history/service.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/observe/metric_names.hpp"
 #include "runtime/process/tell.hpp"
@@ -203,8 +203,6 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
     observe::set_log_level(static_cast<observe::level>(wanted.log_level));
     sight->views.dashboard->sites.use(wanted);
     set_drain(wanted.drain_timeout);
-    if (sight->views.history)
-      sight->views.history->keep_days(wanted.history_keep_days);
     if (const auto sink = alerts.lock())
       sink->use(wanted.alerts);
   };
@@ -217,6 +215,10 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
     sight->metrics.gauge_of(observe::metric::config_version).set(static_cast<double>(version));
     sight->metrics.gauge_of(observe::metric::config_drift).set(drifts ? 1 : 0);
   };
+  if (inputs.housekeeping) {
+    outside.plan_deletion = std::bind_front(&housekeeping::plan, inputs.housekeeping);
+    outside.keep_history = std::bind_front(&housekeeping::use, inputs.housekeeping);
+  }
   outside.is_ending = [sight] { return sight->stage->load() == control::node_stage::draining; };
   outside.tell = [sight](const control::config_news& happened) { sight->told->publish(happened); };
   return outside;

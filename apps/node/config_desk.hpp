@@ -18,6 +18,8 @@
 
 namespace cafnode::node {
 
+class housekeeping;
+
 /// The latest control::saved_config. Only the keeper's thread may read the store, and backups have their own thread.
 using config_for_backups = std::atomic<std::shared_ptr<const std::string>>;
 
@@ -44,6 +46,7 @@ struct keeper_inputs {
   std::string node;
   std::function<void(std::chrono::milliseconds)> set_drain; // on the keeper's thread
   std::shared_ptr<orders::order_records> records;
+  std::shared_ptr<node::housekeeping> housekeeping; // null: the node has no history
 };
 
 /// What the keeper of the configuration needs of this machine.

@@ -69,9 +69,12 @@ void log_history_trouble(const std::string& trouble) {
 
 } // namespace
 
-history_part::history_part(node_sight& sight, const conf::node_config& config, const std::string& state_folder)
-    : sight_{sight}, state_folder_{state_folder} {
-  const auto service = std::make_shared<history::service>(*sight.views.clock, config.history_keep_days);
+history_part::history_part(node_sight& sight, housekeeping_inputs inputs)
+    : sight_{sight},
+      state_folder_{inputs.state_folder},
+      housekeeping_{std::make_shared<node::housekeeping>(sight, std::move(inputs))} {
+  const auto service =
+      std::make_shared<history::service>(*housekeeping_, std::bind_front(&node::housekeeping::look, housekeeping_));
   sight.views.history = service;
   sight.metrics.add_reading(observe::metric::history_failing, {},
                             [service] { return service->summarized()->trouble.empty() ? 0.0 : 1.0; });

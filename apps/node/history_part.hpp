@@ -1,6 +1,6 @@
 #pragma once
 
-#include "apps/node/sight.hpp"
+#include "apps/node/housekeeping.hpp"
 #include "control/control_actions.hpp"
 
 namespace cafnode::node {
@@ -9,12 +9,14 @@ namespace cafnode::node {
 class history_part {
 public:
   /// Before the views are copied. `sight` outlives it.
-  history_part(node_sight& sight, const conf::node_config& config, const std::string& state_folder);
+  history_part(node_sight& sight, housekeeping_inputs inputs);
   history_part(const history_part&) = delete;
   history_part& operator=(const history_part&) = delete;
   ~history_part();
 
   void use_cluster(decltype(control::control_actions::ask_node) ask_node) { ask_node_ = std::move(ask_node); }
+
+  [[nodiscard]] const std::shared_ptr<node::housekeeping>& housekeeping() const noexcept { return housekeeping_; }
 
   /// Once the node has joined its cluster and opened its ledgers.
   void start(std::shared_ptr<const orders::order_records> records, std::uint64_t seed);
@@ -22,6 +24,7 @@ public:
 private:
   node_sight& sight_;
   std::string state_folder_;
+  std::shared_ptr<node::housekeeping> housekeeping_;
   decltype(control::control_actions::ask_node) ask_node_;
 };
 

@@ -46,6 +46,12 @@ api::planned_tuning describe_tuning(const planned_tuning& rule) {
   return {.name = rule.name, .supervisors = rule.supervisors, .nearest = rule.nearest};
 }
 
+std::optional<api::planned_deletion> describe_deletion(const planned_deletion& deletion) {
+  if (deletion.obstacle.empty())
+    return std::nullopt;
+  return api::planned_deletion{.rows = deletion.rows, .obstacle = deletion.obstacle};
+}
+
 api::config_version describe_version(const version_entry& entry) {
   return {.version = entry.number,
           .state = to_string(entry.state),
@@ -101,7 +107,8 @@ std::string to_json(const config_plan& plan) {
                                        .overridden = api::list_of(plan.overridden, overridden),
                                        .children = api::list_of(children, describe_child),
                                        .children_left_out = plan.children.size() - children.size(),
-                                       .tunings = api::list_of(plan.tunings, describe_tuning)});
+                                       .tunings = api::list_of(plan.tunings, describe_tuning),
+                                       .deletion = describe_deletion(plan.deletion)});
 }
 
 std::string to_json(const config_status& status) {

@@ -36,6 +36,14 @@ supervisor_profiles supervisors_under(const config_outside& outside, const conf:
   return with_configured(outside.tunings->profiles(), config, region);
 }
 
+/// A value that came into force unasked, as at a start, deletes nothing and stands against no other change. Pushing it
+/// again asks for its deletion.
+bool asks_for_deletion(const config_wish& wish, const config_plan& plan, bool changes_keep_days) {
+  if (wish.limits.catches_up && !wish.limits.force) // a node cannot refuse what the cluster has decided on
+    return false;
+  return changes_keep_days || (!plan.changes() && wish.what != config_question::reread);
+}
+
 } // namespace
 
 struct config_keeper::saved_state {
@@ -279,6 +287,9 @@ base::result<config_keeper::candidate, config_answer> config_keeper::consider(co
   if (!offers)
     return base::failure{not_done(config_outcome::unavailable, offers.fault())};
   found.offers = std::move(offers).value();
+  if (const auto days = found.read.config.history_keep_days;
+      outside_.plan_deletion && asks_for_deletion(wish, found.plan, days != running_.config.history_keep_days))
+    found.plan.deletion = outside_.plan_deletion(days);
   return found;
 }
 

@@ -39,6 +39,10 @@ struct config_outside {
   std::function<std::optional<std::string>(const conf::node_config& wanted)> why_not;
   /// Takes over what of the node itself changes at once: log, drain.
   std::function<void(const conf::node_config& wanted)> use;
+  /// Says what a `history.keep_days` would delete, and takes the value over once its change is committed. Both are
+  /// empty if the node has no history.
+  std::function<planned_deletion(std::uint32_t keep_days)> plan_deletion{};
+  std::function<void(std::uint32_t keep_days, bool is_forced)> keep_history{};
   /// Shows which version runs, and whether the node's file differs from it. Now and then.
   std::function<void(std::uint64_t version, bool drifts)> show;
   std::function<bool()> is_ending;

@@ -85,6 +85,11 @@ std::optional<config_answer> config_keeper::why_not_now(const config_wish& wish,
     return not_done(config_outcome::stale,
                     fmt::format("this plan changes version {}, and version {} runs", wish.index, version_.number),
                     "plan it again");
+  if (const auto& obstacle = found.plan.deletion.obstacle; !obstacle.empty() && !wish.limits.force)
+    return not_done(config_outcome::unavailable, obstacle,
+                    wish.what == config_question::reread
+                        ? "nothing was changed; `cafctl config apply FILE --force` deletes them"
+                        : "nothing was changed; --force deletes them");
   return std::nullopt;
 }
 
@@ -356,6 +361,8 @@ void config_keeper::finish() {
     let_orders_go(ended);
     running_ = std::move(ended.wanted.read);
     text_ = std::move(ended.wanted.text);
+    if (outside_.keep_history) // only now, since no undo brings rows back; an obstacle was passed by force
+      outside_.keep_history(running_.config.history_keep_days, !ended.wanted.plan.deletion.obstacle.empty());
     take_entry(ended.number);
     outside_.depot->forget_unwanted();
     publish(config_step::applied, ended.why, version_.number,

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -84,6 +85,12 @@ struct planned_tuning {
   std::string nearest{}; // if it selects none: the name that was probably meant
 };
 
+/// What a new `history.keep_days` would delete at once.
+struct planned_deletion {
+  std::optional<std::int64_t> rows = 0; // none: they cannot be counted
+  std::string obstacle{};               // why it has to be forced; empty: it has not
+};
+
 /// What a change of the configuration would do to the node that made this plan.
 struct config_plan {
   std::string node;
@@ -100,10 +107,11 @@ struct config_plan {
   std::vector<planned_pool> pools;        // what comes of those; see pool_updater
   bool changes_egress = false;            // proxies, or who uses which
   std::vector<planned_tuning> tunings{};
+  planned_deletion deletion{};
 
   [[nodiscard]] bool changes() const noexcept {
     return !node_changes.empty() || !after_restart.empty() || !children.empty() || !pool_changes.empty() ||
-           list_of_exchanges_changes;
+           list_of_exchanges_changes || !deletion.obstacle.empty();
   }
 
   /// A connection of a pool that is renewed here counts as restarted.

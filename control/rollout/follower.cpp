@@ -65,6 +65,7 @@ void follower::follow(const version& target) {
   failures_ = tried_ == target.number ? failures_ : 0;
   tried_ = target.number;
   is_applying_ = true;
+  given.status->is_final = false;
   applied_document next{target.number, target.text.hash, std::move(*text),
                         given.node,    given.region,     applied_.own_version};
   if (!applied_.hash.empty())
@@ -151,6 +152,8 @@ void follower::show_readiness(const version* target) {
   const bool is_behind = target != nullptr && report_.running != target->number;
   given.status->in_sync = !is_behind && !(report_.differs && target != nullptr);
   given.status->running = report_.running;
+  given.status->is_final = context_.is_current() && !context_.log().is_unreadable() && !is_behind && !is_applying_ &&
+                           !is_rolling(context_.log().state());
   if (context_.is_current()) // else it cannot know of a newer version, and the refusal stands
     given.status->set_refusal(is_behind && report_.failed == target->number
                                   ? fmt::format("this node refuses version {} of the cluster's configuration: {}",

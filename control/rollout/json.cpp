@@ -56,6 +56,8 @@ api::rollout_node describe_node(const member& node, const cluster_state& state) 
 }
 
 std::string obstacle_in(const exact_json::value& plan) {
+  if (auto obstacle = plan["deletion"]["obstacle"].string(); !obstacle.empty())
+    return obstacle;
   for (const auto& pool : plan["pools"].list())
     if (auto obstacle = pool["obstacle"].string(); !obstacle.empty())
       return obstacle;

@@ -33,6 +33,8 @@ public:
   std::atomic<std::uint64_t> running{0};
   std::atomic<bool> in_sync{true};
   std::atomic<bool> differs{false}; // what runs is not the file with the document over it
+  /// The node has read the log, and runs the version that the cluster has decided on, if there is any.
+  std::atomic<bool> is_final{false};
 
   [[nodiscard]] applied_document document() const {
     const std::lock_guard guard{mutex_};

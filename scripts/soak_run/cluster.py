@@ -14,7 +14,7 @@ from typing import Any, Awaitable, Callable, Iterator
 
 import regions
 
-from .plan import CHAIN_DAYS, Broken, CannotRun, Plan
+from .plan import CHAIN_DAYS, KEEP_DAYS, Broken, CannotRun, Plan
 from .record import EXCHANGE
 
 POOL = "quotes"
@@ -136,7 +136,7 @@ def node_configuration(plan: Plan, exchange_port: int) -> dict[str, Any]:
                          "other": {"credits": CREDITS, "per_second": CREDITS}}}
     if plan.busy_host:
         pool["pool"] = {"durability": "direct", "lost_after": "3s"}
-    return {"apiVersion": "caf-node/v1", "kind": "Node", "exchanges": [exchange],
+    return {"apiVersion": "caf-node/v1", "kind": "Node", "exchanges": [exchange], "history": {"keep_days": KEEP_DAYS},
             **({"cluster": {"lease": "1s"}} if plan.busy_host else {})}
 
 

@@ -2,7 +2,7 @@
 import itertools
 from dataclasses import dataclass
 
-KEEP_DAYS = 30  # the default of history.keep_days
+KEEP_DAYS = 30  # the nodes' history.keep_days
 CHAIN_DAYS = 2  # so half of the chain expires each morning
 DAYS_MIN = 4
 DAY_MINUTES_MAX = 360  # a day must be over before its midnight comes by itself

@@ -6,6 +6,7 @@ foreach(part IN ITEMS one_node bad_input fixture_starts cluster_under_flow old_m
 endforeach()
 set_tests_properties(backup_one_node backup_bad_input PROPERTIES LABELS e2e)
 cafnode_script_test(history ${CAFNODE_CLIENT_PYTHON})
+cafnode_script_test(housekeeping ${CAFNODE_CLIENT_PYTHON})
 cafnode_script_test(state_folder ${Python3_EXECUTABLE})
 cafnode_script_test(restore ${CAFNODE_CLIENT_PYTHON} EXTENDED a_cluster_is_restored_halted
   a_restored_cluster_suspends_its_flatten)

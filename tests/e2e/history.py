@@ -124,7 +124,7 @@ async def the_retention_changes_while_the_node_runs(binaries: pathlib.Path) -> N
         with contextlib.closing(sqlite3.connect(history_file(nodes), isolation_level=None)) as file:
             file.execute("update fills set at_ms = at_ms - ?1, place = printf('%019d.o1', at_ms - ?1)", (5 * DAY_MS,))
         expect(len(listed(nodes, "fills --from 2020-01-01")) == 1, "a fill of five days ago is kept")
-        nodes.ctl("config set history.keep_days=3")
+        nodes.ctl("config set history.keep_days=3 --force")
         await eventually("the list says what has expired",
                          lambda: "older than" in nodes.ask(TOKYO, "history", "fills", "--from", "2020-01-01")[1])
 

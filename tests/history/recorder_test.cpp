@@ -1,4 +1,5 @@
 #include "actors/orders/kept_ledger.hpp"
+#include "history/disk_room.hpp"
 #include "history/recorder.hpp"
 #include "history/service.hpp"
 #include "tests/actors/orders/ledger_desk.hpp"
@@ -232,12 +233,26 @@ TEST_CASE("a shorter retention takes effect at once, and keeps whole days") {
   trading.trade(100); // 71 of them before midnight
   recording_node node{trading};
   node.now = node.now + 48h;
-  node.recorder.value().keep_days(2);
+  const auto first_day_ms = test::history_noon_ms / history::day_ms * history::day_ms;
+  node.recorder.value().expire_before(first_day_ms);
   node.run_for(2min);
   CHECK(node.list(row_kind::fills).fills.size() == 100);
-  node.recorder.value().keep_days(1);
+  node.recorder.value().expire_before(first_day_ms + history::day_ms);
   CHECK(node.list(row_kind::fills).fills.size() == 29);
   CHECK(node.list(row_kind::orders).gaps.at(0).reason == gap_reason::expired);
+}
+
+TEST_CASE("on a disk that is nearly full, not even a deletion is written") {
+  trading_ledger trading;
+  trading.trade(3);
+  recording_node node{trading};
+  node.run_for(1s);
+  node.free_bytes = history::disk_floor_bytes - 1;
+  node.recorder.value().expire_before(test::history_noon_ms + history::day_ms);
+  CHECK(node.list(row_kind::fills).fills.size() == 3);
+  node.free_bytes = history::disk_floor_bytes;
+  node.run_for(31s);
+  CHECK(node.list(row_kind::fills).fills.empty());
 }
 
 TEST_CASE("only a bounded number of queries wait, and a stop answers them") {
@@ -246,7 +261,7 @@ TEST_CASE("only a bounded number of queries wait, and a stop answers them") {
   };
 
   const still_clock clock;
-  history::service service{clock, 1};
+  history::service service{clock, [](const history::recorder&) { return std::int64_t{0}; }};
   std::size_t failed = 0;
   const auto count_failure = [&failed](const history::page_result& page) { failed += page ? 0U : 1U; };
   for (std::size_t asked = 0; asked < history::service::queries_of_key_max; ++asked)

@@ -110,6 +110,11 @@ PLANNED_TUNING = Object(
     Field("supervisors", INTEGER, "how many supervisors it selects that run on this node, or can come to it"),
     Field("nearest", TEXT, "if it selects none, the name that was probably meant; else empty"))
 
+PLANNED_DELETION = Object(
+    "planned_deletion", "What a new `history.keep_days` would delete at once. Such a change needs `force`.",
+    Field("rows", OrNull(INTEGER), "rows of the node's history; null if they cannot be counted"),
+    Field("obstacle", TEXT, "the same in words"))
+
 CONFIG_PLAN = Object(
     "config_plan", "What a configuration would change on a node.",
     Field("node", TEXT, "the node that made the plan"),
@@ -124,7 +129,8 @@ CONFIG_PLAN = Object(
     Field("overridden", ListOf(OVERRIDDEN_KEY)),
     Field("children", ListOf(PLANNED_CONNECTION), "the connections that change, by path; at most 1,000"),
     Field("children_left_out", INTEGER, "the connections that `children` has no room for"),
-    optional("tunings", ListOf(PLANNED_TUNING), "absent if the node has release 0.3.0 or an earlier one"))
+    optional("tunings", ListOf(PLANNED_TUNING), "absent if the node has release 0.3.0 or an earlier one"),
+    optional("deletion", PLANNED_DELETION, "absent if the change deletes nothing"))
 
 APPLIED_COUNTS = Object(
     "config_applied_counts", "The numbers of connections that an apply has concerned, by effect.",
@@ -234,7 +240,8 @@ WHO = optional("who", TEXT, "the author, in letters, digits, `_` and `-`; by def
 WHY = optional("why", TEXT, "the reason, for the history")
 INDEX = optional("index", INTEGER, "the plan's `index`, from 1: the change is refused if the version has changed since")
 HASH = optional("hash", TEXT, "the plan's `hash`: the change is refused if the text is another")
-FORCE = optional("force", BOOLEAN, "go ahead even if that cancels or deserts orders, or a pool has an `obstacle`")
+FORCE = optional("force", BOOLEAN, "go ahead even if that cancels or deserts orders, deletes rows of the history, "
+                                   "or a pool has an `obstacle`")
 CLUSTER_FORCE = optional("force", BOOLEAN, "override the [NACKs that allow it](../guides/cluster-config.md#a-rollout)")
 HEALTHY_WITHIN = optional(
     "healthy_within_ms", INTEGER,
