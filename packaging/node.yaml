@@ -6,6 +6,9 @@ kind: Node
 node:
   region: local
 
+# history:
+#   keep_days: 365          # without it, no fill or order is ever deleted
+
 exchanges: []
 # exchanges:
 #   - name: deribit

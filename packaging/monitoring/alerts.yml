@@ -172,6 +172,16 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "The state disk of {{ $labels.member }} is nearly full."}
+      - alert: CafNodeDiskShort
+        expr: caf_node_disk_filling == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "The state disk of {{ $labels.instance }} is short of room."}
+      - alert: CafNodeClockWrong
+        expr: abs(caf_node_clock_ahead_seconds) > 60
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "The clock of {{ $labels.instance }} is over a minute off the exchange's."}
       - alert: CafNodeOutOfFiles
         expr: process_open_fds / process_max_fds > 0.8 and on (job, instance) caf_node_build_info
         for: 5m

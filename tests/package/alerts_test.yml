@@ -246,6 +246,25 @@ tests:
             exp_annotations: {summary: "The state disk of m is nearly full."}
   - interval: 1m
     input_series:
+      - series: caf_node_disk_filling{job="caf-node",instance="a"}
+        values: 0 1x5
+      - series: caf_node_clock_ahead_seconds{job="caf-node",instance="a"}
+        values: 2 -90 -90 -90
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CafNodeDiskShort}
+      - eval_time: 2m
+        alertname: CafNodeDiskShort
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "The state disk of a is short of room."}
+      - {eval_time: 1m, alertname: CafNodeClockWrong}
+      - eval_time: 2m
+        alertname: CafNodeClockWrong
+        exp_alerts:
+          - exp_labels: {job: caf-node, instance: a, severity: warning}
+            exp_annotations: {summary: "The clock of a is over a minute off the exchange's."}
+  - interval: 1m
+    input_series:
       - series: process_open_fds{job="caf-node",instance="a"}
         values: 10 90x9
       - series: process_max_fds{job="caf-node",instance="a"}

@@ -81,7 +81,9 @@ def check_backup_service(prefix, work):
     save, prune, save_history = map(shlex.split, re.findall(r"^ExecStart=(.*)", unit, re.M))
     backups = work / "backups"
     backups.mkdir()
-    for name, days in (("auto-old.backup", 8), ("auto-recent.backup", 6), ("mine.backup", 8)):
+    # After a jump of the clock all seem old. With the one that is saved here, these are a week's hourly backups.
+    newest = [f"auto-recent-{hour:03}.backup" for hour in range(7 * 24 - 1)]
+    for name, days in (("auto-old.backup", 61), *((name, 60) for name in newest), ("mine.backup", 62)):
         (backups / name).touch()
         os.utime(backups / name, (time.time() - days * 86400,) * 2)
     environment = {"PATH": os.environ["PATH"], "STATE_DIRECTORY": str(backups), "CAF_ADDR": str(work / "node.sock"),
@@ -100,7 +102,7 @@ def check_backup_service(prefix, work):
             node.terminate()
     run(*prune, env=environment)
     saved, *others = sorted(os.listdir(backups))
-    expect(others == ["auto-recent.backup", "history.backup", "mine.backup"],
+    expect(others == [*newest, "history.backup", "mine.backup"],
            f"the unit has kept {saved} and {others}")
     run(prefix / "bin/cafctl", "backup", "inspect", backups / saved)
 
