@@ -94,7 +94,8 @@ enum class account_event : std::uint8_t {
   person_trades,
   liquidation,
   loss,
-  loss_without_prices
+  loss_without_prices,
+  wrong_clock
 };
 
 /// What happens to an account, in this order. A node is lost at each event.

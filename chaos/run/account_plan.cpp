@@ -34,6 +34,8 @@ run_plan draw_account_plan(std::uint64_t seed, conf::venue venue) {
     account.events.push_back(has_others && chance.chance(2, 3) ? person_trades
                              : chance.chance(1, 4)             ? liquidation
                                                                : key_trades);
+  if (stream(seed, "wrong clock plan").chance(2, 3))
+    account.events.push_back(wrong_clock);
   account.events.push_back(chance.chance(1, 2) ? loss : loss_without_prices);
   return plan;
 }

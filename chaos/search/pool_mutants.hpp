@@ -342,6 +342,8 @@ inline constexpr std::array account_mutants{
                    "profit_wrong"},
     driver::mutant{"day_begins_at_next_price", "actors/risk/profit_rules.cpp",
                    "forgives what is lost in an outage over midnight", "day_wrong"},
+    driver::mutant{"host_clock_trusted", "actors/risk/confirmed_time.cpp",
+                   "lets the trading day go by the host's clock", "day_by_wrong_clock"},
     driver::mutant{"loss_gap_ignored", "actors/risk/order_check.cpp",
                    "lets a key add risk while its loss limit lacks a price", "risk_beyond_loss"},
 };

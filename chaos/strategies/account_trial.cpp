@@ -113,6 +113,8 @@ private:
     case account_event::loss:
     case account_event::loss_without_prices:
       return lose(event == account_event::loss);
+    case account_event::wrong_clock:
+      return set_clocks_wrong();
     }
   }
 
@@ -147,6 +149,34 @@ private:
     pass(2s);
     const auto ended = world::beginning.wall + plan_.world.time_of_day + 1us * world_.age_us();
     delivery_ = {future_, books_of(future_).mark, base::to_unix_ms(ended)};
+  }
+
+  /// Nodes may also start with the wrong clock, and a key trades meanwhile.
+  void set_clocks_wrong() {
+    auto chance = stream(plan_.seed, "wrong clock");
+    const std::chrono::days error{chance.between(1, 60) * (chance.chance(1, 2) ? 1 : -1)};
+    const bool hits_all = chance.chance(1, 2);
+    const auto chosen = chance.next() % world_.computers().size();
+    std::vector<computer*> wrong;
+    for (std::size_t place = 0; place < world_.computers().size(); ++place)
+      if (hits_all || place == chosen)
+        wrong.push_back(&*world_.computers()[place]);
+    ++found_.teeth[error.count() > 0 ? "clock_days_ahead" : "clock_days_behind"];
+    found_.teeth["all_clocks_wrong"] += hits_all ? 1 : 0;
+    for (auto* host : wrong) {
+      hooks_.note(fmt::format("CLOCK of {} is {} days ahead", host->name(), error.count()));
+      host->clock().step(error);
+    }
+    pass(3s);
+    check_days();
+    with_fault([&] { trade("first", account_lot); });
+    if (found_.violations.empty())
+      check_at_rest();
+    check_clock_alerts(wrong);
+    check_days();
+    for (auto* host : wrong)
+      host->clock().step(-error);
+    check_clock_alerts({});
   }
 
   /// The limit is 1 % of the position, and the price falls by 5 %.
@@ -228,6 +258,29 @@ private:
                                              (right.net - *net_at_midnight_).to_string(), host.name(),
                                              figure_text(view.profit.day)));
     return std::nullopt;
+  }
+
+  void check_days() {
+    const auto now_ms = base::to_unix_ms(world::beginning.wall + plan_.world.time_of_day + 1us * world_.age_us());
+    for (const auto& host : world_.computers()) {
+      if (host->node() == nullptr || !found_.violations.empty())
+        continue;
+      const auto day = host->node()->strategies().board()->accounts().view().day_start_ms / risk::day_ms;
+      if (day != now_ms / risk::day_ms)
+        blame("day_by_wrong_clock",
+              fmt::format("it is day {}, and {} trades on day {}", now_ms / risk::day_ms, host->name(), day));
+    }
+  }
+
+  void check_clock_alerts(const std::vector<computer*>& wrong) {
+    const auto is_right = [&wrong](const auto& host) {
+      const auto is_of_clock = [](const std::string& alert) { return alert.starts_with("the clock of"); };
+      return host->node() != nullptr && std::ranges::any_of(host->node()->strategies().board()->alerts(),
+                                                            is_of_clock) == (std::ranges::count(wrong, &*host) != 0);
+    };
+    if (found_.violations.empty() &&
+        !pass_until(15s, [&] { return std::ranges::all_of(world_.computers(), is_right); }))
+      blame("wrong_clock_untold", fmt::format("{} clocks are wrong, and the nodes' alerts differ", wrong.size()));
   }
 
   void check_at_rest() {
