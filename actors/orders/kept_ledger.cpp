@@ -2,6 +2,7 @@
 
 #include "actors/old_formats/orders.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/orders/transfers.hpp"
 #include "runtime/base/deferred_work.hpp"
 
 #include <utility>
@@ -27,6 +28,18 @@ bool is_of_another(const command::any& what, const kept_ledger& here, order_reco
     if (const auto one = each.get() == &here ? std::nullopt : each->find(label))
       return trade != nullptr || may_live(*one) || is_over(report->report.state);
   return false;
+}
+
+/// Call it before the ledger drops the instrument.
+void expire_positions(order_records& records, const kept_ledger& holder, const std::string& instrument) {
+  auto& positions = records.positions();
+  const auto pool = positions.pool_of(holder.connection());
+  position_shares before;
+  position_shares after;
+  add_shares(before, positions, pool, instrument);
+  positions.expire(holder.connection(), holder.book(), instrument);
+  add_shares(after, positions, pool, instrument);
+  add_transfers(records, before, std::move(after), {.cause = "expiry", .occasion = holder.name()});
 }
 
 } // namespace
@@ -65,7 +78,7 @@ applied kept_ledger::apply_and_write(const command::any& what, bool defers_event
   expect_trading_thread();
   publish_placed();
   if (const auto* expired = std::get_if<command::expired>(&what))
-    records_->positions().expire(connection_, book_, expired->instrument);
+    expire_positions(*records_, *this, expired->instrument);
   auto done = book_.apply(what);
   if (!done.changed)
     return done;

@@ -1,5 +1,7 @@
 #include "actors/orders/ledger_pools.hpp"
 
+#include "actors/orders/transfers.hpp"
+
 namespace cafnode::orders {
 
 namespace {
@@ -41,9 +43,11 @@ void separate_other_accounts(order_records& records, std::string_view connection
   }
   if (!has_changed)
     return;
+  const auto before = all_shares(records.positions());
   auto transfers = transfers_in(records.positions());
   records.positions() = records.recount_positions();
   records.positions().set_transfers(std::move(transfers));
+  add_transfers(records, before, all_shares(records.positions()), {.cause = "moved"});
 }
 
 } // namespace cafnode::orders

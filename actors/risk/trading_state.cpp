@@ -3,6 +3,7 @@
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/risk/position_rules.hpp"
+#include "actors/risk/unlogged_fills.hpp"
 
 #include <fmt/format.h>
 
@@ -45,6 +46,47 @@ std::set<std::string> instruments_in(const command::outside_changed& what) {
   for (const auto& reading : what.readings)
     instruments.insert(reading.instrument);
   return instruments;
+}
+
+/// The shares that the command can change.
+orders::position_shares shares_at_stake(const position_table& positions, const command::any& what) {
+  const auto* set = std::get_if<command::set_position>(&what);
+  const auto* moved = std::get_if<command::position_moved>(&what);
+  const auto instrument = set != nullptr ? set->instrument : moved != nullptr ? moved->instrument : std::string{};
+  orders::position_shares shares;
+  if (!std::holds_alternative<command::outside_changed>(what)) // it changes only doubts
+    for (const auto& pool : pools_of_position(what))
+      orders::add_shares(shares, positions, pool, instrument);
+  return shares;
+}
+
+std::string_view transfer_word(position_cause cause) noexcept {
+  if (cause == position_cause::liquidation || cause == position_cause::deleveraging)
+    return to_string(cause);
+  return cause == position_cause::expiry || cause == position_cause::settlement ? "expiry" : "outside";
+}
+
+/// What the transfers of one command have in common.
+orders::transfer transfer_pattern(const command::any& what) {
+  orders::transfer pattern;
+  if (const auto* set = std::get_if<command::set_position>(&what))
+    pattern = {.at_ms = set->at_ms, .cause = "set", .price = set->price.value_or(base::numeric{})};
+  else if (const auto* replaced = std::get_if<command::pool_replaced>(&what))
+    pattern = {.at_ms = replaced->at_ms, .cause = "moved", .reference = replaced->from + " to " + replaced->to};
+  else if (const auto* moved = std::get_if<command::position_moved>(&what))
+    pattern = {.at_ms = moved->at_ms,
+               .cause = std::string{transfer_word(moved->cause)},
+               .price = moved->price,
+               .reference = moved->cause == position_cause::expiry ? std::string{} : moved->id};
+  return pattern;
+}
+
+/// Takes what only the history needs of a move, before the rules know that move.
+void note_move(orders::order_records& records, const rule_book& rules, const command::position_moved& moved) {
+  if (moved.cause == position_cause::expiry) // a ledger has just dropped the instrument
+    orders::date_transfers(records, moved.at_ms);
+  if (auto fill = unlogged_fill_in(moved); fill && !rules.positions().knows(moved))
+    orders::add_transfer(records, std::move(*fill));
 }
 
 } // namespace
@@ -94,11 +136,17 @@ rule_result trading_state::apply(command::any what, const std::string& sender, b
     return {};
   }
   add_holdings(what);
+  if (const auto* moved = std::get_if<command::position_moved>(&what))
+    note_move(records_, rules_, *moved);
   const auto last_position = rules_.positions().last();
   auto result = rules_.apply(what, sender, has_conditions);
   const bool has_moved_pool = std::holds_alternative<command::pool_replaced>(what) && result.refusal.empty();
   if (rules_.positions().last() != last_position || has_moved_pool) {
+    const auto before = shares_at_stake(records_.positions(), what);
     set_transfers(records_.positions(), rules_);
+    auto pattern = transfer_pattern(what);
+    pattern.occasion = fmt::format("{} {}", pattern.at_ms, rules_.positions().last());
+    orders::add_transfers(records_, before, shares_at_stake(records_.positions(), what), std::move(pattern));
     book_profits(what, result);
   }
   if (const auto& stream = records_.stream(); stream && std::holds_alternative<command::create_key>(what))

@@ -36,6 +36,7 @@ struct saved_pools {
   by_name<std::vector<std::string>> ledgers{}; // the items of each connection's snapshot
   orders::saved_stream stream{};
   base::unknown_fields unknown{};
+  std::vector<std::string> transfers{};
 };
 
 /// The claims, oldest first.
@@ -191,7 +192,7 @@ void fields(Archive& all, pool_tables& of) {
 
 template<class Archive>
 void fields(Archive& all, saved_pools& of) {
-  all(of.unknown, of.tables, of.fills, of.last_fill, of.ledgers, of.stream);
+  all(of.unknown, of.tables, of.fills, of.last_fill, of.ledgers, of.stream, of.transfers);
 }
 
 } // namespace cafnode::pool

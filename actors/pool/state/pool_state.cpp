@@ -3,6 +3,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/order_stream.hpp"
+#include "actors/orders/transfers.hpp"
 #include "actors/pool/state/forecast_events.hpp"
 #include "actors/pool/state/hedge_book.hpp"
 #include "actors/pool/state/reserve_book.hpp"
@@ -76,8 +77,11 @@ pool_news pool_state::apply(const batch& what) {
 
 /// Not if a node of a lower level has enrolled since the master decided.
 void pool_state::raise_level(const batch& what) {
-  if (what.level > is_.agreed_level && what.level <= is_.level_to_agree({}))
-    is_.agreed_level = what.level;
+  if (what.level <= is_.agreed_level || what.level > is_.level_to_agree({}))
+    return;
+  if (is_.agreed_level == 0) // a checkpoint of format 6 has no transfers, so the nodes may remember different ones
+    orders::restore_transfers(*shelf_->records, {});
+  is_.agreed_level = what.level;
 }
 
 /// Only read-only keys see orders without a key, so a cluster that never had one does not pay for their events.

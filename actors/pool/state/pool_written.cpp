@@ -1,5 +1,6 @@
 // How batches and checkpoints are written down. Fields are appended, never moved: see envelope.hpp.
 #include "actors/old_formats/pool.hpp"
+#include "actors/orders/transfers.hpp"
 #include "actors/pool/state/pool_fields.hpp"
 #include "actors/pool/state/pool_state.hpp"
 #include "actors/risk/trading_state.hpp"
@@ -257,6 +258,8 @@ std::string pool_state::checkpoint() const {
                     {},
                     stream()->saved(),
                     unknown_};
+  if (is_.agreed_level != 0)
+    saved.transfers = orders::saved_transfers(*shelf_->records);
   for (const auto& [name, kept] : shelf_->ledgers)
     kept.book().write([&items = saved.ledgers[name]](std::string_view item) { items.emplace_back(item); });
   // Format 6 cannot hold a position beyond its range. No older node has survived the entry that made it.
@@ -288,6 +291,7 @@ std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
     made.shelve(name, std::move(book));
   }
   risk::set_transfers(made.shelf_->records->positions(), made.is_.rules);
+  orders::restore_transfers(*made.shelf_->records, saved.transfers);
   made.stream()->restore(std::move(saved.stream));
   made.unknown_ = std::move(saved.unknown);
   return made;

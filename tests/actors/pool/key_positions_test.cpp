@@ -1,4 +1,5 @@
 // The position of a key in each pool: its limit, fees, liquidations and corrections.
+#include "actors/orders/transfers.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "tests/actors/pool/strategy_rig.hpp"
 
@@ -108,6 +109,10 @@ TEST_CASE_FIXTURE(two_pool_rig, "a pool takes over another's positions once, wit
   restart_from_checkpoint();
   CHECK((shown("q").is_zero() && state.position_of("q", "BTC").is_zero()));
   CHECK((shown("h") == whole(100) && state.position_of("h", "BTC") == whole(100)));
+  const auto transfers = orders::transfers_after(*state.records(), 0, 10);
+  REQUIRE(transfers.size() == 2);
+  CHECK((transfers[0].holder == orders::share_holder{"h", "maker", "BTC"} && transfers[0].change == whole(100)));
+  CHECK((transfers[1].holder == orders::share_holder{"q", "maker", "BTC"} && transfers[1].change == whole(-100)));
   CHECK(state.tables().pools.at("q").profits.rows.empty());
   CHECK(state.tables().pools.at("h").profits.rows.at({"BTC", "maker"}).total.size == whole(100));
   CHECK(place("h-1", "more", 100) == (is_liquidated ? "halted" : "limit_position"));
