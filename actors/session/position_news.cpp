@@ -8,6 +8,7 @@
 #include "actors/risk/outside_rules.hpp"
 #include "actors/risk/position_rules.hpp"
 #include "actors/risk/risk_board.hpp"
+#include "actors/risk/unlogged_fills.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
@@ -219,7 +220,19 @@ void report_forced_trade(const session_context& context, const venues::fill_repo
                    .step = step.value_or(base::numeric{})});
 }
 
+void report_unlogged_fill(const session_context& context, const venues::fill_report& trade) {
+  const auto& board = context.outside.risk;
+  if (!board || !orders::is_closing_label(trade.label) ||
+      (trade.lacks & (venues::field_amount | venues::field_side)) != 0)
+    return;
+  auto move = risk::move_for_unlogged_fill(context.config.account, trade);
+  const auto is_same = [&move](const position_moved& waiting) { return waiting.id == move.id; };
+  if (!board->rules()->positions().knows(move) && std::ranges::none_of(board->position_reports(), is_same))
+    board->report_position(std::move(move));
+}
+
 void report_foreign_trade(const session_context& context, const venues::fill_report& trade) {
+  report_unlogged_fill(context, trade);
   if (trade.forced != venues::forced_by::none || (trade.lacks & (venues::field_amount | venues::field_side)) != 0 ||
       trade.is_of_other_position || context.orders->book().labels().read(trade.label) ||
       CAFNODE_MUTANT(foreign_trade_unreported))

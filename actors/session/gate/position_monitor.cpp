@@ -158,8 +158,10 @@ bool position_monitor::take(const order_news& news) {
     all.has_ended = ended(core_.context.outside, all.at_ms, core_.now(), held_since_);
     take_listing(all);
   } else if (trades != nullptr) {
-    for (const auto& each : trades->fills)
+    for (const auto& each : trades->fills) {
       report_forced_trade(core_.context, each, core_.now());
+      report_unlogged_fill(core_.context, each);
+    }
     if (const auto found = shared.traded(key_of(core_), *trades, core_.now().steady))
       publish(*found);
     learn_found_trades();
