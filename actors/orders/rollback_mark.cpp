@@ -17,6 +17,7 @@ namespace cafnode::orders {
 namespace {
 
 constexpr std::string_view unconfirmed_note = "unconfirmed";
+constexpr std::string_view lost_journal_note = "follows a lost journal";
 
 /// The id and the generation of the counter that follows the journal, or one of the next two. A journal without this
 /// note is new, or from a release that kept no counter.
@@ -123,6 +124,10 @@ std::int64_t unconfirmed_ms(const order_records& records) {
   return time_in(records.note(unconfirmed_note));
 }
 
+bool follows_lost_journal(const order_records& records) {
+  return !records.note(lost_journal_note).empty();
+}
+
 void mark_rollback(order_records& records) {
   auto until_ms = std::max<std::int64_t>(1, rolled_back_ms(records));
   for (const auto& each : records.opened())
@@ -148,6 +153,8 @@ std::string check_against_counter(ledger_archive& found, store::journal& journal
   const auto counted = counter != nullptr ? counter->found() : store::counter_value{};
   const auto age = counter != nullptr ? age_of(note, journal.synced(), counted) : journal_age::unconfirmed;
   const auto generation = generation_in(note, counted);
+  if (note.empty() && counted.generation != 0)
+    to.write(ledger_archive::note(lost_journal_note, "1"));
   std::string news;
   if (age == journal_age::put_back) {
     mark_put_back(to, counted.generation - std::min(*generation, counted.generation) + 1, now_ms);

@@ -25,6 +25,9 @@ struct rollback_gap;
 /// Set when the node notices a copy, until the rules have the halt for it. It has the time of `rolled_back_ms`.
 inline constexpr std::string_view noticed_copy_note = "noticed copy";
 
+/// Whether the journal began empty beside a counter that had followed another journal.
+[[nodiscard]] bool follows_lost_journal(const order_records& records);
+
 /// Notes that all orders which are not settled are from before a rollback.
 void mark_rollback(order_records& records);
 
