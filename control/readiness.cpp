@@ -66,7 +66,10 @@ readiness readiness_of(const node_views& views, std::string_view only) {
 
 std::string history_trouble(const node_views& views) {
   const auto summary = views.history ? views.history->summarized() : nullptr;
-  return summary && !summary->trouble.empty() ? "the history cannot be written: " + summary->trouble : "";
+  if (!summary || summary->trouble.empty())
+    return summary ? summary->open_reader : "";
+  return "the history cannot be written: " + summary->trouble +
+         (summary->open_reader.empty() ? "" : "; " + summary->open_reader);
 }
 
 } // namespace cafnode::control

@@ -1,5 +1,6 @@
 #include "history/backup_pages.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace cafnode::history {
@@ -10,22 +11,26 @@ std::optional<query> backup_pages::next_query() const {
 
 batch backup_pages::take(batch page) {
   auto cursors = std::exchange(page.cursors, {});
-  if (wanted_.kind == row_kind::fills && wanted_.after.empty())
+  auto spans = std::exchange(page.spans, {});
+  if (wanted_.kind == row_kind::fills && wanted_.after.empty()) {
     last_.cursors = std::move(cursors);
+    last_.spans = std::move(spans);
+  }
   for (auto& missing : std::exchange(page.gaps, {}))
-    if (wanted_.after.empty() && missing.reason != gap_reason::pending)
+    if (wanted_.after.empty() && missing.reason == gap_reason::expired)
       last_.gaps.push_back(std::move(missing));
   wanted_.after = page.next;
   if (!page.next.empty())
     return page;
-  if (wanted_.kind != row_kind::days) {
-    wanted_.kind = wanted_.kind == row_kind::fills ? row_kind::orders : row_kind::days;
+  if (wanted_.kind != row_kinds.back()) {
+    wanted_.kind = *std::next(std::ranges::find(row_kinds, wanted_.kind));
     page.next = to_string(wanted_.kind);
     return page;
   }
   is_over_ = true;
   page.gaps = std::move(last_.gaps);
   page.cursors = std::move(last_.cursors);
+  page.spans = std::move(last_.spans);
   return page;
 }
 
@@ -34,6 +39,8 @@ void drop_own_rows(batch& item) {
   std::erase_if(item.fills, is_own);
   std::erase_if(item.orders, is_own);
   std::erase_if(item.days, is_own);
+  std::erase_if(item.changes, is_own);
+  std::erase_if(item.spans, is_own);
   std::erase_if(item.gaps, is_own);
   std::erase_if(item.cursors, is_own);
 }

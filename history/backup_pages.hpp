@@ -4,7 +4,7 @@
 
 namespace cafnode::history {
 
-/// Walks through a history that is being written, and makes the items of a backup. The last item has the gaps and
+/// Walks through a history that is being written, and makes the items of a backup. The last item has the spans and
 /// cursors as they were before any row was read, so a restored node collects or asks for what the backup lacks. Pure.
 class backup_pages {
 public:

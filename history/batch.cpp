@@ -1,5 +1,6 @@
 #include "history/batch.hpp"
 
+#include "history/gaps.hpp"
 #include "runtime/base/record_codec.hpp"
 
 #include <fmt/format.h>
@@ -17,10 +18,38 @@ namespace {
 
 constexpr std::size_t time_digits = 19; // of the largest 64-bit number
 
+/// FNV-1a, which is the same on every node.
+std::string hash_digits(std::string_view text) {
+  std::uint64_t hash = 14'695'981'039'346'656'037U;
+  for (const char letter : text)
+    hash = (hash ^ static_cast<unsigned char>(letter)) * 1'099'511'628'211U;
+  return fmt::format("{:016x}", hash);
+}
+
+struct format_1_gap {
+  gap span;
+  std::int64_t first_number = 0;
+  std::int64_t last_number = 0;
+};
+
+template<class Archive>
+void fields(Archive& all, format_1_gap& of) {
+  all(of.span, of.first_number, of.last_number);
+}
+
+void read_format_1(base::record_reader& from, batch& rows) {
+  std::vector<format_1_gap> gaps;
+  from(rows.fills, rows.orders, rows.days, rows.points, gaps, rows.cursors, rows.next);
+  for (auto& stored : gaps)
+    rows.gaps.push_back(std::move(stored.span));
+  rows.spans = spans_of_format_1(rows.cursors, rows.gaps);
+}
+
 } // namespace
 
 std::string_view to_string(row_kind kind) noexcept {
-  return kind == row_kind::fills ? fill_row::table : kind == row_kind::orders ? order_row::table : day_row::table;
+  constexpr std::array names{fill_row::table, order_row::table, day_row::table, change_row::table};
+  return names.at(static_cast<std::size_t>(kind));
 }
 
 std::string place_at(std::int64_t at_ms) {
@@ -28,7 +57,8 @@ std::string place_at(std::int64_t at_ms) {
 }
 
 std::string place_of(const fill_row& fill) {
-  return fmt::format("{}.{:.1}{:012}", place_at(fill.at_ms), fill.source, fill.number);
+  auto place = fmt::format("{}.{:.1}{:012}", place_at(fill.at_ms), fill.source, fill.number);
+  return fill.number != 0 ? place : place + hash_digits(fill.trade_id + ' ' + fill.exchange_order_id);
 }
 
 std::string place_of(const order_row& order) {
@@ -39,6 +69,15 @@ std::string place_of(const day_row& day) {
   return fmt::format("{}.{:.1}.{}.{}.{}", place_at(day.at_ms), day.source, day.key, day.pool, day.instrument);
 }
 
+std::string place_of(const change_row& change) {
+  return fmt::format("{}.{:.1}x{}", place_at(change.at_ms), change.source, change.id);
+}
+
+std::string id_of_change(const change_row& change, std::string_view occasion) {
+  return hash_digits(fmt::format("{} {} {} {} {} {} {} {}", change.source, change.pool, change.key, change.instrument,
+                                 change.cause, change.change, change.reference, occasion));
+}
+
 bool is_place(std::string_view text) noexcept {
   return text.find_first_not_of("0123456789") == time_digits && text[time_digits] == '.';
 }
@@ -46,7 +85,7 @@ bool is_place(std::string_view text) noexcept {
 std::string encode(const batch& rows) {
   std::string bytes;
   base::record_writer{bytes}(format, rows.fills, rows.orders, rows.days, rows.points, rows.gaps, rows.cursors,
-                             rows.next);
+                             rows.next, rows.changes, rows.spans);
   return bytes;
 }
 
@@ -54,10 +93,13 @@ std::optional<batch> decode(std::string_view bytes) {
   base::record_reader from{bytes};
   std::int64_t written_format = 0;
   from(written_format);
-  if (written_format != format)
-    return std::nullopt;
   batch rows;
-  from(rows.fills, rows.orders, rows.days, rows.points, rows.gaps, rows.cursors, rows.next);
+  if (written_format == format)
+    from(rows.fills, rows.orders, rows.days, rows.points, rows.gaps, rows.cursors, rows.next, rows.changes, rows.spans);
+  else if (written_format == 1)
+    read_format_1(from, rows);
+  else
+    return std::nullopt;
   return from.at_end() ? std::optional{std::move(rows)} : std::nullopt;
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_view.hpp"
+#include "actors/orders/transfers.hpp"
 #include "history/gaps.hpp"
 #include "history/store.hpp"
 
@@ -58,6 +59,48 @@ fill_row describe_fill(const source_view& view, const std::string& source, const
     }
   }
   return clipped(std::move(row));
+}
+
+/// A fee in the base coin makes the position differ from the amount that was traded.
+change_row describe_fee(const fill_row& fill, base::numeric fee) {
+  change_row row{fill.at_ms, fill.source,        fill.key,     fill.pool,    fill.instrument,
+                 "fee",      (-fee).to_string(), std::nullopt, fill.trade_id};
+  row.id = id_of_change(row, fill.exchange_order_id);
+  return row;
+}
+
+change_row describe_transfer(const std::string& source, const orders::transfer& transfer, std::int64_t now_ms) {
+  change_row row{.at_ms = transfer.at_ms != 0 ? transfer.at_ms : now_ms,
+                 .source = source,
+                 .key = transfer.holder.key,
+                 .pool = transfer.holder.pool,
+                 .instrument = transfer.holder.instrument,
+                 .cause = transfer.cause,
+                 .change = transfer.change.to_string(),
+                 .price = transfer.price.is_zero() ? std::nullopt : std::optional{transfer.price.to_string()},
+                 .reference = transfer.reference};
+  row.id = id_of_change(row, transfer.occasion);
+  return clipped(std::move(row));
+}
+
+fill_row describe_unlogged_fill(const change_row& change, const orders::transfer& fill) {
+  return clipped(fill_row{.at_ms = change.at_ms,
+                          .source = change.source,
+                          .instrument = change.instrument,
+                          .side = fill.change > base::numeric{} ? "buy" : "sell",
+                          .amount = fill.change.magnitude().to_string(),
+                          .price = fill.price.to_string(),
+                          .fee = fill.fee.to_string(),
+                          .fee_currency = fill.fee_currency,
+                          .exchange_label = fill.label,
+                          .exchange_order_id = fill.order_id,
+                          .trade_id = fill.reference});
+}
+
+/// Each of the two feeds has rows for both tables.
+void add_lost_trades(const std::string& source, const cursor* written, std::int64_t next_ms, batch& into) {
+  for (const auto kind : {row_kind::fills, row_kind::changes})
+    into.gaps.push_back(gap_between(kind, source, written != nullptr ? written->at_ms : 0, next_ms));
 }
 
 order_row describe_order(const source_view& view, const std::string& source, const orders::kept_ledger& ledger,
@@ -121,42 +164,74 @@ std::optional<std::uint64_t> find_place(const orders::ended_shelf& shelf, std::u
 
 } // namespace
 
-bool collector::collect(const source_view& view, const std::vector<cursor>& written, batch& into) {
+collected collector::collect(const source_view& view, const std::vector<cursor>& written, std::int64_t now_ms,
+                             batch& into) {
   if (!view.records)
-    return false;
+    return {};
   if (records_.lock() != view.records) {
     records_ = view.records;
     positions_.clear();
   }
-  const bool has_more_fills = collect_fills(view, find_cursor(written, row_kind::fills, source_), into);
+  const auto fills = collect_fills(view, find_cursor(written, row_kind::fills, source_), into);
+  const auto transfers = collect_transfers(view, find_cursor(written, row_kind::changes, source_), now_ms, into);
   auto budget = rows_max;
   for (const auto& followed : view.ledgers)
     if (budget != 0 && followed.ledger->book().ended().size() != 0)
       collect_orders(view, followed, find_cursor(written, row_kind::orders, source_, followed.ledger->name()), budget,
                      into);
-  return has_more_fills || budget == 0;
+  return {fills.has_more || transfers.has_more || budget == 0, fills.has_diverged || transfers.has_diverged};
 }
 
-bool collector::collect_fills(const source_view& view, const cursor* written, batch& into) const {
+collected collector::collect_fills(const source_view& view, const cursor* written, batch& into) const {
   const auto& records = *view.records;
   const auto last_written = written != nullptr ? written->number : 0;
-  const bool continues = written != nullptr && continues_from(records, *written);
+  const bool continues = last_written != 0 && continues_from(records, *written);
   const auto fills = records.fills_after(continues ? static_cast<std::uint64_t>(last_written) : 0, rows_max);
-  if (fills.empty())
-    return false;
-  const auto first = static_cast<std::int64_t>(fills.front().number);
-  if (!continues && first > last_written + 1 && records.fill_count() >= view.fills_kept) {
-    auto& missing = into.gaps.emplace_back(
-        gap_between(row_kind::fills, source_, written != nullptr ? written->at_ms : 0, fills.front().what.at_ms));
-    missing.first_number = last_written + 1;
-    missing.last_number = first - 1;
+  const auto first = fills.empty() ? 0 : static_cast<std::int64_t>(fills.front().number);
+  const bool has_forgotten = !continues && first > last_written && records.fill_count() >= view.fills_kept;
+  const bool has_diverged = !continues && !has_forgotten && last_written != 0;
+  if (has_forgotten && first > last_written + 1)
+    add_lost_trades(source_, written, fills.front().what.at_ms, into);
+  for (const auto& fill : fills) {
+    const auto& row = into.fills.emplace_back(describe_fill(view, source_, fill));
+    if (fill.what.is_fee_in_base && !fill.what.fee.is_zero())
+      into.changes.push_back(describe_fee(row, fill.what.fee));
   }
-  for (const auto& fill : fills)
-    into.fills.push_back(describe_fill(view, source_, fill));
-  const auto& last = fills.back();
-  into.cursors.push_back(
-      {row_kind::fills, source_, {}, static_cast<std::int64_t>(last.number), mark_of(last), last.what.at_ms});
-  return fills.size() == rows_max;
+  if (!fills.empty())
+    into.cursors.push_back({row_kind::fills,
+                            source_,
+                            {},
+                            static_cast<std::int64_t>(fills.back().number),
+                            mark_of(fills.back()),
+                            fills.back().what.at_ms});
+  else if (has_diverged)
+    into.cursors.push_back({row_kind::fills, source_, {}, 0, {}, written->at_ms});
+  return {fills.size() == rows_max, has_diverged};
+}
+
+collected collector::collect_transfers(const source_view& view, const cursor* written, std::int64_t now_ms,
+                                       batch& into) const {
+  const auto last_written = written != nullptr ? static_cast<std::uint64_t>(written->number) : 0;
+  const auto found = orders::transfers_after(*view.records, last_written - 1, 1);
+  const bool continues = last_written != 0 && !found.empty() && found.front().number == last_written &&
+                         describe_transfer(source_, found.front(), now_ms).id == written->mark;
+  const auto transfers = orders::transfers_after(*view.records, continues ? last_written : 0, rows_max);
+  const auto first = transfers.empty() ? 0 : transfers.front().number;
+  const bool has_diverged = !continues && first <= last_written && last_written != 0;
+  if (first > last_written + 1)
+    add_lost_trades(source_, written, describe_transfer(source_, transfers.front(), now_ms).at_ms, into);
+  cursor moved{row_kind::changes, source_};
+  for (const auto& transfer : transfers) {
+    auto row = describe_transfer(source_, transfer, now_ms);
+    moved = {row_kind::changes, source_, {}, static_cast<std::int64_t>(transfer.number), row.id, row.at_ms};
+    if (transfer.cause == orders::unlogged_fill_cause)
+      into.fills.push_back(describe_unlogged_fill(row, transfer));
+    else
+      into.changes.push_back(std::move(row));
+  }
+  if (!transfers.empty() || has_diverged)
+    into.cursors.push_back(std::move(moved));
+  return {transfers.size() == rows_max, has_diverged};
 }
 
 void collector::collect_orders(const source_view& view, const followed_ledger& followed, const cursor* written,

@@ -23,19 +23,26 @@ struct source_view {
   std::vector<followed_ledger> ledgers{};
   std::size_t fills_kept = 0; // with fewer fills, it has never forgotten one
   bool is_current = true;     // false: other nodes may know more
+  /// It changes when the state is restored, recovered or put back. Empty: the state has lost nothing since it began.
+  std::string lineage{};
 };
 
-/// Copies the fills and finished orders that a history lacks, a few at a time. The ledgers are its only queue: what
-/// they forget before it is copied becomes a gap. Pure, and of the trading thread.
+struct collected {
+  bool has_more = false;
+  bool has_diverged = false; // the history has a row that the source should remember, and does not
+};
+
+/// Copies the fills, transfers and finished orders that a history lacks, a few at a time. The ledgers are its only
+/// queue: what they forget before it is copied becomes a gap. Pure, and of the trading thread.
 class collector {
 public:
-  /// Of fills, and of orders, in one call. It bounds a step of the trading thread.
+  /// Of each of the three in one call. It bounds a step of the trading thread.
   static constexpr std::size_t rows_max = 128;
 
   explicit collector(std::string_view source) : source_{source} {}
 
-  /// Adds rows, gaps and cursors to `into`. True: there may be more. If `into` is not written, use a new collector.
-  bool collect(const source_view& view, const std::vector<cursor>& written, batch& into);
+  /// Adds rows, gaps and cursors to `into`. If `into` is not written, use a new collector.
+  collected collect(const source_view& view, const std::vector<cursor>& written, std::int64_t now_ms, batch& into);
 
 private:
   /// Places on a shelf are good only for one order_records, so the stored cursor has to be searched for.
@@ -44,7 +51,8 @@ private:
     std::size_t searched = 0;             // of the latest orders
   };
 
-  bool collect_fills(const source_view& view, const cursor* written, batch& into) const;
+  collected collect_fills(const source_view& view, const cursor* written, batch& into) const;
+  collected collect_transfers(const source_view& view, const cursor* written, std::int64_t now_ms, batch& into) const;
   void collect_orders(const source_view& view, const followed_ledger& followed, const cursor* written,
                       std::size_t& budget, batch& into);
 

@@ -1,5 +1,6 @@
 #include "history/day_profits.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 
 namespace cafnode::history {
@@ -26,11 +27,12 @@ batch rows_of_valuation(const risk::account_view& valued, std::int64_t at_ms, st
   const std::string source_name{source};
   const auto today_ms = start_of_day(at_ms);
   rows.cursors.push_back({row_kind::days, source_name, {}, 0, {}, at_ms});
-  const auto complete_until_ms = written != nullptr  ? start_of_day(written->at_ms + closing_ms)
-                                 : has_earlier_fills ? 0
-                                                     : today_ms;
-  if (complete_until_ms < today_ms)
-    rows.gaps.push_back({row_kind::days, source_name, gap_reason::missed, complete_until_ms, today_ms});
+  const auto whole_from_ms = written != nullptr || has_earlier_fills ? today_ms : 0;
+  rows.spans.push_back({row_kind::days, source_name, whole_from_ms, at_ms + 1});
+  if (written != nullptr && start_of_day(written->at_ms) < today_ms) // it is empty unless that valuation closed its day
+    rows.spans.push_back({row_kind::days, source_name, written->at_ms, start_of_day(written->at_ms + closing_ms)});
+  if (written != nullptr && written->at_ms > at_ms) // the clock was ahead
+    rows.gaps.push_back({row_kind::days, source_name, gap_reason::missed, at_ms + 1, no_end});
   const auto add_scope = [&](const risk::scope_view& scope, const std::string& key, const std::string& pool) {
     if (!scope.positions.empty())
       rows.days.push_back({today_ms, source_name, key, pool, {}, digits_of(scope.profit.day), valued.currency, at_ms});

@@ -14,8 +14,8 @@ inline constexpr std::int64_t closing_ms = 10'000;
 /// `last_ms` is the time of the latest that was written, or 0.
 [[nodiscard]] bool is_valuation_due(std::int64_t last_ms, std::int64_t now_ms) noexcept;
 
-/// The rows, the point, the cursor and any gap. `written` is the cursor of days; without one, `has_earlier_fills` says
-/// whether earlier days are missing.
+/// The rows, the point, the cursor and the whole spans. `written` is the cursor of days; without one,
+/// `has_earlier_fills` says whether earlier days are missing.
 [[nodiscard]] batch rows_of_valuation(const risk::account_view& valued, std::int64_t at_ms, std::string_view source,
                                       const cursor* written, bool has_earlier_fills);
 

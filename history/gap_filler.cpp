@@ -28,29 +28,27 @@ gap_filler::next_request(const std::vector<gap>& gaps, const std::vector<std::st
   return is_waiting_ ? std::optional{round_.front().asking} : std::nullopt;
 }
 
-std::optional<gap_filler::outcome> gap_filler::on_answer(const batch* page, base::time_point now) {
+std::vector<whole_span> gap_filler::on_answer(const batch* page, base::time_point now) {
   is_waiting_ = false;
   auto& current = round_.front();
   auto& wanted = current.asking.wanted;
   // A node that is behind does not know its own gaps yet.
   if (page == nullptr || std::ranges::count(page->gaps, gap_reason::pending, &gap::reason) != 0) {
     finish_task(now);
-    return std::nullopt;
+    return {};
   }
   for (const auto& theirs : page->gaps)
     add_gap(current.their_gaps, theirs);
   if (page->next.empty()) {
-    outcome finished{current.missing, remainder_of(current.missing, current.their_gaps)};
+    auto filled = filled_parts(current.missing, current.their_gaps);
     finish_task(now);
-    return finished;
+    return filled;
   }
-  if (wanted.first_number == 0 && page->next > wanted.after)
+  if (page->next > wanted.after)
     wanted.after = page->next;
-  else if (wanted.first_number != 0 && !page->fills.empty() && page->fills.back().number >= wanted.first_number)
-    wanted.first_number = page->fills.back().number + 1;
   else
     finish_task(now);
-  return std::nullopt;
+  return {};
 }
 
 void gap_filler::finish_task(base::time_point now) {

@@ -18,20 +18,15 @@ public:
     query wanted;
   };
 
-  /// The node has given all that it has of a gap.
-  struct outcome {
-    gap asked;
-    std::optional<gap> remainder;
-  };
-
   explicit gap_filler(std::uint64_t seed) : chance_{seed} {}
 
   /// None: nothing is due, or an answer is awaited.
   [[nodiscard]] std::optional<request> next_request(const std::vector<gap>& gaps, const std::vector<std::string>& nodes,
                                                     base::time_point now);
 
-  /// `page` is null if the node gave none, or if its rows could not be written.
-  [[nodiscard]] std::optional<outcome> on_answer(const batch* page, base::time_point now);
+  /// `page` is null if the node gave none, or if its rows could not be written. After the node's last page, it gives
+  /// the parts of the gap that are whole now.
+  [[nodiscard]] std::vector<whole_span> on_answer(const batch* page, base::time_point now);
 
 private:
   struct task {

@@ -48,8 +48,8 @@ void append_json(std::string& out, const Row& row) {
 }
 
 template<class Row>
-void append_json_list(std::string& out, const std::vector<Row>& rows) {
-  out.append("\"").append(Row::table).append("\":[");
+void append_json_list(std::string& out, std::string_view name, const std::vector<Row>& rows) {
+  out.append("\"").append(name).append("\":[");
   for (const auto& row : rows)
     append_json(out.append(&row == rows.data() ? "" : ","), row);
   out += "],";
@@ -60,12 +60,15 @@ void append_json_list(std::string& out, const std::vector<Row>& rows) {
 std::string page_json(row_kind kind, const batch& page) {
   std::string out = "{";
   if (kind == row_kind::fills)
-    append_json_list(out, page.fills);
+    append_json_list(out, to_string(kind), page.fills);
   else if (kind == row_kind::orders)
-    append_json_list(out, page.orders);
+    append_json_list(out, to_string(kind), page.orders);
+  else if (kind == row_kind::changes)
+    append_json_list(out, to_string(kind), page.changes);
   else
-    append_json_list(out, page.days);
-  append_json_list(out, page.gaps);
+    append_json_list(out, to_string(kind), page.days);
+  append_json_list(out, "gaps", page.gaps);
+  out += fmt::format(R"("begins_ms":{},)", page.begins_ms);
   return out + "\"next\":" + (page.next.empty() ? "null" : base::json_string(page.next)) + "}";
 }
 

@@ -1,6 +1,8 @@
 #include "history/recorder.hpp"
 
+#include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/trading_thread.hpp"
+#include "actors/orders/transfers.hpp"
 #include "actors/risk/account_board.hpp"
 #include "history/day_profits.hpp"
 #include "history/disk_room.hpp"
@@ -11,7 +13,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <sys/stat.h>
 
 namespace cafnode::history {
 
@@ -19,6 +20,21 @@ namespace {
 
 std::string sentence_of(const store_fault& fault) {
   return fault.hint.empty() ? fault.message : fault.message + "; " + fault.hint;
+}
+
+std::vector<share_row> shares_in(const source_view& view, std::string_view source) {
+  std::vector<share_row> shares;
+  for (const auto& [holder, size] : orders::all_shares(view.records->positions()))
+    shares.push_back({std::string{source}, holder.pool, holder.key, holder.instrument, size.to_string()});
+  return shares;
+}
+
+/// 0: it has no ledger.
+std::int64_t birth_of(const source_view& view) {
+  auto birth_ms = view.ledgers.empty() ? 0 : no_end;
+  for (const auto& followed : view.ledgers)
+    birth_ms = std::min(birth_ms, followed.ledger->book().birth_ms());
+  return birth_ms;
 }
 
 } // namespace
@@ -47,46 +63,65 @@ bool recorder::step(base::moment now) {
   if (now.steady < retry_due_)
     return false;
   const auto has_more = try_step(now);
-  left_as_ = stamp_of_file();
   if (!has_more) {
     fail(has_more.fault(), now);
     return false;
   }
-  summary_.missed_gaps = static_cast<std::size_t>(std::ranges::count(store_->gaps(), gap_reason::missed, &gap::reason));
+  summary_.missed_gaps =
+      static_cast<std::size_t>(std::ranges::count(gaps_of(store_->covered()), gap_reason::missed, &gap::reason));
   return has_more.value();
-}
-
-/// All zero if there is none.
-recorder::file_stamp recorder::stamp_of_file() const {
-  struct stat file {};
-
-  if (::stat((inputs_.folder + "/history.sqlite").c_str(), &file) != 0)
-    return {};
-  return {static_cast<std::int64_t>(file.st_ino), file.st_size, file.st_ctim.tv_sec, file.st_ctim.tv_nsec};
 }
 
 void recorder::restart_sources() {
   for (auto& source : sources_) {
     source.rows = collector{source.name};
     source.is_written = false;
+    source.carried_at.reset();
   }
 }
 
-store_result<bool> recorder::try_step(base::moment now) {
+store_result<stored> recorder::open_file() {
   // What it wrote to a removed file would be lost, and one that was copied back lacks rows that seem written.
-  if (const bool is_cut = take_cut_mapping(); store_ && (is_cut || stamp_of_file() != left_as_)) {
+  const bool is_replaced = store_ && store_->file().is_replaced();
+  if (take_cut_mapping() || is_replaced) {
     store_.reset();
     restart_sources();
   }
-  if (!store_) {
-    guard_mappings_of_thread();
-    auto opened = store::open(inputs_.folder);
-    if (!opened)
-      return base::failure{opened.fault()};
-    store_.emplace(std::move(opened).value());
-    if (const auto done = summarize(true); !done)
-      return base::failure{done.fault()};
+  if (store_)
+    return stored{};
+  if (is_replaced || replacement_) {
+    const auto found = shared_file::stamp_of(fmt::format("{}/{}", inputs_.folder, file_name));
+    if (std::exchange(replacement_, found) != found && found != shared_file::stamp{})
+      return base::failure{store_fault{control::store_errc::held, "another program has changed its file",
+                                       "the node goes on when the file is at rest"}};
+    replacement_.reset();
   }
+  guard_mappings_of_thread();
+  auto opened = store::open(inputs_.folder);
+  if (!opened)
+    return base::failure{opened.fault()};
+  store_.emplace(std::move(opened).value());
+  return summarize(true);
+}
+
+/// The log is emptied as soon as its reader has gone, even if no row comes.
+store_result<stored> recorder::watch_log() {
+  auto& file = store_->file();
+  auto done = file.log_bytes() >= shared_file::checkpoint_bytes ? file.checkpoint() : stored{};
+  std::string notice;
+  if (file.log_bytes() > shared_file::held_log_bytes)
+    notice = fmt::format("a reader keeps a query of {0} open, so {0}-wal has passed {1} MiB and goes on growing; end "
+                         "that program",
+                         file.sql().path(), shared_file::held_log_bytes >> 20U);
+  if (std::exchange(summary_.open_reader, notice) != notice && inputs_.on_open_reader)
+    inputs_.on_open_reader(notice);
+  return done;
+}
+
+store_result<bool> recorder::try_step(base::moment now) {
+  const auto opened = open_file();
+  if (const auto done = opened ? watch_log() : opened; !done)
+    return base::failure{done.fault()};
   const auto now_ms = base::to_unix_ms(now.wall);
   bool has_more = false;
   // First, since it is what makes room on a full disk.
@@ -99,7 +134,7 @@ store_result<bool> recorder::try_step(base::moment now) {
     expiry_due_ = has_more ? now.steady : now.steady + expire_every;
   }
   for (auto& source : sources_) {
-    const auto collected = collect(source);
+    const auto collected = collect(source, now_ms);
     if (!collected)
       return collected;
     has_more = has_more || collected.value();
@@ -110,15 +145,27 @@ store_result<bool> recorder::try_step(base::moment now) {
   return has_more;
 }
 
-store_result<bool> recorder::collect(followed_source& source) {
+store_result<bool> recorder::collect(followed_source& source, std::int64_t now_ms) {
   batch rows;
+  std::optional<std::vector<share_row>> shares;
   const bool has_more = orders::on_trading_thread([&] {
     const auto view = source.look();
-    const bool is_behind = source.rows.collect(view, store_->cursors(), rows);
-    source.is_written = view.is_current && !is_behind;
-    return is_behind;
+    const auto found = source.rows.collect(view, store_->cursors(), now_ms, rows);
+    source.spans.track(view, found, store_->covered().spans, store_->cursors(), now_ms, rows);
+    source.is_written = view.is_current && !found.has_more;
+    source.begins_ms = birth_of(view);
+    if (!rows.gaps.empty())
+      source.carried_at.reset();
+    if (source.is_written && !view.ledgers.empty() && source.carried_at != store_->removals())
+      shares = shares_in(view, source.name);
+    return found.has_more;
   });
-  if (const auto done = rows.cursors.empty() ? stored{} : write(rows); !done)
+  auto done = rows.cursors.empty() && rows.spans.empty() ? stored{} : write(rows);
+  if (done && shares) {
+    done = store_->carry(source.name, *shares, now_ms);
+    source.carried_at = store_->removals();
+  }
+  if (!done)
     return base::failure{done.fault()};
   return has_more;
 }
@@ -213,49 +260,60 @@ page_result recorder::read(const query& wanted, base::moment now, const std::fun
     return base::failure{summary_.trouble};
   }
   add_pending_gaps(wanted, base::to_unix_ms(now.wall), page.value());
+  auto& begins_ms = page.value().begins_ms;
+  for (const auto& source : sources_)
+    if (source.begins_ms != 0 && (wanted.source.empty() || wanted.source == source.name))
+      begins_ms = begins_ms == 0 ? source.begins_ms : std::min(begins_ms, source.begins_ms);
   if (wanted.is_copy && wanted.after.empty() && wanted.source.empty()) { // for a backup
     page.value().cursors = store_->cursors();
+    page.value().spans = store_->covered().spans;
     if (wanted.kind == row_kind::days)
       page.value().points = summary_.points;
   }
   return std::move(page).value();
 }
 
+/// The last whole span reaches to the present only while all rows are written.
 void recorder::add_pending_gaps(const query& wanted, std::int64_t now_ms, batch& page) const {
+  const bool is_of_days = wanted.kind == row_kind::days;
   for (const auto& source : sources_) {
-    const cursor* latest = nullptr;
-    for (const auto& written : store_->cursors())
-      if (written.kind == wanted.kind && written.source == source.name &&
-          (latest == nullptr || written.at_ms > latest->at_ms))
-        latest = &written;
-    const bool is_late = latest != nullptr && now_ms - latest->at_ms > valuation_every_ms + gap_margin_ms;
-    if (wanted.kind == row_kind::days ? !is_late && (source.is_written || &source != &sources_.back())
-                                      : source.is_written)
+    const auto* last = last_span(store_->covered().spans, wanted.kind, source.name);
+    const auto whole_until_ms = last != nullptr ? last->to_ms : 0;
+    const bool is_for_node = wanted.is_copy && wanted.source == source.name;
+    const bool is_late = is_of_days && last != nullptr && now_ms - whole_until_ms > valuation_every_ms + gap_margin_ms;
+    // Without a span it has had no ledger, and another node must not take that for an empty list.
+    if ((source.is_written && !is_late && (last != nullptr || !is_for_node)) ||
+        (is_of_days && &source != &sources_.back()))
       continue;
-    auto missing = gap_between(wanted.kind, source.name, latest != nullptr ? latest->at_ms : 0, now_ms);
+    auto missing = gap_between(wanted.kind, source.name, whole_until_ms, now_ms);
     missing.reason = gap_reason::pending;
-    missing.first_number = latest != nullptr ? latest->number + 1 : 1;
-    missing.last_number = no_end;
-    if (wanted.kind == row_kind::days)
-      missing.from_ms -= missing.from_ms % day_ms;
+    missing.from_ms -= is_of_days ? missing.from_ms % day_ms : 0;
     // A node that is behind may yet find a gap anywhere, so another node must not rely on its pages.
-    if (concerns(missing, wanted) || (wanted.is_copy && wanted.source == source.name))
+    const bool is_answered = wanted.first_number != 0 && !page.fills.empty();
+    if (is_for_node || (concerns(missing, wanted) && !is_answered))
       page.gaps.push_back(std::move(missing));
   }
 }
 
 std::optional<gap_filler::request> recorder::next_request(const std::vector<std::string>& nodes, base::moment now) {
-  return store_ && summary_.trouble.empty() ? filler_.next_request(store_->gaps(), nodes, now.steady) : std::nullopt;
+  if (!store_ || !summary_.trouble.empty())
+    return std::nullopt;
+  return filler_.next_request(gaps_of(store_->covered()), nodes, now.steady);
 }
 
 void recorder::on_answer(const std::optional<batch>& page, base::moment now) {
-  const bool is_untouched = stamp_of_file() == left_as_; // else the next step opens the file anew
-  const bool is_usable = page && store_ && is_untouched;
-  auto done = is_usable ? write({.fills = page->fills, .orders = page->orders, .days = page->days}) : stored{};
-  if (const auto finished = filler_.on_answer(is_usable && done ? &*page : nullptr, now.steady))
-    done = store_->replace_gap(finished->asked, finished->remainder);
-  if (is_untouched)
-    left_as_ = stamp_of_file();
+  const bool is_usable = page && store_ && !store_->file().is_replaced(); // else the next step opens the file anew
+  batch rows;
+  if (is_usable) {
+    rows = {.fills = page->fills, .orders = page->orders, .days = page->days, .changes = page->changes};
+    std::erase_if(rows.changes, [](const change_row& change) { return change.cause == carried_cause; });
+  }
+  auto done = is_usable ? write(rows) : stored{};
+  const auto filled = filler_.on_answer(is_usable && done ? &*page : nullptr, now.steady);
+  if (!filled.empty())
+    done = write({.spans = filled});
+  if (!rows.fills.empty() || !rows.changes.empty() || !filled.empty())
+    sources_.back().carried_at.reset();
   if (!done)
     fail(done.fault(), now);
 }

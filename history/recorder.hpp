@@ -2,9 +2,9 @@
 
 #include "history/collector.hpp"
 #include "history/gap_filler.hpp"
+#include "history/span_tracker.hpp"
 #include "history/store.hpp"
 
-#include <array>
 #include <functional>
 
 namespace cafnode::risk {
@@ -25,11 +25,14 @@ struct recorder_inputs {
   /// Why nothing can be written; empty: it can again. Called when that changes.
   std::function<void(const std::string&)> on_trouble{};
   std::uint64_t seed = 0;
+  /// What a reader that stays open does to the disk; empty: it has gone. Called when that changes.
+  std::function<void(const std::string&)> on_open_reader{};
 };
 
 /// What other threads may know without asking the file.
 struct summary {
-  std::string trouble{}; // why nothing can be written; empty: it can
+  std::string trouble{};     // why nothing can be written; empty: it can
+  std::string open_reader{}; // see recorder_inputs::on_open_reader
   std::size_t missed_gaps = 0;
   std::int64_t first_own_fill = 0; // a number; 0: there is none
   std::int64_t first_pool_fill = 0;
@@ -73,15 +76,17 @@ private:
     std::string_view name;
     std::function<source_view()> look;
     collector rows{name};
+    span_tracker spans{name};
     bool is_written = false; // all that there is
+    std::int64_t begins_ms = 0;
+    std::optional<std::uint64_t> carried_at{}; // the store's `removals` when the carried rows were last right
   };
 
-  using file_stamp = std::array<std::int64_t, 4>; // inode, size, and the time of the last change
-
-  [[nodiscard]] file_stamp stamp_of_file() const;
+  [[nodiscard]] store_result<stored> open_file();
+  [[nodiscard]] store_result<stored> watch_log();
   void restart_sources();
   [[nodiscard]] store_result<bool> try_step(base::moment now);
-  [[nodiscard]] store_result<bool> collect(followed_source& source);
+  [[nodiscard]] store_result<bool> collect(followed_source& source, std::int64_t now_ms);
   [[nodiscard]] store_result<stored> record_profit(std::int64_t now_ms);
   [[nodiscard]] store_result<stored> write(const batch& rows);
   [[nodiscard]] store_result<stored> summarize(bool with_points);
@@ -98,7 +103,7 @@ private:
   base::time_point retry_due_{};
   base::time_point expiry_due_{};
   std::int64_t expired_before_ms_ = 0;
-  file_stamp left_as_{}; // when this thread last used the file
+  std::optional<shared_file::stamp> replacement_; // of a new file, which another program may still be writing
   summary summary_;
 };
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <limits>
 #include <optional>
@@ -10,7 +11,7 @@
 /// one needs a new `format`. Times are Unix time in ms. Prices and amounts are the exact digits of a base::numeric.
 namespace cafnode::history {
 
-inline constexpr std::int64_t format = 1;
+inline constexpr std::int64_t format = 2;
 
 inline constexpr std::int64_t day_ms = 86'400'000;
 inline constexpr std::int64_t no_end = std::numeric_limits<std::int64_t>::max();
@@ -19,16 +20,18 @@ inline constexpr std::string_view own_source = "own";     // the node's journal
 inline constexpr std::string_view pools_source = "pools"; // the cluster's log, which is the same on every node
 
 /// Append, never renumber.
-enum class row_kind : std::uint8_t { fills = 0, orders = 1, days = 2 };
+enum class row_kind : std::uint8_t { fills = 0, orders = 1, days = 2, changes = 3 };
+
+inline constexpr std::array row_kinds{row_kind::fills, row_kind::orders, row_kind::changes, row_kind::days};
 
 struct fill_row {
   static constexpr std::string_view table = "fills";
 
   std::int64_t at_ms = 0;
   std::string source{};
-  std::int64_t number = 0; // 0: the numbering has begun anew since, and another fill has that number
+  std::int64_t number = 0; // 0: no ledger has its order, or the numbering has begun anew since
   std::string key{};
-  std::string pool{};
+  std::string pool{}; // empty: no ledger has its order, so it changes no position by itself
   std::string connection{};
   std::string instrument{};
   std::string side{};
@@ -121,6 +124,42 @@ struct order_row {
   friend bool operator==(const order_row&, const order_row&) = default;
 };
 
+/// A change of one share of a position: see orders::share_holder. The table has those that are no fills, and the list
+/// has the fills too.
+struct change_row {
+  static constexpr std::string_view table = "changes";
+
+  std::int64_t at_ms = 0;
+  std::string source{};
+  std::string key{};
+  std::string pool{};
+  std::string instrument{};
+  std::string cause{};
+  std::string change{};
+  std::optional<std::string> price{};
+  std::string reference{};
+  std::string id{}; // the same on every node; empty for a fill
+
+  template<class Row, class Visit>
+  static void columns(Row& row, Visit&& visit) {
+    visit("at_ms", row.at_ms);
+    visit("source", row.source);
+    visit("key", row.key);
+    visit("pool", row.pool);
+    visit("instrument", row.instrument);
+    visit("cause", row.cause);
+    visit("change", row.change);
+    visit("price", row.price);
+    visit("reference", row.reference);
+    visit("id", row.id);
+  }
+
+  friend bool operator==(const change_row&, const change_row&) = default;
+};
+
+/// The cause of the row that stands for all rows of a share which this node's history lacks.
+inline constexpr std::string_view carried_cause = "carried";
+
 /// The profit of one day. An empty key, pool or instrument stands for the sum over all of them.
 struct day_row {
   static constexpr std::string_view table = "days";
@@ -169,22 +208,40 @@ struct profit_point {
 
 /// Append, never renumber.
 enum class gap_reason : std::uint8_t {
-  missed = 0,  // the rows were gone from the node's memory before they were written
-  expired = 1, // they are older than the retention
-  pending = 2, // the node is behind, or cannot write. It is never stored
+  missed = 0,  // it lies before a whole span
+  expired = 1, // the rows are older than the retention
+  pending = 2, // it follows the last whole span: the node is behind, or cannot write
 };
 
-/// Rows of this span may be missing.
+/// The history has all rows of this span. The spans of `changes` say nothing of the fills in that list.
+struct whole_span {
+  static constexpr std::string_view table = "spans";
+
+  row_kind kind = row_kind::fills;
+  std::string source{};
+  std::int64_t from_ms = 0;
+  std::int64_t to_ms = 0; // the first moment after it
+
+  template<class Row, class Visit>
+  static void columns(Row& row, Visit&& visit) {
+    visit("kind", row.kind);
+    visit("source", row.source);
+    visit("from_ms", row.from_ms);
+    visit("to_ms", row.to_ms);
+  }
+
+  friend bool operator==(const whole_span&, const whole_span&) = default;
+};
+
+/// Rows of this span may be missing. Only expired gaps are stored: the others follow from the whole spans.
 struct gap {
-  static constexpr std::string_view table = "gaps";
+  static constexpr std::string_view table = "expired";
 
   row_kind kind = row_kind::fills;
   std::string source{};
   gap_reason reason = gap_reason::missed;
   std::int64_t from_ms = 0;
-  std::int64_t to_ms = 0;        // the first moment after it
-  std::int64_t first_number = 0; // of fills; both are in it
-  std::int64_t last_number = 0;
+  std::int64_t to_ms = 0; // the first moment after it
 
   template<class Row, class Visit>
   static void columns(Row& row, Visit&& visit) {
@@ -193,12 +250,13 @@ struct gap {
     visit("reason", row.reason);
     visit("from_ms", row.from_ms);
     visit("to_ms", row.to_ms);
-    visit("first_number", row.first_number);
-    visit("last_number", row.last_number);
   }
 
   friend bool operator==(const gap&, const gap&) = default;
 };
+
+/// The cursor of `changes` with this `ledger` has the source's lineage as its mark.
+inline constexpr std::string_view lineage_feed = "lineage";
 
 /// How far one feed has been written. It is stored in the transaction of the rows.
 struct cursor {
@@ -206,7 +264,7 @@ struct cursor {
 
   row_kind kind = row_kind::fills;
   std::string source{};
-  std::string ledger{}; // of orders
+  std::string ledger{}; // of orders; see also `lineage_feed`
   std::int64_t number = 0;
   std::string mark{}; // tells that row from another with the same number
   std::int64_t at_ms = 0;

@@ -1,14 +1,13 @@
 #include "history/store.hpp"
 
 #include "control/config/store_folder.hpp"
-#include "history/gaps.hpp"
-#include "runtime/base/descriptor.hpp"
+#include "runtime/base/numeric.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cerrno>
-#include <fcntl.h>
+#include <map>
 #include <sys/stat.h>
 #include <tuple>
 #include <utility>
@@ -20,15 +19,24 @@ namespace {
 using control::sqlite_file;
 using control::sqlite_statement;
 
-constexpr std::int64_t application_id = 0x43414648;               // "CAFH"
-constexpr std::uint64_t file_bytes_max = std::uint64_t{1} << 41U; // the retention and the disk bound it sooner
+constexpr std::int64_t application_id = 0x43414648; // "CAFH"
 
-constexpr std::string_view indexes =
+constexpr std::string_view format_1_indexes =
     "create unique index fills_by_trade on fills (at_ms, trade_id, exchange_order_id, connection);"
     "create index fills_by_number on fills (source, number);"
     "create unique index orders_by_id on orders (placed_ms, order_id);"
     "create unique index profit_points_by_time on profit_points (at_ms);"
     "create unique index cursors_by_feed on cursors (kind, source, ledger);";
+
+constexpr std::string_view format_2_indexes =
+    "create unique index changes_by_id on changes (id);"
+    "create index carried_changes on changes (source) where cause = 'carried';"
+    "create unique index sums_by_share on sums (source, pool, key, instrument);";
+
+/// The fills that change a position, with the columns of a change_row.
+constexpr std::string_view fills_as_changes =
+    "select at_ms, source, key, pool, instrument, 'fill', iif(side = 'buy', amount, '-' || amount), price, trade_id, "
+    "'', place from fills where pool != ''";
 
 template<class Row>
 concept has_place = requires(const Row& row) {
@@ -56,26 +64,21 @@ std::string table_definition() {
                      Row::table, columns);
 }
 
-store_result<stored> check_format(sqlite_file& file) {
+/// 0: the file is empty.
+store_result<std::int64_t> format_of(const sqlite_file& file) {
   const auto version = file.ask("pragma user_version");
   const auto owner = version ? file.ask("pragma application_id") : version;
-  const auto tables = owner ? file.ask("select count(*) from sqlite_schema") : owner;
-  if (!tables)
-    return base::failure{tables.fault()};
-  if (tables.value() == 0)
-    return file.run(
-        fmt::format("begin immediate;{}{}{}{}{}{}{}pragma application_id = {};pragma user_version = {};commit",
-                    table_definition<fill_row>(), table_definition<order_row>(), table_definition<day_row>(),
-                    table_definition<profit_point>(), table_definition<gap>(), table_definition<cursor>(), indexes,
-                    application_id, format));
-  if (owner.value() != application_id)
+  auto tables = owner ? file.ask("select count(*) from sqlite_schema") : owner;
+  if (!tables || tables.value() == 0)
+    return tables;
+  if (owner.value() != application_id || version.value() < 1)
     return base::failure{control::damaged_fault(file.path(), "it is the database of another program")};
   if (version.value() > format)
     return base::failure{store_fault{
         control::store_errc::newer,
         fmt::format("{} has format {}, and this version reads up to {}", file.path(), version.value(), format),
         "run the release that wrote it, or move its folder away"}};
-  return stored{};
+  return version.value();
 }
 
 template<class Value>
@@ -163,6 +166,15 @@ store_result<stored> insert_days(const sqlite_file& file, const std::vector<day_
   });
 }
 
+/// A change whose time was not known keeps the time at which it was first written.
+store_result<stored> insert_changes(const sqlite_file& file, const std::vector<change_row>& changes) {
+  auto known = file.prepare("select 1 from changes where id = ?");
+  return insert_rows(file, changes, [&known](const change_row& change) -> store_result<bool> {
+    const auto found = known.reset().bind_text(change.id).step();
+    return found ? store_result<bool>{!found.value()} : found;
+  });
+}
+
 store_result<stored> insert_points(const sqlite_file& file, const std::vector<profit_point>& points) {
   auto forget = file.prepare("delete from profit_points where at_ms / ?1 != ?2 / ?1");
   return insert_rows(file, points, [&forget](const profit_point& point) -> store_result<bool> {
@@ -173,9 +185,9 @@ store_result<stored> insert_points(const sqlite_file& file, const std::vector<pr
 }
 
 template<class Row>
-store_result<std::vector<Row>> whole_table(const sqlite_file& file) {
+store_result<std::vector<Row>> whole_table(const sqlite_file& file, std::string_view table = Row::table) {
   std::vector<Row> rows;
-  auto select = file.prepare(fmt::format("select * from {} order by rowid", Row::table));
+  auto select = file.prepare(fmt::format("select * from {} order by rowid", table));
   for (;;) {
     const auto found = select.step();
     if (!found)
@@ -184,6 +196,102 @@ store_result<std::vector<Row>> whole_table(const sqlite_file& file) {
       return rows;
     rows.push_back(row_of<Row>(select));
   }
+}
+
+using share_name = std::array<std::string, 4>; // the source, the pool, the key and the instrument
+using share_sizes = std::map<share_name, base::numeric>;
+
+base::numeric number_in(const std::string& digits) {
+  const auto read = base::numeric::parse(digits);
+  return read ? read.value() : base::numeric{};
+}
+
+/// Whichever statement adds, replaces or deletes a row, these triggers note it for `update_sums`. They belong to this
+/// connection, so other programs find none in the file.
+std::string sum_triggers() {
+  std::string sql = "pragma recursive_triggers = on;"
+                    "create temp table unsummed (source, pool, key, instrument, amount, is_negative, is_removed);";
+  for (const bool is_removed : {false, true})
+    sql += fmt::format(
+        "create temp trigger fills_{0} after {0} on main.fills when {1}.pool != '' begin insert into unsummed values "
+        "({1}.source, {1}.pool, {1}.key, {1}.instrument, {1}.amount, {1}.side != 'buy', {2}); end;"
+        "create temp trigger changes_{0} after {0} on main.changes begin insert into unsummed values "
+        "({1}.source, {1}.pool, {1}.key, {1}.instrument, {1}.change, 0, {2}); end;",
+        is_removed ? "delete" : "insert", is_removed ? "old" : "new", is_removed ? 1 : 0);
+  return sql;
+}
+
+/// `rows` gives the columns of the table `unsummed`. SQLite cannot add decimals exactly. True: a row was removed.
+store_result<bool> add_up(sqlite_statement rows, share_sizes& sizes) {
+  for (bool has_removal = false;;) {
+    const auto found = rows.step();
+    if (!found || !found.value())
+      return found ? store_result<bool>{has_removal} : found;
+    const auto amount = number_in(rows.bytes(4));
+    sizes[{rows.bytes(0), rows.bytes(1), rows.bytes(2), rows.bytes(3)}] +=
+        rows.number(5) == rows.number(6) ? amount : -amount;
+    has_removal = has_removal || rows.number(6) != 0;
+  }
+}
+
+/// True: a row was removed.
+store_result<bool> update_sums(const sqlite_file& file, std::string_view rows = "delete from unsummed returning *") {
+  share_sizes changes;
+  auto has_removal = add_up(file.prepare(rows), changes);
+  if (!has_removal)
+    return has_removal;
+  auto take = file.prepare("delete from sums where (source, pool, key, instrument) = (?, ?, ?, ?) returning size");
+  std::vector<share_row> sums;
+  for (auto& [name, size] : changes) {
+    const auto& [source, pool, key, instrument] = name;
+    auto found = take.bind_text(source).bind_text(pool).bind_text(key).bind_text(instrument).step();
+    if (!found)
+      return found;
+    size += found.value() ? number_in(take.bytes(0)) : base::numeric{};
+    std::ignore = take.reset();
+    if (!size.is_zero())
+      sums.push_back({source, pool, key, instrument, size.to_string()});
+  }
+  const auto done = insert_rows(file, sums);
+  return done ? has_removal : base::failure{done.fault()};
+}
+
+store_result<stored> replace_coverage(sqlite_file& file, const coverage& covered) {
+  auto done = file.run("delete from spans;delete from expired");
+  done = done ? insert_rows(file, covered.spans) : done;
+  return done ? insert_rows(file, covered.expired) : done;
+}
+
+store_result<stored> convert_format_1(sqlite_file& file) {
+  const auto gaps = whole_table<gap>(file, "gaps");
+  const auto cursors = whole_table<cursor>(file);
+  if (!gaps || !cursors)
+    return base::failure{gaps ? cursors.fault() : gaps.fault()};
+  coverage covered{spans_of_format_1(cursors.value(), gaps.value())};
+  for (const auto& missing : gaps.value())
+    take_out(covered, missing);
+  const auto summed = update_sums(file, "select source, pool, key, instrument, amount, side != 'buy', 0 from fills");
+  if (!summed)
+    return base::failure{summed.fault()};
+  const auto done = replace_coverage(file, covered);
+  return done ? file.run("drop table gaps") : done;
+}
+
+/// One transaction makes the tables of an empty file, or adds what format 1 lacks.
+store_result<stored> bring_up_to_date(shared_file& shared, bool is_empty) {
+  auto& file = shared.sql();
+  auto done = shared.begin();
+  if (done && is_empty)
+    done = file.run(fmt::format("{}{}{}{}{}{}", table_definition<fill_row>(), table_definition<order_row>(),
+                                table_definition<day_row>(), table_definition<profit_point>(),
+                                table_definition<cursor>(), format_1_indexes));
+  if (done)
+    done = file.run(fmt::format("{}{}{}{}{}pragma application_id = {};pragma user_version = {}",
+                                table_definition<change_row>(), table_definition<whole_span>(), table_definition<gap>(),
+                                table_definition<share_row>(), format_2_indexes, application_id, format));
+  if (done && !is_empty)
+    done = convert_format_1(file);
+  return done ? file.run("commit") : done;
 }
 
 bool wants_only_sums(const query& wanted) {
@@ -224,22 +332,49 @@ template<class Row>
 store_result<stored> read_by_time(const sqlite_file& file, const query& wanted, std::vector<Row>& rows,
                                   std::string& next) {
   const bool by_instrument = !wanted.instrument.empty() || wants_only_sums(wanted);
-  const auto* condition = by_instrument ? "and instrument = ?" : !wanted.key.empty() ? "and key = ?" : "";
+  const auto condition = fmt::format("place > ?1 and place < ?2 {}", by_instrument         ? "and instrument = ?3"
+                                                                     : !wanted.key.empty() ? "and key = ?3"
+                                                                                           : "");
+  const bool adds_fills = wanted.kind == row_kind::changes && !wanted.is_copy;
   const auto from_ms = wanted.from_ms - (wanted.kind == row_kind::days ? wanted.from_ms % day_ms : 0); // a day is whole
   const auto after = std::max(wanted.after, place_at(from_ms));
   const auto before = place_at(wanted.to_ms);
-  auto select = file.prepare(
-      fmt::format("select * from {} where place > ? and place < ? {} order by place", Row::table, condition));
+  auto select =
+      file.prepare(fmt::format("select * from {} where {} {} order by place", Row::table, condition,
+                               adds_fills ? fmt::format("union all {} and {}", fills_as_changes, condition) : ""));
   std::ignore = select.bind_text(after).bind_text(before);
   if (by_instrument || !wanted.key.empty())
     std::ignore = select.bind_text(by_instrument ? wanted.instrument : wanted.key);
   return fill_page(select, wanted, rows, next);
 }
 
-store_result<stored> read_by_number(const sqlite_file& file, const query& wanted, batch& page) {
+/// Numbers also jump at a restart, so a jump lacks fills only if a gap lies between the times of its two fills.
+store_result<stored> read_by_number(const sqlite_file& file, const query& wanted, const std::vector<gap>& gaps,
+                                    batch& page) {
   auto select = file.prepare("select * from fills where source = ? and number between ? and ? order by number");
   std::ignore = select.bind_text(wanted.source).bind(wanted.first_number).bind(wanted.last_number);
-  return fill_page(select, wanted, page.fills, page.next);
+  auto earlier =
+      file.prepare("select at_ms from fills where source = ? and number between 1 and ? order by number desc");
+  const auto found = earlier.bind_text(wanted.source).bind(wanted.first_number - 1).step();
+  if (!found)
+    return base::failure{found.fault()};
+  auto done = fill_page(select, wanted, page.fills, page.next);
+  query jump{.from_ms = found.value() ? earlier.number(0) : 0};
+  const auto add_gaps_until = [&](std::int64_t at_ms) {
+    jump.to_ms = at_ms;
+    for (const auto& missing : gaps)
+      if (concerns(missing, jump))
+        add_gap(page.gaps, missing);
+  };
+  auto expected = wanted.first_number;
+  for (const auto& fill : page.fills) {
+    if (std::exchange(expected, fill.number + 1) != fill.number)
+      add_gaps_until(fill.at_ms + 1);
+    jump.from_ms = fill.at_ms;
+  }
+  if (page.next.empty() && expected <= wanted.last_number)
+    add_gaps_until(no_end);
+  return done;
 }
 
 /// Gives how many rows it has deleted.
@@ -248,8 +383,8 @@ store_result<std::int64_t> delete_oldest(const sqlite_file& file, row_kind kind,
   const auto before = place_at(before_ms);
   auto erase =
       file.prepare(fmt::format("delete from {0} where rowid in (select rowid from {0} where place < ? order by "
-                               "place limit ?) returning source, {1}",
-                               to_string(kind), kind == row_kind::fills ? "number" : "0"));
+                               "place limit ?) returning source",
+                               to_string(kind)));
   std::ignore = erase.bind_text(before).bind(store::expired_rows_max);
   for (std::int64_t count = 0;; ++count) {
     const auto found = erase.step();
@@ -257,17 +392,39 @@ store_result<std::int64_t> delete_oldest(const sqlite_file& file, row_kind kind,
       return base::failure{found.fault()};
     if (!found.value())
       return count;
-    add_gap(gaps, {kind, erase.bytes(0), gap_reason::expired, 0, before_ms, 0, erase.number(1)});
+    add_gap(gaps, {kind, erase.bytes(0), gap_reason::expired, 0, before_ms});
   }
 }
 
 /// No other node is asked for rows that would be deleted at once.
-void expire_gaps(std::vector<gap>& gaps, std::int64_t before_ms) {
-  for (auto known : std::exchange(gaps, {})) {
-    if (known.to_ms <= before_ms && known.reason == gap_reason::missed)
-      known = {known.kind, known.source, gap_reason::expired, 0, known.to_ms, 0, known.last_number};
-    add_gap(gaps, known);
+void expire_gaps(coverage& covered, std::int64_t before_ms) {
+  for (const auto& known : gaps_of(covered))
+    if (known.to_ms <= before_ms)
+      add_gap(covered.expired, {known.kind, known.source, gap_reason::expired, 0, known.to_ms});
+}
+
+/// The gaps of the list of changes include those of the fills.
+std::vector<gap> gaps_of_query(const coverage& covered, const query& wanted) {
+  std::vector<gap> gaps;
+  for (auto missing : gaps_of(covered)) {
+    if (missing.kind == row_kind::fills && wanted.kind == row_kind::changes && !wanted.is_copy)
+      missing.kind = row_kind::changes;
+    if (concerns(missing, wanted))
+      add_gap(gaps, missing);
   }
+  return gaps;
+}
+
+/// Rows that do not add up prove a gap, even if none is known.
+std::int64_t time_to_carry(coverage& covered, const std::string& source, std::int64_t now_ms) {
+  std::int64_t end_ms = 0;
+  for (const auto& missing : gaps_of_query(covered, {.kind = row_kind::changes, .source = source}))
+    end_ms = std::max(end_ms, missing.to_ms);
+  if (end_ms != 0)
+    return std::min(end_ms, now_ms);
+  add_span(covered.spans, {row_kind::changes, source, now_ms, now_ms + 1});
+  take_out(covered, {row_kind::changes, source, gap_reason::missed, 0, now_ms});
+  return now_ms;
 }
 
 } // namespace
@@ -281,51 +438,57 @@ const cursor* find_cursor(const std::vector<cursor>& cursors, row_kind kind, std
 }
 
 store_result<store> store::open(const std::string& folder) {
-  const auto path = folder + "/history.sqlite";
   if (::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST)
     return base::failure{control::system_fault(errno, "cannot make the folder " + folder)};
-  if (base::descriptor{::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)}.get() < 0 &&
-      errno != EEXIST)
-    return base::failure{control::system_fault(errno, "cannot make " + path)};
-  auto file = sqlite_file::open(path, file_bytes_max, nullptr, control::sqlite_mode::shared);
-  if (!file)
-    return base::failure{file.fault()};
-  if (const auto checked = check_format(file.value()); !checked)
-    return base::failure{checked.fault()};
-  auto gaps = whole_table<gap>(file.value());
-  auto cursors = whole_table<cursor>(file.value());
-  if (!gaps || !cursors)
-    return base::failure{gaps ? cursors.fault() : gaps.fault()};
-  store opened{std::move(file).value()};
-  opened.gaps_ = std::move(gaps).value();
+  auto shared = shared_file::open(fmt::format("{}/{}", folder, file_name));
+  if (!shared)
+    return base::failure{shared.fault()};
+  store opened{std::move(shared).value()};
+  const auto found = format_of(opened.file_);
+  if (!found)
+    return base::failure{found.fault()};
+  auto done = found.value() == format ? stored{} : bring_up_to_date(opened.file(), found.value() == 0);
+  done = done ? opened.file().checkpoint() : done; // so that the next log is sealed
+  done = done ? opened.file_.run(sum_triggers()) : done;
+  if (!done)
+    return base::failure{done.fault()};
+  auto spans = whole_table<whole_span>(opened.file_);
+  auto expired = whole_table<gap>(opened.file_);
+  auto cursors = whole_table<cursor>(opened.file_);
+  if (!spans || !expired || !cursors)
+    return base::failure{!spans ? spans.fault() : !expired ? expired.fault() : cursors.fault()};
+  opened.covered_ = {std::move(spans).value(), std::move(expired).value()};
   opened.cursors_ = std::move(cursors).value();
   return opened;
 }
 
 template<class Change>
 store_result<stored> store::transact(const Change& change) {
-  auto gaps = gaps_;
-  auto done = file_.run("begin immediate");
-  if (done)
-    done = change(gaps);
-  if (done && gaps != gaps_) {
-    done = file_.run("delete from gaps");
-    done = done ? insert_rows(file_, gaps) : done;
-  }
-  if (done)
-    done = file_.run("commit");
-  if (done)
-    gaps_ = std::move(gaps);
-  else
+  auto covered = covered_;
+  auto done = shared_->log_bytes() >= shared_file::checkpoint_bytes ? shared_->checkpoint() : stored{};
+  done = done ? shared_->begin() : done;
+  done = done ? change(covered) : done;
+  if (done && covered != covered_)
+    done = replace_coverage(file_, covered);
+  const auto has_removal = done ? update_sums(file_) : base::failure{done.fault()};
+  done = has_removal ? file_.run("commit") : base::failure{has_removal.fault()};
+  if (!done) {
     file_.roll_back();
+    return done;
+  }
+  covered_ = std::move(covered);
+  removals_ += has_removal.value() ? 1U : 0U;
   return done;
 }
 
 store_result<stored> store::write(const batch& rows) {
-  auto written = transact([&](std::vector<gap>& gaps) {
-    for (const auto& added : rows.gaps)
-      add_gap(gaps, added);
+  auto written = transact([&](coverage& covered) {
+    for (const auto& span : rows.spans)
+      add_span(covered.spans, span);
+    for (const auto& missing : rows.gaps)
+      take_out(covered, missing);
     auto done = insert_fills(file_, rows.fills);
+    done = done ? insert_changes(file_, rows.changes) : done;
     done = done ? insert_rows(file_, rows.orders) : done;
     done = done ? insert_days(file_, rows.days) : done;
     done = done ? insert_points(file_, rows.points) : done;
@@ -342,20 +505,36 @@ store_result<stored> store::write(const batch& rows) {
   return written;
 }
 
-store_result<stored> store::replace_gap(const gap& known, const std::optional<gap>& remainder) {
-  return transact([&](std::vector<gap>& gaps) -> store_result<stored> {
-    if (std::erase(gaps, known) != 0 && remainder)
-      add_gap(gaps, *remainder);
-    return stored{};
+store_result<stored> store::carry(std::string_view source, const std::vector<share_row>& shares, std::int64_t now_ms) {
+  return transact([&](coverage& covered) -> store_result<stored> {
+    const auto erased =
+        file_.prepare("delete from changes where cause = 'carried' and source = ?").bind_text(source).run();
+    const auto summed = erased ? update_sums(file_) : base::failure{erased.fault()};
+    auto sums = file_.prepare("select *, 1, 0 from sums where source = ?");
+    std::ignore = sums.bind_text(source);
+    share_sizes lacking;
+    if (const auto added = summed ? add_up(std::move(sums), lacking) : summed; !added)
+      return base::failure{added.fault()};
+    for (const auto& share : shares)
+      lacking[{share.source, share.pool, share.key, share.instrument}] += number_in(share.size);
+    std::erase_if(lacking, [](const auto& share) { return share.second.is_zero(); });
+    const auto at_ms = lacking.empty() ? 0 : time_to_carry(covered, std::string{source}, now_ms);
+    std::vector<change_row> carried;
+    for (const auto& [name, size] : lacking) {
+      auto& row = carried.emplace_back(
+          change_row{at_ms, name[0], name[2], name[1], name[3], std::string{carried_cause}, size.to_string()});
+      row.id = id_of_change(row, {});
+    }
+    return insert_rows(file_, carried);
   });
 }
 
 store_result<bool> store::expire(std::int64_t before_ms) {
   bool has_more = false;
-  const auto done = transact([&](std::vector<gap>& gaps) -> store_result<stored> {
-    expire_gaps(gaps, before_ms);
-    for (const auto kind : {row_kind::fills, row_kind::orders, row_kind::days}) {
-      const auto deleted = delete_oldest(file_, kind, before_ms, gaps);
+  const auto done = transact([&](coverage& covered) -> store_result<stored> {
+    expire_gaps(covered, before_ms);
+    for (const auto kind : row_kinds) {
+      const auto deleted = delete_oldest(file_, kind, before_ms, covered.expired);
       if (!deleted)
         return base::failure{deleted.fault()};
       has_more = has_more || deleted.value() == expired_rows_max;
@@ -369,15 +548,16 @@ store_result<bool> store::expire(std::int64_t before_ms) {
 
 store_result<batch> store::read(const query& wanted) const {
   batch page;
-  const auto done = wanted.kind == row_kind::days     ? read_by_time(file_, wanted, page.days, page.next)
-                    : wanted.kind == row_kind::orders ? read_by_time(file_, wanted, page.orders, page.next)
-                    : wanted.first_number == 0        ? read_by_time(file_, wanted, page.fills, page.next)
-                                                      : read_by_number(file_, wanted, page);
+  auto gaps = gaps_of_query(covered_, wanted);
+  const auto done = wanted.kind == row_kind::days      ? read_by_time(file_, wanted, page.days, page.next)
+                    : wanted.kind == row_kind::orders  ? read_by_time(file_, wanted, page.orders, page.next)
+                    : wanted.kind == row_kind::changes ? read_by_time(file_, wanted, page.changes, page.next)
+                    : wanted.first_number == 0         ? read_by_time(file_, wanted, page.fills, page.next)
+                                                       : read_by_number(file_, wanted, gaps, page);
   if (!done)
     return base::failure{done.fault()};
-  for (const auto& known : gaps_)
-    if (concerns(known, wanted))
-      page.gaps.push_back(known);
+  if (wanted.kind != row_kind::fills || wanted.first_number == 0)
+    page.gaps = std::move(gaps);
   return page;
 }
 

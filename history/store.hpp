@@ -1,7 +1,7 @@
 #pragma once
 
-#include "control/config/sqlite_file.hpp"
-#include "history/batch.hpp"
+#include "history/gaps.hpp"
+#include "history/shared_file.hpp"
 
 namespace cafnode::history {
 
@@ -12,6 +12,28 @@ using control::stored;
 /// Below the state folder.
 inline constexpr std::string_view folder_name = "history";
 
+inline constexpr std::string_view file_name = "history.sqlite";
+
+/// A share of a position, or what the rows of that share add up to. See orders::share_holder.
+struct share_row {
+  static constexpr std::string_view table = "sums";
+
+  std::string source{};
+  std::string pool{};
+  std::string key{};
+  std::string instrument{};
+  std::string size{};
+
+  template<class Row, class Visit>
+  static void columns(Row& row, Visit&& visit) {
+    visit("source", row.source);
+    visit("pool", row.pool);
+    visit("key", row.key);
+    visit("instrument", row.instrument);
+    visit("size", row.size);
+  }
+};
+
 /// The history's SQLite file. A call that fails has changed nothing. One thread at a time.
 class store {
 public:
@@ -19,14 +41,17 @@ public:
   static constexpr std::size_t scanned_rows_max = 20'000;
   static constexpr std::int64_t expired_rows_max = 2'000; // of one table in one call
 
-  /// Makes the folder and the file if they are missing.
+  /// Makes the folder and the file if they are missing, and brings an earlier format up to date.
   [[nodiscard]] static store_result<store> open(const std::string& folder);
 
-  /// A row replaces the one of the same trade, order or day. A day that has a later valuation stays.
+  /// A row replaces the one of the same trade, order or day. A known change stays, and so does a day that has a later
+  /// valuation.
   [[nodiscard]] store_result<stored> write(const batch& rows);
 
-  /// Nothing happens if that gap has changed meanwhile.
-  [[nodiscard]] store_result<stored> replace_gap(const gap& known, const std::optional<gap>& remainder);
+  /// Writes the source's carried rows anew, so that its rows add up to these shares. Call it when all rows that the
+  /// source remembers are written.
+  [[nodiscard]] store_result<stored> carry(std::string_view source, const std::vector<share_row>& shares,
+                                           std::int64_t now_ms);
 
   /// Deletes some rows from before that time, and notes them as a gap. True: call it again.
   [[nodiscard]] store_result<bool> expire(std::int64_t before_ms);
@@ -34,7 +59,7 @@ public:
   /// The rows that `expire` would delete in all.
   [[nodiscard]] store_result<std::int64_t> count_before(std::int64_t before_ms) const;
 
-  /// With the stored gaps that concern the query.
+  /// With the gaps that concern the query, up to the end of the last whole span.
   [[nodiscard]] store_result<batch> read(const query& wanted) const;
 
   /// Only the latest day's are kept.
@@ -46,20 +71,27 @@ public:
   /// Room inside the file that deleted rows have left.
   [[nodiscard]] store_result<std::int64_t> unused_bytes() const;
 
-  [[nodiscard]] const std::vector<gap>& gaps() const noexcept { return gaps_; }
+  [[nodiscard]] const coverage& covered() const noexcept { return covered_; }
+
+  /// It rises when a fill or a change leaves the file. The carried rows may be wrong then.
+  [[nodiscard]] std::uint64_t removals() const noexcept { return removals_; }
+
+  [[nodiscard]] shared_file& file() noexcept { return *shared_; }
 
   [[nodiscard]] const std::vector<cursor>& cursors() const noexcept { return cursors_; }
 
 private:
-  explicit store(control::sqlite_file file) : file_{std::move(file)} {}
+  explicit store(shared_file file) : shared_{std::make_unique<shared_file>(std::move(file))}, file_{shared_->sql()} {}
 
-  /// Runs `change` in a transaction. It is given the gaps, which are stored with it.
+  /// Runs `change` in a transaction. It is given the coverage, which is stored with it.
   template<class Change>
   [[nodiscard]] store_result<stored> transact(const Change& change);
 
-  control::sqlite_file file_;
-  std::vector<gap> gaps_; // as in the file, like `cursors_`
+  std::unique_ptr<shared_file> shared_;
+  control::sqlite_file& file_;
+  coverage covered_; // as in the file, like `cursors_`
   std::vector<cursor> cursors_;
+  std::uint64_t removals_ = 0;
 };
 
 /// Null: nothing of that feed was written yet.

@@ -20,10 +20,10 @@ constexpr std::uint64_t page_bytes = 4096;
 constexpr std::string_view exclusive_settings = "pragma locking_mode = exclusive;"
                                                 "pragma journal_mode = delete;"
                                                 "pragma synchronous = extra;";
-/// A commit does not sync, so it does not compete with the journal's.
+/// A commit does not sync, so it does not compete with the journal's. The owner runs the checkpoints.
 constexpr std::string_view shared_settings = "pragma journal_mode = wal;"
                                              "pragma synchronous = normal;"
-                                             "pragma journal_size_limit = 16777216;";
+                                             "pragma wal_autocheckpoint = 0;";
 constexpr std::string_view settings = "pragma trusted_schema = off;"
                                       "pragma cell_size_check = on;"
                                       "pragma temp_store = memory;";
@@ -167,6 +167,11 @@ store_result<stored> sqlite_file::check() const {
 void sqlite_file::roll_back() noexcept {
   if (sqlite3_get_autocommit(database_.get()) == 0)
     sqlite3_exec(database_.get(), "rollback", nullptr, nullptr, nullptr);
+}
+
+void sqlite_file::keep_log_at_close() noexcept {
+  if (database_)
+    sqlite3_db_config(database_.get(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
 }
 
 std::int64_t sqlite_file::last_row() const noexcept {

@@ -75,6 +75,9 @@ public:
   /// A statement between "begin" and its "commit" that did not come: back to what was.
   void roll_back() noexcept;
 
+  /// Closing will then leave the file and its write-ahead log as they are.
+  void keep_log_at_close() noexcept;
+
   [[nodiscard]] std::int64_t last_row() const noexcept;
 
   [[nodiscard]] const std::string& path() const noexcept { return path_; }

@@ -10,7 +10,7 @@ namespace cafnode::control {
 
 namespace {
 
-/// The three lists have the same parameters, and a copy has those of the span.
+/// The lists have the same parameters, and a copy has those of the span.
 reading<history::query> read_history_span(const net::http_request& request, history::row_kind kind) {
   namespace names = api::get_history_fills;
   const auto from = read_count(request, names::from_ms, 0, 0, history::no_end);
@@ -80,6 +80,10 @@ void get_history_orders(api_call& call) {
   answer_from_history(call, read_history_filter(call.request, history::row_kind::orders));
 }
 
+void get_history_changes(api_call& call) {
+  answer_from_history(call, read_history_filter(call.request, history::row_kind::changes));
+}
+
 void get_history_days(api_call& call) {
   answer_from_history(call, read_history_filter(call.request, history::row_kind::days));
 }
@@ -89,7 +93,7 @@ void get_history_copy(api_call& call) {
   const auto last = read_count(call.request, api::get_history_copy::last_number, history::no_end, 1, history::no_end);
   if (!first || !last)
     return call.fail(first ? last.fault() : first.fault());
-  for (const auto kind : {history::row_kind::fills, history::row_kind::orders, history::row_kind::days}) {
+  for (const auto kind : history::row_kinds) {
     if (call.request.query_value("kind") != history::to_string(kind))
       continue;
     auto wanted = read_history_span(call.request, kind);
@@ -101,7 +105,7 @@ void get_history_copy(api_call& call) {
     }
     return answer_from_history(call, wanted);
   }
-  call.fail(bad_request("kind is none of fills, orders, days"));
+  call.fail(bad_request("kind is none of fills, orders, changes, days"));
 }
 
 net::http_request history_copy_request(const history::query& wanted) {
@@ -112,10 +116,6 @@ net::http_request history_copy_request(const history::query& wanted) {
                    {"from_ms", std::to_string(wanted.from_ms)},
                    {"to_ms", std::to_string(wanted.to_ms)},
                    {"after", wanted.after}};
-  if (wanted.first_number != 0) {
-    request.query.emplace_back("first_number", std::to_string(wanted.first_number));
-    request.query.emplace_back("last_number", std::to_string(wanted.last_number));
-  }
   return request;
 }
 

@@ -8,7 +8,6 @@
 #include "control/pools/pool_orders.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "control/request_reader.hpp"
-#include "history/gaps.hpp"
 #include "history/service.hpp"
 
 #include <fmt/format.h>
@@ -80,23 +79,21 @@ std::string fill_page_json(const fill_listing& listing, api::list<api::numbered_
                                      .next = api::only_if(listing.next != 0, std::to_string(listing.next))});
 }
 
-/// `wanted` are the fills that the memory has forgotten. If the history has none of them, those in memory are next.
-std::string older_fills_json(fill_listing listing, history::query wanted, const history::page_result& page) {
+/// `page` has the fills that the memory has forgotten. If the history has none of them, those in memory are next.
+std::string older_fills_json(fill_listing listing, const history::page_result& page) {
   if (!page || page.value().fills.empty()) {
     listing.is_missed = !page || !page.value().gaps.empty();
     return fill_page_json(listing, api::list_of(listing.fills, describe_numbered_fill));
   }
   const auto& fills = page.value().fills;
-  wanted.last_number = fills.back().number;
-  listing.is_missed = std::ranges::any_of(
-      page.value().gaps, [&wanted](const history::gap& missing) { return history::concerns(missing, wanted); });
-  listing.next = static_cast<std::uint64_t>(wanted.last_number);
+  listing.is_missed = !page.value().gaps.empty();
+  listing.next = static_cast<std::uint64_t>(fills.back().number);
   return fill_page_json(listing, api::list_of(fills, describe_stored_fill));
 }
 
 void answer_with_older_fills(const api_call& call, fill_listing listing, const history::query& wanted) {
-  const auto answer = [reply = call.reply, listing = std::move(listing), wanted](const history::page_result& page) {
-    reply->send({200, "application/json", older_fills_json(listing, wanted, page)});
+  const auto answer = [reply = call.reply, listing = std::move(listing)](const history::page_result& page) {
+    reply->send({200, "application/json", older_fills_json(listing, page)});
   };
   if (!call.views.history->read(wanted, answer))
     call.fail(history_busy());

@@ -67,6 +67,7 @@ constexpr std::array methods_of_history{
     native_method{"history.fills", method_access::key, list_history<history::row_kind::fills>, 200},
     native_method{"history.orders", method_access::key, list_history<history::row_kind::orders>, 200},
     native_method{"history.days", method_access::key, list_history<history::row_kind::days>, 200},
+    native_method{"history.changes", method_access::key, list_history<history::row_kind::changes>, 200},
 };
 
 } // namespace

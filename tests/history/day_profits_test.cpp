@@ -1,4 +1,5 @@
 #include "history/day_profits.hpp"
+#include "history/gaps.hpp"
 
 #include <doctest/doctest.h>
 
@@ -46,10 +47,18 @@ TEST_CASE("a day without a valuation at its end is a gap, as are the days before
     return std::vector{
         history::gap{history::row_kind::days, "pools", history::gap_reason::missed, from_ms, midnight_ms}};
   };
-  CHECK(valuation_rows(midnight_ms + 500, midnight_ms - 500).gaps.empty());
-  CHECK(valuation_rows(midnight_ms + 500, midnight_ms - 60'000).gaps == missed_from(midnight_ms - day_ms));
-  CHECK(valuation_rows(midnight_ms + 500, midnight_ms - 2 * day_ms - 500).gaps ==
-        missed_from(midnight_ms - 2 * day_ms));
-  CHECK(valuation_rows(midnight_ms + 500, 0).gaps.empty());
-  CHECK(valuation_rows(midnight_ms + 500, 0, true).gaps == missed_from(0));
+  const auto gaps_after = [](std::int64_t written_ms, bool has_earlier_fills = false) {
+    history::coverage covered;
+    if (written_ms != 0)
+      covered.spans = valuation_rows(written_ms, 0).spans;
+    const auto rows = valuation_rows(midnight_ms + 500, written_ms, has_earlier_fills);
+    for (const auto& span : rows.spans)
+      history::add_span(covered.spans, span);
+    return history::gaps_of(covered);
+  };
+  CHECK(gaps_after(midnight_ms - 500).empty());
+  CHECK(gaps_after(midnight_ms - 60'000) == missed_from(midnight_ms - day_ms));
+  CHECK(gaps_after(midnight_ms - 2 * day_ms - 500) == missed_from(midnight_ms - 2 * day_ms));
+  CHECK(gaps_after(0).empty());
+  CHECK(gaps_after(0, true) == missed_from(0));
 }

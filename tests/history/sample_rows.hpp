@@ -28,7 +28,7 @@ inline constexpr std::int64_t history_noon_ms = 20'000 * history::day_ms + histo
           .trade_id = "t" + std::to_string(number)};
 }
 
-/// What the files in tests/history/stored hold.
+/// What the files of format 2 in tests/history/stored hold.
 [[nodiscard]] inline history::batch sample_history() {
   using history::row_kind;
   return {.fills = {sample_fill(5, history_noon_ms)},
@@ -54,8 +54,11 @@ inline constexpr std::int64_t history_noon_ms = 20'000 * history::day_ms + histo
                       "78"}},
           .days = {{20'000 * history::day_ms, "pools", "maker", "", "", "-12.5", "USD", history_noon_ms}},
           .points = {{history_noon_ms, "-12.5", "USD"}},
-          .gaps = {{row_kind::fills, "pools", history::gap_reason::missed, 0, history_noon_ms, 1, 4}},
-          .cursors = {{row_kind::orders, "pools", "quotes-1", 2, "1", history_noon_ms}}};
+          .gaps = {{row_kind::fills, "pools", history::gap_reason::expired, 0, history::day_ms}},
+          .cursors = {{row_kind::orders, "pools", "quotes-1", 2, "1", history_noon_ms}},
+          .changes = {{history_noon_ms + 1, "pools", "maker", "quotes", "BTC-PERPETUAL", "liquidation", "-4", "48000",
+                       "trade 9", "00000000000000aa"}},
+          .spans = {{row_kind::fills, "pools", history_noon_ms, history_noon_ms + 2}}};
 }
 
 } // namespace cafnode::test

@@ -20,8 +20,10 @@ history::batch all_rows_of(const history::store& file) {
           .orders = file.read({.kind = row_kind::orders, .is_copy = true}).value().orders,
           .days = file.read({.kind = row_kind::days, .is_copy = true}).value().days,
           .points = file.points().value(),
-          .gaps = file.gaps(),
-          .cursors = file.cursors()};
+          .gaps = file.covered().expired,
+          .cursors = file.cursors(),
+          .changes = file.read({.kind = row_kind::changes, .is_copy = true}).value().changes,
+          .spans = file.covered().spans};
 }
 
 std::string stored_history_file(const std::string& name) {
@@ -37,6 +39,38 @@ std::vector<std::int64_t> fill_numbers_in(const history::batch& page) {
   return numbers;
 }
 
+void make_history_file(const test::scratch_tree& folder, const std::string& fixture) {
+  folder.put("/history.sqlite", "");
+  REQUIRE(control::sqlite_file::open(folder.root() + "/history.sqlite", 1U << 30U)
+              .value()
+              .run(stored_history_file(fixture)));
+}
+
+std::vector<std::string> changes_in(const history::store& file) {
+  std::vector<std::string> changes;
+  const auto page = file.read({.kind = row_kind::changes}).value();
+  for (const auto& row : page.changes)
+    changes.push_back(row.cause + ' ' + row.change);
+  return changes;
+}
+
+history::share_row makers_share(std::string size) {
+  return {"pools", "quotes", "maker", "BTC-PERPETUAL", std::move(size)};
+}
+
+history::batch fills_from_to(std::int64_t first, std::int64_t last) {
+  history::batch rows;
+  for (auto number = first; number <= last; ++number)
+    rows.fills.push_back(sample_fill(number, number));
+  return rows;
+}
+
+std::size_t sound_fill_count(const std::string& folder) {
+  auto file = history::store::open(folder).value();
+  REQUIRE(file.file().sql().check());
+  return file.read({.limit = 10'000}).value().fills.size();
+}
+
 struct history_file {
   test::scratch_tree folder;
   history::store file = history::store::open(folder.root()).value();
@@ -50,21 +84,106 @@ TEST_CASE("every field of every row is the same after the file was closed") {
   CHECK(all_rows_of(history::store::open(folder.root()).value()) == test::sample_history());
 }
 
-TEST_CASE("a file and a batch of format 1 are read") {
+TEST_CASE("a file and a batch of format 1 keep their rows and their gaps, and the fills are summed") {
+  const test::scratch_tree migrated;
+  make_history_file(migrated, "format-1.sql");
+  const test::scratch_tree restored;
+  REQUIRE(history::store::open(restored.root()).value().write(history::decode(stored_history_file("batch-1")).value()));
+  auto expected = test::sample_history();
+  expected.gaps.clear();
+  expected.changes.clear();
+  expected.spans = {{row_kind::fills, "pools", history_noon_ms, history_noon_ms + 1},
+                    {row_kind::orders, "pools", 0, history_noon_ms + 1}};
+  for (const auto* folder : {&migrated, &restored}) {
+    auto file = history::store::open(folder->root()).value();
+    CHECK(all_rows_of(file) == expected);
+    CHECK(file.read({}).value().gaps ==
+          std::vector{history::gap{row_kind::fills, "pools", history::gap_reason::missed, 0, history_noon_ms}});
+    REQUIRE(file.carry("pools", {makers_share("13")}, history_noon_ms));
+    CHECK(changes_in(file) == std::vector<std::string>{"fill 10", "carried 3"});
+  }
+}
+
+TEST_CASE("a file and a batch of format 2 are read") {
   const test::scratch_tree folder;
-  folder.put("/history.sqlite", "");
-  REQUIRE(control::sqlite_file::open(folder.root() + "/history.sqlite", 1U << 30U)
-              .value()
-              .run(stored_history_file("format-1.sql")));
-  CHECK(all_rows_of(history::store::open(folder.root()).value()) == test::sample_history());
-  CHECK(history::decode(stored_history_file("batch-1")) == test::sample_history());
+  make_history_file(folder, "format-2.sql");
+  auto file = history::store::open(folder.root()).value();
+  CHECK(all_rows_of(file) == test::sample_history());
+  CHECK(history::decode(stored_history_file("batch-2")) == test::sample_history());
+  REQUIRE(file.carry("pools", {makers_share("6")}, history_noon_ms));
+  CHECK(changes_in(file) == std::vector<std::string>{"fill 10", "liquidation -4"});
+}
+
+TEST_CASE_FIXTURE(history_file, "a carried row stands for exactly the rows that are missing, and proves a gap") {
+  REQUIRE(file.write({.fills = {sample_fill(2, 200)}, .spans = {{row_kind::changes, "pools", 0, 300}}}));
+  REQUIRE(file.write({.fills = {sample_fill(2, 200)}})); // a repeated fill counts once
+  REQUIRE(file.carry("pools", {makers_share("20")}, 300));
+  CHECK(changes_in(file) == std::vector<std::string>{"fill 10", "carried 10"});
+  CHECK(file.read({.kind = row_kind::changes}).value().gaps.at(0).to_ms == 300);
+  REQUIRE(file.write({.fills = {sample_fill(1, 100)}, .spans = {{row_kind::changes, "pools", 0, 300}}}));
+  REQUIRE(file.carry("pools", {makers_share("20")}, 400));
+  CHECK(changes_in(file) == std::vector<std::string>{"fill 10", "fill 10"});
+  const auto removals = file.removals();
+  REQUIRE(file.expire(150));
+  CHECK(file.removals() != removals);
+  REQUIRE(file.carry("pools", {makers_share("20")}, 500));
+  CHECK(changes_in(file) == std::vector<std::string>{"carried 10", "fill 10"});
+}
+
+TEST_CASE_FIXTURE(history_file, "a jump of the fills' numbers is a gap only where the history is not whole") {
+  REQUIRE(file.write({.fills = {sample_fill(1, 10), sample_fill(1'002, 20), sample_fill(2'003, 50)},
+                      .spans = {{row_kind::fills, "pools", 0, 30}, {row_kind::fills, "pools", 40, 60}}}));
+  CHECK(file.read({.source = "pools", .first_number = 2, .last_number = 1'002}).value().gaps.empty());
+  CHECK(file.read({.source = "pools", .first_number = 1'003, .last_number = 2'003}).value().gaps.size() == 1);
+}
+
+TEST_CASE("the log that a killed node has left is laid over its own file, and over no other") {
+  namespace fs = std::filesystem;
+  const test::scratch_tree folder;
+  const auto path = folder.root() + "/history.sqlite";
+  const auto copy = folder.root() + "/copy";
+  REQUIRE(history::store::open(folder.root()).value().write(fills_from_to(1, 300)));
+  std::size_t expected = 300;
+  SUBCASE("a copy of an earlier time") {
+    fs::copy(path, copy);
+    REQUIRE(history::store::open(folder.root()).value().write(fills_from_to(301, 600)));
+  }
+  SUBCASE("a compacted copy of the file as the log has found it") {
+    REQUIRE(history::store::open(folder.root()).value().file().sql().run("vacuum into '" + copy + "'"));
+  }
+  SUBCASE("the file itself, under another inode") {
+    fs::copy(path, copy);
+    expected = 400;
+  }
+  {
+    auto killed = history::store::open(folder.root()).value();
+    REQUIRE(killed.write(fills_from_to(601, 700)));
+    killed.file().sql().keep_log_at_close();
+  }
+  fs::rename(copy, path);
+  CHECK(sound_fill_count(folder.root()) == expected);
+}
+
+TEST_CASE("a copy that is written over the open file stays as it is") {
+  namespace fs = std::filesystem;
+  const test::scratch_tree folder;
+  const auto path = folder.root() + "/history.sqlite";
+  REQUIRE(history::store::open(folder.root()).value().write(fills_from_to(1, 300)));
+  fs::copy(path, path + ".copy");
+  REQUIRE(history::store::open(folder.root()).value().write(fills_from_to(301, 600)));
+  {
+    auto open = history::store::open(folder.root()).value();
+    REQUIRE(open.write(fills_from_to(601, 700)));
+    fs::copy(path + ".copy", path, fs::copy_options::overwrite_existing);
+  }
+  CHECK(sound_fill_count(folder.root()) == 300);
 }
 
 TEST_CASE("a batch that is cut short or of a newer format is refused") {
   auto bytes = history::encode(test::sample_history());
   CHECK(history::decode(bytes) == test::sample_history());
   CHECK_FALSE(history::decode(bytes.substr(0, bytes.size() - 2)));
-  bytes[0] = 4;
+  bytes[0] = 6;
   CHECK_FALSE(history::decode(bytes));
 }
 
@@ -131,7 +250,7 @@ TEST_CASE_FIXTURE(history_file, "old rows are deleted a few at a time, and a lis
   CHECK_FALSE(file.expire(kept).value());
   CHECK(file.first_number("pools").value() == kept);
   CHECK(file.read({}).value().gaps ==
-        std::vector{history::gap{row_kind::fills, "pools", history::gap_reason::expired, 0, kept, 0, kept - 1}});
+        std::vector{history::gap{row_kind::fills, "pools", history::gap_reason::expired, 0, kept}});
   CHECK(file.read({.from_ms = kept}).value().gaps.empty());
 }
 
@@ -141,7 +260,7 @@ TEST_CASE_FIXTURE(history_file, "only the latest day's points of profit are kept
   CHECK(file.points().value() == std::vector{next_day});
 }
 
-TEST_CASE_FIXTURE(history_file, "the items of a backup restore all rows, and only the last has gaps and cursors") {
+TEST_CASE_FIXTURE(history_file, "the items of a backup restore all rows, and only the last has spans and cursors") {
   auto rows = test::sample_history();
   for (std::int64_t number = 6; rows.fills.size() <= history::copied_rows_max; ++number)
     rows.fills.push_back(sample_fill(number, history_noon_ms + number));
@@ -151,8 +270,10 @@ TEST_CASE_FIXTURE(history_file, "the items of a backup restore all rows, and onl
   history::backup_pages pages;
   while (const auto wanted = pages.next_query()) {
     CHECK(restored.file.cursors().empty());
+    CHECK(restored.file.covered().spans.empty());
     auto page = file.read(*wanted).value();
     page.cursors = file.cursors();
+    page.spans = file.covered().spans;
     const auto item = pages.take(std::move(page));
     CHECK(history::ends_backup(item) == !pages.next_query());
     REQUIRE(restored.file.write(item));

@@ -12,7 +12,7 @@ from typing import Any, AsyncIterator, Callable, Iterator, Literal, Mapping, Seq
 
 from .connection import Fields
 from .errors import Error, Refused, Unknown
-from .history import DayProfit, Gap, HistoryPage, PastFill, PastOrder, Row
+from .history import DayProfit, Gap, HistoryPage, PastChange, PastFill, PastOrder, Row
 from .order_watch import OrderWatch
 from .records import (Account, Balance, Budget, Candle, Event, Exits, Fill, Halt, Instrument, Number, Order, PoolState,
                       Side, Stats, read)
@@ -289,6 +289,13 @@ class Client:
         return await self._history("orders", PastOrder, from_ms=from_ms, to_ms=to_ms, key=key, instrument=instrument,
                                    limit=limit, after=after)
 
+    async def history_changes(self, *, from_ms: int | None = None, to_ms: int | None = None, key: str | None = None,
+                              instrument: str | None = None, limit: int | None = None,
+                              after: str | None = None) -> HistoryPage[PastChange]:
+        """The same for every change of a position, fills included. The rows add up to the position."""
+        return await self._history("changes", PastChange, from_ms=from_ms, to_ms=to_ms, key=key, instrument=instrument,
+                                   limit=limit, after=after)
+
     async def history_days(self, *, from_ms: int | None = None, to_ms: int | None = None, key: str | None = None,
                            instrument: str | None = None, limit: int | None = None,
                            after: str | None = None) -> HistoryPage[DayProfit]:
@@ -299,7 +306,7 @@ class Client:
     async def _history(self, name: str, kind: type[Row], **params: Any) -> HistoryPage[Row]:
         page = await self.call(f"history.{name}", **params)
         return HistoryPage(tuple(read(kind, row) for row in page[name]), tuple(read(Gap, gap) for gap in page["gaps"]),
-                           page["next"])
+                           page["next"], page.get("begins_ms", 0))
 
     async def instruments(self, kind: str | None = None, exchange: str | None = None) -> list[Instrument]:
         listed = await self.call("instruments", kind=kind, exchange=exchange)

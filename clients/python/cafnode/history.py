@@ -50,6 +50,20 @@ class PastOrder:
 
 
 @dataclass(frozen=True)
+class PastChange:
+    """A change of a position. An empty key stands for what the pool holds beside its keys."""
+
+    at_ms: int
+    key: str
+    pool: str
+    instrument: str
+    cause: Literal["fill", "fee", "liquidation", "deleveraging", "expiry", "outside", "set", "moved", "carried"]
+    change: Decimal  # negative for a sale
+    price: Decimal | None
+    reference: str
+
+
+@dataclass(frozen=True)
 class DayProfit:
     """An empty key, pool or instrument stands for the sum over all."""
 
@@ -78,3 +92,4 @@ class HistoryPage(Generic[Row]):
     rows: tuple[Row, ...]
     gaps: tuple[Gap, ...]
     next: str | None
+    begins_ms: int = 0  # when the oldest connection was first set up

@@ -1,4 +1,4 @@
-"""The history: fills, finished orders and each day's profit."""
+"""The history: fills, finished orders, changes of positions and each day's profit."""
 from ..common import AFTER, LIMIT
 from ..model import BOOLEAN, DECIMAL, INTEGER, TEXT, Area, Field, ListOf, Media, Object, OrNull, Route, Words, optional
 
@@ -21,9 +21,11 @@ FILL = Object(
     "history_fill", "A fill in the history.",
     Field("at_ms", INTEGER, "Unix time of the trade"),
     SOURCE,
-    Field("number", INTEGER, "as in `GET /fills`; 0 if another fill has got that number after a restore"),
-    KEY, POOL,
-    Field("connection", TEXT),
+    Field("number", INTEGER, "as in `GET /fills`; 0 if no ledger has its order, or if another fill has got that "
+          "number after a restore"),
+    KEY,
+    Field("pool", TEXT, "the pool, or the node's own connection; empty if no ledger has its order"),
+    Field("connection", TEXT, "empty if `pool` is"),
     Field("instrument", TEXT),
     Field("side", Words("buy", "sell")),
     Field("amount", DECIMAL),
@@ -56,6 +58,20 @@ ORDER = Object(
     USERS_ID, LABEL, ORDER_ID,
     Field("exchange_order_id", TEXT, "the exchange's ID of its latest attempt; may be empty"))
 
+CHANGE = Object(
+    "history_change", "A change of a position. The rows of a key add up to its position, and so do those of a pool.",
+    Field("at_ms", INTEGER, "Unix time"),
+    SOURCE,
+    Field("key", TEXT, "empty: what the pool holds beside its keys"),
+    POOL,
+    Field("instrument", TEXT),
+    Field("cause", Words("fill", "fee", "liquidation", "deleveraging", "expiry", "outside", "set", "moved", "carried"),
+          "see [Changes of positions](../guides/history.md#changes-of-positions)"),
+    Field("change", DECIMAL, "negative for a sale"),
+    Field("price", OrNull(DECIMAL), "null if it has none"),
+    Field("reference", TEXT, "the exchange's trade, or the two pools of a move; may be empty"),
+    Field("id", TEXT, "the same on every node; empty for a fill"))
+
 DAY = Object(
     "history_day", "The profit of one day in UTC.",
     Field("at_ms", INTEGER, "Unix time of the day's start"),
@@ -83,6 +99,7 @@ def list_route(name: str, row: Object, summary: str, notes: str) -> Route:
         f"{row.name}_page", f"A page of the history's {name}.",
         Field(name, ListOf(row), "oldest first"),
         Field("gaps", ListOf(GAP), "of the whole span that was asked for; empty if the list is complete"),
+        Field("begins_ms", INTEGER, "Unix time at which the oldest connection was first set up; 0 if there is none"),
         Field("next", OrNull(TEXT), "the `after` of the next page; null on the last page"))
     return Route(f"GET /api/v1/history/{name}", "read", f"get_history_{name}", summary, {200: page}, query=FILTER,
                  notes=notes)
@@ -92,13 +109,15 @@ AREA = Area("History", (
     list_route("fills", FILL, "Lists the fills in the [history](../guides/history.md).", NOTES),
     list_route("orders", ORDER, "Lists the finished orders in the history.",
                "Pages and errors are those of [GET /history/fills](#get-historyfills)."),
+    list_route("changes", CHANGE, "Lists every change of a position.",
+               "Pages and errors are those of [GET /history/fills](#get-historyfills)."),
     list_route("days", DAY, "Lists each day's profit.",
                "Without `instrument`, the rows are sums: of each key, of each pool, and of all. Pages and errors are "
                "those of [GET /history/fills](#get-historyfills)."),
     Route("GET /api/v1/history/copy", "read", "get_history_copy",
           "Returns the pools' rows for another node, which fills a gap with them.",
           {200: Media("application/octet-stream", "a page in the history's own format")},
-          query=(Field("kind", Words("fills", "orders", "days")), *SPAN,
+          query=(Field("kind", Words("fills", "orders", "days", "changes")), *SPAN,
                  optional("first_number", INTEGER, "the fills from this number on, instead of a span of time"),
                  optional("last_number", INTEGER, "with `first_number`: the last fill that is wanted"),
                  AFTER)),
