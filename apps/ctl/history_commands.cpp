@@ -1,6 +1,7 @@
 #include "apps/ctl/history_commands.hpp"
 
 #include "apps/ctl/history_views.hpp"
+#include "apps/ctl/order_views.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/show.hpp"
 #include "control/generated/received.hpp"
@@ -16,7 +17,7 @@ namespace {
 
 ctl_fault unreadable_time(std::string_view flag, const std::string& text) {
   return {exit_code::usage, "usage", fmt::format("{}: '{}' is no day or time", flag, printable(text)),
-          "write it in UTC, as in 2027-01-04, 2027-01-04T09:30, today or yesterday"};
+          "write today, yesterday, 2027-01-04 or 2027-01-04T09:30, which are in UTC, or add an offset such as +09:00"};
 }
 
 base::result<std::string, ctl_fault> history_target(const std::string& kind, const history_request& request) {
@@ -57,6 +58,15 @@ std::string no_rows_text(const std::string& kind, const history_request& request
   return text + '\n';
 }
 
+/// A new node cannot know of trades before its time, so a list that reaches back there says where it begins.
+std::string beginning_text(const history_request& request, std::int64_t begins_ms) {
+  const auto now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
+  const auto from = parse_day_or_moment(request.from.empty() && request.to.empty() ? "today" : request.from, now_ms);
+  if (!from || begins_ms <= from->start_ms)
+    return {};
+  return fmt::format("the history begins at {}, when its first connection was set up\n", utc_text(begins_ms));
+}
+
 } // namespace
 
 exit_code list_history(const options& chosen, const std::string& kind, const history_request& request) {
@@ -66,6 +76,7 @@ exit_code list_history(const options& chosen, const std::string& kind, const his
   const client node{chosen.where, chosen.timeout};
   std::set<std::string> gaps; // of all pages: a gap may be filled behind the page that is read
   bool has_rows = false;
+  std::int64_t begins_ms = 0;
   for (std::string after; after != "-";) {
     // The pages of all kinds have the same `gaps` and `next`.
     const response<api::history_fill_page> page = node.get(target.value() + "&after=" + percent_encoded(after));
@@ -82,10 +93,11 @@ exit_code list_history(const options& chosen, const std::string& kind, const his
       if (reason == "expired" ? !request.from.empty() : reason != "pending" || after.empty())
         gaps.insert(history_gap_text(kind, gap));
     }
+    begins_ms = page.body().begins_ms().get();
     after = text_of(page.body().next());
   }
-  if (!has_rows && !request.as_csv && !chosen.as_json)
-    put(no_rows_text(kind, request));
+  if (!request.as_csv && !chosen.as_json)
+    put((has_rows ? "" : no_rows_text(kind, request)) + (gaps.empty() ? beginning_text(request, begins_ms) : ""));
   if (gaps.empty())
     return exit_code::ok;
   return fail(chosen, {exit_code::failed, "history_gap", fmt::format("the list has a gap: {}", fmt::join(gaps, "; ")),

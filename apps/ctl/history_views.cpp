@@ -28,7 +28,7 @@ std::string text_cell(api::received_scalar field) {
 }
 
 std::string moment_cell(received<api::integer> unix_ms) {
-  return unix_ms.is_null() ? "" : moment_text(unix_ms.get());
+  return unix_ms.is_null() ? "" : utc_text(unix_ms.get());
 }
 
 std::string day_cell(received<api::integer> unix_ms) {
@@ -81,6 +81,18 @@ std::vector<history_column> order_columns(received<api::history_order> row) {
           {"source", text_cell(row.source())}};
 }
 
+std::vector<history_column> change_columns(received<api::history_change> row) {
+  return {{"time", moment_cell(row.at_ms()), essential},
+          {"key", text_cell(row.key()), 90},
+          {"pool", text_cell(row.pool()), 80},
+          {"instrument", text_cell(row.instrument()), essential},
+          {"cause", text_cell(row.cause()), essential},
+          {"change", text_cell(row.change()), essential},
+          {"price", text_cell(row.price()), 70},
+          {"reference", text_cell(row.reference()), 40},
+          {"source", text_cell(row.source())}};
+}
+
 std::vector<history_column> day_columns(received<api::history_day> row) {
   return {{"day", day_cell(row.at_ms()), essential},      {"key", text_cell(row.key()), essential},
           {"pool", text_cell(row.pool()), essential},     {"instrument", text_cell(row.instrument()), essential},
@@ -92,6 +104,8 @@ std::vector<history_column> day_columns(received<api::history_day> row) {
 std::vector<history_column> history_columns(std::string_view kind, const value& row = {}) {
   if (kind == "fills")
     return fill_columns(row);
+  if (kind == "changes")
+    return change_columns(row);
   return kind == "orders" ? order_columns(row) : day_columns(row);
 }
 
@@ -114,6 +128,37 @@ bool has_time_shape(std::string_view text) {
   });
 }
 
+/// Takes a Z or an offset off the end. None: that offset is none.
+std::optional<std::chrono::minutes> take_time_offset(std::string_view& text) {
+  constexpr std::size_t day_letters = 10;
+  const auto sign = text.find_first_of("+-Zz", day_letters);
+  if (sign == std::string_view::npos)
+    return std::chrono::minutes{};
+  const char direction = text[sign];
+  std::string digits{text.substr(sign + 1)};
+  text = text.substr(0, sign);
+  if (direction == 'Z' || direction == 'z')
+    return digits.empty() ? std::optional{std::chrono::minutes{}} : std::nullopt;
+  if (digits.size() == 5 && digits[2] == ':')
+    digits.erase(2, 1);
+  if ((digits.size() != 2 && digits.size() != 4) || digits.find_first_not_of("0123456789") != std::string::npos)
+    return std::nullopt;
+  const int hours = time_digits_at(digits, 0, 2);
+  const int minutes = time_digits_at(digits, 2, 2);
+  if (hours > 23 || minutes > 59)
+    return std::nullopt;
+  return std::chrono::minutes{(direction == '-' ? -1 : 1) * (hours * 60 + minutes)};
+}
+
+/// Programs write from one to nine places of a second, and the history has three.
+std::string with_three_places(std::string_view text) {
+  constexpr std::size_t point = 19;
+  std::string fitted{text};
+  if (text.size() > point + 1 && text.find_first_not_of("0123456789", point + 1) == std::string_view::npos)
+    fitted.resize(point + 4, '0');
+  return fitted;
+}
+
 } // namespace
 
 std::optional<time_span> parse_day_or_moment(std::string_view text, std::int64_t now_ms) {
@@ -122,9 +167,10 @@ std::optional<time_span> parse_day_or_moment(std::string_view text, std::int64_t
     return time_span{today_ms, today_ms + history_day_ms};
   if (base::equal_ignoring_case(text, "yesterday"))
     return time_span{today_ms - history_day_ms, today_ms};
-  if (text.ends_with('Z') || text.ends_with('z'))
-    text.remove_suffix(1);
-  if (!has_time_shape(text))
+  const auto offset = take_time_offset(text);
+  const auto fitted = with_three_places(text);
+  text = fitted;
+  if (!offset || !has_time_shape(text))
     return std::nullopt;
   const auto date =
       std::chrono::year{time_digits_at(text, 0, 4)} / time_digits_at(text, 5, 2) / time_digits_at(text, 8, 2);
@@ -134,9 +180,11 @@ std::optional<time_span> parse_day_or_moment(std::string_view text, std::int64_t
   if (!date.ok() || date.year() < std::chrono::year{1970} || hours.count() > 23 || minutes.count() > 59 ||
       seconds.count() > 59)
     return std::nullopt;
-  const std::chrono::milliseconds start = std::chrono::sys_days{date}.time_since_epoch() + hours + minutes + seconds;
+  const std::chrono::milliseconds start =
+      std::chrono::sys_days{date}.time_since_epoch() + hours + minutes + seconds - *offset;
   const auto start_ms = start.count() + time_digits_at(text, 20, 3);
-  return time_span{start_ms, text.size() == 10 ? start_ms + history_day_ms : start_ms};
+  const auto end_ms = text.size() == 10 ? start_ms + history_day_ms : start_ms;
+  return time_span{std::max<std::int64_t>(start_ms, 0), std::max<std::int64_t>(end_ms, 0)};
 }
 
 std::string history_table(std::string_view kind, std::span<const value> rows, const look& how) {
@@ -146,7 +194,7 @@ std::string history_table(std::string_view kind, std::span<const value> rows, co
     std::ranges::transform(title, title.begin(),
                            [](char letter) { return letter == '_' ? ' ' : static_cast<char>(letter - 'a' + 'A'); });
     if (shown.importance != 0)
-      titles.push_back({std::move(title), align::left, shown.importance});
+      titles.push_back({title == "DAY" ? "DAY, UTC" : title, align::left, shown.importance});
   }
   table lines{std::move(titles)};
   for (const auto& row : rows) {

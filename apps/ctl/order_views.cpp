@@ -121,8 +121,8 @@ std::vector<std::pair<std::string_view, std::string>> csv_columns(received<api::
           {"in_doubt", text_of(order.in_doubt())},
           {"wanted", text_of(order.wanted())},
           {"after_loss", text_of(order.after_loss())},
-          {"placed", moment_text(order.placed_ms().get())},
-          {"updated", moment_text(order.updated_ms().get())},
+          {"placed", utc_text(order.placed_ms().get())},
+          {"updated", utc_text(order.updated_ms().get())},
           {"cancel_reason", text_of(order.cancel_reason())},
           {"note", text_of(order.note())},
           {"average_price", text_of(order.average_price())},
@@ -178,6 +178,11 @@ std::string moment_text(std::int64_t unix_ms) {
   return fmt::format("{:04}-{:02}-{:02} {:02}:{:02}:{:02}.{:03}", static_cast<int>(date.year()),
                      static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()), ms / 3'600'000,
                      ms / 60'000 % 60, ms / 1000 % 60, ms % 1000);
+}
+
+std::string utc_text(std::int64_t unix_ms) {
+  const auto moment = moment_text(unix_ms);
+  return moment == "-" ? moment : moment + 'Z';
 }
 
 std::string orders_text(received<api::order_page> orders, const look& how) {

@@ -37,5 +37,7 @@ namespace cafnode::ctl {
 
 /// "2026-12-25 08:00:01.250", in UTC; "-" for none.
 [[nodiscard]] std::string moment_text(std::int64_t unix_ms);
+/// The same with its zone, as RFC 3339 allows: "2027-01-04 09:30:00.000Z".
+[[nodiscard]] std::string utc_text(std::int64_t unix_ms);
 
 } // namespace cafnode::ctl

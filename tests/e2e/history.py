@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The history as operators and strategies read it, with real nodes."""
+import collections
 import contextlib
 import csv
 import io
@@ -45,6 +46,23 @@ async def has_fills(nodes: Nodes, count: int, by: str = TOKYO) -> None:
     await eventually(f"{by} lists {count} fills", lambda: len(listed(nodes, "fills --from yesterday", by)) == count)
 
 
+async def rows_add_up(nodes: Nodes, causes: set[str]) -> None:
+    """At each node, to the position of each key and each pool, and by rows of just these causes."""
+    def adds_up(by: str) -> bool:
+        rows = listed(nodes, "changes --from yesterday", by)
+        sums: dict[tuple[str, str, str], Decimal] = collections.defaultdict(Decimal)
+        for row in rows:
+            for holder in {row["key"], ""}:
+                sums[holder, row["pool"], row["instrument"]] += Decimal(row["change"])
+        shown = json.loads(nodes.call(by, "GET", "/api/v1/accounts")[1])
+        held = {(scope["name"] if kind == "keys" else "", row["pool"], row["instrument"]): Decimal(row["size"])
+                for kind in ("keys", "pools") for scope in shown.get(kind, []) for row in scope["positions"]}
+        return {row["cause"] for row in rows} == causes and all(
+            sums[holder] == held.get(holder, 0) for holder in {*sums, *held})
+    for name in nodes.names:
+        await eventually(f"the rows of {causes} add up at {name}", lambda: adds_up(name))
+
+
 async def each_reader_gets_its_rows(binaries: pathlib.Path) -> None:
     with trading_nodes(binaries, is_alone=True) as nodes:
         maker, other = await log_in(nodes, "maker"), await log_in(nodes, "other")
@@ -61,6 +79,8 @@ async def each_reader_gets_its_rows(binaries: pathlib.Path) -> None:
         ends_with(nodes, TOKYO, "history fills --from 2021-02-29", 2, "is no day or time")
         rows = list(csv.DictReader(io.StringIO(nodes.ask(TOKYO, "history", "fills", "--csv")[1])))
         expect(rows[0]["label"] == "'" + FORMULA and rows[0]["amount"] == "10", f"a label stays text: {rows}")
+        expect(rows[0]["time"].endswith("Z"), f"a time names its zone: {rows}")
+        expect("the history begins at" in nodes.ask(TOKYO, "history", "fills")[1], "a new node's day is a part")
 
         first = await maker.call("history.fills", limit=1)
         second = await maker.call("history.fills", after=first["next"])
@@ -80,6 +100,8 @@ async def each_reader_gets_its_rows(binaries: pathlib.Path) -> None:
             fills = (await copy.history_fills(key="other")).rows
             expect([(fill.side, fill.amount) for fill in fills] == [("sell", Decimal(10))], f"{fills}")
             expect(len((await copy.history_orders()).rows) == 4, "a read-only key reads all orders")
+            changes = (await copy.history_changes(key="other")).rows
+            expect([(row.cause, row.change) for row in changes] == [("fill", Decimal(-10))], f"{changes}")
             expect((await copy.history_days(instrument=BTC)).rows[0].currency == "BTC", "an instrument's profit")
 
 
@@ -141,9 +163,11 @@ async def gaps_are_filled_and_backups_have_the_rows(binaries: pathlib.Path) -> N
         # As if the log had dropped the first two fills before this node read them.
         with contextlib.closing(sqlite3.connect(history_file(nodes, away), isolation_level=None)) as file:
             file.execute("delete from fills where number < 3")
-            file.execute("insert into gaps values (0, 'pools', 0, 0, ?, 1, 2)", (fills[2]["at_ms"],))
+            file.execute("update spans set from_ms = ? where kind = 0", (fills[2]["at_ms"],))
+            file.execute("update sums set size = '10'")
         nodes.start(away)
         await eventually("the gap is filled", lambda: listed(nodes, "fills --from yesterday", away) == fills)
+        await rows_add_up(nodes, {"fill"})
 
         expect(nodes.ctl(f"backup save {folder}/small --no-history")["format"] == 1, "older releases read it")
         saved = nodes.ctl(f"backup save {folder}/saved")["history"]
@@ -154,6 +178,59 @@ async def gaps_are_filled_and_backups_have_the_rows(binaries: pathlib.Path) -> N
         expect(restored == [fill["trade_id"] for fill in fills], f"the restored file has the fills: {restored}")
 
 
+async def follow_positions(binaries: pathlib.Path, is_alone: bool) -> None:
+    with trading_nodes(binaries, is_alone) as nodes:
+        folder, last = nodes.plan.folder, nodes.names[-1]
+        maker = await log_in(nodes, "maker")
+        await maker.place("a", None, 30, type="market")
+        await (await log_in(nodes, "other")).place("a", None, type="market")
+        await rows_add_up(nodes, {"fill"})
+        nodes.market.fault("liquidate")
+        await rows_add_up(nodes, {"fill", "liquidation"})
+        nodes.ctl(f"position set {BTC} 20 --key maker --reason test")
+        await rows_add_up(nodes, {"fill", "liquidation", "set"})
+        nodes.ctl(f"backup save {folder}/saved")
+
+        changes = listed(nodes, "changes --from yesterday")
+        nodes.kill(last)
+        shutil.rmtree(history_file(nodes, last).parent)
+        nodes.start(last)
+        await eventually("a new file has the same rows",
+                         lambda: listed(nodes, "changes --from yesterday", last) == changes)
+
+        for name in nodes.names:
+            nodes.kill(name)
+            shutil.rmtree(folder / name)
+        ends_with(nodes, TOKYO, f"backup restore {folder}/saved --state {folder / TOKYO} --halted", 0, "history")
+        for name in nodes.names:
+            nodes.start(name)
+        for name in nodes.names:
+            await eventually(f"{name} has a gap since the backup",
+                             lambda: "may be missing from" in (said := nodes.ask(name, "history", "orders")[1])
+                             and "not recorded" in said)
+
+
+async def the_rows_add_up_on_one_node(binaries: pathlib.Path) -> None:
+    await follow_positions(binaries, True)
+
+
+async def the_rows_add_up_in_a_cluster(binaries: pathlib.Path) -> None:
+    await follow_positions(binaries, False)
+
+
+async def a_node_that_has_lost_its_state_says_so(binaries: pathlib.Path) -> None:
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        await (await log_in(nodes, "maker")).place("a", None, type="market")
+        await has_fills(nodes, 1)
+        nodes.kill(TOKYO)
+        shutil.rmtree(nodes.plan.folder / TOKYO)
+        nodes.start(TOKYO)
+        nodes.wait_until_ready()
+        ends_with(nodes, TOKYO, "history fills", 1, "has not recorded them")
+
+
 if __name__ == "__main__":
     check_async("history", (each_reader_gets_its_rows, a_bad_file_stops_no_order,
-                            the_retention_changes_while_the_node_runs, gaps_are_filled_and_backups_have_the_rows))
+                            the_retention_changes_while_the_node_runs, gaps_are_filled_and_backups_have_the_rows,
+                            the_rows_add_up_on_one_node, the_rows_add_up_in_a_cluster,
+                            a_node_that_has_lost_its_state_says_so))

@@ -126,6 +126,9 @@ def close_account(binaries: Path, is_cluster: bool) -> None:
         rig.ctl("flatten --all --account")
         expect(lots_held(rig) == 0 and stops_at(rig) == 0, "something is left")
         wait_for_rows(rig)
+        wait_for("the history has each sale", lambda: 60 * rig.venue.lot == sum(
+            Decimal(fill["amount"]) for fill in rig.insist("GET", "/history/fills")[1]["fills"]
+            if fill["side"] == "sell"))
 
 
 def an_earlier_holding_is_closed_only_when_asked(binaries: Path, _: object) -> None:
