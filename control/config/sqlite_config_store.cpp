@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include <sys/stat.h>
 #include <utility>
 
 namespace cafnode::control {
@@ -63,10 +64,17 @@ private:
   store_result<stored> begun_;
 };
 
+/// 0: there is no such file.
+ino_t inode_of(const std::string& path) {
+  struct stat about {};
+
+  return ::stat(path.c_str(), &about) == 0 ? about.st_ino : 0;
+}
+
 class sqlite_config_store final : public config_store {
 public:
   sqlite_config_store(std::unique_ptr<store_files> files, sqlite_file file)
-      : files_{std::move(files)}, file_{std::move(file)} {}
+      : files_{std::move(files)}, file_{std::move(file)}, inode_{inode_of(file_.path())} {}
 
   /// What SQLite cannot know: that every version is the one that was written.
   store_result<stored> check_versions() const {
@@ -166,6 +174,10 @@ private:
   store_result<std::vector<version_entry>> begin(const transaction& all) const {
     if (!all.begun())
       return base::failure{all.begun().fault()};
+    if (inode_of(file_.path()) != inode_) // SQLite would write to the file that has gone
+      return base::failure{store_fault{store_errc::not_writable,
+                                       file_.path() + " was removed or replaced while the node ran",
+                                       "restart the node, so that it opens the file anew"}};
     return history();
   }
 
@@ -238,6 +250,7 @@ private:
 
   std::unique_ptr<store_files> files_; // outlives the file: the lock goes last
   sqlite_file file_;
+  ino_t inode_;
 };
 
 /// A store appears in its folder as a whole or not at all: it is made under another name.
