@@ -20,10 +20,14 @@ ctl_fault unreadable_time(std::string_view flag, const std::string& text) {
           "write today, yesterday, 2027-01-04 or 2027-01-04T09:30, which are in UTC, or add an offset such as +09:00"};
 }
 
+/// Empty: the list has all that is kept.
+std::string start_of(const std::string& kind, const history_request& request) {
+  return request.from.empty() && request.to.empty() && kind != "days" ? "today" : request.from;
+}
+
 base::result<std::string, ctl_fault> history_target(const std::string& kind, const history_request& request) {
   const auto now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
-  const bool is_today = request.from.empty() && request.to.empty() && kind != "days";
-  const auto from = parse_day_or_moment(is_today ? "today" : request.from, now_ms);
+  const auto from = parse_day_or_moment(start_of(kind, request), now_ms);
   const auto to = parse_day_or_moment(request.to, now_ms);
   if (!from && !request.from.empty())
     return base::failure{unreadable_time("--from", request.from)};
@@ -59,9 +63,9 @@ std::string no_rows_text(const std::string& kind, const history_request& request
 }
 
 /// A new node cannot know of trades before its time, so a list that reaches back there says where it begins.
-std::string beginning_text(const history_request& request, std::int64_t begins_ms) {
+std::string beginning_text(const std::string& start, std::int64_t begins_ms) {
   const auto now_ms = std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds{1};
-  const auto from = parse_day_or_moment(request.from.empty() && request.to.empty() ? "today" : request.from, now_ms);
+  const auto from = parse_day_or_moment(start, now_ms);
   if (!from || begins_ms <= from->start_ms)
     return {};
   return fmt::format("the history begins at {}, when its first connection was set up\n", utc_text(begins_ms));
@@ -90,14 +94,15 @@ exit_code list_history(const options& chosen, const std::string& kind, const his
     for (const auto gap : page.body().gaps()) {
       const auto reason = text_of(gap.reason());
       // Who names no start wants all that is kept. A pending gap grows with each page, so it is told once.
-      if (reason == "expired" ? !request.from.empty() : reason != "pending" || after.empty())
+      if (reason == "expired" ? !start_of(kind, request).empty() : reason != "pending" || after.empty())
         gaps.insert(history_gap_text(kind, gap));
     }
     begins_ms = page.body().begins_ms().get();
     after = text_of(page.body().next());
   }
   if (!request.as_csv && !chosen.as_json)
-    put((has_rows ? "" : no_rows_text(kind, request)) + (gaps.empty() ? beginning_text(request, begins_ms) : ""));
+    put((has_rows ? "" : no_rows_text(kind, request)) +
+        (gaps.empty() ? beginning_text(start_of(kind, request), begins_ms) : ""));
   if (gaps.empty())
     return exit_code::ok;
   return fail(chosen, {exit_code::failed, "history_gap", fmt::format("the list has a gap: {}", fmt::join(gaps, "; ")),

@@ -138,6 +138,11 @@ async def a_bad_file_stops_no_order(binaries: pathlib.Path) -> None:
         await has_fills(nodes, 4)
         expect("history.damaged" in nodes.log(TOKYO), "the log says where the damaged file is")
 
+        versions = next((nodes.plan.folder / TOKYO).rglob("config.db"))  # the node's other SQLite file
+        pathlib.Path(shutil.copy(versions, nodes.plan.folder)).replace(versions)
+        code, said = nodes.ask(TOKYO, "config", "set", "history.keep_days=400")
+        expect(code != 0 and "replaced" in said, f"a version was written to a file that has gone: {said}")
+
 
 async def the_retention_changes_while_the_node_runs(binaries: pathlib.Path) -> None:
     with trading_nodes(binaries, is_alone=True) as nodes:
@@ -162,8 +167,9 @@ async def gaps_are_filled_and_backups_have_the_rows(binaries: pathlib.Path) -> N
         nodes.kill(away)
         # As if the log had dropped the first two fills before this node read them.
         with contextlib.closing(sqlite3.connect(history_file(nodes, away), isolation_level=None)) as file:
-            file.execute("delete from fills where number < 3")
-            file.execute("update spans set from_ms = ? where kind = 0", (fills[2]["at_ms"],))
+            deleted = file.execute("delete from fills where number < ?", (fills[2]["number"],)).rowcount
+            expect(deleted == 2, f"{deleted} fills were deleted")
+            file.execute("update spans set from_ms = ? where kind = 0", (fills[2]["at_ms"] + 1,))
             file.execute("update sums set size = '10'")
         nodes.start(away)
         await eventually("the gap is filled", lambda: listed(nodes, "fills --from yesterday", away) == fills)
@@ -185,7 +191,7 @@ async def follow_positions(binaries: pathlib.Path, is_alone: bool) -> None:
         await maker.place("a", None, 30, type="market")
         await (await log_in(nodes, "other")).place("a", None, type="market")
         await rows_add_up(nodes, {"fill"})
-        nodes.market.fault("liquidate")
+        nodes.tell_exchange("/faults", type="liquidate")
         await rows_add_up(nodes, {"fill", "liquidation"})
         nodes.ctl(f"position set {BTC} 20 --key maker --reason test")
         await rows_add_up(nodes, {"fill", "liquidation", "set"})

@@ -157,6 +157,9 @@ def a_node_without_a_majority_closes_the_account(binaries: Path, _: object) -> N
         expect_books_agree(rig, rig.by)  # the trade is no fill of an order, but its loss and its fee count
         fills = [each["label"].startswith("cafflat") for each in market.log("order_filled")]
         expect(len(rig.get("/fills", rig.by)["fills"]) == fills.count(False) and any(fills), f"the fills are {fills}")
+        for name in ALL:
+            wait_for(f"the history of {name} has them all",
+                     lambda: len(rig.get("/history/fills", name)["fills"]) == len(fills))
 
 
 def a_moved_stop_needs_no_majority_once_the_old_one_is_gone(binaries: Path, _: object) -> None:

@@ -428,6 +428,7 @@ test("the history is asked for today unless times are given, and a day as an end
   assert.match(path({}), new RegExp(`from_ms=${Date.UTC(2027, 0, 4)}&to_ms=&`));
   assert.match(path({to: "2027-01-02"}), new RegExp(`from_ms=0&to_ms=${Date.UTC(2027, 0, 3)}&`));
   assert.match(path({from: "2027-01-02 09:30", key: "a&b"}), new RegExp(`=${Date.UTC(2027, 0, 2, 9, 30)}&.*key=a%26b`));
+  assert.match(path({from: "2027-01-02T09:30:00+09:00"}), new RegExp(`from_ms=${Date.UTC(2027, 0, 2, 0, 30)}&`));
   assert.equal(path({from: "2027-02-30"}), undefined);
   assert.match(gapSentence({from_ms: 0, to_ms: Date.UTC(2027, 0, 2), reason: "expired"}), /before 2027-01-02 00:00:00/);
 });

@@ -773,6 +773,26 @@ export interface History {
   day_profit: ProfitSample[];
 }
 
+export interface HistoryChange {
+  at_ms: number;
+  source: "own" | "pools";
+  key: string;
+  pool: string;
+  instrument: string;
+  cause: "fill" | "fee" | "liquidation" | "deleveraging" | "expiry" | "outside" | "set" | "moved" | "carried";
+  change: string;
+  price: string | null;
+  reference: string;
+  id: string;
+}
+
+export interface HistoryChangePage {
+  changes: HistoryChange[];
+  gaps: HistoryGap[];
+  begins_ms: number;
+  next: string | null;
+}
+
 export interface HistoryDay {
   at_ms: number;
   source: "own" | "pools";
@@ -787,6 +807,7 @@ export interface HistoryDay {
 export interface HistoryDayPage {
   days: HistoryDay[];
   gaps: HistoryGap[];
+  begins_ms: number;
   next: string | null;
 }
 
@@ -815,6 +836,7 @@ export interface HistoryFill {
 export interface HistoryFillPage {
   fills: HistoryFill[];
   gaps: HistoryGap[];
+  begins_ms: number;
   next: string | null;
 }
 
@@ -851,6 +873,7 @@ export interface HistoryOrder {
 export interface HistoryOrderPage {
   orders: HistoryOrder[];
   gaps: HistoryGap[];
+  begins_ms: number;
   next: string | null;
 }
 

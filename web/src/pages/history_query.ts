@@ -2,7 +2,7 @@
 import type {HistoryGap} from "../api/types";
 import {time} from "../format";
 
-export type Kind = "fills" | "orders" | "days";
+export type Kind = "fills" | "orders" | "changes" | "days";
 
 const DAY_MS = 86_400_000;
 const ROWS_SHOWN = 200;
@@ -13,13 +13,16 @@ const CAUSES: Record<HistoryGap["reason"], string> = {
   pending: "this node is behind, or cannot write its history",
 };
 
-/** A day or a moment in UTC, as Unix ms. As an end, a day includes itself. NaN: it is neither. */
+/** A day or a moment as Unix ms, in UTC unless it has an offset. As an end, a day includes itself. NaN: neither. */
 function parseTime(text: string, isEnd: boolean): number {
-  const [, day = "", clock] = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d)?))?Z?$/i.exec(text) ?? [];
-  const at = Date.parse(`${day}T${clock ?? "00:00"}Z`);
+  const shape = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?))?(?:Z|([+-]\d\d):?(\d\d)?)?$/i;
+  const [, day = "", clock, hours = "+00", minutes = "00"] = shape.exec(text) ?? [];
+  const written = `${day}T${clock ?? "00:00"}`;
+  const inUtc = Date.parse(`${written}Z`);
   // Browsers read 30 February as a day of March.
-  if (!day || !(at >= 0) || !new Date(at).toISOString().startsWith(day)) return NaN;
-  return isEnd && !clock ? at + DAY_MS : at;
+  if (!day || !(inUtc >= 0) || !new Date(inUtc).toISOString().startsWith(day)) return NaN;
+  const at = Date.parse(`${written}${hours}:${minutes}`);
+  return Math.max(0, isEnd && !clock ? at + DAY_MS : at);
 }
 
 /** `given` has the address's parameters. Undefined: a time cannot be read. */
