@@ -45,9 +45,6 @@ set_up<api_address> find_api(std::string address, const std::string& token_file,
         setup_failure{found.fault().code == ctl::exit_code::usage ? script_exit::usage : script_exit::unreachable,
                       found.fault().message + "; " + found.fault().hint}};
   const auto& where = found.value();
-  if (where.guessed)
-    return base::failure{setup_failure{script_exit::unreachable,
-                                       "no node of this user runs here; --addr or CAF_ADDR says where one is"}};
   return api_address{where.text(), where.tls, where.token, !where.token.empty()};
 }
 

@@ -46,7 +46,7 @@ bool takes_last_room(int descriptor, std::uint64_t written_bytes) {
 base::result<std::string, ctl_fault> download_backup(const options& chosen, int descriptor, const std::string& name,
                                                      bool with_history) {
   const auto& where = chosen.where;
-  if (!where.guessed && (where.socket.empty() || !where.relay.empty()))
+  if (where.socket.empty() || !where.relay.empty())
     return base::failure{ctl_fault{
         exit_code::not_allowed, "forbidden",
         "a backup holds the secrets of strategy keys, so a node gives it only over its own unix socket",

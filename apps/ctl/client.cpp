@@ -267,10 +267,6 @@ answer client::call(const std::string& method, const std::string& target, std::s
 }
 
 answer client::change(const std::string& method, const std::string& target, std::string body) const {
-  if (where_.guessed)
-    return base::failure{ctl_fault{exit_code::unreachable, "no_node", "no node of this user was found by its socket",
-                                   "is caf-node running, and as this user? --addr says where: the path of its "
-                                   "socket, or HOST:PORT with --token-file"}};
   constexpr std::int64_t longest = 60'000; // what the node accepts
   const std::int64_t inner = std::clamp<std::int64_t>(timeout_.count() * 9 / 10, 1, longest);
   const char separator = target.find('?') == std::string::npos ? '?' : '&';
@@ -307,7 +303,8 @@ ctl_fault client::follow(const std::string& target, const std::function<void(std
     return fault_of_failure(answered.fault(), current().text());
   if (!is_success(answered.value().status))
     return fault_of_answer(answered.value().status, answered.value().body);
-  return {exit_code::unreachable, "ended", "the node ended the stream", "it is stopping, or has stopped"};
+  return {exit_code::unreachable, "ended", "the node ended the stream",
+          "it is stopping, or has stopped; or the token was replaced"};
 }
 
 } // namespace cafnode::ctl

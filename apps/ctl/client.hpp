@@ -29,7 +29,6 @@ struct node_address {
   std::shared_ptr<const net::tls_context> tls; // where encrypted
   base::secret token;                          // empty: none
   std::string relay;                           // the node that it passes questions on to; empty: it answers itself
-  bool guessed = false;                        // nobody said where, and no socket of a node was there
   std::shared_ptr<node_list> list;             // that it was chosen from; null: no other node may be asked
 
   [[nodiscard]] std::string text() const;
@@ -87,8 +86,7 @@ public:
 
   [[nodiscard]] answer get(const std::string& target) const { return call("GET", target, {}); }
 
-  /// A request that changes something; the node gets a deadline a little before ours, so that it can still tell. It
-  /// does not go where the address is a guess.
+  /// A request that changes something; the node gets a deadline a little before ours, so that it can still tell.
   [[nodiscard]] answer change(const std::string& method, const std::string& target, std::string body = {}) const;
 
   /// Gets every page of a list: {"<list>":[all of it]}. `separator` is '?' or '&', whichever `target` needs.

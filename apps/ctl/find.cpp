@@ -208,10 +208,15 @@ found find_local(const node_wish& wish, const std::vector<std::string>& folders,
   auto live = live_sockets(folders);
   if (live.empty() && !how.first_only)
     live = live_sockets(with_demo_folders(folders));
+  if (live.empty())
+    return base::failure{ctl_fault{
+        exit_code::unreachable, "no_node", "no node of this user was found by its socket",
+        "is caf-node running, and as this user? The package's service takes sudo. --addr says where: the path of a "
+        "socket, or HOST:PORT with --token-file"}};
   if (live.size() > 1 && how.first_only)
     return base::failure{which_node(live, "this command concerns a single node")};
   auto nodes = live.size() > 1 ? as_one_cluster(live, std::min(how.timeout, local_patience))
-                               : std::vector{at_socket(live.empty() ? "" : live.front())};
+                               : std::vector{at_socket(live.front())};
   if (nodes.empty() && how.timeout > local_patience) // on a busy machine all of them may be slow
     nodes = as_one_cluster(live, how.timeout);
   if (nodes.empty())
@@ -219,7 +224,6 @@ found find_local(const node_wish& wish, const std::vector<std::string>& folders,
   if (auto fault = add_credentials(nodes, wish))
     return base::failure{std::move(*fault)};
   auto where = nodes.front();
-  where.guessed = live.empty();
   if (nodes.size() > 1)
     where.list = std::make_shared<node_list>(node_list{std::move(nodes), 0, how.repeats_reads, how.tell});
   return where;

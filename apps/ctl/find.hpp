@@ -28,9 +28,9 @@ struct node_choice {
 /// one that two paths lead to is looked at once.
 [[nodiscard]] std::vector<std::string> live_sockets(const std::vector<std::string>& folders);
 
-/// Where to ask. Without an address: a node of this user that runs here, found by its unix socket; where there is none,
-/// 127.0.0.1:7601 as a guess. Several local nodes count as a list if they are one cluster, and are a fault otherwise or
-/// with `first_only`. Of a list: the first that answers. Also a fault: the token or the CA file cannot be read.
+/// Where to ask. Without an address: a node of this user that runs here, found by its unix socket. Several local nodes
+/// count as a list if they are one cluster, and are a fault otherwise or with `first_only`. Of a list: the first that
+/// answers. Also a fault: no node runs here, or the token or the CA file cannot be read.
 [[nodiscard]] base::result<node_address, ctl_fault>
 find_node(const node_wish& wish, const std::vector<std::string>& folders, const node_choice& how = {});
 

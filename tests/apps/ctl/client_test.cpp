@@ -174,21 +174,12 @@ SCENARIO("a bare name is a node's, and no host's") {
     CHECK(find_node({host, {}, {}}, {"/nonexistent"}).has_value());
 }
 
-SCENARIO("where a node is only guessed, one may look and change nothing") {
-  cafnode::test::fake_node node;
-  node.answers("GET /api/v1/status", 200, "{}");
-  auto where = find_node({}, {"/nonexistent"}).value();
-  CHECK(where.text() == "127.0.0.1:7601");
-  const auto there = parse_address(node.address()).value_or(node_address{});
-  where.port = there.port;
-  const client guessing{where, 5s};
-  const auto changed = guessing.change("POST", "/api/v1/tree/kill", R"({"path":"a"})");
-  REQUIRE_FALSE(changed.has_value());
-  CHECK(changed.fault().word == "no_node");
-  CHECK(changed.fault().code == exit_code::unreachable);
-  CHECK(changed.fault().hint.find("--addr") != std::string::npos);
-  CHECK(node.heard() == "  ");
-  CHECK(guessing.get("/api/v1/status").has_value());
+SCENARIO("without a socket and an address, no port is tried") {
+  const auto found = find_node({}, {"/nonexistent"});
+  REQUIRE_FALSE(found.has_value());
+  CHECK(found.fault().word == "no_node");
+  CHECK(found.fault().code == exit_code::unreachable);
+  CHECK(found.fault().hint.find("--addr") != std::string::npos);
 }
 
 SCENARIO("a socket is found once, however many paths lead to its folder") {

@@ -75,7 +75,7 @@ SCENARIO("cafctl ends with 2 when the command line makes no sense, before asking
                                                                  {"event", "tail", "--kind", ""},
                                                                  {"order", "ls", ""},
                                                                  {"order", "ls", "--side", "up"},
-                                                                 {"sup", "kill", "tokyo"},
+                                                                 {"sup", "kill", "tokyo", "--addr", dead_address()},
                                                                  {"completion", "tcsh"},
                                                                  {"order", "place", "a", "hold", "1", "I"}}) {
     const auto run = cafctl(words);
