@@ -1,6 +1,7 @@
 #include "conf/diff.hpp"
 
 #include "conf/egress_keys.hpp"
+#include "conf/secret_values.hpp"
 #include "conf/supervisor_keys.hpp"
 
 #include <fmt/format.h>
@@ -94,15 +95,16 @@ private:
     for (const auto& key : schema()) {
       if (key.in != in || key.form == value_form::supervisor_map || is_copy(key, before, after))
         continue;
+      if (write_value(key.at(before)) == write_value(key.at(after))) // two secrets may have the same placeholder
+        continue;
       change found = place;
-      found.before = write_value(key.at(before));
-      found.after = write_value(key.at(after));
+      found.before = shown_value(key, before);
+      found.after = shown_value(key, after);
       found.path = place.path.empty() ? std::string{key.path} : fmt::format("{}.{}", place.path, key.path);
       found.effect = key.effect;
       found.concerns_pool = is_of_pool(before) || is_of_pool(after);
       found.pusher = key.pusher;
-      if (found.before != found.after)
-        changes_.push_back(std::move(found));
+      changes_.push_back(std::move(found));
     }
   }
 

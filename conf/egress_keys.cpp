@@ -106,9 +106,10 @@ constexpr std::array egress_keys{
   key{scope::proxy_group, "file", value_form::text, 1, 4096, live, owner, false,
       [](const scopes& o) -> field { return &o.proxy_group->file; },
       "File with the list.", "none"},
-  key{scope::proxy_group, "command", value_form::text, 1, 4096, live, owner, false,
+  key{scope::proxy_group, "command", value_form::text_or_secret, 1, 4096, live, owner, false,
       [](const scopes& o) -> field { return &o.proxy_group->command; },
-      "Shell command that prints the list, in place of `file`.", "none"},
+      "Shell command that prints the list, in place of `file`. It is a "
+      "[secret](../guides/security.md#hooks-and-commands).", "none"},
   key{scope::proxy_group, "command_deadline", value_form::duration, 50, 5 * minute_ms, live, owner, false,
       [](const scopes& o) -> field { return &o.proxy_group->command_deadline; },
       "Time limit of the command."},

@@ -2,6 +2,7 @@
 
 #include "conf/scalar.hpp"
 #include "conf/schema.hpp"
+#include "conf/secret_values.hpp"
 
 #include <fmt/format.h>
 
@@ -161,8 +162,8 @@ private:
     out_ += written;
     const auto key = without_quotes(written.substr(0, written.size() - 1));
     const bool is_secret =
-        sounds_secret(key) || is_among(key.substr(key.rfind('.') + 1),
-                                       {"auth", "client_id", "username", "user", "pass", "command", "webhook", "key"});
+        sounds_secret(key) || is_secret_key(key) ||
+        is_among(key.substr(key.rfind('.') + 1), {"auth", "client_id", "username", "user", "pass", "key", "alerts"});
     has_reference_ = has_reference_ || is_secret || key == "from";
     expects_value_ = !is_secret && !(has_reference_ && (key == "name" || key == "path"));
     expects_choice_ = key == "from" || key.ends_with("method");
@@ -233,12 +234,11 @@ std::string_view told_part(const fault& about, std::string_view line, std::size_
     const auto end = start + part.size();
     const bool is_whole = end == line.size() || structure.find(line[end]) != std::string_view::npos;
     const bool is_value = is_whole && !part.empty() && structure.find(part.front()) == std::string_view::npos;
-    // HOST:PORT:USER:PASSWORD may stand at any key of a proxy, and a command may hold a token.
-    const bool is_proxy_login =
-        about.path.starts_with("egress") && (part.find(':') != std::string_view::npos ||
-                                             about.path.ends_with("username") || about.path.ends_with("command"));
-    const bool is_safe =
-        part.size() <= value_max && !is_proxy_login && !is_of_credentials(about.path) && !sounds_secret(part);
+    // HOST:PORT:USER:PASSWORD may stand at any key of a proxy.
+    const bool is_proxy_login = about.path.starts_with("egress") &&
+                                (part.find(':') != std::string_view::npos || about.path.ends_with("username"));
+    const bool is_safe = part.size() <= value_max && !is_proxy_login && !is_secret_key(about.path) &&
+                         !about.path.ends_with("alerts") && !is_of_credentials(about.path) && !sounds_secret(part);
     return is_value && is_safe ? part : std::string_view{};
   }
   default:

@@ -5,6 +5,7 @@
 #include "conf/loopback.hpp"
 #include "conf/places.hpp"
 #include "conf/scalar.hpp"
+#include "conf/secret_values.hpp"
 #include "conf/supervisor_keys.hpp"
 #include "runtime/base/spelling.hpp"
 #include "runtime/base/symbol_text.hpp"
@@ -240,12 +241,23 @@ std::optional<std::string> etcd_endpoints_text(const reading& in) {
   return std::nullopt;
 }
 
+void read(const reading& in, secret_reference* into);
+
+/// None: its fault is noted.
+std::optional<std::string> reference_text(const reading& in) {
+  secret_reference reference;
+  read(in, &reference);
+  return reference.from == secret_origin::none ? std::nullopt : std::optional{write_value(&reference)};
+}
+
 /// The text in the one spelling that is stored; none: its fault is noted.
 std::optional<std::string> normalized_text(const reading& in) {
   if (in.node.kind == node_kind::list && in.of.path == "cluster.seeds")
     return joined_entries(in, "a list of HOST:PORT");
   if (in.of.path == "cluster.etcd.endpoints")
     return etcd_endpoints_text(in);
+  if (in.node.kind == node_kind::map && is_secret_key(in.of.path))
+    return reference_text(in);
   if (in.of.form == value_form::location)
     return location_text(in);
   const auto* text = scalar_of(in, in.node, describe_form(in.of.form));

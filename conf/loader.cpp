@@ -4,10 +4,10 @@
 #include "conf/decoder.hpp"
 #include "conf/egress_check.hpp"
 #include "conf/field.hpp"
+#include "conf/secret_values.hpp"
 #include "conf/variables.hpp"
 #include "conf/venue_check.hpp"
 #include "runtime/base/descriptor.hpp"
-#include "runtime/base/result.hpp"
 
 #include <fmt/format.h>
 
@@ -180,8 +180,8 @@ std::vector<overridden_value> overridden_in(const loaded& file, const loaded& in
     const bool is_over = key.in == scope::node && by != in_force.origins.end() && by->second > origin::file;
     if (!is_over || !file.origins.contains(path))
       continue;
-    overridden_value found{path, write_value(key.at({&said, nullptr, nullptr})),
-                           write_value(key.at({&held, nullptr, nullptr})), by->second};
+    overridden_value found{path, shown_value(key, {&said, nullptr, nullptr}),
+                           shown_value(key, {&held, nullptr, nullptr}), by->second};
     if (found.in_file != found.in_force)
       out.push_back(std::move(found));
   }

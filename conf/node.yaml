@@ -10,7 +10,7 @@ node:
   io_threads: 0            # threads that own exchange connections; 0: one per core
   seed: 0                  # of the jitter, to repeat a run; 0: from the system
 
-control:                   # health, metrics and the control API
+control:                   # health, metrics and the control API; over TCP, all but health needs a token
   address: 127.0.0.1
   port: 7601               # 0: any free port
   # socket: /run/caf-node/control/node.sock   # by default in a place that cafctl knows; off: none

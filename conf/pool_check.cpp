@@ -3,6 +3,7 @@
 #include "conf/hedge_check.hpp"
 #include "conf/scalar.hpp"
 #include "conf/secret_source.hpp"
+#include "conf/secret_values.hpp"
 #include "conf/venue_profile.hpp"
 
 #include <fmt/format.h>
@@ -126,7 +127,8 @@ std::vector<control_fault> check_pools(const node_config& config) {
   if (pools > pools_max)
     faults.push_back(
         {fault_code::out_of_range, "exchanges", fmt::format("there are more than {} pools", pools_max), {}});
-  if (const auto& url = config.alerts.webhook; !url.empty() && !url.starts_with('/') && !is_plain_url(url))
+  if (const auto& url = config.alerts.webhook;
+      !url.empty() && !url.starts_with('/') && !is_plain_url(url) && !is_placeholder(url) && !reference_in(url))
     faults.push_back({fault_code::bad_value, "alerts.webhook", "alerts.webhook is not a URL",
                       "https://HOST[:PORT]/PATH, or /FILE that has one"});
   return faults;

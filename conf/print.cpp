@@ -1,6 +1,7 @@
 #include "conf/egress_keys.hpp"
 #include "conf/etcd_keys.hpp"
 #include "conf/loader.hpp"
+#include "conf/secret_values.hpp"
 #include "conf/tuning_keys.hpp"
 #include "conf/venue_keys.hpp"
 #include "conf/venue_profile.hpp"
@@ -13,6 +14,13 @@
 namespace cafnode::conf {
 
 namespace {
+
+/// The field of a secret key holds a reference as text, which must not get quotes.
+std::string value_text(const key& key, const scopes& objects) {
+  const auto value = key.at(objects);
+  const bool is_reference = is_secret_key(key.path) && reference_in(*std::get<std::string*>(value));
+  return is_reference ? *std::get<std::string*>(value) : write_value(value);
+}
 
 /// Writes the keys of one object as nested YAML, in the order of the schema.
 class printer {
@@ -128,7 +136,7 @@ private:
       rest.remove_prefix(dot + 1);
     }
     sections.resize(depth);
-    const auto line = fmt::format("{}{}: {}", indent(column + 2 * depth), rest, write_value(key.at(objects)));
+    const auto line = fmt::format("{}{}: {}", indent(column + 2 * depth), rest, value_text(key, objects));
     if (show_origin_)
       out_ += fmt::format("{:<56} # {}\n", line, to_string(origin_of(key, path)));
     else

@@ -65,14 +65,14 @@ constexpr std::array keys{
   key{node, "control.tls.key", form::text, 1, 4096, restart_node, owner, false,
       [](in o) -> field { return &o.node->control.tls_key; },
       "PEM file with the private key of that certificate.", "no TLS"},
-  key{node, "control.tokens.read", form::text, 1, 4096, restart_node, owner, false,
+  key{node, "control.tokens.read", form::text, 1, 4096, live, owner, false,
       [](in o) -> field { return &o.node->control.read_token; },
       "File with a token for read-only access over TCP.", "none"},
-  key{node, "control.tokens.operate", form::text, 1, 4096, restart_node, owner, false,
+  key{node, "control.tokens.operate", form::text, 1, 4096, live, owner, false,
       [](in o) -> field { return &o.node->control.operate_token; },
       "File with a token for reading, and for every change but orders and new keys: halts, cancels, limits, "
       "configuration, actors.", "none"},
-  key{node, "control.tokens.trade", form::text, 1, 4096, restart_node, owner, false,
+  key{node, "control.tokens.trade", form::text, 1, 4096, live, owner, false,
       [](in o) -> field { return &o.node->control.trade_token; },
       "File with a token for reading, for placing, editing and cancelling orders, for halts, and for creating "
       "strategy keys.", "none"},
@@ -165,14 +165,14 @@ constexpr std::array keys{
       [](in o) -> field { return &o.node->cluster.heartbeat_timeout; },
       "The shortest silence after which a node is suspected; at least three intervals. 0 means eight intervals. The "
       "detector raises it for jitter, and to 150ms without real-time priority. Of two nodes, the longer one counts."},
-  key{node, "alerts.command", form::text, 1, 4096, live, owner, false,
+  key{node, "alerts.command", form::text_or_secret, 1, 4096, live, owner, false,
       [](in o) -> field { return &o.node->alerts.command; },
       "Command run with `sh -c` for each [alert](../guides/monitoring.md#alert-hooks). "
-      "`$CAF_NODE_ALERT` holds the event as JSON.", "none"},
-  key{node, "alerts.webhook", form::text, 1, 1024, live, owner, false,
+      "`$CAF_NODE_ALERT` holds the event as JSON. It is a [secret](../guides/security.md#hooks-and-commands).", "none"},
+  key{node, "alerts.webhook", form::text_or_secret, 1, 1024, live, owner, false,
       [](in o) -> field { return &o.node->alerts.webhook; },
-      "`http://` or `https://` URL that the same events are posted to. Anyone with read access sees the "
-      "configuration, so for a secret URL give the absolute path of a private file that holds it.", "none"},
+      "`http://` or `https://` URL that the same events are posted to, or the absolute path of a private file that "
+      "holds it. It is a [secret](../guides/security.md#hooks-and-commands).", "none"},
   key{node, "log.level", form::choice, 0, 0, live, operate, false, [](in o) -> field { return &o.node->log_level; },
       "The lowest severity that is logged."},
   key{node, "log.format", form::choice, 0, 0, restart_node, operate, false,

@@ -1,6 +1,7 @@
 #include "actors/egress/list_command.hpp"
 
 #include "conf/document.hpp"
+#include "conf/secret_values.hpp"
 #include "runtime/base/descriptor.hpp"
 #include "runtime/base/shell_command.hpp"
 
@@ -18,21 +19,28 @@ namespace cafnode::egress {
 
 list_command::list_command(const conf::proxy_group_config& group, base::time_point now)
     : allowed_{group.command_deadline}, deadline_{now + group.command_deadline} {
+  const auto command = conf::resolve_secret_value(group.command);
+  if (!command) {
+    why_not_started_ = command.fault();
+    return;
+  }
   std::array<int, 2> ends{};
   if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
-    start_error_ = errno;
+    why_not_started_ = std::generic_category().message(errno);
     return;
   }
   pipe_ = ends[0];
   ::fcntl(pipe_, F_SETFL, O_NONBLOCK);
   const base::descriptor written{ends[1]};
-  start_error_ = base::spawn_shell(child_, group.command,
-                                   {"CAF_NODE_GROUP=" + group.name, fmt::format("CAF_NODE_GROUP_SIZE={}", group.size)},
-                                   written.get());
+  const int error = base::spawn_shell(
+      child_, command.value(), {"CAF_NODE_GROUP=" + group.name, fmt::format("CAF_NODE_GROUP_SIZE={}", group.size)},
+      written.get());
+  if (error != 0)
+    why_not_started_ = std::generic_category().message(error);
 }
 
 list_command::~list_command() {
-  if (start_error_ == 0) { // not reaped yet, so the id is still its group's
+  if (why_not_started_.empty()) { // not reaped yet, so the id is still its group's
     ::kill(-child_, SIGKILL);
     ::waitpid(child_, nullptr, 0);
   }
@@ -49,8 +57,8 @@ bool list_command::read_output() {
 }
 
 std::optional<list_command::outcome> list_command::poll(base::time_point now) {
-  if (start_error_ != 0)
-    return base::failure{"could not be started: " + std::generic_category().message(start_error_)};
+  if (!why_not_started_.empty())
+    return base::failure{"could not be started: " + why_not_started_};
   siginfo_t ended{};
   ::waitid(P_PID, static_cast<id_t>(child_), &ended, WEXITED | WNOHANG | WNOWAIT);
   if (!read_output())

@@ -32,7 +32,7 @@ private:
   base::time_point deadline_;
   pid_t child_ = 0;
   int pipe_ = -1;
-  int start_error_ = 0;
+  std::string why_not_started_; // empty: it was started
   std::string output_;
 };
 

@@ -2,6 +2,7 @@
 
 #include "conf/pool_check.hpp"
 #include "conf/secret_source.hpp"
+#include "conf/secret_values.hpp"
 #include "control/events/alarm_tally.hpp"
 #include "runtime/base/shell_command.hpp"
 #include "runtime/net/http_client.hpp"
@@ -26,13 +27,21 @@ constexpr std::chrono::seconds command_max{10};
 constexpr std::chrono::seconds webhook_max{3};
 constexpr int webhook_tries = 3;
 
-/// One that is a secret stands in a file. The fault never quotes it.
+/// The fault never quotes it.
 base::result<std::string, std::string> url_of(const std::string& webhook) {
-  auto url = conf::resolve_text(webhook.starts_with('/') ? conf::text_source{{}, {conf::secret_origin::file, webhook}}
-                                                         : conf::text_source{webhook, {}});
+  auto url = webhook.starts_with('/') ? conf::resolve_text({{}, {conf::secret_origin::file, webhook}})
+                                      : conf::resolve_secret_value(webhook);
   if (url && !conf::is_plain_url(url.value()))
-    return base::failure{std::string{"its file does not hold a URL of the form https://HOST[:PORT]/PATH"}};
+    return base::failure{std::string{"its file or variable does not hold a URL of the form https://HOST[:PORT]/PATH"}};
   return url;
+}
+
+/// Some services put the secret into the host's name.
+std::string without_host(std::string text, const std::string& host) {
+  constexpr std::string_view word = "HOST";
+  for (auto at = text.find(host); !host.empty() && at != std::string::npos; at = text.find(host, at + word.size()))
+    text.replace(at, host.size(), word);
+  return text;
 }
 
 /// Why not; empty: it was taken.
@@ -63,7 +72,7 @@ std::string post_to(const std::string& webhook, const std::string& json) {
     call.tls = trust.value();
   }
   const auto answer = net::http_fetch(call);
-  return !answer                            ? answer.fault().detail
+  return !answer                            ? without_host(answer.fault().detail, call.host)
          : answer.value().status / 100 == 2 ? ""
                                             : fmt::format("it answers {}", answer.value().status);
 }
@@ -77,13 +86,17 @@ alert_sink::alert_sink(const conf::alert_config& where, std::function<void(obser
 }
 
 void alert_sink::use(const conf::alert_config& where) {
-  set_hook(command_, where.command, &alert_sink::to_command);
-  if (!set_hook(webhook_, where.webhook, &alert_sink::to_webhook))
-    return;
-  if (const auto url = url_of(where.webhook); !url) { // now, and not only with the first alert
-    alert_log.error("alerts.webhook cannot be used", {observe::kv("err", url.fault())});
-    tell_failure("alerts.webhook", url.fault());
-  }
+  // A hook that cannot be fetched is told now, and not only with the first alert.
+  const auto check = [this](std::string_view hook, const base::result<std::string, std::string>& fetched) {
+    if (fetched)
+      return;
+    alert_log.error(fmt::format("{} cannot be used", hook), {observe::kv("err", fetched.fault())});
+    tell_failure(hook, fetched.fault());
+  };
+  if (set_hook(command_, where.command, &alert_sink::to_command))
+    check("alerts.command", conf::resolve_secret_value(where.command));
+  if (set_hook(webhook_, where.webhook, &alert_sink::to_webhook))
+    check("alerts.webhook", url_of(where.webhook));
 }
 
 /// True: the lane has a new hook.
@@ -138,8 +151,11 @@ bool alert_sink::rest(std::chrono::milliseconds span) {
 
 std::string alert_sink::run_command(const std::string& command, const std::string& json) {
   constexpr std::chrono::milliseconds between_looks{20};
+  const auto line = conf::resolve_secret_value(command);
+  if (!line)
+    return line.fault();
   pid_t child = 0;
-  if (const int error = base::spawn_shell(child, command, {"CAF_NODE_ALERT=" + json}))
+  if (const int error = base::spawn_shell(child, line.value(), {"CAF_NODE_ALERT=" + json}))
     return std::strerror(error);
   int status = 0;
   for (auto looks = command_max / between_looks; ::waitpid(child, &status, WNOHANG) == 0; --looks)

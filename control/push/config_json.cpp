@@ -1,5 +1,6 @@
 #include "control/push/config_json.hpp"
 
+#include "conf/secret_values.hpp"
 #include "control/generated/config.hpp"
 
 namespace cafnode::control {
@@ -128,7 +129,8 @@ std::string to_json(const std::vector<version_entry>& history) {
 }
 
 std::string to_json(const config_version& version) {
-  return api::to_json(api::config_version_text{.base = describe_version(version.entry), .text = version.text});
+  return api::to_json(
+      api::config_version_text{.base = describe_version(version.entry), .text = conf::hide_secrets(version.text)});
 }
 
 std::string to_json(const std::vector<conf::change>& changes) {

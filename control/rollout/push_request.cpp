@@ -4,6 +4,7 @@
 #include "control/config/config_version.hpp"
 #include "control/rollout/member_checks.hpp"
 #include "control/rollout/plan_checks.hpp"
+#include "control/rollout/queries.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -173,6 +174,10 @@ std::optional<config_answer> push_request::check_document() {
 void push_request::begin() {
   if (auto refused = wanted_.edits ? apply_settings() : std::nullopt)
     return finish(std::move(*refused));
+  auto whole = with_logged_secrets(context_.log(), wanted_.text);
+  if (!whole)
+    return finish(not_done(config_outcome::bad_text, whole.fault(), "nothing was changed"));
+  wanted_.text = std::move(whole).value();
   base_number_ = wanted_.index == 0 ? head_number(context_.log().state()) : wanted_.index;
   version_ = {.request = id_,
               .who = wanted_.who,

@@ -1,6 +1,7 @@
 #include "control/rollout/queries.hpp"
 
 #include "conf/cluster_document.hpp"
+#include "conf/secret_values.hpp"
 #include "control/push/config_json.hpp"
 #include "control/rollout/json.hpp"
 
@@ -27,6 +28,17 @@ base::result<std::pair<version, std::string>, config_answer> find_version(const 
       "cafctl config history --cluster shows what is kept")};
 }
 
+base::result<std::string, std::string> with_logged_secrets(const log_copy& log, const std::string& text) {
+  if (!conf::may_have_placeholders(text))
+    return text;
+  std::vector<std::string> texts;
+  for (const auto& each : log.state().versions)
+    if (auto kept = each.text.hash.empty() ? std::nullopt : log.text(each.text))
+      texts.push_back(std::move(*kept));
+  std::ranges::reverse(texts); // the latest wins
+  return conf::restore_secrets(text, texts);
+}
+
 config_answer answer_query(const log_copy& log, const config_wish& wanted) {
   if (wanted.what == config_question::history)
     return {config_outcome::done, {}, {}, history_json(log.state())};
@@ -35,7 +47,7 @@ config_answer answer_query(const log_copy& log, const config_wish& wanted) {
     return first.fault();
   const auto& [entry, text] = first.value();
   if (wanted.what == config_question::version)
-    return {config_outcome::done, {}, {}, version_json(entry, text)};
+    return {config_outcome::done, {}, {}, version_json(entry, conf::hide_secrets(text))};
   const auto second = find_version(log, wanted.other);
   if (!second)
     return second.fault();

@@ -10,6 +10,10 @@ namespace cafnode::control::rollout {
 [[nodiscard]] base::result<std::pair<version, std::string>, config_answer> find_version(const log_copy& log,
                                                                                         std::uint64_t number);
 
+/// `text` with the secrets that its placeholders stand for (conf/secret_values.hpp), from the cluster's versions. The
+/// fault names a key whose secret none of them has.
+[[nodiscard]] base::result<std::string, std::string> with_logged_secrets(const log_copy& log, const std::string& text);
+
 /// Answers `history`, `version` and `diff`.
 [[nodiscard]] config_answer answer_query(const log_copy& log, const config_wish& wanted);
 

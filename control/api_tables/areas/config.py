@@ -10,7 +10,7 @@ ORIGIN = (
     Field("who", TEXT, "the author, as in `anna over TCP`; `SIGHUP` or `caf-node` for a version that a node made"),
     Field("why", TEXT, "the author's reason; may be empty"))
 UNDONE_WHY = optional("undone_why", TEXT, "why the version failed; absent unless it is `undone`")
-YAML_TEXT = Field("text", TEXT, "the YAML, byte for byte as it was given")
+YAML_TEXT = Field("text", TEXT, "the YAML as it was given, with placeholders for the webhook's URL and the commands")
 
 CONFIG_VERSION = Object(
     "config_version", "A version of a node's configuration.",
