@@ -23,11 +23,16 @@ namespace {
 constexpr std::size_t viewer_count = 20;
 constexpr int block_pairs = 4;
 
-std::uint16_t page_port(const std::string& socket) {
+/// As a browser does with the link of `cafctl ui`.
+stream_viewers::login log_in_to_page(const std::string& socket) {
   const auto link = chaos::json_caller{socket}.call("POST", "/api/v1/ui/links", "{}");
   require(link.has_value(), "the node makes no link to its page");
   const auto url = chaos::text_in(link.value(), "url");
-  return static_cast<std::uint16_t>(std::stoul(url.substr(url.rfind(':') + 1)));
+  const auto session = chaos::json_caller{socket}.call(
+      "POST", "/api/v1/ui/session", fmt::format(R"({{"code":"{}"}})", chaos::text_in(link.value(), "code")));
+  require(session.has_value(), "the node's link does not log in");
+  return {static_cast<std::uint16_t>(std::stoul(url.substr(url.rfind(':') + 1))),
+          chaos::text_in(session.value(), "token")};
 }
 
 bench_case page_case(std::uint16_t port) {
@@ -70,9 +75,9 @@ private:
 };
 
 /// From the new master's own event until a third node's viewer has it. All processes share the steady clock.
-bench_case role_change_case(pool_bed& nodes, std::uint16_t port, std::size_t changes) {
+bench_case role_change_case(pool_bed& nodes, const stream_viewers::login& page, std::size_t changes) {
   epoch_arrivals arrivals;
-  const stream_viewers viewer{{port, 1, 0, {}, [&arrivals](std::string_view text) { arrivals.on_message(text); }}};
+  const stream_viewers viewer{{page, 1, 0, {}, [&arrivals](std::string_view text) { arrivals.on_message(text); }}};
   std::vector<double> delays_us;
   while (delays_us.size() < changes) {
     progress("role changes", delays_us.size(), changes);
@@ -137,14 +142,14 @@ bench_case viewers_case(std::size_t rounds) {
   beast.run();
   stay_on_processor(0);
   require(exchange.wait_for(0), "the node did not connect");
-  const auto port = page_port(scratch.path() + "/node.sock");
+  const auto page = log_in_to_page(scratch.path() + "/node.sock");
   std::map<std::string, double> ratios; // means over the blocks
   const auto block = [&](const std::string& name) {
     auto samples = exchange.measure(rounds);
     ratios[name] += median_ratio(samples) / block_pairs;
   };
   const auto viewed_block = [&] {
-    const stream_viewers viewers{{port, viewer_count, 1, {"tree", "connections", "orders", "events", "history"}}};
+    const stream_viewers viewers{{page, viewer_count, 1, {"tree", "connections", "orders", "events", "history"}}};
     block("viewed");
     require(viewers.least_messages() >= 7, "a viewer did not get its snapshots");
   };
@@ -170,8 +175,8 @@ report run_dashboard(const dashboard_options& options) {
     stage.apart = chaos::distances::metro;
     stage.pool.emplace().rebalance = false;
     pool_bed nodes{stage, std::filesystem::temp_directory_path()};
-    const auto port = page_port(nodes.stage().address_of(2));
-    measured.cases = {page_case(port), role_change_case(nodes, port, options.changes)};
+    const auto page = log_in_to_page(nodes.stage().address_of(2));
+    measured.cases = {page_case(page.port), role_change_case(nodes, page, options.changes)};
   }
   progress("viewers");
   measured.cases.push_back(viewers_case(options.rounds));

@@ -1,9 +1,12 @@
 #include "bench/stream_viewers.hpp"
 
 #include "bench/contest.hpp"
-#include "runtime/net/ws_link.hpp"
 
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/beast/core/bind_handler.hpp>
+#include <boost/beast/core/flat_buffer.hpp>
+#include <boost/beast/websocket.hpp>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -17,42 +20,55 @@ namespace cafnode::bench {
 
 namespace {
 
-class stream_viewer final : public net::ws_link_handler {
+namespace asio = boost::asio;
+namespace beast = boost::beast;
+
+/// On Beast itself, since the node's own link cannot send a token.
+class stream_viewer {
 public:
-  stream_viewer(boost::asio::io_context& io, const stream_viewers::plan& wanted, bool reads)
-      : is_reading{reads}, wanted_{wanted} {
-    net::dial_options options;
-    options.host = "127.0.0.1";
-    options.port = wanted.port;
-    options.path = "/api/v1/stream";
-    link_ = net::make_ws_link(io, options, {}, *this);
-    link_->open();
+  stream_viewer(asio::io_context& io, const stream_viewers::plan& wanted, bool reads)
+      : is_reading{reads}, wanted_{wanted}, socket_{io} {
+    socket_.next_layer().connect({asio::ip::address_v4::loopback(), wanted.at.port});
+    socket_.set_option(beast::websocket::stream_base::decorator([&wanted](beast::websocket::request_type& request) {
+      request.set(beast::http::field::authorization, "Bearer " + wanted.at.token);
+    }));
+    socket_.async_handshake("localhost", "/api/v1/stream", [this](const beast::error_code& error) { on_open(error); });
   }
-
-  void on_link_open() override {
-    is_open = true;
-    for (const auto& view : wanted_.views)
-      link_->send(fmt::format(R"({{"type":"subscribe","id":"{0}","view":"{0}"}})", view));
-    if (is_reading)
-      link_->read_next();
-  }
-
-  void on_link_frame() override {
-    if (wanted_.on_message)
-      wanted_.on_message(link_->frame());
-    ++messages;
-    link_->read_next();
-  }
-
-  void on_link_closed(const net::close_info& /*info*/) override { is_open = false; }
 
   const bool is_reading;
   std::atomic<bool> is_open{false};
   std::atomic<std::size_t> messages{0};
 
 private:
+  void on_open(const beast::error_code& error) {
+    require(!error, "a viewer's socket did not open: " + error.message());
+    is_open = true;
+    for (const auto& view : wanted_.views) {
+      const auto request = fmt::format(R"({{"type":"subscribe","id":"{0}","view":"{0}"}})", view);
+      socket_.write(asio::buffer(request));
+    }
+    if (is_reading)
+      read_next();
+  }
+
+  void read_next() {
+    frame_.clear();
+    socket_.async_read(frame_, beast::bind_front_handler(&stream_viewer::on_frame, this));
+  }
+
+  void on_frame(const beast::error_code& error, std::size_t size) {
+    is_open = !error;
+    if (error)
+      return;
+    if (wanted_.on_message)
+      wanted_.on_message({static_cast<const char*>(frame_.data().data()), size});
+    ++messages;
+    read_next();
+  }
+
   const stream_viewers::plan& wanted_;
-  std::unique_ptr<net::ws_link> link_;
+  beast::websocket::stream<asio::ip::tcp::socket> socket_;
+  beast::flat_buffer frame_;
 };
 
 } // namespace

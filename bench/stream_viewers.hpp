@@ -13,8 +13,14 @@ namespace cafnode::bench {
 /// Clients of a node's /api/v1/stream, on one thread of their own.
 class stream_viewers {
 public:
-  struct plan {
+  /// A node's control port, and a token that may read there.
+  struct login {
     std::uint16_t port = 0;
+    std::string token;
+  };
+
+  struct plan {
+    login at;
     std::size_t reading = 1;
     std::size_t never_reading = 0;
     std::vector<std::string> views{};                   // that each subscribes to, beside the dashboard

@@ -10,11 +10,11 @@ cafnode_module(control COLD PRECOMPILED node
           cluster/exchange_latencies.hpp cluster/log_settings.hpp cluster/placement_price.hpp cluster/role_event.hpp
           events/alarm_tally.hpp readiness.hpp routes.hpp orders/cancel_all_routes.hpp push/config_routes.hpp
           events/event_followers.hpp events/event_kinds.hpp events/event_pages.hpp http_api.hpp
-          json_writer.hpp node_views.hpp orders/order_finder.hpp
+          json_writer.hpp node_views.hpp open_reads.hpp orders/order_finder.hpp
     orders/key_exits.hpp orders/order_holders.hpp orders/order_json.hpp
           orders/page_place.hpp push/config_drift.hpp push/config_json.hpp push/config_keeper.hpp
           push/config_messages.hpp push/config_news.hpp push/config_plan.hpp push/config_startup.hpp
-          push/tuning_plan.hpp
+          push/stored_secrets.hpp push/tuning_plan.hpp
           push/push_course.hpp push/tree_change.hpp pools/pool_metrics.hpp pools/pool_orders.hpp pools/pool_summary.hpp
           pools/hedge_summary.hpp pools/forecast_summary.hpp pools/topology_survey.hpp pools/order_wait.hpp
     orders/order_refusal.hpp record_shelf.hpp request_reader.hpp request_text.hpp
@@ -36,13 +36,14 @@ cafnode_module(control COLD PRECOMPILED node
           cluster/exchange_latencies.cpp
           cluster/log_routes.cpp cluster/master_routes.cpp cluster/placement_price.cpp cluster/role_event.cpp
           events/event_followers.cpp events/event_kinds.cpp events/event_pages.cpp events/event_routes.cpp
-          health_routes.cpp http_api.cpp json_writer.cpp orders/instrument_routes.cpp
+          health_routes.cpp http_api.cpp json_writer.cpp open_reads.cpp orders/instrument_routes.cpp
           orders/fill_routes.cpp orders/order_finder.cpp
     orders/key_exits.cpp orders/order_holders.cpp orders/order_json.cpp
           orders/order_list_routes.cpp orders/order_routes.cpp orders/page_place.cpp orders/position_routes.cpp
           push/config_drift.cpp push/config_json.cpp push/config_keeper.cpp push/config_keeper_push.cpp
           push/config_keeper_store.cpp push/config_plan.cpp push/config_routes.cpp push/config_startup.cpp
-          push/push_course.cpp push/tree_change.cpp record_shelf.cpp request_reader.cpp request_text.cpp
+          push/push_course.cpp push/stored_secrets.cpp push/tree_change.cpp record_shelf.cpp request_reader.cpp
+          request_text.cpp
           telemetry/board_metrics.cpp telemetry/event_counts.cpp
           telemetry/severity.cpp telemetry/telemetry.cpp telemetry/to_event.cpp
           telemetry/tree_metrics.cpp

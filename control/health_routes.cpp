@@ -1,4 +1,5 @@
 #include "control/api_call.hpp"
+#include "control/dashboard/dashboard_routes.hpp"
 #include "control/generated/node.hpp"
 #include "control/generated/queries.hpp"
 #include "control/readiness.hpp"
@@ -17,12 +18,16 @@ namespace {
 /// Names of checks, and why each is not well; empty: it is.
 using checks = std::array<std::pair<std::string_view, std::string>, 4>;
 
-/// What is well is left out when nobody asks for all.
-std::string readiness_json(std::string_view status, const checks& all, bool verbose) {
+/// What is well is left out when nobody asks for all. The reasons name pools and files, so they need the right to read.
+std::string readiness_json(const api_call& call, std::string_view status, const checks& all) {
+  const bool verbose = has_flag(call.request, api::get_readyz::verbose);
+  const bool may_read = !why_not_allowed(call.dashboard->rules, call.request, scope::read);
   api::list<api::readiness_check> rows;
-  for (const auto& [name, why_not] : all)
+  for (const auto& [name, why_not] : all) {
+    const auto reason = may_read ? why_not : std::string{};
     if (verbose || !why_not.empty())
-      rows.add(api::readiness_check{.name = name, .ok = why_not.empty(), .why = api::unless_empty(why_not)});
+      rows.add(api::readiness_check{.name = name, .ok = why_not.empty(), .why = api::unless_empty(reason)});
+  }
   return api::to_json(api::readiness{.status = status, .checks = rows});
 }
 
@@ -55,8 +60,7 @@ void get_readyz(api_call& call) {
   // The journal decides nothing by itself: pools do not need it, and it is among the obstacles of other connections.
   const checks all{std::pair{"stage", found.stage}, std::pair{"journal", why_no_orders(call.views)},
                    std::pair{"trading", found.trading}, std::pair{"gateway", found.gateway}};
-  call.answer(readiness_json(status, all, has_flag(call.request, api::get_readyz::verbose)),
-              found.is_ready() ? 200 : 503);
+  call.answer(readiness_json(call, status, all), found.is_ready() ? 200 : 503);
 }
 
 void get_metrics(api_call& call) {

@@ -3,6 +3,7 @@
 #include "control/api_call.hpp"
 #include "control/cluster/relay.hpp"
 #include "control/dashboard/dashboard_routes.hpp"
+#include "control/open_reads.hpp"
 #include "control/request_text.hpp"
 #include "control/routes.hpp"
 #include "runtime/base/invariant.hpp"
@@ -163,9 +164,21 @@ struct http_api::state {
 
   void handle(net::http_request request, std::shared_ptr<net::http_reply> reply) {
     adopt_protocol_token(request);
+    // A write keeps its answer, since a refusal would say that nothing has happened.
+    if (request.method == "GET" && request.origin == net::http_origin::tcp && !request.authorization.empty()) {
+      net::http_request credentials;
+      credentials.path = request.path;
+      credentials.authorization = request.authorization;
+      reply = reads.watch(std::move(reply), [this, credentials] { return may_read(credentials); });
+    }
     const auto with_session = logins.with_session(rules, request, views.clock->now().wall);
     const dashboard_context context{dashboard, logins, with_session ? *with_session : rules, with_session.has_value()};
     dispatch(context.rules, {views, actions, followers, std::move(request), std::move(reply), {}, &context});
+  }
+
+  [[nodiscard]] bool may_read(const net::http_request& request) const {
+    const auto with_session = logins.with_session(rules, request, views.clock->now().wall);
+    return !why_not_allowed(with_session ? *with_session : rules, request, scope::read);
   }
 
   const node_views views;
@@ -175,6 +188,7 @@ struct http_api::state {
   event_followers followers;
   std::shared_ptr<dashboard_service> dashboard;
   page_logins logins;
+  open_reads reads;
 };
 
 http_api::http_api(node_views views, control_actions actions, access_rules rules)
@@ -198,8 +212,13 @@ void http_api::know(std::vector<access_token> tokens) {
     return one.good_for == other.good_for && one.text.reveal() == other.text.reveal();
   };
   if (!std::ranges::equal(tokens, state_->rules.tokens, is_same))
-    state_->dashboard->close_streams();
+    state_->logins.forget_links();
   state_->rules.tokens = std::move(tokens);
+  review_reads();
+}
+
+void http_api::review_reads() {
+  state_->reads.review();
 }
 
 bool is_health(std::string_view path) {

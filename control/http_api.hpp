@@ -30,9 +30,12 @@ public:
 
   void handle(net::http_request request, std::shared_ptr<net::http_reply> reply) const;
 
-  /// These tokens count from now on, instead of those that the rules had. What began under one of them goes on, but
-  /// if they differ the dashboard's streams are closed. On the control thread.
+  /// These tokens count from now on, instead of those that the rules had. If they differ, the dashboard's logins end,
+  /// and so does each open read whose token is gone. On the control thread.
   void know(std::vector<access_token> tokens);
+
+  /// Ends the open reads of logins that have expired. On the control thread.
+  void review_reads();
 
 private:
   struct state;

@@ -25,7 +25,7 @@ def node_command(folder: TrialFolder, member: Member, others: list[Member], log:
         "--state", folder.run / member.name, "--counter", folder.run / f"{member.name}.counter",
         "--cluster-identity", folder.run / f"{member.name}.pem",
         "--cluster-port", member.link_port, "--seed", seeds, "--control-port", member.control_port,
-        "--control-socket", member.socket, "--log-file", log, "--allow-chaos", "--private")]
+        "--control-socket", member.socket, "--log-file", log, "--allow-chaos")]
 
 
 def introduction(folder: TrialFolder, member: Member, others: list[Member], log: pathlib.Path,

@@ -4,7 +4,6 @@
 Called by `caf-node demo`, and by `caf-node --region` for one node of a local trial. Python's standard library only.
 """
 import fcntl
-import json
 import re
 import shlex
 import signal
@@ -22,7 +21,7 @@ import demo_options
 import demo_paths
 import demo_trial
 import local_etcd
-from demo_parts import Part, complain, is_free, say
+from demo_parts import Part, ask_node, complain, is_free, say
 
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 WATCHED = {signal.SIGCHLD, signal.SIGINT, signal.SIGTERM, signal.SIGHUP}
@@ -62,13 +61,9 @@ def get_status(url):
         return 0
 
 
-def is_well(control_port):
+def is_well(control_socket):
     """Whether the node says that all its connections are live."""
-    try:
-        with DIRECT.open(f"http://127.0.0.1:{control_port}/api/v1/status", timeout=2) as answer:
-            return json.load(answer)["state"] == "ok"
-    except (OSError, ValueError, KeyError):
-        return False
+    return (ask_node(control_socket, "GET", "status") or {}).get("state") == "ok"
 
 
 class launch:
@@ -147,7 +142,7 @@ class launch:
                               log=self.fresh_log(name), environment=self.node_environment)
             if control:
                 self.wait_for(node, f"http://127.0.0.1:{control}/livez")
-            if number == 0:  # over TCP one may only look
+            if number == 0:
                 self.socket = self.find_in_log(node, r'"socket":"([^"]+)"', "where its control socket is")
         self.sockets = [self.socket, *map(self.cluster.socket_of, range(1, len(self.nodes)))]
         self.cluster.publish_names(self.socket)
@@ -220,7 +215,7 @@ class launch:
     def wait_for_connections(self):
         """Gives the connections a moment, so that the first thing to see is not their start."""
         deadline = time.monotonic() + CONNECT_SECONDS
-        while not is_well(self.control) and time.monotonic() < deadline:
+        while not is_well(self.socket) and time.monotonic() < deadline:
             self.next_signal(0.05)
 
     def start_orders(self):

@@ -39,6 +39,12 @@ void tell_rule_news(control::telemetry& told, observe::event happened) {
     told.alert(std::move(happened));
 }
 
+void tell_faulty_keys(const base::result<bool, std::string>& read) {
+  if (!read)
+    log.error("a file of the control API is faulty: its token is revoked, or its previous certificate stays",
+              {observe::kv("err", read.fault())});
+}
+
 /// What a node is made of. The order of its end is end()'s; docs/internals/architecture.md says why.
 class running_node {
 public:
@@ -168,7 +174,11 @@ bool running_node::assemble() {
     sight_->look_at(nodes_ = std::make_shared<cluster::cluster_board>(options_.insecure_dev), master_);
   auto start = opened_.chosen.start;
   start.read.config.name = config_.name; // the host's, where none is configured
-  const auto set_drain = [this](std::chrono::milliseconds drain) { drain_ = drain; };
+  const auto use = [this](const conf::node_config& wanted) {
+    drain_ = wanted.drain_timeout;
+    if (control_)
+      tell_faulty_keys(control_->use_token_files(wanted.control));
+  };
   core_.emplace(
       host_->system(),
       node_parts{{session::seats_on(host_->engine()),
@@ -181,7 +191,7 @@ bool running_node::assemble() {
                   {},
                   sight_->risk,
                   sight_->egress},
-                 config_outside_of({host_.get(), sight_.get(), &opened_, &options_, config_.name, set_drain, records_,
+                 config_outside_of({host_.get(), sight_.get(), &opened_, &options_, config_.name, use, records_,
                                     history_ ? history_->housekeeping() : nullptr}),
                  std::move(start),
                  &host_->aside(),
@@ -265,7 +275,7 @@ std::optional<exit_code> running_node::listen_for_control() {
   views.records = records_;
   views.instruments = instruments_of(core_->sessions(), sight_->pools);
   control::add_trading_metrics(sight_->metrics, views);
-  auto control = open_control(config_, control_connections_, std::move(views), std::move(actions), options_.is_private);
+  auto control = open_control(config_, control_connections_, std::move(views), std::move(actions), options_);
   if (!control) {
     std::fprintf(stderr, "caf-node: %s\n", control.fault().text.c_str());
     return control.fault().code;
@@ -324,8 +334,7 @@ void running_node::read_again() {
     std::fprintf(stderr, "caf-node: %s; logging continues in the file that is already open\n", opened.fault().c_str());
   }
   // Before the configuration: these are files that it names, and a faulty one does not make them old.
-  if (const auto keys = control_->read_keys_again(config_.control); !keys)
-    log.error("the control API keeps its previous tokens and certificate", {observe::kv("err", keys.fault())});
+  tell_faulty_keys(control_->read_keys_again());
   if (const auto mended = control_->mend_socket(config_); !mended)
     log.error("the control API's unix socket was removed, and cannot be created again",
               {observe::kv("err", mended.fault())});

@@ -196,13 +196,13 @@ control::config_outside config_outside_of(const keeper_inputs& inputs) {
     return lacks ? lacks : why_no_start(begun, wanted);
   };
   outside.last_market = [records = inputs.records](const std::string& pool) { return noted_market_of(*records, pool); };
-  outside.use = [set_drain = inputs.set_drain, sight, records = inputs.records,
+  outside.use = [use = inputs.use, sight, records = inputs.records,
                  alerts = std::weak_ptr{sight->alerts}](const conf::node_config& wanted) {
     note_markets(*records, wanted);
     control::renew_board_metrics(sight->metrics, sight->board, *sight->views.clock, wanted);
     observe::set_log_level(static_cast<observe::level>(wanted.log_level));
     sight->views.dashboard->sites.use(wanted);
-    set_drain(wanted.drain_timeout);
+    use(wanted);
     if (const auto sink = alerts.lock())
       sink->use(wanted.alerts);
   };

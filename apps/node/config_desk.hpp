@@ -44,7 +44,7 @@ struct keeper_inputs {
   const opened_config* opened;
   const node_options* options;
   std::string node;
-  std::function<void(std::chrono::milliseconds)> set_drain; // on the keeper's thread
+  std::function<void(const conf::node_config&)> use; // for what the node itself holds; on the keeper's thread
   std::shared_ptr<orders::order_records> records;
   std::shared_ptr<node::housekeeping> housekeeping; // null: the node has no history
 };

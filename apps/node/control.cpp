@@ -14,11 +14,11 @@
 #include <boost/asio/steady_timer.hpp>
 
 #include <csignal>
+#include <mutex>
 #include <new>
 #include <pthread.h>
 #include <thread>
 #include <unistd.h>
-#include <utility>
 
 namespace cafnode::node {
 
@@ -27,6 +27,7 @@ namespace {
 const observe::channel log{"control"};
 
 constexpr std::chrono::milliseconds kill_delay{100}; // for the answer to leave
+constexpr std::chrono::seconds reads_reviewed_every{1};
 
 /// By the configured name, which the certificate is made for. A wildcard address is reached as localhost.
 std::string page_url_of(const net::http_server_options& options, std::uint16_t port) {
@@ -40,8 +41,11 @@ std::string page_url_of(const net::http_server_options& options, std::uint16_t p
 
 class control_thread final : public control_server {
 public:
-  control_thread(control::access_rules rules, control::node_views views, control::control_actions actions)
-      : dashboard_{views.dashboard},
+  control_thread(control::access_rules rules, control::node_views views, control::control_actions actions,
+                 conf::control_config key_files, std::string config_file)
+      : key_files_{std::move(key_files)},
+        config_file_{std::move(config_file)},
+        dashboard_{views.dashboard},
         api_{with_thread(std::move(views)), with_kill(std::move(actions)), std::move(rules)} {}
 
   ~control_thread() override {
@@ -96,18 +100,26 @@ public:
   }
 
   void serve() override {
+    repeat([this] {
+      api_.review_reads();
+      return reads_reviewed_every;
+    });
     thread_ = std::thread{[this] { run(); }};
   }
 
-  [[nodiscard]] base::result<bool, std::string> read_keys_again(const conf::control_config& config) override {
-    auto read = read_keys(config);
-    if (!read)
-      return base::failure{read.fault().text};
-    gate_->post([this, keys = std::move(read).value()]() mutable {
-      api_.know(std::move(keys.tokens));
-      server_->use_tls(std::move(keys.tls));
-    });
-    return true;
+  [[nodiscard]] base::result<bool, std::string> read_keys_again() override {
+    const std::lock_guard guard{keys_mutex_};
+    return load_keys();
+  }
+
+  [[nodiscard]] base::result<bool, std::string> use_token_files(const conf::control_config& config) override {
+    const std::lock_guard guard{keys_mutex_};
+    auto files = std::tie(key_files_.read_token, key_files_.operate_token, key_files_.trade_token);
+    const auto wanted = std::tie(config.read_token, config.operate_token, config.trade_token);
+    if (files == wanted)
+      return false;
+    files = wanted;
+    return load_keys();
   }
 
   [[nodiscard]] base::result<bool, std::string> mend_socket(const conf::node_config& config) override {
@@ -138,6 +150,23 @@ public:
   [[nodiscard]] const std::string& socket() const override { return path_; }
 
 private:
+  /// Under `keys_mutex_`, so that the latest reading reaches the control thread last.
+  base::result<bool, std::string> load_keys() {
+    auto keys = read_keys(key_files_);
+    add_metrics_token(keys.tokens, config_file_);
+    gate_->post([this, tokens = std::move(keys.tokens), tls = std::move(keys.tls)] {
+      api_.know(tokens);
+      if (tls)
+        server_->use_tls(tls);
+    });
+    if (keys.faults.empty())
+      return true;
+    std::string all;
+    for (const auto& each : keys.faults)
+      all.append(all.empty() ? "" : "; ").append(each);
+    return base::failure{std::move(all)};
+  }
+
   void serve_at(net::local_socket socket) {
     local_ = net::make_local_http_server(io_, std::move(socket), local_options_, api_.handler());
   }
@@ -182,6 +211,9 @@ private:
     }
   }
 
+  std::mutex keys_mutex_; // of `key_files_`
+  conf::control_config key_files_;
+  const std::string config_file_;
   std::string address_;
   std::string path_;
   net::http_server_options local_options_;
@@ -200,14 +232,14 @@ private:
 
 base::result<std::unique_ptr<control_server>, control_failure>
 open_control(const conf::node_config& config, std::size_t connections_max, control::node_views views,
-             control::control_actions actions, bool is_private) {
-  auto listening = prepare_listeners(config);
+             control::control_actions actions, const node_options& options) {
+  auto listening = prepare_listeners(config, options);
   if (!listening)
     return base::failure{listening.fault()};
   auto& parts = listening.value();
-  parts.rules.open_to_read = parts.rules.open_to_read && !is_private;
   parts.tcp.connections_max = connections_max;
-  auto made = std::make_unique<control_thread>(std::move(parts.rules), std::move(views), std::move(actions));
+  auto made = std::make_unique<control_thread>(std::move(parts.rules), std::move(views), std::move(actions),
+                                               config.control, options.config_file);
   const auto opened = made->open(std::move(parts.tcp), std::move(parts.local));
   if (!opened)
     return base::failure{opened.fault()};

@@ -20,9 +20,12 @@ public:
   /// From now on requests are answered; those that have come wait for it.
   virtual void serve() = 0;
 
-  /// Reads the tokens and the certificate of `config` anew, for requests that come from now on and for clients that
-  /// connect from now on. The fault names the file; what was known before stays then. Blocks for the files.
-  [[nodiscard]] virtual base::result<bool, std::string> read_keys_again(const conf::control_config& config) = 0;
+  /// Reads the tokens and the certificate anew. A token whose file is missing or faulty is revoked; a faulty
+  /// certificate leaves the last in use. The fault names those files. Blocks for the files; any thread.
+  [[nodiscard]] virtual base::result<bool, std::string> read_keys_again() = 0;
+
+  /// Takes the tokens from the files that `config` names, if those are other files than before. As `read_keys_again`.
+  [[nodiscard]] virtual base::result<bool, std::string> use_token_files(const conf::control_config& config) = 0;
 
   /// Listens anew at `config`'s unix socket where its file was removed; who came over the old one is let go. False:
   /// there was no need. The fault says why it could not be had; what was there stays then. Blocks for the files.
@@ -48,9 +51,9 @@ struct control_failure {
 };
 
 /// Listens on the unix socket and on the port, for at most so many clients each at a time; the fault says which could
-/// not be had and why. `config.name` is set. `is_private`: reading over loopback needs a token too.
+/// not be had and why. `config.name` is set.
 [[nodiscard]] base::result<std::unique_ptr<control_server>, control_failure>
 open_control(const conf::node_config& config, std::size_t connections_max, control::node_views views,
-             control::control_actions actions, bool is_private = false);
+             control::control_actions actions, const node_options& options = {});
 
 } // namespace cafnode::node

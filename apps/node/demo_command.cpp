@@ -31,6 +31,8 @@ std::string ordinary_setting(const node_options& options) {
     return "--state";
   if (!options.counter_folder.empty())
     return "--counter";
+  if (!options.is_private)
+    return "--no-private";
   return options.insecure_dev ? "--insecure-dev" : options.json ? "--json" : "";
 }
 

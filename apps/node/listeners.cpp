@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include <cstdlib>
+#include <filesystem>
 #include <memory>
 #include <netdb.h>
 #include <unistd.h>
@@ -72,22 +73,6 @@ prepared<net::http_server_options> health_part(const conf::control_config& confi
   return health_port_options(found.value().front(), config.health_port);
 }
 
-prepared<std::vector<control::access_token>> tokens_of(const conf::control_config& config) {
-  std::vector<control::access_token> out;
-  const std::pair<const std::string*, control::scope> files[] = {{&config.read_token, control::scope::read},
-                                                                 {&config.operate_token, control::scope::operate},
-                                                                 {&config.trade_token, control::scope::trade}};
-  for (const auto& [file, good_for] : files) {
-    if (file->empty())
-      continue;
-    auto token = conf::read_token(*file);
-    if (!token)
-      return bad_config(fmt::format("control.tokens.{}: {}", control::to_string(good_for), token.fault()));
-    out.push_back({std::move(token).value(), good_for});
-  }
-  return out;
-}
-
 prepared<net::local_socket> taken(base::result<net::local_socket, net::local_socket_fault> made) {
   if (made)
     return std::move(made).value();
@@ -131,36 +116,55 @@ prepared<std::string> bound_address(const conf::control_config& config) {
   return found.value().front();
 }
 
-prepared<control_keys> read_keys(const conf::control_config& config) {
+control_keys read_keys(const conf::control_config& config) {
   control_keys out;
-  auto tokens = tokens_of(config);
-  if (!tokens)
-    return base::failure{tokens.fault()};
-  out.tokens = std::move(tokens).value();
+  const std::pair<const std::string*, control::scope> files[] = {{&config.read_token, control::scope::read},
+                                                                 {&config.operate_token, control::scope::operate},
+                                                                 {&config.trade_token, control::scope::trade}};
+  for (const auto& [file, good_for] : files) {
+    if (file->empty())
+      continue;
+    if (auto token = conf::read_token(*file))
+      out.tokens.push_back({std::move(token).value(), good_for});
+    else
+      out.faults.push_back(fmt::format("control.tokens.{}: {}", control::to_string(good_for), token.fault()));
+  }
   if (config.tls_certificate.empty())
     return out;
-  auto context = net::make_tls_server(config.tls_certificate, config.tls_key);
-  if (!context)
-    return bad_config("control.tls: " + context.fault());
-  out.tls = std::move(context).value();
+  if (auto context = net::make_tls_server(config.tls_certificate, config.tls_key))
+    out.tls = std::move(context).value();
+  else
+    out.faults.push_back("control.tls: " + context.fault());
   return out;
+}
+
+void add_metrics_token(std::vector<control::access_token>& tokens, const std::string& config_file) {
+  const auto file = std::filesystem::path{config_file}.replace_filename("metrics.token");
+  if (std::error_code ignored; config_file.empty() || !std::filesystem::exists(file, ignored))
+    return;
+  if (auto token = conf::read_token(file))
+    tokens.push_back({std::move(token).value(), control::scope::metrics});
+  else
+    log.error("the token for /metrics cannot be used", {observe::kv("err", token.fault())});
 }
 
 prepared<net::local_socket> take_socket(const conf::node_config& config) {
   return config.control.socket.empty() ? usual_socket(config) : taken(net::local_socket::listen(config.control.socket));
 }
 
-prepared<control_listeners> prepare_listeners(const conf::node_config& config) {
+prepared<control_listeners> prepare_listeners(const conf::node_config& config, const node_options& options) {
   control_listeners out;
   auto tcp = tcp_part(config.control);
   if (!tcp)
     return base::failure{tcp.fault()};
   out.tcp = std::move(tcp).value();
   auto keys = read_keys(config.control);
-  if (!keys)
-    return base::failure{keys.fault()};
-  out.tcp.tls = std::move(keys.value().tls);
-  out.rules = {std::move(keys.value().tokens), conf::is_loopback_address(out.tcp.address)};
+  if (!keys.faults.empty())
+    return bad_config(keys.faults.front());
+  out.tcp.tls = std::move(keys.tls);
+  out.rules.tokens = std::move(keys.tokens);
+  out.rules.open_to_read = !options.is_private && conf::is_loopback_address(out.tcp.address);
+  add_metrics_token(out.rules.tokens, options.config_file);
   if (config.control.health_port != 0) {
     auto health = health_part(config.control);
     if (!health)

@@ -24,11 +24,16 @@ struct control_listeners {
 /// What callers and the node prove themselves with: files, which may be replaced while the node runs.
 struct control_keys {
   std::vector<control::access_token> tokens;
-  std::shared_ptr<const net::tls_context> tls; // null: plain
+  std::shared_ptr<const net::tls_context> tls; // null: plain, or it cannot be read
+  std::vector<std::string> faults;             // each names a key of the configuration, and its file
 };
 
-/// Reads the tokens and the certificate. The fault names the key of the configuration and the file. Blocks.
-[[nodiscard]] base::result<control_keys, control_failure> read_keys(const conf::control_config& config);
+/// Reads the tokens and the certificate, each whatever is wrong with the others. Blocks.
+[[nodiscard]] control_keys read_keys(const conf::control_config& config);
+
+/// Adds the token in `metrics.token` beside the node's file, if there is one. A faulty file is logged: it must not keep
+/// a node from trading. Blocks.
+void add_metrics_token(std::vector<control::access_token>& tokens, const std::string& config_file);
 
 /// The address to bind for `config`: one of what its name leads to, all of which must be allowed. Blocks for the
 /// look-up.
@@ -38,6 +43,7 @@ struct control_keys {
 [[nodiscard]] base::result<net::local_socket, control_failure> take_socket(const conf::node_config& config);
 
 /// Looks up the address, reads the tokens and the certificate, and takes the unix socket. Blocks for the look-up.
-[[nodiscard]] base::result<control_listeners, control_failure> prepare_listeners(const conf::node_config& config);
+[[nodiscard]] base::result<control_listeners, control_failure> prepare_listeners(const conf::node_config& config,
+                                                                                 const node_options& options);
 
 } // namespace cafnode::node

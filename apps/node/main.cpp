@@ -5,6 +5,7 @@
 #include "apps/node/own_machine.hpp"
 #include "apps/node/supervisor_check.hpp"
 #include "conf/egress_check.hpp"
+#include "conf/secret_values.hpp"
 #include "conf/variables.hpp"
 #include "runtime/base/standard_output.hpp"
 #include "runtime/host/last_words.hpp"
@@ -14,7 +15,6 @@
 
 #include <cstdio>
 #include <cstdlib>
-#include <exception>
 #include <sstream>
 #include <string_view>
 #include <system_error>
@@ -136,7 +136,7 @@ int run(const node_options& options) {
     return print_text(options.json ? "{\"ok\":true}\n"
                                    : (options.config_file.empty() ? "built-in" : options.config_file) + ": ok\n");
   case node_options::what::print_config:
-    return print_text(conf::print_config(config, options.show_origin));
+    return print_text(conf::hide_secrets(conf::print_config(config, options.show_origin)));
   default:
     return start(config, options);
   }
@@ -175,8 +175,12 @@ int parse_and_run(int argc, char** argv) {
   app.add_flag(
       "--insecure-dev", options.insecure_dev,
       "Run a cluster without certificates, on loopback only. Every user of this machine can then control its nodes");
-  app.add_flag("--private", options.is_private,
-               "Require a token from other users of this machine, even to read the control API");
+  auto* is_private = app.add_flag("--private", options.is_private,
+                                  "Require a token even to read the control API over loopback. This is the default");
+  app.add_flag_callback(
+         "--no-private", [&options] { options.is_private = false; },
+         "Let every user of this machine read the control API, with all orders and positions")
+      ->excludes(is_private);
   app.add_flag("--json", options.json, "Print errors in the configuration as JSON");
   std::string values[std::size(flags)];
   for (std::size_t i = 0; i < std::size(flags); ++i)

@@ -28,7 +28,7 @@ struct node_options {
   bool allow_chaos = false;
   bool insecure_dev = false; // a cluster on loopback, without certificates
   std::vector<conf::override_value> overrides;
-  bool is_private = false; // reading over loopback needs a token too
+  bool is_private = true; // false: reading over loopback needs no token
 };
 
 /// The configuration that the options and the environment add up to, with all its faults.

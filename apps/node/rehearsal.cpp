@@ -79,8 +79,8 @@ reason why_no_egress(const conf::node_config& wanted) {
 } // namespace
 
 std::optional<std::string> why_no_start(const conf::node_config& running, const conf::node_config& wanted) {
-  if (const auto keys = read_keys(wanted.control); !keys)
-    return keys.fault().text;
+  if (const auto keys = read_keys(wanted.control); !keys.faults.empty())
+    return keys.faults.front();
   if (!wanted.log_file.empty() && wanted.log_file != running.log_file)
     if (auto why = why_no_log(wanted.log_file))
       return why;

@@ -11,7 +11,6 @@ namespace {
 constexpr std::chrono::milliseconds snapshot_wait_max{1'500};
 constexpr std::chrono::seconds snapshot_keeps_polling{5};
 constexpr std::chrono::milliseconds tick_message_interval{500};
-constexpr std::uint16_t close_policy_violation = 1008;
 
 class tick_feed final : public feed {
 public:
@@ -103,17 +102,6 @@ base::result<std::unique_ptr<feed>, api_fault> dashboard_service::open_feed(view
 std::unique_ptr<feed> dashboard_service::open_ticks() {
   keep_ticking();
   return std::make_unique<tick_feed>(last_tick_message_, views_.clock, views_.facts.started.steady);
-}
-
-void dashboard_service::track(const std::shared_ptr<net::ws_session>& socket) {
-  std::erase_if(sockets_, [](const auto& each) { return each.expired(); });
-  sockets_.push_back(socket);
-}
-
-void dashboard_service::close_streams() {
-  for (const auto& each : std::exchange(sockets_, {}))
-    if (const auto socket = each.lock())
-      socket->close(close_policy_violation, "the node's tokens have changed");
 }
 
 void dashboard_service::keep_ticking() {

@@ -34,12 +34,6 @@ public:
   /// Two `tick` messages a second. The service keeps its views current for as long as such a feed exists.
   [[nodiscard]] std::unique_ptr<feed> open_ticks();
 
-  /// Remembers a stream's socket for `close_streams`.
-  void track(const std::shared_ptr<net::ws_session>& socket);
-
-  /// Their clients have to connect again, and so to show a token that is still valid.
-  void close_streams();
-
   [[nodiscard]] subscription_hub& hub() noexcept { return *hub_; }
 
   [[nodiscard]] run_registry& chaos_runs() noexcept { return chaos_.registry(); }
@@ -72,7 +66,6 @@ private:
   std::vector<waiting_reply> waiting_; // bounded by the server's connections
   base::time_point wanted_until_{};    // a script that polls the snapshot need not wait each time
   bool is_ticking_ = false;
-  std::vector<std::weak_ptr<net::ws_session>> sockets_;
 };
 
 } // namespace cafnode::control

@@ -57,7 +57,10 @@ std::optional<std::string> page_logins::redeem(std::string_view code, const acce
 std::string page_logins::signature(const access_rules& rules, scope granted, std::string_view claim) const {
   const auto configured = std::ranges::find(rules.tokens, granted, &access_token::good_for);
   const auto& key = configured != rules.tokens.end() ? configured->text : process_key_;
-  return net::hmac_hex(key.reveal(), fmt::format("{} {}", claim, to_string(granted))).substr(0, signature_length);
+  auto text = fmt::format("{} {}", claim, to_string(granted));
+  for (const auto& each : rules.tokens)
+    text = net::hmac_hex(each.text.reveal(), text);
+  return net::hmac_hex(key.reveal(), text).substr(0, signature_length);
 }
 
 std::optional<access_rules> page_logins::with_session(const access_rules& rules, const net::http_request& request,

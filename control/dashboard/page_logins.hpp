@@ -16,8 +16,8 @@ namespace cafnode::control {
 /// Logs browsers in without showing them a configured token: a link that works once is traded for a session token.
 ///
 /// A session is stored nowhere. It carries one signature per scope, made with that scope's configured token: so it
-/// outlives a restart of the node, and ends when that token is replaced. A scope without a token is signed with a key
-/// of this process.
+/// outlives a restart of the node. A scope without a token is signed with a key of this process. Each signature covers
+/// all configured tokens, since any of them may have made the link: a session ends when one is replaced or removed.
 class page_logins {
 public:
   static constexpr std::size_t links_max = 64; // the oldest goes
@@ -27,6 +27,9 @@ public:
 
   /// The code for a link. It grants no more than `scopes`.
   [[nodiscard]] std::string create_link(std::vector<scope> scopes, base::time_point expires);
+
+  /// For a change of the tokens: an unused link must not outlast the token that made it.
+  void forget_links() noexcept { links_.clear(); }
 
   /// The session token; none if the code is unknown, used or expired.
   [[nodiscard]] std::optional<std::string> redeem(std::string_view code, const access_rules& rules, base::moment now);

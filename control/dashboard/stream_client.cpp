@@ -81,7 +81,6 @@ public:
     const auto service = service_.lock();
     if (!service)
       return session->drop();
-    service->track(session);
     socket_->send(std::move(hello_));
     client_ = service->hub().add(socket_);
     service->hub().subscribe(client_, ticks_name, service->open_ticks());

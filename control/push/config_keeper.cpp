@@ -3,6 +3,7 @@
 #include "conf/diff.hpp"
 #include "conf/settings.hpp"
 #include "control/push/config_drift.hpp"
+#include "control/push/stored_secrets.hpp"
 #include "control/push/tuning_plan.hpp"
 #include "runtime/observe/generated/event_fields.hpp"
 
@@ -191,7 +192,10 @@ std::string config_keeper::drift() {
   auto text = outside_.read_file(why);
   if (!text)
     return why;
-  auto read = outside_.read(outside_.file, std::move(*text));
+  auto whole = with_stored_secrets(*outside_.store, *text);
+  if (!whole)
+    return whole.fault();
+  auto read = outside_.read(outside_.file, std::move(whole).value());
   if (!read.usable())
     return "the file has errors: caf-node --check-config shows them";
   return drift_from(running_.config, std::move(read.config));
@@ -253,9 +257,12 @@ std::vector<conf::overridden_value> config_keeper::overridden(const candidate& f
 
 /// Reads a text, and looks whether this machine can run it.
 base::result<config_keeper::candidate, config_answer> config_keeper::consider(const config_wish& wish) {
+  auto whole = with_stored_secrets(*outside_.store, wish.text);
+  if (!whole)
+    return base::failure{not_done(config_outcome::bad_text, whole.fault(), "nothing was changed")};
   candidate found;
-  found.text = wish.text;
-  found.read = outside_.read(wish.name, wish.text);
+  found.text = std::move(whole).value();
+  found.read = outside_.read(wish.name, found.text);
   if (!found.read.usable() && wish.edits)
     return base::failure{
         not_done(config_outcome::bad_text, conf::describe_first_error(found.read.faults), "nothing was changed")};
@@ -263,7 +270,7 @@ base::result<config_keeper::candidate, config_answer> config_keeper::consider(co
     return base::failure{config_answer{config_outcome::bad_text, conf::sum_up(found.read.faults),
                                        "nothing was changed: fix the file, and try again",
                                        conf::faults_to_json(found.read.faults)}};
-  if (auto refused = why_not_allowed(wish))
+  if (auto refused = why_not_allowed(wish, found.text))
     return base::failure{std::move(*refused)};
   if (found.read.config.name.empty())
     found.read.config.name = running_.config.name; // the host's, which the node has taken
@@ -295,10 +302,10 @@ base::result<config_keeper::candidate, config_answer> config_keeper::consider(co
 
 /// Who only operates the node may not say where secrets are and go, nor who may do what. The texts are compared as they
 /// stand: a flag that hides a value today is not there at every start.
-std::optional<config_answer> config_keeper::why_not_allowed(const config_wish& wish) const {
+std::optional<config_answer> config_keeper::why_not_allowed(const config_wish& wish, const std::string& text) const {
   if (wish.by_owner || wish.what == config_question::reread)
     return std::nullopt;
-  const auto first = conf::first_for_owner(conf::load_text({}, text_).config, conf::load_text({}, wish.text).config);
+  const auto first = conf::first_for_owner(conf::load_text({}, text_).config, conf::load_text({}, text).config);
   if (!first)
     return std::nullopt;
   return not_done(config_outcome::not_allowed,

@@ -234,7 +234,7 @@ void config_keeper::change() {
     return go_on();
   }
   const auto proposed = outside_.store->propose({base::to_unix_ms(now().wall), push_->who, push_->why, push_->source,
-                                                 push_->wanted.plan.hash, push_->wanted.text});
+                                                 config_hash(push_->wanted.text), push_->wanted.text});
   if (!proposed) {
     push_->course.not_proposed(proposed.fault().message + ": nothing was changed");
     return go_on();

@@ -1,5 +1,7 @@
 #include "control/push/config_startup.hpp"
 
+#include "control/push/stored_secrets.hpp"
+
 #include <fmt/format.h>
 
 #include <optional>
@@ -63,19 +65,23 @@ choose_start(config_store& store, const conf::loaded& file, const std::string& f
   if (auto trouble = choose.settle_pending(chosen.notes))
     return fault{std::move(*trouble)};
   const auto hash = config_hash(file_text);
+  // The file may be what `config show` has printed. A secret that is lost fails its hook, and must not stop the node.
+  const auto restored = with_stored_secrets(store, file_text);
+  const auto& text = restored ? restored.value() : file_text;
+  const auto text_hash = config_hash(text);
   const auto running = store.running();
   const auto seen = store.file_hash();
   if (!running || !seen)
     return fault{said(running ? seen.fault() : running.fault())};
   const bool edited = !seen.value() || *seen.value() != hash;
-  if (running.value() && (!edited || running.value()->hash == hash)) {
+  if (running.value() && (!edited || running.value()->hash == text_hash)) {
     auto kept = store.get(running.value()->number);
     if (!kept)
       return fault{said(kept.fault())};
     auto& version = kept.value();
     auto loaded = read(fmt::format("version {}", version.entry.number), version.text);
     if (loaded.usable()) {
-      if (version.entry.hash != hash)
+      if (version.entry.hash != text_hash)
         chosen.notes.push_back(fmt::format("version {} of the configuration runs, which was pushed since {} was read "
                                            "last; edit that file, and it wins",
                                            version.entry.number, file_name));
@@ -87,8 +93,8 @@ choose_start(config_store& store, const conf::loaded& file, const std::string& f
     chosen.notes.push_back(fmt::format("version {} of the configuration cannot be read any more: {} runs instead; {}",
                                        version.entry.number, file_name, conf::format_faults(loaded.faults)));
   }
-  auto entry = choose.keep(file_text, running.value() ? fmt::format("{} was edited", file_name)
-                                                      : fmt::format("the first start with {}", file_name));
+  auto entry = choose.keep(text, running.value() ? fmt::format("{} was edited", file_name)
+                                                 : fmt::format("the first start with {}", file_name));
   if (!entry)
     return fault{entry.fault()};
   if (const auto noted = store.remember_file(hash); !noted)
@@ -96,7 +102,7 @@ choose_start(config_store& store, const conf::loaded& file, const std::string& f
   if (running.value())
     chosen.notes.push_back(
         fmt::format("{} was edited since it was read last: it runs, as version {}", file_name, entry.value().number));
-  chosen.start = {file, file_text, std::move(entry).value()};
+  chosen.start = {text == file_text ? file : read(std::string{file_name}, text), text, std::move(entry).value()};
   return chosen;
 }
 

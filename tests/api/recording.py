@@ -7,7 +7,7 @@ import socket
 
 import survey_nodes
 from programs import Node, expect, failed, wait_for
-from real_processes import PATIENCE_SECONDS
+from real_processes import PATIENCE_SECONDS, log_in
 from stream_socket import StreamSocket
 
 
@@ -55,7 +55,7 @@ class RecordedNode(Node):
         self.calls.append(Call("GET", target, None, response.status, content_type, [first]))
 
     def open_stream(self):
-        with contextlib.closing(StreamSocket(self.tcp_address())) as stream:
+        with contextlib.closing(StreamSocket(self.tcp_address(), **log_in(self.socket))) as stream:
             self.calls.append(Call("GET", survey_nodes.API + "stream", None, stream.status, "", ""))
 
 

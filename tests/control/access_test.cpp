@@ -90,15 +90,55 @@ SCENARIO(
   }
 }
 
-SCENARIO("beyond loopback nothing but health is seen without a token") {
+SCENARIO("by default nothing but health is seen without a token") {
   api_rig rig;
-  rig.rules = rules(false);
+  rig.rules.tokens = rules(true).tokens;
   for (const auto& route : control::route_table()) {
     CAPTURE(route.path);
     const auto answer = rig.send(request_of(route, ""));
     CHECK((answer->response.status == 401) == (route.needed != scope::none));
     CHECK(is_let_in(*rig.send(request_of(route, both_token))));
   }
+}
+
+SCENARIO("the token for metrics reads nothing else") {
+  api_rig rig;
+  rig.rules.tokens = {{base::secret{read_token}, scope::metrics}};
+  for (const auto& route : control::route_table()) {
+    CAPTURE(route.path);
+    CHECK(is_let_in(*rig.send(request_of(route, read_token))) ==
+          (route.needed == scope::none || route.path == "/metrics"));
+  }
+}
+
+SCENARIO("anybody learns that a node is not ready, and only a reader learns why") {
+  api_rig rig;
+  rig.rules = rules(false);
+  rig.stage->store(control::node_stage::draining);
+  const control::route_facts ready{"GET", "/readyz", scope::none};
+  const auto anonymous = rig.send(request_of(ready, ""));
+  CHECK(anonymous->response.status == 503);
+  CHECK(anonymous->response.body.find("draining") == std::string::npos);
+  CHECK(rig.send(request_of(ready, read_token))->at("/checks/0/why") == "the node is draining");
+}
+
+SCENARIO("a read that waits is refused once its token is gone, and a write keeps its answer") {
+  api_rig rig;
+  rig.rules = rules(false);
+  std::vector<control::completion<control::config_answer>> waiting;
+  rig.actions.config = [&waiting](const auto&, auto, auto finish) { waiting.push_back(std::move(finish)); };
+  const auto revoked = rig.send(request_of({"GET", "/api/v1/config", scope::read}, operate_token));
+  const auto kept = rig.send(request_of({"GET", "/api/v1/config", scope::read}, read_token));
+  auto push = request_of({"POST", "/api/v1/config/apply", scope::operate}, operate_token);
+  push.body = "a text";
+  const auto pushed = rig.send(push);
+  rig.api().know({{base::secret{read_token}, scope::read}});
+  REQUIRE(waiting.size() == 3);
+  for (const auto& finish : waiting)
+    finish(control::config_answer{control::config_outcome::done, {}, {}, "{}"});
+  CHECK(revoked->response.status == 401);
+  CHECK(kept->response.status == 200);
+  CHECK(pushed->response.status == 200);
 }
 
 SCENARIO("over the unix socket everything may be done, and a HEAD is a GET") {

@@ -20,7 +20,7 @@ public:
     return !heard_->client_gone;
   }
 
-  void finish() override {}
+  void finish() override { heard_->streaming = false; }
 
 private:
   std::shared_ptr<heard_reply> heard_;

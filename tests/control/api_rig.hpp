@@ -27,7 +27,7 @@ struct heard_reply {
   net::http_response response;
   bool answered = false;
   std::string streamed;
-  bool streaming = false;
+  bool streaming = false;   // until the node ends the stream
   bool client_gone = false; // set by a test: writes fail from then on
 
   [[nodiscard]] boost::json::value json() const;
@@ -71,9 +71,10 @@ public:
   std::string config_refusal;                           // empty: none
   std::shared_ptr<std::atomic<bool>> is_gateway_full = std::make_shared<std::atomic<bool>>(false);
 
-private:
+  /// Made at the first call.
   control::http_api& api();
 
+private:
   std::unique_ptr<control::http_api> api_;
   std::vector<std::function<void()>> posted_;
 };

@@ -59,6 +59,7 @@ cafnode_script_test(direct_pool ${CAFNODE_CLIENT_PYTHON}
     a_home_that_thaws_cancels_nothing
     a_client_that_closes_at_a_dead_node_leaves_no_order_behind
     exits_wait_for_the_rate_where_other_orders_are_refused)
+cafnode_script_test(rights ${CAFNODE_CLIENT_PYTHON})
 cafnode_script_test(chain ${CAFNODE_CLIENT_PYTHON})
 cafnode_script_test(strategy_failover ${CAFNODE_CLIENT_PYTHON}
   EXTENDED two_nodes_share_the_last_room a_lease_ends_with_its_node a_halt_outlives_the_cluster

@@ -32,7 +32,7 @@ def bad_input(one):
     one.refused(404, {"run": "test", "type": "kill_actor", "target": "tokyo/deribit/a/exchange_clint"}, CLIENT)
     one.refused(400, {"run": "test", "type": "freeze_node"}, "cannot be told to continue")
     status, answer = one.ask_over_tcp("POST", "/api/v1/chaos/faults", {"run": "test", "type": "kill_node"})
-    expect(status == 403 and "operate" in json.dumps(answer), f"anybody may kill the node: {status} {answer}")
+    expect(status == 401 and "operate" in json.dumps(answer), f"anybody may kill the node: {status} {answer}")
 
 
 def actors(one):

@@ -9,7 +9,6 @@ import signal
 import subprocess
 import tempfile
 import time
-import urllib.request
 
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, free_ports, ground
 from real_processes import check, expect, wait_for
@@ -72,8 +71,8 @@ def what_must_not_be_taken(one):
     changed.write_text((one.plan.folder / "watcher.yaml").read_text() + "cluster: {advertise: nonsense}\n")
     code, said = one.ask(TOKYO, "config", "apply", changed)
     expect(code != 0 and "is not HOST:PORT" in said, f"a change was taken with which no node starts: {said}")
-    metrics = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{address}/metrics").read()
-    expect(b'caf_node_member_cpu_usage_ratio{member="tokyo-1"}' in metrics, "no health in the metrics")
+    metrics = one.call(TOKYO, "GET", "/metrics")[1]
+    expect('caf_node_member_cpu_usage_ratio{member="tokyo-1"}' in metrics, "no health in the metrics")
 
 
 def a_frozen_node(one):

@@ -12,7 +12,7 @@ import subprocess
 import tempfile
 
 from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, ground
-from real_processes import check, expect, node, wait_for
+from real_processes import check, expect, log_in, node, wait_for
 from stream_socket import StreamSocket
 
 
@@ -42,15 +42,16 @@ def the_whole_cluster(binaries, market):
         for name in ALL:
             one.start(name, *["--allow-chaos"] * (name == TOKYO))
         one.wait(ALL, {name: "up" for name in ALL})
-        address = address_in(one.log(SINGAPORE))
-        wait_for("a master", lambda: ask(address, "GET", "/api/v1/dashboard")[1]["cluster"]["master"] == TOKYO)
-        snapshot = ask(address, "GET", "/api/v1/dashboard")[1]
+        address, login = address_in(one.log(SINGAPORE)), log_in(one.plan.folder / f"{SINGAPORE}.sock")
+        wait_for("a master",
+                 lambda: ask(address, "GET", "/api/v1/dashboard", **login)[1]["cluster"]["master"] == TOKYO)
+        snapshot = ask(address, "GET", "/api/v1/dashboard", **login)[1]
         for each in snapshot["nodes"]:
             expect(each["location"]["name"] == each["region"] and each["orders"]["sent"] == 0, f"a node: {each}")
         expect([len(each["links"]) for each in snapshot["exchanges"]] == [3], f"exchanges: {snapshot['exchanges']}")
 
-        stream = StreamSocket(address)
-        expect(stream.receive()["scopes"] == ["read"], "a client without a token may do more than read")
+        stream = StreamSocket(address, **login)
+        expect(stream.receive()["scopes"] == ["read"], "a read-only login may do more than read")
         follows_another_node(one, stream)
         stream.send({"type": "subscribe", "id": "tree", "view": "tree", "node": TOKYO})
         stream.until("another view under the same ID", lambda _: "tokyo" in stream.tables["tree"])
@@ -73,15 +74,15 @@ def places_an_order(one):
     expect(one.ask("POST", "/api/v1/orders", order)[0] == 200, "trading does not go on")
 
 
-def bad_frames(address):
+def bad_frames(address, login):
     for payload, opcode, code in ((b"{no json", 1, 1007), (b"[" * 9000, 1, 1007), (b"[]", 1, 1007), (b"\xff", 1, 1007),
                                   (b" " * 17_000, 1, 1009), (b"{}", 2, 1003)):
-        stream = StreamSocket(address)
+        stream = StreamSocket(address, **login)
         stream.send(payload, opcode)
         closed = stream.until("it is closed", lambda message: "closed" in message)["closed"]
         expect(closed == code, f"{payload[:10]} closed it with {closed}")
         stream.close()
-    stream = StreamSocket(address)
+    stream = StreamSocket(address, **login)
     for wrong in ({}, {"type": "subscribe", "id": "a", "view": "nothing"}, {"type": "unsubscribe", "id": "#ticks"},
                   {"type": "subscribe", "id": "a", "view": "tree", "query": {"limit": 10**6}}):
         stream.send(wrong)
@@ -89,16 +90,16 @@ def bad_frames(address):
     stream.close()
 
 
-def a_thousand_sockets(one, address):
+def a_thousand_sockets(one, address, login):
     resource.setrlimit(resource.RLIMIT_NOFILE, [resource.getrlimit(resource.RLIMIT_NOFILE)[1]] * 2)
-    streams = [StreamSocket(address) for _ in range(1000)]
+    streams = [StreamSocket(address, **login) for _ in range(1000)]
     statuses = [each.status for each in streams]
     expect(60 <= statuses.count(101) <= 64 and set(statuses) == {101, 503}, f"{statuses.count(101)} were upgraded")
     places_an_order(one)
-    expect(ask(address, "GET", "/api/v1/status")[1]["state"] == "ok", "the node is not well")
+    expect(ask(address, "GET", "/api/v1/status", **login)[1]["state"] == "ok", "the node is not well")
     for each in streams:
         each.close()
-    wait_for("there is room again", lambda: StreamSocket(address).status == 101)
+    wait_for("there is room again", lambda: StreamSocket(address, **login).status == 101)
 
 
 def lists_the_latest_finished(one):
@@ -110,18 +111,20 @@ def lists_the_latest_finished(one):
 
 def bad_input(binaries, market):
     with node(binaries, market.port) as one:
-        address = address_in(one.log())
-        bad_frames(address)
-        expect(StreamSocket(address, Origin=f"http://{address}").status == 101, "its own page was refused")
-        expect(StreamSocket(address, Origin="http://other.test").status == 403, "another site's page was served")
-        expect(StreamSocket(address, Origin="http://other.test", Host="other.test").status == 403, "a foreign Host")
+        address, login = address_in(one.log()), log_in(one.socket)
+        bad_frames(address, login)
+        expect(StreamSocket(address, Origin=f"http://{address}", **login).status == 101, "its own page was refused")
+        expect(StreamSocket(address, Origin="http://other.test", **login).status == 403,
+               "another site's page was served")
+        expect(StreamSocket(address, Origin="http://other.test", Host="other.test", **login).status == 403,
+               "a foreign Host")
         code = one.ask("POST", "/api/v1/ui/links", {"valid_ms": 0})[1]["code"]
         expect(ask(address, "POST", "/api/v1/ui/session", {"code": code})[0] == 410, "an expired link logged in")
-        a_thousand_sockets(one, address)
-        counts = ask(address, "GET", "/api/v1/dashboard")[1]["nodes"][0]["orders"]
+        a_thousand_sockets(one, address, login)
+        counts = ask(address, "GET", "/api/v1/dashboard", **login)[1]["nodes"][0]["orders"]
         expect((counts["sent"], counts["open"]) == (1, 1), f"a single node's orders: {counts}")
         lists_the_latest_finished(one)
-        held = StreamSocket(address)
+        held = StreamSocket(address, **login)
         expect(held.status == 101 and one.stop() == 0, "an open stream kept the node from stopping")
 
 

@@ -62,6 +62,17 @@ def wait_for(what, look):
     raise failed(f"never came true: {what}")
 
 
+def log_in(control_socket):
+    """The header with which a browser asks over TCP, once it has opened the link of `cafctl ui`."""
+    def post(route, body):
+        connection = http.client.HTTPConnection("localhost")
+        connection.sock = socket.socket(socket.AF_UNIX)
+        connection.sock.settimeout(PATIENCE_SECONDS)
+        connection.sock.connect(str(control_socket))
+        return node.answer_of(connection, "POST", f"/api/v1/ui/{route}", body)[1]
+    return {"Authorization": "Bearer " + post("session", {"code": post("links", {"read_only": True})["code"]})["token"]}
+
+
 class exchange:
     """An exchange-sim on free ports, which logs to a file of its own."""
 

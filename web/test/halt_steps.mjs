@@ -68,7 +68,7 @@ export function haltSteps({browser, demo, tab, click, sees, card, confirm, read,
       await sees("85 %");
     },
 
-    async "every view has the halt button and says that all is halted, also without a login"() {
+    async "every view has the halt button and says that all is halted, also to a read-only login"() {
       await tab.show("fills");
       await click("Halt all");
       const reason = "The exchange shows prices that nobody else has. ".repeat(4).trim();
@@ -95,7 +95,9 @@ export function haltSteps({browser, demo, tab, click, sees, card, confirm, read,
           await check(`halted-${name}`);
         }
       });
-      const onlooker = await openTab(browser, new URL("/#/strategies", page.url()).href);
+      const onlooker = await openTab(browser, cafctl("ui --print --read-only").trim());
+      await onlooker.page.locator(".marker").first().waitFor();
+      await onlooker.show("strategies");
       await onlooker.page.locator(".halt-banner").waitFor();
       await onlooker.page.getByText("Halts in force").waitFor();
       assert.equal(await onlooker.page.getByRole("button", {name: /halt\b|resume|revoke/i}).count(), 0);

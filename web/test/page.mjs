@@ -49,7 +49,9 @@ const sees = (text) => page.locator("main").getByText(text).first().waitFor();
 const click = (name) => page.getByRole("button", {name, exact: true}).click();
 const card = (name) => page.getByRole("region", {name, exact: true});
 
-const read = async (route) => (await fetch(new URL(`/api/v1/${route}`, link))).json();
+const token = readFileSync(join(demo.folder, "var/cluster/demo.token"), "utf8").trim();
+const read = async (route) =>
+  (await fetch(new URL(`/api/v1/${route}`, link), {headers: {Authorization: `Bearer ${token}`}})).json();
 const snapshot = () => read("dashboard");
 
 // The orders of strategies come and go, so the counts leave them out.
@@ -135,15 +137,19 @@ const firstSteps = {
     assert.doesNotMatch(page.url(), /login/);
   },
 
-  async "a link works once, and without it the page only looks"() {
+  async "a link works once, and the page shows nothing without one, and only looks with a read-only one"() {
     const second = await openTab(browser, link);
     await second.page.getByText("This login link has been used").waitFor();
+    await second.page.getByText("This node needs a login").waitFor();
+    assert.equal(await second.page.locator(".marker").count(), 0);
+    await second.page.goto(demo.cafctl(VIEWER, "ui", "--print", "--read-only").trim());
+    await second.page.locator(".marker").first().waitFor();
     await second.show("map?select=node:tokyo-1");
     await second.page.getByText("Fitness for quotes").waitFor();
     await second.page.getByRole("button", {name: "Read-only"}).waitFor();
     assert.equal(await second.page.locator(".panel button").count(), 0);
     await second.page.getByRole("button", {name: "Read-only"}).click();
-    await second.page.getByLabel("Token").fill(readFileSync(join(demo.folder, "var/cluster/demo.token"), "utf8"));
+    await second.page.getByLabel("Token").fill(token);
     await second.page.keyboard.press("Enter");
     await second.page.getByRole("button", {name: "Drain"}).waitFor();
     await second.close();

@@ -114,8 +114,9 @@ async function measure() {
     }
     return Math.round(times.sort((a, b) => a - b)[7]);
   };
+  const headers = {Authorization: `Bearer ${await page.evaluate("sessionStorage.getItem('caf-node.token')")}`};
   for (const route of ["dashboard/tree?siblings=12", "tree?limit=10000"]) {
-    const read = async () => (await fetch(new URL(`/api/v1/${route}`, link))).text();
+    const read = async () => (await fetch(new URL(`/api/v1/${route}`, link), {headers})).text();
     console.log(route, {bytes: (await read()).length, ms: await median(() => performance.now(), read)});
   }
   const select = async (round) => {

@@ -133,7 +133,7 @@ READINESS_CHECK = Object(
     "readiness_check", "One check of a node's readiness.",
     Field("name", Words("stage", "journal", "trading", "gateway"), "`journal` alone does not make a node unready"),
     Field("ok", BOOLEAN),
-    optional("why", TEXT, "why the check fails"))
+    optional("why", TEXT, "why the check fails; only for a caller who may read"))
 
 READINESS = Object(
     "readiness", "Whether a node could send an order.",

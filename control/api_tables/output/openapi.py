@@ -72,7 +72,7 @@ def operation_of(area: Area, route: Route) -> Json:
     token: list[Json] = [{"token": []}]
     return {"operationId": "_".join([route.method.lower(), *words]), "tags": [area.title],
             "summary": described(route.summary)["description"], **described(route.notes), "x-scope": route.scope,
-            "security": {"none": [], "read": [{}, *token]}.get(route.scope, token), "parameters": parameters_of(route),
+            "security": [] if route.scope == "none" else token, "parameters": parameters_of(route),
             **({"requestBody": request_of(route.body)} if route.body else {}),
             "responses": {**{str(status): response_of(*route.bodies_of(status)) for status in route.responses},
                           "default": {"$ref": "#/components/responses/error"}}}

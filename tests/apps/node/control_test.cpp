@@ -67,6 +67,13 @@ conf::node_config on_any_port() {
   return config;
 }
 
+/// For the tests of the server's end, whose clients must get as far as a route.
+node::node_options open_to_readers() {
+  node::node_options options;
+  options.is_private = false;
+  return options;
+}
+
 /// Once armed, it says that it is read, and lets other threads run first.
 class yielding_clock final : public base::clock_source {
 public:
@@ -89,7 +96,7 @@ SCENARIO("a request that is being handled when the control API ends still gets i
     const auto clock = std::make_shared<yielding_clock>();
     auto views = views_on(std::make_shared<observe::event_log>(observe::event_log_config{}));
     views.clock = clock;
-    auto server = node::open_control(on_any_port(), 16, views, {}).value();
+    auto server = node::open_control(on_any_port(), 16, views, {}, open_to_readers()).value();
     server->serve();
     net::http_call call;
     call.port = port_of(*server);
@@ -113,7 +120,7 @@ SCENARIO("the control API ends while events are published, followed and asked fo
         events->publish(something());
     });
   for (int round = 0; round < 100; ++round) {
-    auto opened = node::open_control(on_any_port(), 16, views_on(events), {});
+    auto opened = node::open_control(on_any_port(), 16, views_on(events), {}, open_to_readers());
     REQUIRE(opened);
     auto server = std::move(opened).value();
     server->serve();
@@ -129,8 +136,8 @@ SCENARIO("the control API ends while events are published, followed and asked fo
   over = true;
 }
 
-SCENARIO(
-    "a token and a certificate that were replaced count from the next reading on, and faulty ones change nothing") {
+SCENARIO("a token and a certificate that were replaced count from the next reading on, each whatever is wrong with the "
+         "other") {
   const test::net_identity before{"127.0.0.1"};
   const test::net_identity after{"127.0.0.1"};
   const auto token_file = before.folder() + "/token";
@@ -170,7 +177,7 @@ SCENARIO(
     std::filesystem::copy_file(after.chain_file(), before.chain_file(),
                                std::filesystem::copy_options::overwrite_existing);
     CHECK(status(trusts_before, "the-token-of-yesterday") == 200);
-    REQUIRE(server->read_keys_again(config.control));
+    REQUIRE(server->read_keys_again());
     CHECK(status(trusts_after, "the-token-of-today") == 200);
     CHECK(status(trusts_after, "the-token-of-yesterday") == 401);
     CHECK(status(trusts_before, "the-token-of-today") == 0);
@@ -178,13 +185,14 @@ SCENARIO(
   WHEN("one of them is faulty") {
     put(token_file, "the-token-of-today\n");
     put(before.chain_file(), "no certificate\n");
-    const auto read = server->read_keys_again(config.control);
+    const auto read = server->read_keys_again();
     REQUIRE(!read);
     CHECK(read.fault().find(before.chain_file()) != std::string::npos);
-    CHECK(status(trusts_before, "the-token-of-yesterday") == 200);
+    CHECK(status(trusts_before, "the-token-of-yesterday") == 401);
+    CHECK(status(trusts_before, "the-token-of-today") == 200);
     put(token_file, "short\n");
-    CHECK(server->read_keys_again(config.control).fault().find(token_file) != std::string::npos);
-    CHECK(status(trusts_before, "the-token-of-yesterday") == 200);
+    CHECK(server->read_keys_again().fault().find(token_file) != std::string::npos);
+    CHECK(status(trusts_before, "the-token-of-today") == 401);
   }
 }
 

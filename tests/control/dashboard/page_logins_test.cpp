@@ -79,6 +79,35 @@ TEST_CASE_FIXTURE(login_fixture, "a session outlives its node only in the scopes
   CHECK(login_fixture{"a-replaced-token-0001"}.scopes(session) == "none");
 }
 
+TEST_CASE_FIXTURE(login_fixture, "a stream ends when its session expires") {
+  net::http_request follow{"GET", "/api/v1/events", {{"follow", "1"}}, {}, {}, {}};
+  follow.authorization.emplace_back("Bearer " + redeem(link()));
+  const auto heard = rig.send(follow);
+  rig.clock->pass(control::page_logins::session_lifetime - 1s);
+  rig.api().review_reads();
+  rig.happened("early");
+  rig.settle();
+  rig.clock->pass(1s);
+  rig.api().review_reads();
+  rig.happened("late");
+  rig.settle();
+  CHECK_FALSE(heard->streaming);
+  CHECK(heard->streamed.find("early") != std::string::npos);
+  CHECK(heard->streamed.find("late") == std::string::npos);
+}
+
+TEST_CASE_FIXTURE(login_fixture, "a replaced token leaves no session and no link that it has made") {
+  const auto make_link = [this] {
+    return over_tcp("POST", "/api/v1/ui/links", operator_token, R"({"read_only":true})")->at("/code");
+  };
+  const auto session = redeem(make_link()), unused = make_link();
+  rig.api().know({{base::secret{operator_token}, scope::operate}});
+  CHECK(scopes(session) == R"(["read"])");
+  rig.api().know({{base::secret{"a-replaced-token-0001"}, scope::operate}});
+  CHECK(scopes(session) == "none");
+  CHECK(redeem(unused) == "none");
+}
+
 TEST_CASE_FIXTURE(login_fixture, "of too many links the oldest goes") {
   const auto oldest = link(), second = link();
   for (std::size_t made = 2; made <= control::page_logins::links_max; ++made)
