@@ -29,7 +29,8 @@ install(DIRECTORY clients/python/cafnode clients/python/examples DESTINATION "${
 install(FILES clients/python/pyproject.toml clients/python/README.md DESTINATION "${data}/python")
 
 install(FILES gateway/native/openrpc.json DESTINATION "${data}/schema")
-install(FILES packaging/monitoring/alerts.yml packaging/monitoring/dashboard.json DESTINATION "${data}/monitoring")
+install(FILES packaging/monitoring/alerts.yml packaging/monitoring/dashboard.json packaging/monitoring/prometheus.yml
+  DESTINATION "${data}/monitoring")
 install(FILES packaging/sysusers.conf DESTINATION lib/sysusers.d RENAME caf-node.conf)
 install(FILES README.md CHANGELOG.md CONTRIBUTING.md DESTINATION "${manual}")
 install(DIRECTORY docs DESTINATION "${manual}" PATTERN __pycache__ EXCLUDE PATTERN build EXCLUDE)

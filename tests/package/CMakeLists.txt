@@ -19,7 +19,10 @@ cafnode_extended(package.library_only package.subproject package.client)
 add_test(NAME package.alert_rules COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/monitoring_test.py" rules)
 add_test(NAME package.metrics COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/monitoring_test.py" metrics
                                       $<TARGET_FILE_DIR:caf-node>)
-set_tests_properties(package.alert_rules package.metrics PROPERTIES LABELS package TIMEOUT 120 SKIP_RETURN_CODE 77)
+add_test(NAME package.scrape COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/monitoring_test.py" scrape
+                                     $<TARGET_FILE_DIR:caf-node>)
+set_tests_properties(package.alert_rules package.metrics package.scrape
+  PROPERTIES LABELS package TIMEOUT 120 SKIP_RETURN_CODE 77)
 if(CAFNODE_INSTALL AND NOT CAFNODE_SANITIZE) # caf-bench is not built there
   foreach(check IN ITEMS tree demo unit deb)
     add_test(NAME package.${check}

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """The shipped alert rules and dashboard, against promtool and against the /metrics of a real cluster.
 
-    monitoring_test.py rules | monitoring_test.py metrics FOLDER_OF_PROGRAMS
+    monitoring_test.py rules | monitoring_test.py metrics FOLDER_OF_PROGRAMS | monitoring_test.py scrape FOLDER
 """
+import contextlib
 import json
 import os
 import pathlib
@@ -15,7 +16,7 @@ import tempfile
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "e2e"))
 from egress_rig import proxied  # noqa: E402
-from real_cluster import ALL, ROOT, TOKYO, ground, regions  # noqa: E402
+from real_cluster import ALL, ROOT, TOKYO, free_ports, ground, regions  # noqa: E402
 from real_processes import exchange, expect, failed, wait_for  # noqa: E402
 
 RULES = ROOT / "packaging/monitoring/alerts.yml"
@@ -54,8 +55,8 @@ def wanted_series():
             for text in texts for name, labels in SELECTOR.findall(text)}
 
 
-def missing_in(scrape, wanted):
-    samples = [line for line in scrape.splitlines() if not line.startswith("#")]
+def missing_in(scraped, wanted):
+    samples = [line for line in scraped.splitlines() if not line.startswith("#")]
     return sorted((name, labels) for name, labels in wanted if not any(
         re.match(rf"{name}[ {{]", line) and all(f"{label}={value}" in line for label, value in labels)
         for line in samples))
@@ -118,8 +119,33 @@ def metrics(binaries):
     print(f"{len(wanted)} series exist")
 
 
+def scrape(binaries):
+    """Prometheus with the shipped file, and a node with the package's. Only the folders and the port differ."""
+    if not shutil.which("prometheus"):
+        print("there is no prometheus; scripts/setup.sh --full installs it")
+        sys.exit(SKIPPED)
+    control_port, web_port = free_ports(2)
+    with tempfile.TemporaryDirectory() as name, contextlib.ExitStack() as running:
+        folder = pathlib.Path(name)
+        (folder / "metrics.token").touch(0o600)
+        (folder / "metrics.token").write_text("a-token-for-the-metrics")
+        (folder / "prometheus.yml").write_text(
+            RULES.with_name("prometheus.yml").read_text().replace("/etc/caf-node", name)
+            .replace("/usr/share/caf-node/monitoring", str(RULES.parent)).replace("7601", str(control_port)))
+        for command in ([binaries / "caf-node", "--config", shutil.copy(ROOT / "packaging/node.yaml", folder),
+                         "--control-port", str(control_port), "--control-socket", "off", "--state", folder / "state"],
+                        ["prometheus", "--config.file=prometheus.yml", f"--web.listen-address=127.0.0.1:{web_port}"]):
+            process = running.enter_context(
+                subprocess.Popen(command, cwd=folder, env={**os.environ, "CAF_NODE_GATEWAY_ENABLED": "false"}))
+            running.callback(process.terminate)
+        query = ["promtool", "query", "instant", f"http://127.0.0.1:{web_port}", "caf_node_build_info"]
+        wait_for("Prometheus has the node's metrics",
+                 lambda: 'job="caf-node"' in subprocess.run(query, capture_output=True, text=True, check=False).stdout)
+
+
 if __name__ == "__main__":
     try:
-        rules() if sys.argv[1] == "rules" else metrics(pathlib.Path(sys.argv[2]).resolve())
+        {"rules": rules, "metrics": metrics, "scrape": scrape}[sys.argv[1]](
+            *(pathlib.Path(each).resolve() for each in sys.argv[2:]))
     except failed as why:
         sys.exit(f"monitoring: {why}")

@@ -12,6 +12,7 @@
 #include "conf/secret_source.hpp"
 #include "conf/venue_profile.hpp"
 #include "runtime/base/standard_output.hpp"
+#include "runtime/identity/issuing.hpp"
 
 #include <boost/json/parse.hpp>
 #include <fmt/format.h>
@@ -118,6 +119,10 @@ base::result<std::vector<std::string>, ctl_fault> make_folder(conf::venue venue,
   auto files = gather_key(venue, request);
   if (!files)
     return base::failure{files.fault()};
+  const auto token = identity::make_token();
+  if (!token)
+    return base::failure{folder_fault(token.fault())};
+  files.value()["metrics.token"] = token.value() + "\n";
   files.value()["node.yaml"].append(std::string_view{config.value()});
   if (const auto made = setup::create_private_folder(folder, files.value()); !made)
     return base::failure{folder_fault(made.fault())};
