@@ -13,6 +13,7 @@ enum class control_kind : std::uint8_t {
   end_due,     // the process asked to end while no handler of it ran
   ask_lost,    // token: the ask whose receiver is gone
   crash_due,   // a fault: a handler throws
+  probe,       // it does nothing but count as handled
 };
 
 /// Sends what a due timer sends: at high priority, and nothing when the target is gone. For timer sources.

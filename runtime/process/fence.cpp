@@ -24,6 +24,15 @@ void fence_and_kill(const caf::actor& who, reason_code why) {
   kill(who);
 }
 
+void give_up(const caf::actor& who) {
+  fence_and_kill(who, reason_code::stuck);
+  auto* found = find_process(who);
+  if (found == nullptr || found->pinned_to() == nullptr)
+    return;
+  // CAF calls `on_exit` again when the actor ends at its next turn, and it does nothing then.
+  post_job(found->home_system(), found->pinned_to(), [who, found] { found->on_exit(); });
+}
+
 process_base* find_process(const caf::actor& who) noexcept {
   if (!who)
     return nullptr;

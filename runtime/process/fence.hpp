@@ -15,6 +15,15 @@ class process_base;
 /// that is no process of ours is only killed. Any thread.
 void fence_and_kill(const caf::actor& who, reason_code why = reason_code::killed);
 
+/// As `fence_and_kill`, for the reason `stuck`. If `who` is pinned, its home also calls its `on_end` as soon as no
+/// handler runs there, even if `who` gets no turn. So a successor on that home finds the sockets closed and the state
+/// handed over. Any thread.
+void give_up(const caf::actor& who);
+
+/// Whether this call comes from a handler of a fenced process on CAF's scheduler. A service that such a process calls
+/// directly asks this before it acts.
+[[nodiscard]] bool is_caller_fenced() noexcept;
+
 /// The process behind `who` while the caller holds a handle of it; null for an actor that is none of ours, a remote one
 /// for example. Any thread.
 [[nodiscard]] process_base* find_process(const caf::actor& who) noexcept;

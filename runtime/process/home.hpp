@@ -4,6 +4,8 @@
 
 #include <caf/execution_unit.hpp>
 
+#include <functional>
+
 namespace cafnode::process {
 
 /// A thread that runs pinned processes: an execution unit of CAF with timers of its own.
@@ -20,5 +22,9 @@ public:
   /// Whether the caller is on this home's thread.
   [[nodiscard]] virtual bool is_here() const noexcept = 0;
 };
+
+/// Runs `job` on `where`, behind the processes that are ready there now; on CAF's scheduler if `where` is null. It must
+/// not throw. Any thread.
+void post_job(caf::actor_system& system, home* where, std::function<void()> job);
 
 } // namespace cafnode::process

@@ -36,6 +36,18 @@ private:
   bool& running_;
 };
 
+/// The process that this thread of CAF's scheduler runs now.
+thread_local const process_base* unpinned_caller = nullptr;
+
+/// Such a process can be replaced while it is inside a handler, since its successor gets another thread.
+[[gnu::noinline]] caf::resumable::resume_result resume_unpinned(process_base& who, caf::execution_unit* unit,
+                                                                std::size_t most) {
+  unpinned_caller = &who;
+  const auto result = who.caf::event_based_actor::resume(unit, most);
+  unpinned_caller = nullptr;
+  return result;
+}
+
 /// Apart, so that a turn which nobody disturbs pays for nothing of it.
 [[gnu::noinline]] caf::resumable::resume_result resume_disturbed(process_base& who, interference& disturber,
                                                                  caf::execution_unit* unit, std::size_t most) {
@@ -123,7 +135,12 @@ caf::resumable::resume_result process_base::resume(caf::execution_unit* unit, st
   if (is_disturbed_.load(std::memory_order_relaxed)) [[unlikely]]
     return resume_disturbed(*this, *services_->disturber(), unit, throughput_max);
   // Nothing of this process may be touched once this has returned: another thread may run it by then.
-  return caf::event_based_actor::resume(unit, throughput_max);
+  return home_ != nullptr ? caf::event_based_actor::resume(unit, throughput_max)
+                          : resume_unpinned(*this, unit, throughput_max);
+}
+
+bool is_caller_fenced() noexcept {
+  return unpinned_caller != nullptr && unpinned_caller->is_fenced();
 }
 
 caf::invoke_message_result process_base::consume(caf::mailbox_element& element) {
@@ -207,9 +224,10 @@ caf::behavior process_base::make_behavior() {
 
 void process_base::on_exit() {
   if (stage_ != stage::alive)
-    return; // it never began
+    return; // it never began, or its home has ended it
   services_->leave(*this);
-  const auto reason = fail_state();
+  const bool is_given_up = is_fenced() && !getf(is_shutting_down_flag); // it has had no turn to quit
+  const auto reason = is_given_up ? make_reason(reason_code::stuck, "fenced") : fail_state();
   end_mail(reason);
   try {
     on_end(reason);
@@ -273,6 +291,8 @@ void process_base::on_control(control_kind kind, std::uint64_t token) {
     return;
   case control_kind::crash_due:
     throw std::runtime_error{"a fault that was asked for"};
+  case control_kind::probe:
+    return;
   }
 }
 

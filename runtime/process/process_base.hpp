@@ -53,6 +53,9 @@ public:
   /// How many messages wait for this process, data and control; 0 once it has ended. Any thread, at any time.
   [[nodiscard]] std::size_t mailbox_length() const noexcept;
 
+  /// Counts the messages whose handlers have returned, data and control. It wraps around. Any thread, at any time.
+  [[nodiscard]] std::uint32_t messages_handled() const noexcept { return handled_.load(std::memory_order_acquire); }
+
   /// Makes `box` the place where this process's data messages wait; see mailbox.hpp. In a constructor only: nobody may
   /// have a handle yet. Once.
   void use_mailbox(std::shared_ptr<process::mailbox> box);

@@ -8,11 +8,13 @@
 #include <caf/actor.hpp>
 #include <caf/error.hpp>
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -50,6 +52,13 @@ public:
   /// From now on the processes of this system can be disturbed.
   void use_interference(std::shared_ptr<interference> disturber) noexcept { disturber_ = std::move(disturber); }
 
+  /// The `progress_within` of every supervised process whose factory gives no beats. Its supervisor probes it, and
+  /// replaces it if it handles no message for this long. Before the first supervisor starts.
+  void use_progress_within(std::chrono::milliseconds bound) noexcept { progress_within_ = bound; }
+
+  /// What use_progress_within was given; none: only children with beats are watched.
+  [[nodiscard]] std::optional<std::chrono::milliseconds> progress_within() const noexcept { return progress_within_; }
+
   /// What use_interference was given; null: nothing was.
   [[nodiscard]] interference* disturber() const noexcept { return disturber_.get(); }
 
@@ -84,6 +93,7 @@ private:
 
   timer_source* timers_ = nullptr;
   end_function end_hook_;
+  std::optional<std::chrono::milliseconds> progress_within_;
   std::shared_ptr<interference> disturber_;
   dead_letter_box dead_letters_;
   name_registry names_;
