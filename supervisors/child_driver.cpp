@@ -115,8 +115,18 @@ void child_driver::looked(child_record& child, bool got_on) {
     return;
   if (got_on)
     return out_.arm(timer_purpose::progress, child.slot, *limit);
-  doom(child, transition::child_stalled,
-       {reason_code::stuck, fmt::format("it made no progress for {} ms", limit->count())});
+  stalled(child, *limit);
+}
+
+void child_driver::stalled(child_record& child, std::chrono::milliseconds limit) {
+  end_reason why{reason_code::stuck, fmt::format("it made no progress for {} ms", limit.count())};
+  if (runs_on(child.phase))
+    return doom(child, transition::child_stalled, std::move(why));
+  if (child.phase != child_phase::spawned && child.phase != child_phase::asked)
+    return;
+  heard_.tell(transition::child_stalled, child, why);
+  cancel_end_timer(child);
+  kill(child);
 }
 
 /// Kills a child that runs, for what its watchdog found; it then fails for `why`.

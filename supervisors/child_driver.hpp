@@ -65,6 +65,9 @@ public:
   /// What was seen.
   void looked(child_record& child, bool got_on);
 
+  /// Its process handles no messages. It is killed, also while it starts or is asked to end.
+  void stalled(child_record& child, std::chrono::milliseconds limit);
+
   /// Cancels what watches one that runs.
   void unwatch(const child_record& child);
 

@@ -41,8 +41,9 @@ std::unique_ptr<child_options> options_of(const child_spec& spec) {
 } // namespace
 
 end_reason child_record::late_start() const {
-  const auto limit = options && options->start_within ? options->start_within->count() : 0;
-  return {process::reason_code::start_failed, fmt::format("it was not up within {} ms", limit)};
+  const auto limit = start_within();
+  return {process::reason_code::start_failed,
+          limit ? fmt::format("it was not up within {} ms", limit->count()) : "it stalled before it was up"};
 }
 
 shutdown_mode child_record::shutdown() const {

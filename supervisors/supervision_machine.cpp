@@ -110,6 +110,13 @@ void supervision_machine::on_progress(child_ref who, bool got_on, base::moment n
   take_turns();
 }
 
+void supervision_machine::on_stalled(child_ref who, std::chrono::milliseconds limit, base::moment now) {
+  at(now);
+  if (auto* child = children_.find(who))
+    driver_.stalled(*child, limit);
+  take_turns();
+}
+
 void supervision_machine::on_ended(child_ref who, end_reason why, base::moment now) {
   at(now);
   auto* child = children_.find(who.slot);

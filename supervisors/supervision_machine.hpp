@@ -60,6 +60,9 @@ public:
   /// The outcome of check_progress.
   void on_progress(child_ref who, bool got_on, base::moment now);
 
+  /// The carrier has found that a child handles no messages, and has handled none for `limit`.
+  void on_stalled(child_ref who, std::chrono::milliseconds limit, base::moment now);
+
   void on_ended(child_ref who, end_reason why, base::moment now);
   void on_timer(timer_key due, base::moment now);
   void on_retry(child_ref who, base::moment now);

@@ -1,6 +1,7 @@
 #include "supervisors/supervisor_process.hpp"
 
 #include "runtime/process/fence.hpp"
+#include "runtime/process/system_config.hpp"
 #include "runtime/process/tell.hpp"
 #include "supervisors/child_queries.hpp"
 #include "supervisors/tuning_registry.hpp"
@@ -43,11 +44,14 @@ supervisor_process::supervisor_process(caf::actor_config& config, supervisor_pla
       events_{std::move(plan.events)},
       tunings_{events_ ? events_->tunings() : nullptr},
       profile_{std::string{label()}, std::move(plan.role), plan.flags.strategy, std::move(plan.strategy_fixed_because)},
-      machine_{std::move(plan.flags), std::move(plan.children), plan.seed, events_ ? this : nullptr} {}
+      machine_{std::move(plan.flags), std::move(plan.children), plan.seed, events_ ? this : nullptr},
+      progress_within_{process::services_of(home_system()).progress_within()} {}
 
 caf::behavior supervisor_process::behave() {
   if (tunings_)
     machine_.preset(tunings_->enroll(caf::actor_cast<caf::actor>(this), profile_));
+  if (progress_within_)
+    probe_later();
   machine_.begin(now());
   work();
   return {
@@ -92,9 +96,11 @@ void supervisor_process::on_end(const caf::error& reason) {
     end_unasked(reason);
   // What a process holds it holds until its last handle goes: a child that remembers its supervisor would keep both.
   ready_ = {};
-  held_.clear();
+  probes_.clear();
   callers_.clear();
   timers_.clear();
+  const std::lock_guard lock{held_mutex_};
+  held_.clear();
 }
 
 void supervisor_process::on_watched_end(process::watch_token token, const caf::error& reason) {
@@ -114,7 +120,7 @@ void supervisor_process::work() {
     return;
   working_ = true;
   std::size_t starts = 0;
-  while (machine_.has_action() && starts < starts_per_turn) {
+  while (machine_.has_action() && starts < starts_per_turn && !is_fenced()) {
     auto next = machine_.next_action();
     starts += std::holds_alternative<start_process>(next) ? 1 : 0;
     std::visit([this](auto& wanted) { perform(wanted); }, next);
@@ -168,12 +174,47 @@ void supervisor_process::adopt(child_ref who, const started& outcome) {
                                                     "its spec has progress_within, and its factory gave no beats"),
                                     now());
   }
-  held_.hold(who, outcome.child, outcome.beats);
+  {
+    const std::lock_guard lock{held_mutex_};
+    held_.hold(who, outcome.child, outcome.beats);
+  }
+  const bool shows_beats = outcome.beats && machine_.watches_progress(who);
+  if (auto* child = progress_within_ && !shows_beats ? process::find_process(outcome.child) : nullptr)
+    probes_.try_emplace(who, *child);
   // One that has ended already is heard of like any other.
   watch_with(outcome.child, {who.slot, who.incarnation});
   machine_.on_started(who, outcome.ready, now());
   if (outcome.ready != readiness::at_once)
     process::tell_urgent(*this, outcome.child, await_start{who});
+}
+
+void supervisor_process::probe_later() {
+  probe_timer_ = after(base::duration{*progress_within_} / progress_probe::looks_per_bound, [this] {
+    probe_later();
+    probe_children();
+  });
+}
+
+void supervisor_process::probe_children() {
+  // The machine only queues its actions, so `probes_` stays as it is until `work`.
+  for (auto& [who, probe] : probes_)
+    if (probe.look() == progress_probe::finding::stalled)
+      machine_.on_stalled(who, *progress_within_, now());
+  work();
+}
+
+void supervisor_process::give_up(const caf::actor& child) {
+  std::vector<caf::actor> below;
+  if (auto* supervisor = dynamic_cast<supervisor_process*>(process::find_process(child))) {
+    supervisor->fence(process::reason_code::stuck); // first, so that it starts nothing more
+    if (supervisor->tunings_)
+      supervisor->tunings_->withdraw(child.id());
+    const std::lock_guard lock{supervisor->held_mutex_};
+    below = supervisor->held_.all();
+  }
+  process::give_up(child);
+  for (const auto& each : below)
+    give_up(each);
 }
 
 void supervisor_process::perform(const ask_process& wanted) {
@@ -191,10 +232,12 @@ void supervisor_process::perform(const fence_process& wanted) {
   if (!held)
     return;
   unwatch_with(held->handle, {wanted.who.slot, wanted.who.incarnation});
-  process::fence_and_kill(held->handle, process::reason_code::stuck);
+  give_up(held->handle);
 }
 
 void supervisor_process::perform(const release_process& wanted) {
+  probes_.erase(wanted.who);
+  const std::lock_guard lock{held_mutex_};
   held_.release(wanted.who); // its end has been told, or it was fenced
 }
 
@@ -203,9 +246,12 @@ void supervisor_process::perform(const check_progress& wanted) {
 }
 
 void supervisor_process::perform(const arm_timer& wanted) {
-  timers_[wanted.key] = after(wanted.after, [this, key = wanted.key] {
-    timers_.erase(key);
-    machine_.on_timer(key, now());
+  timers_[wanted.key] = after(wanted.after, [this, wanted, due = now().steady + wanted.after] {
+    // A look that comes late follows a pause of the program, in which the child could not beat.
+    if (wanted.key.purpose == timer_purpose::progress && now().steady - due > wanted.after / 4)
+      return perform(wanted);
+    timers_.erase(wanted.key);
+    machine_.on_timer(wanted.key, now());
     work();
   });
 }

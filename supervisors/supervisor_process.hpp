@@ -2,6 +2,7 @@
 
 #include "runtime/process/process_base.hpp"
 #include "supervisors/held_processes.hpp"
+#include "supervisors/progress_probe.hpp"
 #include "supervisors/ready_signal.hpp"
 #include "supervisors/supervision_machine.hpp"
 #include "supervisors/supervisor.hpp"
@@ -11,6 +12,8 @@
 
 #include <cstddef>
 #include <map>
+#include <mutex>
+#include <optional>
 #include <unordered_map>
 
 namespace cafnode::supervision {
@@ -28,6 +31,10 @@ public:
   /// Children started before other messages get their turn.
   static constexpr std::size_t starts_per_turn = 64;
 
+  /// As process::give_up. If `child` is a supervisor, that is also done to all below it, since it cannot end them. Any
+  /// thread.
+  static void give_up(const caf::actor& child);
+
 private:
   caf::behavior behave() override;
   void on_stop(const caf::error& reason) override;
@@ -39,6 +46,8 @@ private:
   void take(command wanted);
   [[nodiscard]] start_outcome call_factory(child_ref who, const child_factory& start);
   void adopt(child_ref who, const started& outcome);
+  void probe_later();
+  void probe_children();
   void tell(event& happened) override;
 
   void perform(const start_process& wanted);
@@ -60,7 +69,11 @@ private:
   std::shared_ptr<tuning_registry> tunings_; // may be null
   const supervisor_profile profile_;
   supervision_machine machine_;
+  const std::optional<std::chrono::milliseconds> progress_within_; // of children without beats
+  std::mutex held_mutex_; // for changes of `held_`, and for reading it on another thread
   held_processes held_;
+  std::map<child_ref, progress_probe> probes_;
+  process::timer probe_timer_; // one for all children
   std::map<timer_key, process::timer> timers_;
   std::unordered_map<call_id, caf::response_promise> callers_;
   call_id last_call_ = 0;
