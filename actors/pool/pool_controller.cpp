@@ -25,8 +25,6 @@ namespace cafnode::pool {
 
 namespace {
 
-constexpr std::chrono::seconds controller_beat{1};
-
 /// A file with a client ID may have changed.
 void follow_key_files(const keeper_view& keeper, key_watch& files) {
   const auto& at = keeper.at;
@@ -58,15 +56,13 @@ struct pool_controller::parts {
   key_rotation rotations{at, logins};
 };
 
-pool_controller::pool_controller(caf::actor_config& config, std::shared_ptr<supervision::progress> beats)
-    : process_base{config, std::string{controller_name}}, beats_{std::move(beats)} {}
+pool_controller::pool_controller(caf::actor_config& config) : process_base{config, std::string{controller_name}} {}
 
 pool_controller::~pool_controller() = default;
 
 caf::behavior pool_controller::behave() {
   if (const auto named = process::services_of(system()).names().claim(controller_name, caf::actor{this}); !named)
     throw std::runtime_error{named.fault().text};
-  tick();
   if (const auto keeper = cluster::find_here(system(), keeper_name)) // it answers with pools_changed
     process::tell(*this, keeper, offers_changed{});
   const auto asked = [this](auto part, const auto& wanted) {
@@ -123,11 +119,6 @@ void pool_controller::settle() {
   parts_->logins.settle();
   parts_->rotations.settle();
   parts_->moves.settle();
-}
-
-void pool_controller::tick() {
-  beats_->beat();
-  timer_ = after(controller_beat, [this] { tick(); });
 }
 
 void pool_controller::on_end(const caf::error& /*reason*/) {

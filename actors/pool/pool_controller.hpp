@@ -1,7 +1,6 @@
 #pragma once
 
 #include "runtime/process/process_base.hpp"
-#include "supervisors/progress.hpp"
 
 #include <memory>
 
@@ -18,7 +17,7 @@ struct pools_changed;
 /// Stops:   when asked; safe to kill.
 class pool_controller final : public process::process_base {
 public:
-  pool_controller(caf::actor_config& config, std::shared_ptr<supervision::progress> beats);
+  explicit pool_controller(caf::actor_config& config);
   ~pool_controller() override;
 
 protected:
@@ -32,12 +31,9 @@ private:
   [[nodiscard]] bool has_keeper();
   void follow(const pools_changed& news);
   void settle();
-  void tick();
 
-  std::shared_ptr<supervision::progress> beats_;
   std::weak_ptr<const keeper_view> keeper_;
   std::unique_ptr<parts> parts_; // they refer to what `keeper_` has
-  process::timer timer_;
 };
 
 } // namespace cafnode::pool

@@ -10,10 +10,11 @@
 #include "control/push/tuning_plan.hpp"
 #include "control/rollout/service.hpp"
 #include "gateway/gateway_context.hpp"
+#include "runtime/base/points.hpp"
 #include "runtime/cluster/agent_tree.hpp"
 #include "runtime/process/spawn.hpp"
+#include "runtime/process/system_config.hpp"
 #include "runtime/process/tell.hpp"
-#include "supervisors/supervisor.hpp"
 #include "trading/account_service.hpp"
 #include "trading/pools/pool_tree.hpp"
 
@@ -129,6 +130,8 @@ assembled_node::assembled_node(caf::actor_system& system, node_parts parts)
       metrics_{parts.metrics},
       boards_{std::move(parts.boards)} {
   const auto& name = first_config_.name;
+  if (!CAFNODE_MUTANT(stall_ignored))
+    process::services_of(system).use_progress_within(progress_within);
   parts.config.tunings = depot_.events ? depot_.events->tunings() : nullptr;
   if (parts.config.tunings) // before any supervisor starts
     parts.config.tunings->set_rules(control::tuning_rules_of(first_config_));

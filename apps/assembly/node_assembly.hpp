@@ -47,6 +47,9 @@ struct node_parts {
 /// are given to it. The steps are separate calls so that a node has its ports before it dials anything.
 class assembled_node {
 public:
+  /// An actor of the node that handles no message for this long is replaced by its supervisor.
+  static constexpr std::chrono::seconds progress_within{4};
+
   /// Dials nothing yet. `system` outlives it.
   assembled_node(caf::actor_system& system, node_parts parts);
   assembled_node(const assembled_node&) = delete;

@@ -22,7 +22,8 @@ constexpr base::backoff_config service_backoff{10ms, 1s, 50};
 constexpr base::backoff_config connection_backoff{100ms, 5s, 50};
 constexpr supervision::circuit_config service_circuit{{1s, 5s, 50}, 5s};
 constexpr std::size_t service_intensity = 10;
-constexpr auto undo_grace = 1min;                      // a push that is under way is taken back first
+constexpr auto service_stuck_after = 2s; // loss limits and flattens wait for a stalled service to be given up
+constexpr auto undo_grace = 1min;        // a push that is under way is taken back first
 constexpr std::chrono::milliseconds downtime_max{500}; // well within a cancel-all's patience with another node
 
 /// Starts a child that two checks in a row find down. It runs on the child's supervisor, whose timer keeps it alive.
@@ -140,6 +141,7 @@ service_tree::service_tree(caf::actor_system& system, std::string_view region,
   plan_.flags.on_exhausted = supervision::exhausted::open_circuit;
   plan_.flags.circuit = service_circuit;
   plan_.flags.pacing = supervision::restart_pacing{service_backoff};
+  plan_.flags.stuck_after = service_stuck_after;
   plan_.events = std::move(events);
   plan_.seed = seed;
 }

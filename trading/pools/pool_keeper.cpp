@@ -121,9 +121,8 @@ struct pool_keeper::parts {
   std::shared_ptr<const keeper_view> lent; // it ends first
 };
 
-pool_keeper::pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run,
-                         std::shared_ptr<supervision::progress> beats)
-    : process_base{config, std::string{keeper_name}}, inputs_{std::move(inputs)}, run_{run}, beats_{std::move(beats)} {}
+pool_keeper::pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run)
+    : process_base{config, std::string{keeper_name}}, inputs_{std::move(inputs)}, run_{run} {}
 
 pool_keeper::~pool_keeper() = default;
 
@@ -185,7 +184,6 @@ void pool_keeper::wake() {
 
 /// The sessions first: a batch says that its node has acted on all that it has read.
 void pool_keeper::settle() {
-  beats_->beat();
   if (std::exchange(parts_->at.needs_review, false))
     review();
   parts_->sessions.follow_orders();

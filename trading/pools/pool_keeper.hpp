@@ -4,7 +4,6 @@
 #include "actors/pool/state/pool_command.hpp"
 #include "actors/pool/state/pool_news.hpp"
 #include "runtime/process/process_base.hpp"
-#include "supervisors/progress.hpp"
 
 namespace cafnode::pool {
 
@@ -20,8 +19,7 @@ namespace cafnode::pool {
 /// Stops: when asked, after it has handed its connections over; safe to kill, as its node is.
 class pool_keeper final : public process::process_base {
 public:
-  pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run,
-              std::shared_ptr<supervision::progress> beats);
+  pool_keeper(caf::actor_config& config, std::shared_ptr<const pool_inputs> inputs, std::uint64_t run);
   ~pool_keeper() override;
 
 protected:
@@ -45,7 +43,6 @@ private:
 
   std::shared_ptr<const pool_inputs> inputs_;
   std::uint64_t run_;
-  std::shared_ptr<supervision::progress> beats_;
   base::time_point begun_{};
   std::unique_ptr<parts> parts_;
   process::timer timer_;

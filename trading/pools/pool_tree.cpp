@@ -34,20 +34,15 @@ supervision::child_spec supervisor_of(supervision::supervisor_plan plan) {
   return spec;
 }
 
-/// While the keeper or the controller of the master is stuck, no connection is replaced.
-constexpr std::chrono::seconds progress_within{5};
-
 supervision::child_spec placement_child(process::home& where, const pool_inputs& inputs) {
   auto plan = plan_at(controller_name.substr(0, controller_name.rfind('/')), inputs);
   auto& controller = plan.children.emplace_back();
   controller.id = controller_name.substr(plan.path.size() + 1);
-  controller.progress_within = progress_within;
   controller.start = [&where](process::process_base& parent) -> supervision::start_outcome {
-    const auto beats = std::make_shared<supervision::progress>();
-    auto made = process::try_spawn_process<pool_controller>(parent.system(), &where, beats);
+    auto made = process::try_spawn_process<pool_controller>(parent.system(), &where);
     if (!made)
       return supervision::start_failed{made.fault()};
-    return supervision::started{made.value(), supervision::readiness::at_once, beats};
+    return supervision::started{made.value()};
   };
   return supervisor_of(std::move(plan));
 }
@@ -71,11 +66,9 @@ supervision::child_spec pools_child(process::home& where, pool_inputs inputs) {
   plan.children.push_back(placement_child(where, inputs)); // it stops after the keeper, whose connections it moves
   auto& keeper = plan.children.emplace_back();
   keeper.id = "keeper";
-  keeper.progress_within = progress_within;
   const auto runs = std::make_shared<base::rng>(inputs.seed);
   keeper.start = [&where, runs, shared = std::make_shared<const pool_inputs>(std::move(inputs))](
                      process::process_base& parent) -> supervision::start_outcome {
-    const auto beats = std::make_shared<supervision::progress>();
     auto current = *shared;
     const auto wanted = current.board->offers().wanted();
     current.offers = wanted->offers;
@@ -83,10 +76,10 @@ supervision::child_spec pools_child(process::home& where, pool_inputs inputs) {
     for (auto& each : current.offers)
       each = with_current_id(std::move(each));
     auto made = process::try_spawn_process<pool_keeper>(
-        parent.system(), &where, std::make_shared<const pool_inputs>(std::move(current)), runs->next() | 1U, beats);
+        parent.system(), &where, std::make_shared<const pool_inputs>(std::move(current)), runs->next() | 1U);
     if (!made)
       return supervision::start_failed{made.fault()};
-    return supervision::started{made.value(), supervision::readiness::at_once, beats};
+    return supervision::started{made.value()};
   };
   return supervisor_of(std::move(plan));
 }
