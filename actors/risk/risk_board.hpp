@@ -28,6 +28,7 @@ public:
   static constexpr std::size_t reports_max = 256;
   static constexpr std::size_t outside_reports_max = 512; // trades, and readings, of one account
   static constexpr std::chrono::milliseconds outside_reports_every{250};
+  static constexpr std::chrono::seconds loss_check_lasts{3};
 
   risk_board();
 
@@ -73,6 +74,14 @@ public:
   [[nodiscard]] std::shared_ptr<const loss_gaps> gaps() const;
   void publish_gaps(loss_gaps gaps);
 
+  /// The guard has checked the loss limits. Its word expires after `loss_check_lasts`, and each scope with a loss limit
+  /// is reduce-only from then on. A board that has never had a guard has nothing that expires. Any thread, for both.
+  void note_loss_check(base::time_point now) noexcept { loss_check_until_ = now + loss_check_lasts; }
+
+  [[nodiscard]] bool has_loss_check_expired(base::time_point now) const noexcept {
+    return now > loss_check_until_.load(std::memory_order_relaxed);
+  }
+
   /// Sentences on the alerts that make the node degraded. Any thread, for both.
   [[nodiscard]] std::vector<std::string> alerts() const;
   void publish_alerts(std::string_view kind, std::vector<std::string> sentences);
@@ -110,6 +119,7 @@ private:
   std::vector<command::outside_changed> outside_reports_; // one for each account
   base::time_point outside_due_{};
   std::atomic<bool> is_clustered_{false};
+  std::atomic<base::time_point> loss_check_until_{base::time_point::max()};
   std::shared_ptr<const loss_gaps> gaps_;
   std::map<std::string_view, std::vector<std::string>> alerts_; // by the kind of their events
   std::map<std::string, std::function<void()>> listeners_;

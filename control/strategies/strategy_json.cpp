@@ -203,6 +203,8 @@ std::vector<std::string> risk_troubles(const node_views& views) {
   for (auto& alert : risk::suspended_targets(*rules))
     all.push_back(std::move(alert.text));
   std::ranges::move(views.risk->alerts(), std::back_inserter(all));
+  if (has_loss_limit(*rules) && views.risk->has_loss_check_expired(views.clock->now().steady))
+    all.emplace_back("the position guard does not check the loss limits: their keys and pools are reduce-only");
   if (const auto gaps = views.risk->gaps())
     for (const auto& [scope, gap] : *gaps)
       all.push_back(fmt::format("the loss limit of {} lacks {}: only reduce-only orders pass{}", in_words(scope),

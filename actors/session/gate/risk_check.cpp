@@ -1,5 +1,6 @@
 #include "actors/session/gate/risk_check.hpp"
 
+#include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/risk/reserve_rules.hpp"
@@ -31,6 +32,21 @@ bool may_skip_log(const session_context& context, const risk::rule_book& rules, 
   if (!is_at_home)
     return false;
   return has_passed || (!risk::check_rules(rules, request) && !risk::check_prices(rules, request));
+}
+
+/// Without the guard's word, a loss limit lacks everything. What closes a position still passes.
+risk::verdict check_unguarded(const gate_core& core, const risk::rule_book& rules,
+                              const risk::checked_request& request) {
+  const auto& context = core.context;
+  const auto& records = context.positions != nullptr ? context.positions->records() : context.orders->records();
+  const auto& instrument = request.terms.instrument;
+  risk::loss_gaps gaps;
+  for (const auto& key : {std::string{}, request.origin.key}) {
+    auto& gap = gaps[key.empty() ? risk::pool_scope(request.pool) : risk::key_scope(key)];
+    gap = {.lacks = "a recent check by the position guard", .is_whole_scope = true};
+    gap.sizes[{request.pool, instrument}] = records.positions().find(request.pool, key, instrument).size();
+  }
+  return risk::check_gaps(rules, gaps, request, std::bind_front(&orders::ledger::exposure_of, &core.book()));
 }
 
 } // namespace
@@ -102,6 +118,10 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
     if (auto refused =
             risk::check_gaps(*rules, *gaps, request, std::bind_front(&orders::ledger::exposure_of, &core_.book())))
       return {std::move(refused)};
+  if (!rules->limits().empty() && outside.risk->has_loss_check_expired(core_.now().steady) &&
+      !CAFNODE_MUTANT(loss_check_never_expires))
+    if (auto refused = check_unguarded(core_, *rules, request))
+      return {std::move(refused), true}; // after a pause of the host, the guard's word is a moment away
   const bool is_coming = add_evidence(*rules, request);
   auto refused = risk::check_prices(*rules, request);
   if (!refused) // a reducing order waits a moment for its collar
