@@ -21,7 +21,7 @@ cafnode_module(control COLD PRECOMPILED node
           telemetry/board_metrics.hpp telemetry/event_counts.hpp telemetry/severity.hpp
           telemetry/telemetry.hpp telemetry/to_event.hpp telemetry/tree_metrics.hpp tree/actor_sight.hpp
           tree/restart_answer.hpp tree/tree_history.hpp tree/tree_json.hpp tree/tree_node.hpp tree/tree_row.hpp
-    tree/services_root.hpp
+    tree/services_root.hpp tree/stall_table.hpp
           tree/tree_store.hpp tree/tree_view.hpp view_json.hpp
           dashboard/dashboard_model.hpp dashboard/dashboard_routes.hpp dashboard/dashboard_service.hpp
           dashboard/dashboard_source.hpp dashboard/node_meter.hpp dashboard/page_logins.hpp dashboard/route_reader.hpp
@@ -48,7 +48,7 @@ cafnode_module(control COLD PRECOMPILED node
           telemetry/severity.cpp telemetry/telemetry.cpp telemetry/to_event.cpp
           telemetry/tree_metrics.cpp
           tree/actor_sight.cpp tree/restart_answer.cpp tree/tree_changes.cpp tree/tree_history.cpp tree/tree_json.cpp
-          tree/tree_node.cpp tree/tree_routes.cpp tree/tree_store.cpp tree/tree_view.cpp
+          tree/tree_node.cpp tree/tree_routes.cpp tree/tree_store.cpp tree/tree_view.cpp tree/stall_table.cpp
           events/alarm_routes.cpp events/alarm_tally.cpp readiness.cpp view_json.cpp
     pools/hedge_summary.cpp pools/pool_metrics.cpp pools/pool_orders.cpp pools/pool_routes.cpp pools/pool_summary.cpp
     pools/forecast_summary.cpp pools/topology_routes.cpp pools/topology_survey.cpp pools/order_wait.cpp

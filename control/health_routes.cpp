@@ -34,6 +34,8 @@ std::string readiness_json(const api_call& call, std::string_view status, const 
 } // namespace
 
 void get_status(api_call& call) {
+  if (auto stuck = why_stuck(call.views); !stuck.empty())
+    return call.fail({503, "unavailable", std::move(stuck), "restart the node"});
   call.answer(status_json(call.views));
 }
 

@@ -16,6 +16,8 @@ namespace {
 std::string why_not_serving(const node_views& views) {
   if (const auto stage = views.stage->load(); stage != node_stage::serving)
     return stage == node_stage::starting ? "the node is starting" : "the node is draining";
+  if (auto stalls = views.tree->stalls().sentences(); !stalls.empty())
+    return fmt::format("{}", fmt::join(stalls, "; "));
   if (auto why = views.why_not_configured ? views.why_not_configured() : std::string{}; !why.empty())
     return why;
   return views.pools ? why_behind(*views.pools) : std::string{};
@@ -60,8 +62,15 @@ std::string why_not_trading(const node_views& views, std::string_view only) {
 } // namespace
 
 readiness readiness_of(const node_views& views, std::string_view only) {
+  if (const auto stuck = why_stuck(views); !stuck.empty())
+    return {stuck, stuck, {}};
   return {why_not_serving(views), why_not_trading(views, only),
           std::string{views.is_gateway_full->load() ? gateway_is_full : ""}};
+}
+
+std::string why_stuck(const node_views& views) {
+  const auto& stalls = views.tree->stalls();
+  return stalls.has_stuck_thread() ? fmt::format("{}", fmt::join(stalls.sentences(), "; ")) : std::string{};
 }
 
 std::string history_trouble(const node_views& views) {

@@ -13,7 +13,7 @@ inline constexpr std::string_view gateway_is_full =
 /// Why a node should be sent no work, a sentence for each check; empty: that check passes. It is the verdict of /readyz
 /// on every port, and of the metric.
 struct readiness {
-  std::string stage;   // it is starting, catching up or stopping
+  std::string stage;   // it is starting, catching up or stopping, or a part of it stands still
   std::string trading; // no order and cancel could be sent through it
   std::string gateway; // it has no room for another strategy
 
@@ -23,6 +23,9 @@ struct readiness {
 /// One pool or connection that can trade is enough, so that one exchange's trouble sends nobody away from the others.
 /// `only` names the one that has to; empty: any. A node that has nothing to trade through is ready. Any thread.
 [[nodiscard]] readiness readiness_of(const node_views& views, std::string_view only = {});
+
+/// Empty: all threads run. Otherwise a read of the trading state may never return.
+[[nodiscard]] std::string why_stuck(const node_views& views);
 
 /// Empty: the history is written, or the node keeps none. It never makes a node unready.
 [[nodiscard]] std::string history_trouble(const node_views& views);

@@ -76,9 +76,17 @@ void add_waiting_services(std::vector<std::string>& troubles, const node_views& 
         troubles.push_back(row.path + " is down, and waits for its restart");
 }
 
+/// Such an actor may hold a thread, and the cause of its stall may strike again.
+void add_zombies(std::vector<std::string>& troubles, const node_views& views) {
+  auto paths = views.tree->zombie_paths();
+  paths.resize(std::min(paths.size(), stall_table::named_max));
+  for (const auto& path : paths)
+    troubles.push_back(path + " was replaced, and the old actor is still stuck: restart the node if that lasts");
+}
+
 /// What is not as it should be, in sentences for the operator; none: all is well.
 std::vector<std::string> what_is_wrong(const node_views& views, const totals& sum, const tree_counts& tree) {
-  std::vector<std::string> all;
+  auto all = views.tree->stalls().sentences();
   if (auto refusal = config_refusal(views); !refusal.empty())
     all.push_back(std::move(refusal));
   if (auto refuses = why_no_orders(views); !refuses.empty())
@@ -104,6 +112,8 @@ std::vector<std::string> what_is_wrong(const node_views& views, const totals& su
     all.push_back(std::move(trouble));
   if (tree.waiting != 0)
     add_waiting_services(all, views);
+  if (tree.zombies != 0)
+    add_zombies(all, views);
   if (tree.gave_up != 0)
     all.push_back(fmt::format("{} supervisors gave up", tree.gave_up));
   return all;
@@ -274,7 +284,9 @@ node_health health_of(const node_views& views) {
 }
 
 node_verdict verdict_of(const node_views& views) {
-  auto wrong = what_is_wrong(views, total_of(*views.board), views.tree->counts());
+  const auto& stalls = views.tree->stalls();
+  auto wrong = stalls.has_stuck_thread() ? stalls.sentences()
+                                         : what_is_wrong(views, total_of(*views.board), views.tree->counts());
   const auto health = health_from(views.stage->load(), wrong.empty());
   return {health, std::move(wrong)};
 }

@@ -46,6 +46,10 @@ void telemetry::publish(const supervision::event& happened) {
   put_deferred();
   tree_->publish(happened);
   counts_.count(happened);
+  // Many stalls at once must not push other alerts out of their queue.
+  if (happened.what == supervision::transition::child_stalled &&
+      tree_->stalls().stalled_children() <= stall_table::named_max)
+    alert(to_event(happened));
   put(supervisor_log, severity_of(happened), to_event(happened));
 }
 

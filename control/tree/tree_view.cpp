@@ -17,6 +17,7 @@ tree_view::tree_view(std::size_t rows_max)
 }
 
 void tree_view::publish(const supervision::event& happened) {
+  stalls_.take(happened);
   bool has_sweep = false;
   {
     const std::lock_guard lock{mutex_};
@@ -119,6 +120,16 @@ tree_counts tree_view::counts() const {
   bury_zombies();
   const std::lock_guard lock{mutex_};
   return rows_.counts();
+}
+
+std::vector<std::string> tree_view::zombie_paths() const {
+  bury_zombies();
+  std::vector<std::string> paths;
+  const std::lock_guard lock{mutex_};
+  for (const auto& each : rows_.zombies())
+    if (each.whose != nullptr)
+      paths.push_back(each.whose->path());
+  return paths;
 }
 
 /// Outside the lock: the last handle of an actor may go here, and its destructor is not ours.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "control/record_shelf.hpp"
+#include "control/tree/stall_table.hpp"
 #include "control/tree/tree_row.hpp"
 #include "control/tree/tree_store.hpp"
 
@@ -46,6 +47,13 @@ public:
 
   [[nodiscard]] tree_counts counts() const;
 
+  /// The paths of the processes that were given up and have not ended, as far as their rows are known.
+  [[nodiscard]] std::vector<std::string> zombie_paths() const;
+
+  [[nodiscard]] const stall_table& stalls() const noexcept { return stalls_; }
+
+  [[nodiscard]] stall_table& stalls() noexcept { return stalls_; }
+
   /// Rows copied before the lock is let go.
   static constexpr std::size_t rows_per_hold = 128;
 
@@ -64,6 +72,7 @@ private:
   mutable std::mutex mutex_;
   mutable tree_store rows_; // readers find out which zombies have ended
   record_shelf records_;
+  stall_table stalls_;
   std::shared_ptr<supervision::tuning_registry> tunings_;
 };
 
