@@ -7,9 +7,9 @@ cafnode_module(file_plan COLD HEADERS file_plan.hpp SOURCES file_plan.cpp PRIVAT
 
 # What a node is made of, for the daemon, the benchmarks and the end-to-end tests.
 cafnode_module(node
-  HEADERS actions.hpp control.hpp ending_bell.hpp listeners.hpp node_faults.hpp rehearsal.hpp
+  HEADERS actions.hpp control.hpp ending_bell.hpp listeners.hpp node_faults.hpp rehearsal.hpp watchdog.hpp
   SOURCES actions.cpp control.cpp health_port.cpp listeners.cpp node_faults.cpp pool_actions.cpp
-          rehearsal.cpp
+          rehearsal.cpp watchdog.cpp
   DEPS cafnode::base cafnode::conf cafnode::control cafnode::faults cafnode::host cafnode::session cafnode::supervision
        cafnode::file_plan cafnode::trading
   PRIVATE_DEPS cafnode::tcp_links cafnode::venues cafnode::net cafnode::observe cafnode::store fmt::fmt)

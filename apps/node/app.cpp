@@ -375,7 +375,7 @@ exit_code running_node::serve() {
            {observe::kv("control", control_->address()), observe::kv("socket", control_->socket()),
             observe::kv("gateway", sight_->views.gateway_url), observe::kv("state", options_.state_folder),
             observe::kv("version", CAFNODE_VERSION), observe::kv("pid", own_pid())});
-  return end(serve_until_end({*host_, root_, *control_, sight_->views, drain_}, bell_, [this] { read_again(); }));
+  return end(serve_until_end({*host_, root_, *control_, *sight_, drain_}, bell_, [this] { read_again(); }));
 }
 
 exit_code running_node::end(news why) {

@@ -1,11 +1,15 @@
 #include "apps/node/service_loop.hpp"
 
+#include "apps/assembly/node_assembly.hpp"
 #include "apps/node/asker.hpp"
 #include "apps/node/notify_socket.hpp"
+#include "apps/node/sight.hpp"
+#include "apps/node/watchdog.hpp"
 #include "control/view_json.hpp"
 #include "runtime/cluster/master/master_board.hpp"
-#include "runtime/host/io_engine.hpp"
+#include "runtime/observe/log.hpp"
 #include "supervisors/management.hpp"
+#include "supervisors/words.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
@@ -19,6 +23,8 @@
 namespace cafnode::node {
 
 namespace {
+
+const observe::channel watchdog_log{"supervision"};
 
 constexpr std::chrono::milliseconds report_interval_min{10};
 constexpr std::chrono::milliseconds report_interval_max{1000};
@@ -75,7 +81,7 @@ void start_reports(const std::shared_ptr<service_state>& state, const service_pa
   const auto interval = timeout ? std::clamp(*timeout / probes_per_timeout, report_interval_min, report_interval_max)
                                 : report_interval_max;
   node.control.repeat(
-      [state, timeout, interval, host = &node.host, root = node.root, views = node.views]() -> base::duration {
+      [state, timeout, interval, host = &node.host, root = node.root, views = node.sight.views]() -> base::duration {
         if (state->is_stopping)
           return interval;
         if (auto status = status_message(views); status != state->last_status && state->manager.try_send(status))
@@ -86,6 +92,24 @@ void start_reports(const std::shared_ptr<service_state>& state, const service_pa
       });
 }
 
+watchdog::inputs watchdog_inputs(const service_parts& node, ending_bell& bell) {
+  watchdog::inputs inputs{&node.host.system(), &node.sight.tree->stalls(), assembled_node::progress_within};
+  auto& engine = node.host.engine();
+  for (std::size_t index = 0; index < engine.size(); ++index)
+    inputs.threads[&engine.unit(index)] = fmt::format("the thread io.{}", index);
+  inputs.threads[&node.host.aside()] = "the thread caf-aside";
+  inputs.is_root = [region = node.sight.views.facts.region](std::string_view label) {
+    return assembled_node::is_root(label, region);
+  };
+  inputs.alert = [&sight = node.sight](const std::string& subject, const std::string& sentence) {
+    const std::string kind{supervision::to_string(supervision::transition::child_stalled)};
+    watchdog_log.error(kind, {observe::kv("actor", subject), observe::kv("cause", sentence)});
+    sight.told->alert({0, sight.views.clock->now(), kind, subject, sentence, {}, {}});
+  };
+  inputs.end_node = [&bell] { bell.ring(news::tree_gone, base::clock::now()); };
+  return inputs;
+}
+
 } // namespace
 
 news serve_until_end(const service_parts& node, ending_bell& bell, const std::function<void()>& reload) {
@@ -93,6 +117,8 @@ news serve_until_end(const service_parts& node, ending_bell& bell, const std::fu
   state->manager.send("READY=1");
   if (state->manager.is_open())
     start_reports(state, node);
+  watchdog watch{watchdog_inputs(node, bell)};
+  watch.start();
   auto what = bell.wait();
   for (; what == news::reload; what = bell.wait()) {
     state->manager.send(reloading_message());

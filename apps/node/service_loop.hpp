@@ -10,16 +10,19 @@
 
 namespace cafnode::node {
 
+struct node_sight;
+
 /// A node that is up. `control` ends before `host` does.
 struct service_parts {
   host::actor_host& host;
   caf::actor root;
   control_server& control;
-  const control::node_views& views;
+  node_sight& sight;
   const std::atomic<std::chrono::milliseconds>& drain;
 };
 
 /// The main thread's life while the node serves: calls `reload` for each SIGHUP, and returns why the node must end.
+/// The node's watchdog runs for that time.
 ///
 /// A service manager at $NOTIFY_SOCKET hears READY, STATUS, RELOADING and STOPPING. It hears WATCHDOG only after a
 /// probe has passed the control thread, the root supervisor and every I/O thread.

@@ -15,7 +15,8 @@ cafnode_test(setup_tests SOURCES setup/exchange_check_test.cpp setup/findings_te
 
 cafnode_test(node_tests
   SOURCES node/control_test.cpp node/ending_bell_test.cpp node/file_plan_test.cpp node/rehearsal_test.cpp
-  DEPS cafnode::node cafnode_net_peer
+          node/watchdog_test.cpp "${PROJECT_SOURCE_DIR}/tests/control/api_rig.cpp"
+  DEPS cafnode::api_structs cafnode::node cafnode::virtual_time cafnode_net_peer fmt::fmt
   LABELS unit)
 
 cafnode_test(alert_sink_tests SOURCES node/alert_sink_test.cpp "${PROJECT_SOURCE_DIR}/apps/node/alert_sink.cpp"
