@@ -43,9 +43,12 @@ dispatch_queue::dispatch_queue(caf::actor_system& system, std::shared_ptr<const 
     : system_{system}, inputs_{std::move(inputs)} {}
 
 void dispatch_queue::push(dispatcher_work&& work) {
-  if (!orders::is_trading_thread())
-    return orders::post_to_trading_thread(
-        [queue = shared_from_this(), work = std::move(work)]() mutable { queue->push(std::move(work)); });
+  if (!orders::is_trading_thread()) {
+    if (!process::is_caller_fenced()) // a guard that was replaced must not trade beside its successor
+      orders::post_to_trading_thread(
+          [queue = shared_from_this(), work = std::move(work)]() mutable { queue->push(std::move(work)); });
+    return;
+  }
   requests_.push_back(std::move(work));
   if (dispatcher_)
     process::tell_anonymous(dispatcher_, work_queued{});
@@ -53,11 +56,34 @@ void dispatch_queue::push(dispatcher_work&& work) {
     await_dispatcher();
 }
 
+void dispatch_queue::push_urgent(dispatcher_work&& work) {
+  push(std::move(work));
+  orders::post_to_trading_thread([queue = shared_from_this()] { queue->watch_reader(); });
+}
+
+/// The timer runs on the dispatcher's thread, so a dispatcher that can run has had its turn by then.
+void dispatch_queue::watch_reader() {
+  if (!dispatcher_ || requests_.empty() || is_closed_ || is_watching_reader_)
+    return;
+  const auto on_due = [weak = weak_from_this(), reads = reads_] {
+    const auto queue = weak.lock();
+    if (!queue)
+      return;
+    queue->is_watching_reader_ = false;
+    if (queue->reads_ == reads)
+      queue->bypass_dispatcher();
+    else
+      queue->watch_reader();
+  };
+  is_watching_reader_ = process::try_spawn_process<restart_timer>(system_, inputs_->home, on_due).has_value();
+}
+
 std::optional<dispatcher_work> dispatch_queue::pop(caf::actor_id reader) {
   if (requests_.empty() || !dispatcher_ || dispatcher_.id() != reader)
     return std::nullopt;
   std::optional oldest{std::move(requests_.front())};
   requests_.pop_front();
+  ++reads_;
   return oldest;
 }
 
@@ -97,8 +123,11 @@ void dispatch_queue::await_dispatcher() {
 
 void dispatch_queue::stop_waiting() {
   is_timer_running_ = false;
-  if (dispatcher_)
-    return;
+  if (!dispatcher_)
+    bypass_dispatcher();
+}
+
+void dispatch_queue::bypass_dispatcher() {
   auto requests = std::exchange(requests_, {});
   const bool is_restarting = was_attached_ && !is_closed_;
   if (requests.empty())

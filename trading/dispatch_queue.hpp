@@ -11,7 +11,7 @@ namespace cafnode::trading {
 /// The requests that an order service's dispatcher has not read yet. They outlive the dispatcher, in their order.
 ///
 /// A process::mailbox would keep them too, but would answer none for as long as the dispatcher is down. Of the trading
-/// thread, where its dispatcher runs too. Any thread may `push` and `close`.
+/// thread, where its dispatcher runs too. Any thread may push, and may `close`.
 class dispatch_queue : public std::enable_shared_from_this<dispatch_queue> {
 public:
   /// How long requests wait for a restart. Then new orders and edits are refused, and a temporary dispatcher carries
@@ -22,6 +22,8 @@ public:
   dispatch_queue(caf::actor_system& system, std::shared_ptr<const service_inputs> inputs);
 
   void push(dispatcher_work&& work);
+  /// For a halt or a cancel-all. A dispatcher that then reads nothing for `restart_wait_max` counts as down.
+  void push_urgent(dispatcher_work&& work);
   /// The oldest request. None if there is none, or if `reader` is not attached.
   [[nodiscard]] std::optional<dispatcher_work> pop(caf::actor_id reader);
 
@@ -35,11 +37,15 @@ public:
 private:
   void await_dispatcher();
   void stop_waiting();
+  void watch_reader();
+  void bypass_dispatcher();
 
   caf::actor_system& system_;
   std::shared_ptr<const service_inputs> inputs_;
   std::deque<dispatcher_work> requests_; // bounded by the callers' limits on open requests
   caf::actor dispatcher_;
+  std::uint64_t reads_ = 0;
+  bool is_watching_reader_ = false;
   bool was_attached_ = false;
   std::atomic<bool> is_closed_ = false;
   bool is_timer_running_ = false;

@@ -7,6 +7,16 @@
 
 namespace cafnode::trading {
 
+namespace {
+
+bool stops_trading(const risk::command::any& what) {
+  return std::holds_alternative<risk::command::halt>(what) || std::holds_alternative<risk::command::flatten>(what) ||
+         std::holds_alternative<risk::command::loss_reached>(what) ||
+         std::holds_alternative<risk::command::revoke_key>(what);
+}
+
+} // namespace
+
 order_service::order_service(caf::actor_system& system, service_inputs inputs)
     : system_{system},
       inputs_{std::make_shared<const service_inputs>(std::move(inputs))},
@@ -54,13 +64,19 @@ void order_service::cancel(const std::string& target, session::cancel_order orde
 void order_service::cancel_all(cancel_all_request wanted, milliseconds deadline, on_cancelled finish) {
   const auto until = process::services_of(system_).timers().now().steady + deadline;
   auto answer = std::make_shared<answer_once<cancel_all_result>>(std::move(finish));
-  queue_->push({std::make_shared<cancel_all_call>(cancel_all_call{std::move(wanted), until, std::move(answer)})});
+  queue_->push_urgent(
+      {std::make_shared<cancel_all_call>(cancel_all_call{std::move(wanted), until, std::move(answer)})});
 }
 
 void order_service::change_rules(risk::command::any what, milliseconds deadline, on_outcome finish) {
   const auto until = process::services_of(system_).timers().now().steady + deadline;
-  queue_->push({[what = std::move(what), until, answer = std::make_shared<outcome_answer>(std::move(finish))](
-                    order_dispatcher& dispatcher) { dispatcher.change_rules(what, until, answer); }});
+  const bool is_urgent = stops_trading(what);
+  dispatcher_work work{[what = std::move(what), until, answer = std::make_shared<outcome_answer>(std::move(finish))](
+                           order_dispatcher& dispatcher) { dispatcher.change_rules(what, until, answer); }};
+  if (is_urgent)
+    queue_->push_urgent(std::move(work));
+  else
+    queue_->push(std::move(work));
 }
 
 } // namespace cafnode::trading

@@ -2,9 +2,10 @@
 
 #include "actors/risk/loss_watch.hpp"
 #include "runtime/process/spawn.hpp"
+#include "runtime/process/system_config.hpp"
 #include "runtime/process/tell.hpp"
 #include "trading/account_service.hpp"
-#include "trading/answer_once.hpp"
+#include "trading/flatten_request.hpp"
 #include "trading/state_audit.hpp"
 #include "trading/strategy_service.hpp"
 #include "trading/target_runner.hpp"
@@ -30,8 +31,6 @@ namespace cafnode::trading {
 
 namespace {
 
-using flatten_answer = std::shared_ptr<answer_once<flatten_result>>;
-
 constexpr std::chrono::milliseconds flatten_look_every{10};
 constexpr std::chrono::milliseconds loss_check_every{250};
 constexpr auto guard_request_max = target_runner::request_max;
@@ -41,17 +40,6 @@ constexpr std::size_t flatten_waiters_max = 64;
 
 bool has_guard_work(const risk::rule_book& rules) {
   return has_loss_limit(rules) || !rules.standing_targets().empty();
-}
-
-session::order_outcome as_not_begun(session::order_outcome said) {
-  if (said.is_answered())
-    return said;
-  said.text =
-      fmt::format("this node has halted and cancels what it can reach, but the log has not taken the flatten: {}",
-                  said.text.substr(0, said.text.find("; nothing was changed")));
-  said.hint = "the flatten stands until a resume. Meanwhile, for a pool or all, this node closes what it can reach, "
-              "except a position that is larger than it counts: check at the exchange. --account closes that too";
-  return said;
 }
 
 void write_flatten(const guard_inputs& inputs, const risk::command::flatten& wanted, std::chrono::milliseconds deadline,
@@ -75,7 +63,8 @@ struct guard_state {
 
   std::mutex mutex;
   caf::actor process;
-  target_memory targets; // left by the last process
+  target_memory targets;                                // left by the last process
+  std::list<std::shared_ptr<flatten_request>> flattens; // that no process has taken yet
 };
 
 /// Accepts: guard_work. Sends: requests to the order service and changes of the rules. Stops: when it is asked to.
@@ -87,30 +76,9 @@ public:
         shared_{std::move(shared)},
         targets_{inputs_, [this](session::on_outcome then) { return here(std::move(then)); }} {}
 
-  void begin(const risk::command::flatten& wanted, std::chrono::milliseconds deadline, const flatten_answer& answer) {
-    if (waiters_.size() >= flatten_waiters_max)
-      return answer->fail(session::request_end::busy, session::refusal_reason::too_many_requests,
-                          "too many requests to flatten wait at this node");
-    answer->begin();
-    const auto known = rules();
-    const auto before = known->flattens().find(wanted.scope);
-    const auto one = std::make_shared<waiter>(waiter{
-        wanted.scope, before == known->flattens().end() ? 0 : before->second.number, now().steady + deadline, answer});
-    waiters_.push_back(one);
-    targets_.expect(wanted, one->after, now());
-    write_flatten(inputs_, wanted, deadline, here([this, one](const session::order_outcome& said) {
-                    one->written = said;
-                    if (said.is_answered())
-                      targets_.memory().unlogged.erase(one->scope);
-                  }));
-  }
-
 private:
   struct waiter {
-    std::string scope;
-    std::uint64_t after = 0; // the number of the scope's flatten before this one
-    base::time_point until{};
-    flatten_answer answer{};
+    std::shared_ptr<flatten_request> request;
     std::optional<session::order_outcome> written{};
   };
 
@@ -149,10 +117,8 @@ private:
 
   void on_end(const caf::error& reason) override {
     hand_over(reason);
-    for (const auto& each : std::exchange(waiters_, {})) {
-      each->until = now().steady; // so its caller hears how far the flatten is
-      answer(*each);
-    }
+    for (const auto& each : std::exchange(waiters_, {}))
+      answer(each, true); // so its caller hears how far the flatten is
     inputs_ = {};
   }
 
@@ -169,14 +135,38 @@ private:
     inputs_.strategies->change(std::move(what), guard_request_max, [](const session::order_outcome&) {});
   }
 
+  void follow_requests() {
+    std::unique_lock lock{shared_->mutex};
+    const auto arrived = std::exchange(shared_->flattens, {});
+    lock.unlock();
+    for (const auto& request : arrived) {
+      if (!rules()->is_resumed_after(request->wanted.scope, request->under.read))
+        targets_.expect(request->wanted, request->under.after, now());
+      waiters_.push_back({request});
+    }
+    for (auto& each : waiters_) {
+      if (each.written)
+        continue;
+      each.written = each.request->written();
+      if (each.written && each.written->is_answered())
+        targets_.memory().unlogged.erase(each.request->wanted.scope);
+    }
+    for (; waiters_.size() > flatten_waiters_max; waiters_.pop_front())
+      answer(waiters_.front(), true);
+  }
+
   void look() {
     if (now().steady >= limits_due_) {
       limits_due_ = now().steady + loss_check_every;
       look_at_holdings(*inputs_.accounts->read(risk::which_orders::stops), inputs_.accounts->marks());
       audit_state();
     }
+    if (is_fenced()) // it was replaced while it waited for the trading thread
+      return;
+    follow_requests();
     targets_.advance(now());
-    waiters_.remove_if([this](const auto& each) { return answer(*each); });
+    waiters_.remove_if(
+        [this](const waiter& each) { return answer(each, now().steady + flatten_look_every >= each.request->until); });
     if (targets_.is_hurried() || !waiters_.empty())
       timer_ = after(flatten_look_every, [this] { look(); });
     else if (targets_.has_targets())
@@ -188,8 +178,11 @@ private:
   }
 
   void look_at_holdings(const risk::holdings& held, const risk::heard_marks& marks) {
+    if (is_fenced())
+      return;
     inputs_.accounts->keep_books(held, marks);
     check_limits(held, marks);
+    inputs_.strategies->board()->note_loss_check(now().steady);
     targets_.watch_exits(held, marks, inputs_.strategies->board()->accounts().dated(now()));
     targets_.memory().alerts.look(inputs_, held, now());
   }
@@ -268,21 +261,18 @@ private:
   }
 
   /// False: it waits on.
-  bool answer(const waiter& one) {
+  bool answer(const waiter& waiting, bool is_late) {
+    auto& request = *waiting.request;
     const auto known = rules();
-    const auto found = known->flattens().find(one.scope);
-    const bool is_late = now().steady + flatten_look_every >= one.until;
-    if (found != known->flattens().end() && found->second.number > one.after) {
+    const auto found = known->flattens().find(request.wanted.scope);
+    if (found != known->flattens().end() && found->second.number > request.under.after) {
       if (!found->second.is_over && !found->second.is_overdue() && !is_late)
         return false;
-      one.answer->give(report_of(one.scope, found->second));
-    } else if (one.written) {
-      one.answer->give(base::failure{
-          one.written->is_done() ? session::refusal_of({}, "a resume has ended the flatten: look at the positions")
-                                 : as_not_begun(*one.written)});
-    } else if (is_late) {
-      one.answer->give(base::failure{
-          as_not_begun(session::failure_of(session::request_end::unknown, {}, "the log has not answered in time"))});
+      request.answer(report_of(request.wanted.scope, found->second));
+    } else if (waiting.written && waiting.written->is_done()) {
+      request.answer(base::failure{session::refusal_of({}, "a resume has ended the flatten: look at the positions")});
+    } else if (waiting.written || is_late) {
+      request.answer(base::failure{as_not_begun(waiting.written)});
     } else {
       return false;
     }
@@ -311,7 +301,7 @@ private:
   guard_inputs inputs_;
   std::shared_ptr<guard_state> shared_;
   target_runner targets_;
-  std::list<std::shared_ptr<waiter>> waiters_;
+  std::list<waiter> waiters_;
   std::map<std::string, watched_limit> limits_; // by scope
   base::time_point limits_due_{};
   bool has_read_limits_ = false;
@@ -320,26 +310,38 @@ private:
 };
 
 position_guard::position_guard(caf::actor_system& system, guard_inputs inputs)
-    : system_{system}, inputs_{std::move(inputs)}, state_{std::make_shared<guard_state>()} {}
+    : system_{system}, inputs_{std::move(inputs)}, state_{std::make_shared<guard_state>()} {
+  // The word then expires even if no process ever starts.
+  inputs_.strategies->board()->note_loss_check(process::services_of(system).timers().now().steady);
+}
 
 caf::actor position_guard::spawn(std::string label) {
   return process::spawn_process<guard_process>(system_, nullptr, std::move(label), inputs_, state_);
 }
 
 void position_guard::flatten(risk::command::flatten wanted, std::chrono::milliseconds deadline, on_flattened finish) {
-  const auto answer = std::make_shared<answer_once<flatten_result>>(std::move(finish));
-  if (const auto to = state_->running())
-    return process::tell_anonymous(to, guard_work{[wanted = std::move(wanted), deadline, answer](guard_process& self) {
-                                     self.begin(wanted, deadline, answer);
-                                   }});
-  answer->begin(); // the halt does not wait for a restart, and the next process finds the flatten in the rules
-  write_flatten(inputs_, wanted, deadline, [answer](const session::order_outcome& written) {
-    if (written.is_done())
-      answer->give(
-          flatten_report{true, {}, {"this node's position guard is restarting, and then closes the positions"}, true});
+  const auto& board = *inputs_.strategies->board();
+  const auto known = board.rules();
+  const auto* before = risk::entry_of(known->flattens(), wanted.scope);
+  // A node that has not read the log yet cannot tell an old resume from a later one.
+  const flatten_request::origin under{.after = before != nullptr ? before->number : 0,
+                                      .read = board.stream() ? known->version()
+                                                             : std::numeric_limits<std::uint64_t>::max()};
+  const auto request = std::make_shared<flatten_request>(
+      std::move(wanted), under, process::services_of(system_).timers().now().steady + deadline, std::move(finish));
+  request->answer_by_itself_after(system_, deadline + flatten_request::guard_late_after);
+  write_flatten(inputs_, request->wanted, deadline, [request, state = state_](const session::order_outcome& said) {
+    request->set_written(said);
+    if (const auto guard = state->running())
+      process::tell_anonymous(guard, guard_work{});
     else
-      answer->give(base::failure{as_not_begun(written)});
+      request->answer_without_guard("this node's position guard is restarting, and then closes the positions");
   });
+  const std::lock_guard lock{state_->mutex};
+  state_->flattens.push_back(request);
+  if (state_->flattens.size() > flatten_waiters_max) // its timer answers it
+    state_->flattens.pop_front();
+  process::tell_anonymous(state_->process, guard_work{});
 }
 
 void position_guard::follow() {

@@ -68,7 +68,8 @@ public:
   /// For a supervisor: starts the process that does the work.
   [[nodiscard]] caf::actor spawn(std::string label);
 
-  /// Halts at once, also without a master. `finish` is called once, within the deadline.
+  /// Halts at once, also without a master and without the guard's process. `finish` is called once, at the deadline or
+  /// before.
   void flatten(risk::command::flatten wanted, std::chrono::milliseconds deadline, on_flattened finish);
 
   /// The rules have changed.

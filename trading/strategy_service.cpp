@@ -1,6 +1,7 @@
 #include "trading/strategy_service.hpp"
 
 #include "actors/pool/pool_board.hpp"
+#include "runtime/process/fence.hpp"
 
 namespace cafnode::trading {
 
@@ -24,6 +25,8 @@ strategy_service::strategy_service(std::shared_ptr<own_rules> own, std::shared_p
       clock_{clock} {}
 
 void strategy_service::change(risk::command::any what, milliseconds deadline, session::on_outcome finish) {
+  if (process::is_caller_fenced()) // what a replaced guard has found is old, and it hears no answer
+    return;
   if (!orders::is_trading_thread())
     return orders::post_to_trading_thread([self = shared_from_this(), what = std::move(what), deadline,
                                            finish = std::move(finish)] { self->change(what, deadline, finish); });
@@ -43,6 +46,8 @@ void strategy_service::change(risk::command::any what, milliseconds deadline, se
 
 void strategy_service::book(const std::string& pool, const std::vector<risk::command::any>& bookings,
                             milliseconds deadline) {
+  if (process::is_caller_fenced())
+    return;
   if (!pools_)
     return orders::on_trading_thread([&] { own_->book(pool, bookings); });
   for (const auto& booking : bookings)

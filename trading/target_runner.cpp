@@ -230,6 +230,8 @@ void target_runner::advance(risk::account_close& closing, const risk::holdings& 
   for (const auto& [account, gate] : gates)
     accounts.insert(account);
   const auto step = closing.next(held, accounts, inputs_.accounts->marks().fresh, now.steady);
+  if (process::is_caller_fenced()) // its successor closes the account
+    return;
   for (const auto& order : step.orders)
     process::tell_anonymous(
         gates.at(std::ranges::find(held.pools, order.place.first, &risk::pool_holdings::name)->account),
