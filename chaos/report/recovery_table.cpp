@@ -18,13 +18,17 @@ namespace {
 constexpr std::string_view recovery_legend =
     "BACK: until the actor runs again. STEADY: until all connections are live, too.\n"
     "HARMED: the run's own orders that were refused, in doubt, placed again or cancelled. They use the control API.\n"
-    "A root is not killed, since its node would stop. kill_node tests that.";
+    "A root is left out, since its node would stop. kill_node tests that.";
 
 struct recovery_line {
   std::size_t depth = 0;
   finding result = finding::skipped;
   std::string name, node, back, steady, harmed, detail;
 };
+
+bool has_frozen(const run_record& run) {
+  return std::ranges::any_of(run.steps, [](const auto& step) { return step.does.starts_with("freeze_actor"); });
+}
 
 std::string harm_text(const order_tally& orders) {
   std::string text;
@@ -65,7 +69,7 @@ std::vector<recovery_line> recovery_lines(const run_record& run) {
     if (serves_strategies && row.from_us >= 0 && harm_text(row.orders).empty())
       line.harmed = "not measured"; // no order of the run passes there
     if (row.kind.find('/') == std::string::npos)
-      line.detail = "a root: not killed";
+      line.detail = has_frozen(run) ? "a root: not frozen" : "a root: not killed";
   }
   return lines;
 }
@@ -84,7 +88,7 @@ std::string recovery_table(const run_record& run, const terminal::look& how) {
   const auto branches = terminal::branches(depths, how);
   terminal::table table{{{""},
                          {"ACTOR"},
-                         {"KILLED ON", align::left, 1},
+                         {has_frozen(run) ? "FROZEN ON" : "KILLED ON", align::left, 1},
                          {"BACK", align::right},
                          {"STEADY", align::right},
                          {"HARMED", align::right},
@@ -107,9 +111,10 @@ std::string recovery_table(const run_record& run, const terminal::look& how) {
 std::string html_recoveries(const run_record& run) {
   if (run.recoveries.empty())
     return {};
-  std::string out =
-      R"(<h2>Recoveries</h2><div class="card scroll"><table><tr><th></th><th>actor</th><th>killed on</th>)"
-      R"(<th class="num">back</th><th class="num">steady</th><th class="num">harmed</th><th>how</th></tr>)";
+  auto out =
+      fmt::format(R"(<h2>Recoveries</h2><div class="card scroll"><table><tr><th></th><th>actor</th><th>{} on</th>)"
+                  R"(<th class="num">back</th><th class="num">steady</th><th class="num">harmed</th><th>how</th></tr>)",
+                  has_frozen(run) ? "frozen" : "killed");
   for (const auto& line : recovery_lines(run))
     out += fmt::format(R"(<tr><td class="tight">{}</td><td style="padding-left:{}em">{}</td><td>{}</td>)"
                        R"(<td class="num">{}</td><td class="num">{}</td><td class="num">{}</td><td>{}</td></tr>)",

@@ -58,6 +58,10 @@ private:
   std::set<std::string_view> regions_, connections_, factories_;
 };
 
+bool freezes(const sweep_steps& sweep) {
+  return sweep.fault.what.type == "freeze_actor";
+}
+
 bool runs_on_demand(std::string_view kind) {
   return kind.find(instance_level) != std::string_view::npos;
 }
@@ -127,7 +131,10 @@ actor_sweep::actor_sweep(const script& played, const sight& seen, run_record& re
 }
 
 void actor_sweep::take(const told_event& happened) {
-  if (!outage_ || outage_->has_ended || happened.at_us < outage_->asked_us || happened.what.kind != "child_ended" ||
+  // A frozen actor may be asked to stop before its stall is found, as when its pool gives its connection up.
+  const bool is_end =
+      happened.what.kind == "child_ended" || (freezes(wanted_) && happened.what.kind == "child_stopped");
+  if (!outage_ || outage_->has_ended || happened.at_us < outage_->asked_us || !is_end ||
       happened.what.subject != row().actor)
     return;
   outage_->has_ended = true;
@@ -194,7 +201,9 @@ std::optional<fault_order> actor_sweep::choose(const sight& seen, const actor_pi
     row().actor = victim->path;
     step.does = fmt::format("{} {}", wanted_.fault.what.type, victim->path);
     outage_ = outage{due_back(victim->path, seen, kinds), now_us, now_us};
-    return fault_order{wanted_.fault.what.type, exact_target(victim->path)};
+    // It thaws during a later step, beside its successor, and the checker sees any harm that it does then.
+    const auto lasts = freezes(wanted_) ? wanted_.within : std::chrono::milliseconds{};
+    return fault_order{wanted_.fault.what.type, exact_target(victim->path), {}, lasts};
   }
   if (may_restart && now_us - due_us_ > budget_wait_max_us)
     finish(finding::broken, "not killed: its supervisor has had no restart to spare for 90 s", now_us);

@@ -243,7 +243,7 @@ random_steps read_random(const document_node& from, const std::string& path, con
 sweep_steps read_sweep(const document_node& from, const std::string& path, conf::fault_sink& sink) {
   const map_reader in{from, path, sink, {"type", "target", "within"}};
   sweep_steps out{{{"kill_actor", {}}, from.at, true}};
-  in.read_word("type", out.fault.what.type, {"kill_actor", "crash_actor"});
+  in.read_word("type", out.fault.what.type, {"kill_actor", "crash_actor", "freeze_actor"});
   in.read("target", out.fault.what.target);
   in.read("within", out.within);
   return out;

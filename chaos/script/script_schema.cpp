@@ -147,7 +147,7 @@ std::string script_schema() {
                                  {"every", scalar("3s to 15s")},
                                  {"at_once", scalar("how many")},
                                  {"faults", faults}})},
-              {"each_actor", map_of({{"type", one_of(std::array{"kill_actor", "crash_actor"})},
+              {"each_actor", map_of({{"type", one_of(std::array{"kill_actor", "crash_actor", "freeze_actor"})},
                                      {"target", scalar("only these actors, and what is below them")},
                                      {"within", scalar("a time for each recovery")}})},
               {"heal", map_of(object{{"within", scalar("a time")}})}},

@@ -357,6 +357,10 @@ inline constexpr std::array protection_mutants{
                    "closed_others"},
     driver::mutant{"old_target_revived", "actors/risk/rule_book.cpp", "goes on with the flatten of a backup",
                    "past_traded"},
+    driver::mutant{"stall_ignored", "apps/assembly/node_assembly.cpp",
+                   "gives the node's actors no bound on their progress", "stall_outlived"},
+    driver::mutant{"loss_check_never_expires", "actors/session/gate/risk_check.cpp",
+                   "takes a frozen guard's word that the loss limits are checked", "risk_unguarded"},
 };
 
 /// Those of `caf-chaos takeover`.

@@ -2,7 +2,9 @@
 
 #include "actors/orders/position_table.hpp"
 #include "actors/pool/pool_board.hpp"
+#include "chaos/plan/chance.hpp"
 #include "chaos/run/node_text.hpp"
+#include "runtime/process/fence.hpp"
 
 #include <fmt/format.h>
 
@@ -20,6 +22,30 @@ constexpr std::int64_t trigger_price = 59'000;
 constexpr std::int64_t fallen_price = 58'000;
 constexpr auto outage = 70s; // longer than any patience of the nodes
 constexpr auto closed_within = 3s;
+constexpr auto halted_within = 2s;
+/// Two bounds until the stall is found, 2 s until the actor is given up, and its back-off.
+constexpr auto replaced_within = 2 * node::assembled_node::progress_within + 2500ms;
+constexpr auto frozen_for = 20s; // it thaws beside its successor, while the trial still looks at the account
+
+constexpr std::array other_services{"services/trading", "services/trading/order_dispatcher",
+                                    "services/trading/lease_monitor", "services/config_keeper"};
+constexpr const char* guard_path = "services/trading/position_guard";
+
+/// Empty: no service is frozen in this run.
+std::string draw_frozen_service(std::uint64_t seed) {
+  auto chance = stream(seed, "frozen service");
+  if (!chance.chance(1, 4))
+    return {};
+  return chance.chance(1, 2) ? guard_path : other_services.at(chance.next() % other_services.size());
+}
+
+/// 0: none runs.
+caf::actor_id actor_at(computer& host, const std::string& path) {
+  for (const auto& live : host.node()->world().services().live())
+    if (live.label == path && !process::find_process(live.handle)->is_fenced())
+      return live.handle.id();
+  return 0;
+}
 
 class protection_trial : account_driver {
 public:
@@ -28,16 +54,19 @@ public:
 
   strategy_findings run() {
     const auto scene = plan_.seed % 7;
+    const auto frozen = draw_frozen_service(plan_.seed);
     others_ = scene == 1 ? -5 * account_lot : 2 * account_lot;
     for (const auto* key : {protected_key, "other"})
       change(risk::command::create_key{{.name = key, .lease_ms = 0}});
     trade(protected_key, 3 * account_lot);
-    if (scene != 3)
+    if (scene != 3 && frozen.empty())
       place_stop();
     move_price(price_);
     trade("other", others_);
     if (account_size() != amount_of(3 * account_lot) + amount_of(others_))
       blame("never_healthy", "the first orders have not traded");
+    else if (!frozen.empty())
+      fall_while_frozen(frozen);
     else if (scene == 0)
       fall_after_partial_exit();
     else if (scene == 1)
@@ -132,15 +161,61 @@ private:
     fall("stop_beside_other_key");
   }
 
+  void limit_loss() {
+    const auto value = market_.value_of(amount_of(3 * account_lot), numeric::whole(price_));
+    const risk::loss_limit limit{quotient(value, numeric::whole(100), base::rounding::nearest).rounded(2),
+                                 market_.units_per_coin == 0 ? "USD" : "USDT", numeric::whole(1)};
+    change(risk::command::set_limits{.scope = risk::key_scope(protected_key), .loss = limit});
+    pass(2s);
+  }
+
+  /// The key passes its loss limit while one service stands still on all nodes.
+  void fall_while_frozen(const std::string& service) {
+    ++found_.teeth[service == guard_path ? "guard_frozen" : "service_frozen"];
+    change(risk::command::create_key{{.name = "idle", .lease_ms = 0}});
+    limit_loss();
+    std::map<computer*, caf::actor_id> frozen;
+    for (const auto& host : world_.computers())
+      frozen[host.get()] = actor_at(*host, service);
+    const auto began = world_.time().now();
+    hooks_.strike({"freeze_actor", "all:/" + service, {}, frozen_for});
+    move_price(fallen_price);
+    check_flatten_halts();
+    if (service == guard_path) {
+      pass(began + risk::risk_board::loss_check_lasts + tick - world_.time().now());
+      check_no_risk_added();
+    }
+    const auto is_replaced = [&service](const auto& before) {
+      const auto running = actor_at(*before.first, service);
+      return running != 0 && running != before.second;
+    };
+    if (!pass_until(began + replaced_within - world_.time().now(),
+                    [&] { return std::ranges::all_of(frozen, is_replaced); }))
+      blame("stall_outlived", service + " stands still, and a node has not replaced it");
+  }
+
+  void check_flatten_halts() {
+    const auto scope = risk::key_scope("idle");
+    some_host().node()->assembly().guard()->flatten({.scope = scope, .slippage = numeric::whole(1)}, 3s,
+                                                    [](const auto&) {});
+    const auto has_halted = [&scope](const auto& host) {
+      return host->node()->strategies().board()->rules()->halts().contains(scope);
+    };
+    if (!pass_until(halted_within, [&] { return std::ranges::all_of(world_.computers(), has_halted); }))
+      blame("flatten_halt_late", "a flatten has not halted its key on all nodes");
+  }
+
+  void check_no_risk_added() {
+    const auto before = account_size();
+    trade(protected_key, account_lot);
+    if (account_size() > before)
+      blame("risk_unguarded", "a key has bought while nobody checked its loss limit");
+  }
+
   /// Nobody bids as the stop fires or the limit is reached, and the exchange then refuses all orders.
   void fall_in_outage(bool has_stop) {
-    if (!has_stop) {
-      const auto value = market_.value_of(amount_of(3 * account_lot), numeric::whole(price_));
-      const risk::loss_limit limit{quotient(value, numeric::whole(100), base::rounding::nearest).rounded(2),
-                                   market_.units_per_coin == 0 ? "USD" : "USDT", numeric::whole(1)};
-      change(risk::command::set_limits{.scope = risk::key_scope(protected_key), .loss = limit});
-      pass(2s);
-    }
+    if (!has_stop)
+      limit_loss();
     ++found_.teeth[has_stop ? "stop_in_outage" : "flatten_in_outage"];
     const auto end = world_.time().now() + outage;
     hooks_.strike({"exchange_reject_next", {}, {}, outage});

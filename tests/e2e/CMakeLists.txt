@@ -143,6 +143,7 @@ foreach(script IN LISTS chaos_scripts)
   endif()
 endforeach()
 cafnode_extended(script_kill-proxies)
+set_tests_properties(script_freeze-every-actor PROPERTIES TIMEOUT 600) # each actor takes about 13 s
 
 add_test(NAME chaos_runner COMMAND ${Python3_EXECUTABLE} "${CMAKE_CURRENT_SOURCE_DIR}/chaos_runner.py"
                                    --bin $<TARGET_FILE_DIR:caf-chaos>)
@@ -160,6 +161,7 @@ set_tests_properties(${real_process_tests} PROPERTIES COST 1000)
 
 cafnode_script_test(service_kills ${CAFNODE_CLIENT_PYTHON}
   EXTENDED no_kill_harms_an_order_of_a_pool a_cancel_all_waits_for_another_nodes_dispatcher)
+cafnode_script_test(stalls ${CAFNODE_CLIENT_PYTHON})
 include(stops.cmake)
 include(losses.cmake)
 include(exits.cmake)
