@@ -35,6 +35,14 @@ std::string stays(std::string_view how, std::int64_t left_us) {
                                     observe::to_rfc3339(machine_wall() + std::chrono::microseconds{left_us}));
 }
 
+/// The runner reaches these nodes through that agent, so it hears nothing of them until the agent is replaced.
+void prepare_for_frozen_agent(remote_cluster& cluster, const std::vector<std::string>& unreached) {
+  constexpr std::chrono::seconds replaced_within{15};
+  cluster.prepare_outage(unreached, replaced_within);
+  for (const auto& node : unreached)
+    cluster.poller_of(node).expect_silence(cluster.now_us() + micros(replaced_within));
+}
+
 } // namespace
 
 injected_fault node_injector::inject(const fault_order& order) {
@@ -84,9 +92,12 @@ void node_injector::strike_actors(fault_order order, injected_fault& done) {
     if (!cluster_.may_answer(node) || (first_only && !done.hits.empty()))
       continue;
     const auto* lease = cluster_.lease_of(node);
+    const bool is_agent = order.target.ends_with("/agent");
+    if (is_agent && order.type == "freeze_actor" && !cluster_.is_launched())
+      prepare_for_frozen_agent(cluster_, node == cluster_.entry_name() ? all_but_entry() : std::vector{node});
     const auto begun = lease->begin(order);
-    // The agent takes the links along when it ends, and a relayed answer with them.
-    if (!begun && !lasts && may_be_done(begun.fault()) && order.target.ends_with("/agent")) {
+    // An agent that ends or freezes takes a relayed answer along. Such a freeze ends with its time, or with the run.
+    if (!begun && is_agent && may_be_done(begun.fault()) && (!lasts || order.type == "freeze_actor")) {
       done.hits.push_back(node + ":/cluster/agent");
       continue;
     }
