@@ -247,8 +247,10 @@ void course::begin_step(std::size_t place, std::int64_t now_us, course_wishes& w
 }
 
 void course::begun(std::size_t step, const fault_order& order, const begun_fault& how) {
-  if (sweep_)
-    return sweep_->injected(faults_.add(sweep_->step(), order, how, began_us_));
+  if (sweep_) {
+    faults_.add(sweep_->step(), order, how, began_us_);
+    return sweep_->injected(how.at_us);
+  }
   steps_[step].last_until(faults_.add(steps_[step].step().id, order, how, began_us_));
   if (order.type == "kill_node" && heard_until_us_) // a running cluster: its service manager decides how long
     faults_.await_restart();
