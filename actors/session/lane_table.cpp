@@ -3,9 +3,26 @@
 #include "runtime/base/invariant.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace cafnode::session {
+
+namespace {
+
+/// Whether a failed dial speaks of the outgoing address or its proxy, and so of all lanes.
+bool concerns_address(const net::close_info& info) {
+  constexpr std::array<std::uint16_t, 4> statuses{403, 418, 429, 451};
+  return info.cause == net::close_cause::proxy_failed || info.cause == net::close_cause::proxy_refused ||
+         info.retry_after.count() != 0 || std::ranges::count(statuses, info.http_status) != 0;
+}
+
+} // namespace
+
+void lane_table::socket::on_link_open() {
+  has_opened = true;
+  listener.on_lane(lane, news::opened);
+}
 
 void lane_table::socket::on_link_ping() {
   if (!std::exchange(has_ping, true))
@@ -14,7 +31,9 @@ void lane_table::socket::on_link_ping() {
 
 void lane_table::socket::on_link_closed(const net::close_info& info) {
   constexpr std::uint16_t not_found = 404;
-  is_missing = is_optional && info.cause == net::close_cause::upgrade_refused && info.http_status == not_found;
+  is_missing = is_dialed_later
+                   ? !has_opened && !concerns_address(info)
+                   : is_optional && info.cause == net::close_cause::upgrade_refused && info.http_status == not_found;
   end = info;
   listener.on_lane(lane, news::closed);
 }
@@ -25,7 +44,8 @@ void lane_table::reset(std::size_t count) {
 }
 
 void lane_table::dial(venues::lane lane, const venues::lane_spec& where, const link_maker& make) {
-  CAFNODE_INVARIANT(lane < sockets_.size() && !sockets_[lane], "a lane was opened twice, or one that there is not");
+  CAFNODE_INVARIANT(lane < sockets_.size() && link(lane) == nullptr,
+                    "a lane was opened twice, or one that there is not");
   auto& made = sockets_[lane] = std::make_unique<socket>(owner_, lane, where);
   made->link = make(where, *made);
   made->link->open();

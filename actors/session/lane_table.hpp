@@ -23,12 +23,13 @@ public:
 
   /// Drops all sockets silently, and makes room for so many lanes.
   void reset(std::size_t count = 0);
-  /// Once for each lane.
+  /// Once for each lane, and again for a lane that is missing.
   void dial(venues::lane lane, const venues::lane_spec& where, const link_maker& make);
 
   [[nodiscard]] bool empty() const noexcept { return sockets_.empty(); }
 
-  /// Null: it is not dialed, or the host lacks it.
+  /// Null: it is not dialed, or is missing. So is an optional lane that the host lacks, and a later lane whose dial has
+  /// failed.
   [[nodiscard]] net::ws_link* link(venues::lane lane) const noexcept {
     return lane < sockets_.size() && sockets_[lane] && !sockets_[lane]->is_missing ? sockets_[lane]->link.get()
                                                                                    : nullptr;
@@ -53,9 +54,9 @@ public:
 private:
   struct socket final : net::ws_link_handler {
     socket(owner& to, venues::lane number, const venues::lane_spec& where)
-        : listener{to}, lane{number}, name{where.name}, is_optional{where.is_optional} {}
+        : listener{to}, lane{number}, name{where.name}, is_optional{where.is_optional}, is_dialed_later{where.later} {}
 
-    void on_link_open() override { listener.on_lane(lane, news::opened); }
+    void on_link_open() override;
 
     void on_link_frame() override { listener.on_lane(lane, news::frame); }
 
@@ -68,6 +69,8 @@ private:
     venues::lane lane;
     std::string name;
     bool is_optional;
+    bool is_dialed_later;
+    bool has_opened = false;
     bool is_missing = false;
     bool has_ping = false;
     std::optional<net::close_info> end;

@@ -147,7 +147,7 @@ void machine_runner::take_closed(venues::lane lane) {
     if (recorder_)
       recorder_->add("lane_missing", tools_.now(), lane);
     machine_->lane_missing(lane);
-    return take_dialed();
+    return is_open_ ? arm() : take_dialed();
   }
   if (is_closing_ && live_ != 0)
     return;

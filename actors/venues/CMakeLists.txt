@@ -19,7 +19,8 @@ cafnode_module(venues
     bybit/account_news.cpp bybit/decode_frame.cpp bybit/decode_market.cpp bybit/decode_rest.cpp
     bybit/encode.cpp bybit/handshake.cpp bybit/machine.cpp bybit/market_news.cpp bybit/mass_cancel.cpp
     bybit/rest_client.cpp bybit/subscriptions.cpp bybit/venue.cpp rest/pager.cpp rest/ping_watch.cpp
-    rest/request_queue.cpp rest/signature.cpp rest/client.cpp rest/connection.cpp rest/fields.cpp rest/json_params.cpp
+    rest/request_queue.cpp
+    rest/setup_steps.cpp rest/signature.cpp rest/client.cpp rest/connection.cpp rest/fields.cpp rest/json_params.cpp
     rest/cancel_batches.cpp rest/history.cpp rest/order_calls.cpp rest/query_calls.cpp
     wire/exact_number.cpp wire/json_index.cpp wire/json_reader.cpp wire/json_text.cpp
     bybit/queries.cpp error_table.cpp binance/error_codes.cpp bybit/error_codes.cpp okx/error_codes.cpp

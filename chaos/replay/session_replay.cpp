@@ -63,7 +63,7 @@ private:
 
   void play(const std::string& kind, word_reader read) {
     venues::lane lane = 0;
-    if (kind == "lane_missing" && !is_open_) {
+    if (kind == "lane_missing") {
       read(lane);
       return machine_->lane_missing(lane);
     }

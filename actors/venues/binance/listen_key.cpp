@@ -21,30 +21,32 @@ std::string_view key_in(reader& in) {
 
 } // namespace
 
-void listen_key::start() {
+void listen_key::start(std::function<void(const venues::request_failed&)> on_failure) {
+  on_failure_ = std::move(on_failure);
+  key_ = {};
   ask("POST");
 }
 
 void listen_key::ask(std::string method) {
   due_.reset();
   rest_.ask({.path = listen_key_path, .is_signed = false, .is_urgent = true, .method = std::move(method)},
-            [this, asked = link_.now().steady](const rest_outcome& answer) {
-              key_.empty() ? on_created(answer, asked) : on_renewed(answer, asked);
+            [this, is_first = key_.empty(), asked = link_.now().steady](const rest_outcome& answer) {
+              is_first ? on_created(answer, asked) : on_renewed(answer, asked);
             });
 }
 
 void listen_key::on_created(const rest_outcome& answer, base::time_point asked) {
   if (answer.failure)
-    return rest_.fail_setup(*answer.failure);
+    return on_failure_(*answer.failure);
   key_ = base::secret{std::string{key_in(*answer.result)}};
   if (key_.empty())
-    return link_.give_up(venues::give_up::unavailable, std::string{listen_key_path} + ": the answer has no key");
+    return on_failure_({0, 0, venues::disposition::unknown, std::string{listen_key_path} + ": the answer has no key"});
   renewed_at(asked);
   std::string query;
   venues::rest::add_parameter(query, "listenKey", key_.reveal());
   // The stream sends no other events.
   query += "&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/ALGO_UPDATE/MARGIN_CALL/listenKeyExpired";
-  link_.out().open_lane(private_lane, {.name = "private", .path = "/private/ws?" + query});
+  link_.out().open_lane(private_lane, {.name = "private", .path = "/private/ws?" + query, .later = true});
 }
 
 void listen_key::on_renewed(const rest_outcome& answer, base::time_point asked) {

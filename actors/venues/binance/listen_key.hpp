@@ -19,8 +19,9 @@ public:
 
   explicit listen_key(rest_client& rest) : rest_{rest}, link_{rest.link()} {}
 
-  /// Asks for the key and dials the private lane. From then on it is renewed.
-  void start();
+  /// Asks for the key and dials the private lane. From then on it is renewed. After a failure of either, it may be
+  /// started again.
+  void start(std::function<void(const venues::request_failed&)> on_failure);
 
   /// Ends the connection: its stream stays open, and says nothing any more.
   void expired();
@@ -40,6 +41,7 @@ private:
 
   rest_client& rest_;
   connection& link_;
+  std::function<void(const venues::request_failed&)> on_failure_;
   base::secret key_;
   base::time_point renewed_{};
   std::optional<base::time_point> due_; // nothing while a request is under way

@@ -58,6 +58,8 @@ public:
       handshake_.on_stream_open();
   }
 
+  void lane_missing(venues::lane) override { handshake_.on_stream_missing(); }
+
   void answered(const venues::http_answer& answer, base::moment now, venues::outbox& out) override {
     if (!enter(now, out))
       return;
@@ -80,7 +82,9 @@ public:
     if (!is_open_ || link_.is_over())
       return std::nullopt;
     const auto due = sooner(sooner(probes_.next_due(), ends_at_), sooner(rest_.next_due(), queries_.lists_due()));
-    return sooner(due, link_.has_login() ? sooner(key_.next_due(), orders_.next_due()) : feeds_.next_due());
+    if (!link_.has_login())
+      return sooner(due, feeds_.next_due());
+    return sooner(sooner(due, handshake_.next_due()), sooner(key_.next_due(), orders_.next_due()));
   }
 
   void tick(base::moment now, venues::outbox& out) override {
@@ -88,6 +92,7 @@ public:
       return;
     if (const auto silent = probes_.tick())
       return link_.give_up(venues::give_up::unavailable, "the " + lanes_[*silent].name + " lane gives no sign of life");
+    handshake_.tick();
     key_.tick();
     feeds_.tick();
     rest_.tick();
@@ -146,7 +151,10 @@ public:
     return may_query(now, out) ? queries_.fills_of(order, is_old) : 0;
   }
 
-  [[nodiscard]] std::string why_no_orders(base::time_point now) const override { return orders_.why_no_orders(now); }
+  [[nodiscard]] std::string why_no_orders(base::time_point now) const override {
+    auto missing = handshake_.why_no_orders();
+    return missing.empty() ? orders_.why_no_orders(now) : missing;
+  }
 
   void log_out(base::moment, venues::outbox&) override {}
 
@@ -166,7 +174,9 @@ public:
   [[nodiscard]] std::size_t pending() const noexcept override { return orders_.pending() + queries_.pending(); }
 
 private:
-  [[nodiscard]] bool is_resumed() const noexcept override { return handshake_.is_done() || feeds_.is_resumed(); }
+  [[nodiscard]] bool takes_requests() const noexcept override {
+    return handshake_.is_logged_in() || feeds_.is_resumed();
+  }
 
   /// False before `open` and after the end.
   bool enter(base::moment now, venues::outbox& out) {

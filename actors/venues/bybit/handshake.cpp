@@ -15,21 +15,38 @@ constexpr const char* dcp_path = "/v5/account/query-dcp-info";
 constexpr const char* dcp_advice = "cancel_on_disconnect needs Disconnect Cancel Protection (DCP), which Bybit grants "
                                    "to institutional accounts on request; without it, set cancel_on_disconnect: false";
 
+constexpr std::string_view time_step = "the exchange's time";
+constexpr std::string_view dcp_step = "the state of DCP";
+constexpr std::string_view mode_step = "the account's position mode";
+constexpr std::string_view subscription_step = "the subscription of the private lane";
+
 } // namespace
 
 void handshake::start() {
   if (!link_.config().channels.empty())
     return link_.give_up(venues::give_up::refused, "Bybit serves channels on connections without a login only");
   link_.out().emit(venues::stage_reached{venues::stage::authenticating});
-  rest_.ask(rest_.time_call(), [this](const rest_outcome& answer) {
-    if (answer.exchange_ms != 0)
-      return log_in();
-    link_.give_up(venues::give_up::unavailable,
-                  answer.failure ? answer.failure->text : "/v5/market/time: the answer has no time");
-  });
+  steps_.begin(time_step,
+               [this] { rest_.ask(rest_.time_call(), [this](const rest_outcome& answer) { on_time(answer); }); });
+  if (link_.trades())
+    login_due_ = link_.now().steady + venues::rest::setup_steps::patience;
+}
+
+void handshake::on_time(const rest_outcome& answer) {
+  if (answer.exchange_ms != 0)
+    steps_.finish(time_step);
+  else
+    steps_.repeat(time_step, {0, 0, venues::disposition::unknown,
+                              answer.failure ? answer.failure->text : "/v5/market/time: the answer has no time"});
+  log_in();
+  finish_if_done();
 }
 
 void handshake::log_in() {
+  login_due_.reset();
+  if (step_ != step::time || link_.is_over())
+    return;
+  knew_time_ = !steps_.is_open(time_step);
   step_ = step::login;
   lanes_waiting_ = link_.has_trade_lane() ? 3U : 1U;
   await_frames();
@@ -44,9 +61,9 @@ void handshake::on_login(venues::lane from, const frame_head& head) {
     return;
   if (!head.is_ok() && head.code != code_logged_in_already) {
     const std::string what = from == trade_lane ? "the login of the trade lane" : "the login of the private lane";
-    if (head.code)
+    if (head.code && knew_time_)
       return link_.fail_setup(failure_of(what, *head.code, head.message));
-    if (tells_too_many_sessions(head.message))
+    if (tells_too_many_sessions(head.message) || !knew_time_) // by a wrong clock, a right key is refused too
       return link_.give_up(venues::give_up::unavailable, what + ": " + std::string{head.message.substr(0, 160)});
     return link_.give_up(venues::give_up::refused, what + ": " + std::string{head.message.substr(0, 160)} +
                                                        "; check client_id, client_secret, the key's allow-list, and "
@@ -90,60 +107,62 @@ void handshake::subscribe() {
     topics.push_back("position." + category);
   if (link_.config().cancel_on_disconnect) {
     topics.emplace_back(is_spot ? "dcp.spot" : "dcp.future");
-    ++checks_left_;
-    rest_.ask({dcp_path}, [this](const rest_outcome& answer) { on_dcp_info(answer); });
+    steps_.begin(dcp_step,
+                 [this] { rest_.ask({dcp_path}, [this](const rest_outcome& answer) { on_dcp_info(answer); }); });
   }
-  lanes_waiting_ = 1;
-  await_frames();
-  link_.send(private_lane, write_topics("subscribe", 1, topics));
-  for (auto& query : position_queries()) {
-    ++checks_left_;
-    const bool names_symbol = query.find("symbol=") != std::string::npos;
-    // The list itself refuses a row in hedge mode. One page tells enough.
-    read_list<venues::position_report>(
-        rest_, {.path = "/v5/position/list", .queries = {std::move(query)}, .rows_enough = 1},
-        [this, names_symbol](const list_outcome<venues::position_report>& list) {
-          // A site need not list that contract. A list that is down must not keep cancels back.
-          const bool is_down = list.failure && (list.failure->disposition == venues::disposition::unknown ||
-                                                list.failure->disposition == venues::disposition::retry);
-          if (list.failure && !is_down && !(names_symbol && list.failure->breaks_a_rule))
-            return link_.fail_setup(*list.failure);
-          --checks_left_;
-          finish_if_done();
-        });
-  }
+  steps_.begin(subscription_step, [this, topics] {
+    await_frames();
+    link_.send(private_lane, write_topics("subscribe", 1, topics));
+  });
+  for (const auto& query : position_queries())
+    steps_.begin(mode_step, [this, query] { check_mode(query); });
+}
+
+/// The list itself refuses a row in hedge mode. One page tells enough. Bybit refuses orders in that mode, so a list
+/// that is down stops nothing. Nor need a site list the main contract.
+void handshake::check_mode(const std::string& query) {
+  const bool names_symbol = query.find("symbol=") != std::string::npos;
+  read_list<venues::position_report>(rest_, {.path = "/v5/position/list", .queries = {query}, .rows_enough = 1},
+                                     [this, names_symbol](const list_outcome<venues::position_report>& list) {
+                                       if (list.failure && venues::rest::is_refused_for_good(*list.failure) &&
+                                           !(names_symbol && list.failure->breaks_a_rule))
+                                         link_.refuse_settings(list.failure->text);
+                                       steps_.finish(mode_step);
+                                       finish_if_done();
+                                     });
 }
 
 void handshake::on_dcp_info(const rest_outcome& answer) {
+  std::int64_t seconds = 0;
+  const std::string product = link_.category() == venues::bybit_category::spot ? "SPOT" : "DERIVATIVES";
   if (answer.failure) {
     auto failure = *answer.failure;
     failure.text.append("; ").append(dcp_advice);
-    return link_.fail_setup(failure);
-  }
-  std::int64_t seconds = 0;
-  const std::string product = link_.category() == venues::bybit_category::spot ? "SPOT" : "DERIVATIVES";
-  if (!read_dcp_window(*answer.result, product, seconds))
-    return link_.fail_setup(rest_.unreadable(dcp_path, *answer.result));
-  if (seconds == 0)
-    link_.refuse_settings("DCP is not on for " + product + ": " + dcp_advice);
-  else
+    steps_.fail(dcp_step, failure);
+  } else if (!read_dcp_window(*answer.result, product, seconds)) {
+    steps_.fail(dcp_step, rest_.unreadable(dcp_path, *answer.result));
+  } else {
+    if (seconds == 0)
+      link_.refuse_settings("DCP is not on for " + product + ": " + dcp_advice);
     dcp_window_ = std::chrono::seconds{seconds};
-  --checks_left_;
+    steps_.finish(dcp_step);
+  }
   finish_if_done();
 }
 
 void handshake::on_subscribed(const frame_head& head) {
-  if (step_ != step::subscription)
+  if (!steps_.is_open(subscription_step))
     return;
-  if (!head.is_ok()) {
-    const auto text = "the subscription of the private lane: " + std::string{head.message.substr(0, 160)};
+  timer_.stop();
+  // The answer to an earlier try may have been lost.
+  if (!head.is_ok() && head.message.find("already subscribed") == std::string_view::npos) {
+    const auto text = std::string{subscription_step} + ": " + std::string{head.message.substr(0, 160)};
     const bool is_dcp = link_.config().cancel_on_disconnect && head.message.find("dcp") != std::string_view::npos;
     if (!is_dcp)
-      return link_.give_up(venues::give_up::unavailable, text);
+      return steps_.repeat(subscription_step, {0, 0, venues::disposition::retry, text});
     link_.refuse_settings(text + "; " + dcp_advice);
   }
-  lanes_waiting_ = 0;
-  timer_.stop();
+  steps_.finish(subscription_step);
   finish_if_done();
 }
 
@@ -152,7 +171,7 @@ void handshake::await_frames() {
 }
 
 void handshake::finish_if_done() {
-  if (lanes_waiting_ != 0 || checks_left_ != 0 || link_.is_over())
+  if (step_ != step::subscription || !steps_.empty() || link_.is_over())
     return;
   step_ = step::done;
   if (link_.has_trade_lane())
@@ -161,11 +180,19 @@ void handshake::finish_if_done() {
 }
 
 void handshake::tick() {
-  if (timer_.has_run_out(link_.now().steady))
-    link_.give_up(venues::give_up::unavailable,
-                  std::string{"no answer to the "} + (step_ == step::login ? "login" : "subscription") + " of the " +
-                      ((lanes_waiting_ & 1U) != 0 ? "private" : "trade") + " lane within " +
-                      std::to_string(link_.config().query_deadline.count()) + " ms");
+  if (login_due_ && *login_due_ <= link_.now().steady)
+    log_in();
+  steps_.tick();
+  if (!timer_.has_run_out(link_.now().steady))
+    return;
+  timer_.stop();
+  const auto what = is_logged_in()               ? subscription_step
+                    : (lanes_waiting_ & 1U) != 0 ? "the login of the private lane"
+                                                 : "the login of the trade lane";
+  const venues::request_failed failure{0, 0, venues::disposition::unknown,
+                                       "no answer to " + std::string{what} + " within " +
+                                           std::to_string(link_.config().query_deadline.count()) + " ms"};
+  is_logged_in() ? steps_.repeat(subscription_step, failure) : link_.fail_setup(failure);
 }
 
 } // namespace cafnode::bybit

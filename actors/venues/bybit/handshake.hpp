@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/venues/bybit/rest_client.hpp"
+#include "actors/venues/rest/setup_steps.hpp"
 #include "actors/venues/rest/step_timer.hpp"
 
 #include <chrono>
@@ -21,9 +22,13 @@ public:
   void on_subscribed(const frame_head& head);
   void tick();
 
-  [[nodiscard]] std::optional<base::time_point> next_due() const noexcept { return timer_.next_due(); }
+  [[nodiscard]] std::optional<base::time_point> next_due() const noexcept {
+    return sooner(sooner(timer_.next_due(), login_due_), steps_.next_due());
+  }
 
-  [[nodiscard]] bool is_done() const noexcept { return step_ == step::done; }
+  [[nodiscard]] bool is_logged_in() const noexcept { return step_ > step::login; }
+
+  [[nodiscard]] std::string why_no_orders() const { return steps_.why_no_orders(); }
 
   /// After so long without a ping Bybit cancels the orders; zero: never.
   [[nodiscard]] std::chrono::seconds dcp_window() const noexcept { return dcp_window_; }
@@ -34,9 +39,11 @@ public:
 private:
   enum class step : std::uint8_t { time, login, subscription, done };
 
+  void on_time(const rest_outcome& answer);
   void log_in();
   void subscribe();
   [[nodiscard]] std::vector<std::string> position_queries() const;
+  void check_mode(const std::string& query);
   void on_dcp_info(const rest_outcome& answer);
   void await_frames();
   void finish_if_done();
@@ -45,7 +52,9 @@ private:
   connection& link_;
   step step_ = step::time;
   unsigned lanes_waiting_ = 0; // one bit for each
-  std::size_t checks_left_ = 0;
+  venues::rest::setup_steps steps_{link_};
+  std::optional<base::time_point> login_due_; // it does not wait longer for the time
+  bool knew_time_ = false;                    // when it logged in
   venues::rest::step_timer timer_;
   std::chrono::seconds dcp_window_{0};
 };

@@ -150,6 +150,8 @@ public:
 
   [[nodiscard]] venues::credits setup_cost() const override { return {.other = handshake_.requests() * query_credits}; }
 
+  [[nodiscard]] std::string why_no_orders(base::time_point) const override { return handshake_.why_no_orders(); }
+
   [[nodiscard]] venues::traffic traffic() const noexcept override { return queries_.traffic_with(orders_.traffic()); }
 
   [[nodiscard]] std::size_t pending() const noexcept override { return orders_.pending() + queries_.pending(); }
@@ -161,7 +163,9 @@ public:
   }
 
 private:
-  [[nodiscard]] bool is_resumed() const noexcept override { return handshake_.is_done() || topics_.is_resumed(); }
+  [[nodiscard]] bool takes_requests() const noexcept override {
+    return handshake_.is_logged_in() || topics_.is_resumed();
+  }
 
   /// False before `open` and after the end.
   bool enter(base::moment now, venues::outbox& out) {

@@ -60,8 +60,7 @@ void protocol_machine::open(base::moment now, venues::outbox& out) {
   if (subscriptions_.size() > channels_max)
     return shut(venues::give_up::refused, too_many_channels(), out);
   setup_calls_ = subscriptions_.calls();
-  const auto id = pending_.add(request_kind::set_heartbeat, now.steady);
-  out.send(write_set_heartbeat(memory_of_thread().writer, id, config_.heartbeat_interval));
+  send_step(request_kind::set_heartbeat, now, out);
   if (has_login())
     log_in(now, out);
   out.emit(venues::stage_reached{venues::stage::authenticating});
@@ -137,6 +136,10 @@ std::optional<base::time_point> protocol_machine::next_due() const {
     sooner(*channels);
   if (answer_due_ && progress_ != progress::leaving)
     sooner(*answer_due_);
+  if (step_due_ && progress_ != progress::leaving)
+    sooner(step_due_->first);
+  if (login_told_by_ && progress_ != progress::leaving)
+    sooner(*login_told_by_);
   return due;
 }
 
@@ -151,6 +154,7 @@ void protocol_machine::tick(base::moment now, venues::outbox& out) {
     return;
   if (answer_due_ && *answer_due_ <= now.steady)
     send_heartbeat(now, out);
+  tend_steps(now, out);
   keep_login(now, out);
   if (!is_over())
     tend_channels(now, out);

@@ -130,6 +130,11 @@ private:
   void on_login_failed(const pending_request& request, disposition meaning, const std::string& text, base::moment now,
                        venues::outbox& out, base::duration asked = {});
   void greeted(base::moment now, venues::outbox& out);
+  void send_step(request_kind kind, base::moment now, venues::outbox& out);
+  void repeat_step(request_kind kind, const std::string& text, base::moment now, venues::outbox& out);
+  void tend_steps(base::moment now, venues::outbox& out);
+  void tell_logged_in(venues::outbox& out);
+  [[nodiscard]] std::string missing_step() const;
   void on_own_result(const pending_request& request, base::moment now, venues::outbox& out);
   void on_step_done(request_kind kind, base::moment now, venues::outbox& out);
   void on_login(const pending_request& request, base::moment now, venues::outbox& out);
@@ -190,6 +195,8 @@ private:
 
   [[nodiscard]] bool has_login() const noexcept { return config_.auth != venues::auth_method::none; }
 
+  [[nodiscard]] bool trades() const noexcept { return has_login() && config_.follows_orders; }
+
   [[nodiscard]] std::vector<std::string> wanted_channels(std::span<const std::string> configured) const {
     return channels_of(config_.follows_orders ? config_.auth : venues::auth_method::none, configured);
   }
@@ -219,6 +226,10 @@ private:
   std::int64_t exchange_lead_ms_ = 0;        // of its clock over our wall clock, by the same answer
   bool heartbeat_set_ = false;
   std::optional<base::time_point> answer_due_; // of a heartbeat that was asked for while too many answers were unheard
+  std::optional<std::pair<base::time_point, request_kind>> step_due_; // a step of the set-up that has failed
+  std::string step_failure_;                                          // the latest
+  std::optional<base::time_point> login_told_by_; // the owner hears of the login then, whatever step is late
+  bool has_told_login_ = false;
   bool logged_in_ = false;
   bool first_login_repeated_ = false;
 };

@@ -54,7 +54,7 @@ void protocol_machine::change(const venues::live_settings& to, base::moment now,
 
 void protocol_machine::begin_subscribing(base::moment now, venues::outbox& out) {
   progress_ = progress::subscribing;
-  out.emit(venues::stage_reached{venues::stage::subscribing});
+  tell_logged_in(out);
   if (!is_over())
     tend_channels(now, out);
 }
@@ -142,6 +142,7 @@ void protocol_machine::on_subscription_failed(const pending_request& request, co
   const base::duration wait = std::max<base::duration>(subscribe_pauses_.next(chance_), asked);
   channels_rest_until_ = now.steady + wait;
   is_paid_ = false;
+  step_failure_ = text;
   if (is_unsubscription(request.kind))
     subscriptions_.unsubscribe_failed();
   else
@@ -173,8 +174,9 @@ void protocol_machine::on_subscribed(const pending_request& request, base::momen
   });
   if (!compared.missing.empty())
     out.emit(venues::subscription_missing{std::move(compared.missing)});
-  if (blind)
-    return shut(venues::give_up::unavailable, "the exchange did not subscribe our own orders and trades", out);
+  if (constexpr auto* why = "the exchange did not subscribe our own orders and trades";
+      blind && !out.stays_to_cancel(why))
+    return shut(venues::give_up::unavailable, why, out);
   if (!is_over())
     tend_channels(now, out);
 }

@@ -13,6 +13,9 @@ using venues::give_up;
 // A login that is forgotten again this soon will not get better on this connection.
 constexpr std::chrono::seconds lost_again_min{60};
 
+// For the steps that follow the login. Cancels and exits need none of them.
+constexpr std::chrono::seconds step_patience{1};
+
 constexpr const char* needs_scope = "; setting cancel-on-disconnect needs the scope account:read_write";
 
 bool is_login(request_kind kind) noexcept {
@@ -113,20 +116,66 @@ void protocol_machine::greeted(base::moment now, venues::outbox& out) {
   if (!has_login())
     return begin_subscribing(now, out);
   progress_ = progress::guarding;
-  const auto kind = config_.cancel_on_disconnect ? request_kind::enable_cancel_on_disconnect
-                                                 : request_kind::disable_cancel_on_disconnect;
-  const auto id = pending_.add(kind, now.steady);
-  out.send(write_simple(memory_of_thread().writer, id, kind, "scope", "connection"));
+  send_step(config_.cancel_on_disconnect ? request_kind::enable_cancel_on_disconnect
+                                         : request_kind::disable_cancel_on_disconnect,
+            now, out);
 }
 
-/// A request of the machine's own came to nothing. Before the connection is live it is of no use without it; then what
-/// it would have renewed holds meanwhile.
+void protocol_machine::send_step(request_kind kind, base::moment now, venues::outbox& out) {
+  auto& writer = memory_of_thread().writer;
+  const auto id = pending_.add(kind, now.steady);
+  out.send(kind == request_kind::set_heartbeat ? write_set_heartbeat(writer, id, config_.heartbeat_interval)
+                                               : write_simple(writer, id, kind, "scope", "connection"));
+}
+
+/// A connection that trades stays, since it can cancel and close without this step.
+void protocol_machine::repeat_step(request_kind kind, const std::string& text, base::moment now, venues::outbox& out) {
+  if (is_subscription(kind))
+    return on_subscription_failed({0, kind, now.steady}, text, now, out);
+  const auto pause = subscribe_pauses_.next(chance_);
+  step_due_ = {now.steady + pause, kind};
+  step_failure_ = text;
+  if (logged_in_)
+    tell_logged_in(out);
+  out.emit(venues::upkeep_failed{text, pause});
+}
+
+void protocol_machine::tend_steps(base::moment now, venues::outbox& out) {
+  if (login_told_by_ && *login_told_by_ <= now.steady)
+    tell_logged_in(out);
+  if (!step_due_ || now.steady < step_due_->first)
+    return;
+  const auto kind = std::exchange(step_due_, std::nullopt)->second;
+  pending_.has_room() ? send_step(kind, now, out)
+                      : repeat_step(kind, "too many requests wait for their answers", now, out);
+}
+
+void protocol_machine::tell_logged_in(venues::outbox& out) {
+  login_told_by_.reset();
+  if (!std::exchange(has_told_login_, true))
+    out.emit(venues::stage_reached{venues::stage::subscribing});
+}
+
+/// Empty: the set-up is through.
+std::string protocol_machine::missing_step() const {
+  if (progress_ >= progress::live)
+    return {};
+  const std::string step = progress_ == progress::subscribing ? "its subscriptions"
+                           : progress_ == progress::guarding  ? "the setting of cancel-on-disconnect"
+                                                              : "the setting of heartbeats";
+  return "it waits for " + step + (step_failure_.empty() ? "" : " (" + step_failure_ + ")");
+}
+
+/// A request of the machine's own came to nothing. A connection that does not trade is of no use without its set-up.
+/// Later, what the request would have renewed holds meanwhile.
 void protocol_machine::on_step_failed(const pending_request& request, const std::string& text, base::moment now,
                                       venues::outbox& out) {
   if (is_login(request.kind) && logged_in_)
     return on_login_failed(request, disposition::retry, text, now, out);
   if (is_subscription(request.kind) && progress_ == progress::live)
     return on_subscription_failed(request, text, now, out);
+  if (trades() && logged_in_ && progress_ < progress::live)
+    return repeat_step(request.kind, text, now, out);
   if (progress_ != progress::leaving)
     shut(give_up::unavailable, text, out);
 }
@@ -162,6 +211,7 @@ void protocol_machine::on_own_result(const pending_request& request, base::momen
 }
 
 void protocol_machine::on_step_done(request_kind kind, base::moment now, venues::outbox& out) {
+  step_failure_.clear();
   if (kind == request_kind::set_heartbeat) {
     heartbeat_set_ = true;
     return greeted(now, out);
@@ -177,7 +227,8 @@ void protocol_machine::on_login(const pending_request& request, base::moment now
     return give_up_on(request, *fault, now, out);
   login_.granted(std::move(grant), now.steady);
   granted_after_ = pending_.last_id();
-  logged_in_ = true;
+  if (!std::exchange(logged_in_, true) && trades())
+    login_told_by_ = now.steady + step_patience;
   greeted(now, out);
 }
 
@@ -229,10 +280,14 @@ void protocol_machine::on_own_error(const pending_request& request, base::moment
   const bool sits = progress_ == progress::live || (will_pass(meaning) && head.wait.count() == 0);
   if (is_subscription(request.kind) && sits)
     return on_subscription_failed(request, text, now, out, head.wait);
+  const bool is_step_of_trader = trades() && !is_login(request.kind) && progress_ < progress::live &&
+                                 meaning != disposition::reauthenticate && head.wait.count() == 0;
   // A connection that has worked is not refused for a request that the machine makes by itself.
   const bool for_good = meaning == disposition::fatal ||
                         (meaning == disposition::our_bug && progress_ != progress::live) ||
                         (meaning == disposition::reauthenticate && !logged_in_);
+  if (is_step_of_trader && (!for_good || (logged_in_ && out.stays_to_cancel(text))))
+    return repeat_step(request.kind, text, now, out);
   shut(for_good ? give_up::refused : give_up::unavailable, text, out, head.wait);
 }
 

@@ -155,7 +155,7 @@ decode_fault protocol_machine::tell_platform(base::moment now, venues::outbox& o
 }
 
 std::string protocol_machine::why_no_orders(base::time_point now) const {
-  return now < maintenance_until_ ? "the exchange has announced system_maintenance" : "";
+  return now < maintenance_until_ ? "the exchange has announced system_maintenance" : missing_step();
 }
 
 decode_fault protocol_machine::tell_raw(const channel_entry& channel, venues::outbox& out) {

@@ -86,7 +86,7 @@ void drop_fired_stop(std::vector<venues::order_report>& rows) {
 } // namespace
 
 bool protocol_machine::takes_requests() const noexcept {
-  return progress_ == progress::live && has_login() && pending_.has_room_for_owner();
+  return logged_in_ && progress_ <= progress::live && pending_.has_room_for_owner();
 }
 
 request_id protocol_machine::ask(request_kind kind, std::string_view key, std::string_view value, base::moment now,
@@ -247,7 +247,7 @@ request_id protocol_machine::list_positions(base::moment now, venues::outbox& ou
 }
 
 request_id protocol_machine::list_instruments(std::string_view part, base::moment now, venues::outbox& out) {
-  if (progress_ != progress::live || !pending_.has_room_for_owner())
+  if (!takes_requests() && (progress_ != progress::live || !pending_.has_room_for_owner()))
     return 0;
   const auto id = pending_.add(request_kind::instruments, now.steady);
   if (part.empty())
@@ -262,7 +262,7 @@ request_id protocol_machine::list_balances(base::moment now, venues::outbox& out
 
 request_id protocol_machine::read(std::string_view method, std::string_view params, base::moment now,
                                   venues::outbox& out) {
-  if (progress_ != progress::live || !pending_.has_room_for_owner())
+  if (!takes_requests() && (progress_ != progress::live || !pending_.has_room_for_owner()))
     return 0;
   const auto id = pending_.add(request_kind::any_read, now.steady);
   auto frame = R"({"jsonrpc":"2.0","id":)" + std::to_string(id);

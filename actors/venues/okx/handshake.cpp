@@ -10,6 +10,11 @@ constexpr std::chrono::seconds answer_lent_for{5};
 constexpr std::chrono::milliseconds answer_awaited_every{5};
 constexpr std::chrono::milliseconds answer_looked_for_every{250};
 
+constexpr std::string_view time_step = "the exchange's time";
+constexpr std::string_view codes_step = "the instrument list";
+constexpr std::string_view account_step = "the account's settings";
+constexpr std::string_view subscription_step = "the subscription of the account's news";
+
 account_row row_of(const venues::shared_settings::answer& shared) noexcept {
   return {shared.position_mode, shared.level, shared.auto_borrows, shared.borrows_on_spot};
 }
@@ -48,52 +53,71 @@ void handshake::start() {
   if (!link_.config().channels.empty())
     return link_.give_up(venues::give_up::refused, "OKX serves channels on connections without a login only");
   link_.out().emit(venues::stage_reached{venues::stage::authenticating});
-  rest_.ask(rest_.time_call(), [this](const rest_outcome& answer) {
-    if (answer.failure)
-      return link_.fail_setup(*answer.failure);
-    if (answer.exchange_ms == 0)
-      return link_.give_up(venues::give_up::unavailable, rest_.time_call().path + ": the answer has no time");
-    log_in();
-  });
-  if (link_.trades())
+  steps_.begin(time_step,
+               [this] { rest_.ask(rest_.time_call(), [this](const rest_outcome& answer) { on_time(answer); }); });
+  if (!link_.trades())
+    return;
+  login_due_ = begun_ + venues::rest::setup_steps::patience;
+  steps_.begin(codes_step, [this] {
     codes_.load([this](const std::optional<venues::request_failed>& failure) {
-      failure ? link_.fail_setup(*failure) : finish_if_done();
+      failure ? steps_.fail(codes_step, *failure) : steps_.finish(codes_step);
+      finish_if_done();
     });
+  });
+}
+
+void handshake::on_time(const rest_outcome& answer) {
+  const auto failure = answer.failure.value_or(
+      venues::request_failed{0, 0, venues::disposition::unknown, rest_.time_call().path + ": the answer has no time"});
+  if (!answer.failure && answer.exchange_ms != 0)
+    steps_.finish(time_step);
+  else if (venues::rest::is_refused_for_good(failure))
+    link_.fail_setup(failure);
+  else
+    steps_.repeat(time_step, failure);
+  log_in();
+  finish_if_done();
 }
 
 void handshake::log_in() {
+  login_due_.reset();
+  if (step_ != step::time || link_.is_over())
+    return;
   step_ = step::login;
   deadline_.start(link_.now().steady + link_.config().query_deadline);
   link_.send(venues::first_lane, write_login(link_.config(), link_.exchange_ms()));
-  waits_for_account_ = link_.trades();
-  if (waits_for_account_)
-    check_account();
+  if (link_.trades())
+    steps_.begin(account_step, [this] { check_account(); });
 }
 
 void handshake::on_event(const frame_head& head) {
-  if (head.event == "error" || head.code.value_or(0) != 0)
-    return link_.fail_setup(failure_of(step_ == step::login ? "the login" : "the subscription of the account's news",
-                                       head.code.value_or(0), head.message));
-  if (step_ == step::login && head.event == "login" && head.code)
-    return on_logged_in();
-  if (step_ != step::subscription || head.event != "subscribe" || head.kind != channel_kind::orders)
-    return;
-  step_ = step::checks;
-  deadline_.stop();
+  if (head.event == "error" || head.code.value_or(0) != 0) {
+    const auto failure =
+        failure_of(is_logged_in() ? subscription_step : "the login", head.code.value_or(0), head.message);
+    if (!is_logged_in() || failure.disposition == venues::disposition::reauthenticate)
+      return link_.fail_setup(failure);
+    deadline_.stop();
+    steps_.fail(subscription_step, failure);
+  } else if (step_ == step::login && head.event == "login" && head.code) {
+    on_logged_in();
+  } else if (is_logged_in() && head.event == "subscribe" && head.kind == channel_kind::orders) {
+    deadline_.stop();
+    steps_.finish(subscription_step);
+  }
   finish_if_done();
 }
 
 /// A subscription that is sent before the login's answer may be dropped silently.
 void handshake::on_logged_in() {
+  step_ = step::checks;
+  deadline_.stop();
   link_.out().emit(venues::stage_reached{venues::stage::subscribing});
-  if (!link_.trades()) {
-    step_ = step::checks;
-    deadline_.stop();
-    return finish_if_done();
-  }
-  step_ = step::subscription;
-  deadline_.start(link_.now().steady + link_.config().query_deadline);
-  link_.send(venues::first_lane, write_account_topics(link_.market()));
+  if (!link_.trades())
+    return;
+  steps_.begin(subscription_step, [this] {
+    deadline_.start(link_.now().steady + link_.config().query_deadline);
+    link_.send(venues::first_lane, write_account_topics(link_.market()));
+  });
   timer_.start();
 }
 
@@ -109,15 +133,15 @@ void handshake::check_account() {
   if (shared.latest && now < shared.latest->asked + answer_lent_for &&
       why_unfit(row_of(*shared.latest), settings).empty()) {
     take_trade_mode(row_of(*shared.latest));
-    waits_for_account_ = false;
+    steps_.finish(account_step);
     is_vouched_for_ = true;
   }
   // An account in hedge mode refuses our orders, so only margin orders need the answer first.
   if (now < shared.refused_until && !may_trade_on_margin(settings))
-    waits_for_account_ = false;
+    steps_.finish(account_step);
   if (now < shared.next_turn) {
-    check_due_ =
-        std::min(shared.next_turn, now + (waits_for_account_ ? answer_awaited_every : answer_looked_for_every));
+    check_due_ = std::min(shared.next_turn,
+                          now + (steps_.is_open(account_step) ? answer_awaited_every : answer_looked_for_every));
     return;
   }
   ++checks_;
@@ -138,13 +162,21 @@ void handshake::on_account(const rest_outcome& answer, base::time_point asked) {
     in->raw(text);
     in->go_to(begin);
   }
+  // Once the set-up has gone on without this step, only a new connection can repeat it. A wrong key is a
+  // refused login, whichever answer comes first.
+  const auto fail = [this](const venues::request_failed& failure) {
+    if (!steps_.is_open(account_step) || (!is_logged_in() && failure.disposition == venues::disposition::fatal))
+      link_.fail_setup(failure);
+    else
+      steps_.fail(account_step, failure);
+  };
   if (answer.failure && (answer.may_repeat || is_done()) && checks_ < checks_max) {
     check_account();
   } else if (answer.failure) {
     if (!is_vouched_for_)
-      link_.fail_setup(*answer.failure);
+      fail(*answer.failure);
   } else if (!read_first(*answer.result, account)) {
-    link_.fail_setup(rest_.unreadable(account_path, *answer.result));
+    fail(rest_.unreadable(account_path, *answer.result));
   } else {
     shared.latest = {asked,
                      std::string{account.position_mode},
@@ -164,7 +196,7 @@ void handshake::take_account(const account_row& account) {
     link_.out().emit(venues::upkeep_failed{"the account has borrowing on: a spot order borrows what the account "
                                            "lacks, and the node does not watch that debt"});
   take_trade_mode(account);
-  waits_for_account_ = false;
+  steps_.finish(account_step);
 }
 
 void handshake::take_trade_mode(const account_row& account) {
@@ -173,21 +205,27 @@ void handshake::take_trade_mode(const account_row& account) {
 }
 
 void handshake::finish_if_done() {
-  if (step_ != step::checks || waits_for_account_ || codes_.is_loading() || link_.is_over())
+  if (step_ != step::checks || !steps_.empty() || link_.is_over())
     return;
   step_ = step::done;
   link_.out().emit(venues::stage_reached{venues::stage::resumed});
 }
 
 void handshake::tick() {
-  if (check_due_ && *check_due_ <= link_.now().steady) {
+  const auto now = link_.now().steady;
+  if (login_due_ && *login_due_ <= now)
+    log_in();
+  if (check_due_ && *check_due_ <= now)
     check_account();
-    finish_if_done();
-  }
-  if (deadline_.has_run_out(link_.now().steady))
-    link_.give_up(venues::give_up::unavailable, std::string{"no answer to the "} +
-                                                    (step_ == step::login ? "login" : "subscription") + " within " +
-                                                    std::to_string(link_.config().query_deadline.count()) + " ms");
+  steps_.tick();
+  finish_if_done();
+  if (!deadline_.has_run_out(now))
+    return;
+  deadline_.stop();
+  const venues::request_failed failure{0, 0, venues::disposition::unknown,
+                                       std::string{"no answer to the "} + (is_logged_in() ? "subscription" : "login") +
+                                           " within " + std::to_string(link_.config().query_deadline.count()) + " ms"};
+  is_logged_in() ? steps_.repeat(subscription_step, failure) : link_.fail_setup(failure);
 }
 
 } // namespace cafnode::okx

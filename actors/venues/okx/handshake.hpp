@@ -4,6 +4,7 @@
 #include "actors/venues/okx/decode_frame.hpp"
 #include "actors/venues/okx/decode_rest.hpp"
 #include "actors/venues/okx/instrument_codes.hpp"
+#include "actors/venues/rest/setup_steps.hpp"
 #include "actors/venues/rest/step_timer.hpp"
 
 namespace cafnode::okx {
@@ -12,7 +13,7 @@ namespace cafnode::okx {
 /// instruments; the login beside the check of the account; the subscription beside the cancel timer.
 class handshake {
 public:
-  /// The account's settings are asked for so often at most.
+  /// After so many requests for the account's settings, a failure counts as that of a step.
   static constexpr int checks_max = 20;
 
   handshake(rest_client& rest, instrument_codes& codes, cancel_timer& timer)
@@ -25,17 +26,22 @@ public:
   void tick();
 
   [[nodiscard]] std::optional<base::time_point> next_due() const noexcept {
-    return sooner(deadline_.next_due(), check_due_);
+    return sooner(sooner(deadline_.next_due(), check_due_), sooner(login_due_, steps_.next_due()));
   }
 
   [[nodiscard]] bool is_done() const noexcept { return step_ == step::done; }
+
+  [[nodiscard]] bool is_logged_in() const noexcept { return step_ > step::login; }
+
+  [[nodiscard]] std::string why_no_orders() const { return steps_.why_no_orders(); }
 
   /// How many REST requests it takes.
   [[nodiscard]] std::int64_t requests() const;
 
 private:
-  enum class step : std::uint8_t { time, login, subscription, checks, done };
+  enum class step : std::uint8_t { time, login, checks, done };
 
+  void on_time(const rest_outcome& answer);
   void log_in();
   void on_logged_in();
   void check_account();
@@ -49,11 +55,12 @@ private:
   instrument_codes& codes_;
   cancel_timer& timer_;
   step step_ = step::time;
+  venues::rest::setup_steps steps_{link_};
   venues::rest::step_timer deadline_;
+  std::optional<base::time_point> login_due_; // it does not wait longer for the time
   base::time_point begun_{};
   std::optional<base::time_point> check_due_; // it waits for its turn to ask, or for another connection's answer
-  bool waits_for_account_ = false;
-  bool is_vouched_for_ = false; // by an answer from just before it began
+  bool is_vouched_for_ = false;               // by an answer from just before it began
   int checks_ = 0;
 };
 

@@ -160,6 +160,8 @@ public:
   [[nodiscard]] venues::credits setup_cost() const override { return {.other = handshake_.requests() * query_credits}; }
 
   [[nodiscard]] std::string why_no_orders(base::time_point now) const override {
+    if (auto missing = handshake_.why_no_orders(); !missing.empty())
+      return missing;
     return timer_.covers_orders_at(now) ? std::string{} : timer_.why_not_set();
   }
 
@@ -177,7 +179,9 @@ public:
   }
 
 private:
-  [[nodiscard]] bool is_resumed() const noexcept override { return handshake_.is_done() || market_.is_resumed(); }
+  [[nodiscard]] bool takes_requests() const noexcept override {
+    return handshake_.is_logged_in() || market_.is_resumed();
+  }
 
   [[nodiscard]] std::string lane_name() const { return link_.has_login() ? "private" : "public"; }
 
@@ -199,8 +203,10 @@ private:
     } else if (event == "channel-conn-count-error") {
       const auto text = "OKX has ended the subscription of '" + std::string{head.channel.substr(0, 40)} +
                         "': a sub-account has 30 connections to it at most";
-      head.channel == "positions" ? link_.out().emit(venues::upkeep_failed{text})
-                                  : link_.give_up(venues::give_up::unavailable, text);
+      if (head.channel == "positions")
+        link_.out().emit(venues::upkeep_failed{text});
+      else if (!link_.out().stays_to_cancel(text))
+        link_.give_up(venues::give_up::unavailable, text);
     } else if (!is_answer) {
       if (event != "channel-conn-count")
         link_.complain({fault_kind::unknown_message, failure_of("the event '" + std::string{event.substr(0, 40)} + "'",
@@ -208,7 +214,7 @@ private:
                                                          .text});
     } else if (!link_.has_login()) {
       market_.on_answer(head);
-    } else if (!handshake_.is_done()) {
+    } else if (!handshake_.is_done() && (number_in(head.request) == 0 || !handshake_.is_logged_in())) {
       handshake_.on_event(head);
     } else if (event == "error" && head.code.value_or(0) != 0) {
       orders_.on_answer(frame);

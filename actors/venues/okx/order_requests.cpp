@@ -33,8 +33,17 @@ order_requests::request_id order_requests::place(const venues::order_request& or
     refuse(id, disposition::reject, refusal_reason::bad_request, std::string{why});
     return id;
   }
-  return submit({id, venues::endpoint_place, order.instrument, order.label,
-                 place_arguments(order, link_.config(), link_.trade_mode()), order.valid_until_ms});
+  const bool may_rest = order.kind != venues::order_kind::market &&
+                        order.tif != venues::time_in_force::immediate_or_cancel &&
+                        order.tif != venues::time_in_force::fill_or_kill;
+  return submit({.id = id,
+                 .kind = venues::endpoint_place,
+                 .instrument = order.instrument,
+                 .label = order.label,
+                 .arguments = place_arguments(order, link_.config(), link_.trade_mode()),
+                 .valid_until_ms = order.valid_until_ms,
+                 .lowers_risk = order.reduce_only,
+                 .needs_timer = may_rest || !order.reduce_only});
 }
 
 order_requests::request_id order_requests::amend(const venues::edit_request& change) {
@@ -47,7 +56,7 @@ order_requests::request_id order_requests::amend(const venues::edit_request& cha
     edits_.clear();
   edits_[change.label] = edit_id;
   return submit({id, venues::endpoint_edit, change.instrument, change.label, amend_arguments(change, edit_id),
-                 change.valid_until_ms});
+                 change.valid_until_ms, change.reduce_only});
 }
 
 order_requests::request_id order_requests::cancel(const venues::order_ref& order) {
@@ -71,7 +80,8 @@ order_requests::request_id order_requests::cancel(const venues::order_ref& order
 
 order_requests::request_id order_requests::submit(operation what) {
   const auto id = what.id;
-  if (codes_.find(what.instrument) == nullptr) // it may have been listed since
+  // It may have been listed since.
+  if (codes_.find(what.instrument) == nullptr && (codes_.is_current() || !what.lowers_risk))
     codes_.refresh();
   if (!settle(what)) {
     what.held_until = link_.now().steady + link_.config().answer_deadline / 2; // the rest is for its answer
@@ -85,7 +95,7 @@ bool order_requests::settle(const operation& what) {
   const bool is_place = what.kind == venues::endpoint_place;
   const bool is_late = what.held_until && (*what.held_until <= link_.now().steady ||
                                            (what.valid_until_ms != 0 && what.valid_until_ms <= link_.exchange_ms()));
-  if (listed == nullptr) {
+  if (listed == nullptr && (!what.lowers_risk || (codes_.is_current() && !codes_.is_loading()))) {
     const auto name = what.instrument.substr(0, 64);
     if (codes_.is_loading() && !is_late)
       return false;
@@ -94,14 +104,14 @@ bool order_requests::settle(const operation& what) {
     else
       refuse(what.id, disposition::reject, refusal_reason::unknown_instrument,
              "OKX lists no " + name + " of the type " + std::string{word_of(link_.market())} + "; see okx.market");
-  } else if (is_place && !listed->unusable.empty()) {
+  } else if (is_place && listed != nullptr && !listed->unusable.empty()) {
     refuse(what.id, disposition::reject, refusal_reason::bad_request, listed->unusable);
   } else if (is_late) {
     refuse(what.id, disposition::retry, refusal_reason::not_live,
            is_place ? timer_.why_not_set() : "it was held back for too long");
-  } else if (is_place && !timer_.covers_orders()) {
+  } else if (what.needs_timer && !timer_.covers_orders()) {
     return false;
-  } else if (link_.config().own.orders_by_rest) {
+  } else if (link_.config().own.orders_by_rest || listed == nullptr) {
     send_by_rest(what.id, what.kind, write_rest_row(what.instrument, what.arguments), what.valid_until_ms);
   } else {
     const auto until_ms = what.valid_until_ms != 0 && CAFNODE_MUTANT(okx_no_exp_time) ? link_.exchange_ms() + 60'000

@@ -12,7 +12,8 @@
 namespace cafnode::okx {
 
 /// Place, amend and cancel on the private lane, or by REST. A request is held back for a short while if its
-/// instrument's code is being asked for, and a new order also until the cancel timer is set.
+/// instrument's code is being asked for, and a new order also until the cancel timer is set. What lowers risk goes by
+/// REST if its code is missing, since REST takes the instrument's name.
 class order_requests {
 public:
   using request_id = venues::request_id;
@@ -53,6 +54,8 @@ private:
     venues::endpoint kind = venues::endpoint_place;
     std::string instrument, label, arguments;
     std::int64_t valid_until_ms = 0;
+    bool lowers_risk = true;
+    bool needs_timer = false;
     std::optional<base::time_point> held_until{};
   };
 

@@ -70,10 +70,13 @@ void connection::refuse_settings(std::string_view why) {
     give_up(venues::give_up::refused, why);
 }
 
-void connection::fail_setup(const request_failed& failure) {
+bool is_refused_for_good(const request_failed& failure) noexcept {
   const auto how = failure.disposition;
-  const bool for_good = how == disposition::fatal || how == disposition::reject || how == disposition::our_bug;
-  give_up(for_good ? venues::give_up::refused : venues::give_up::unavailable, failure.text);
+  return how == disposition::fatal || how == disposition::reject || how == disposition::our_bug;
+}
+
+void connection::fail_setup(const request_failed& failure) {
+  give_up(is_refused_for_good(failure) ? venues::give_up::refused : venues::give_up::unavailable, failure.text);
 }
 
 } // namespace cafnode::venues::rest

@@ -41,6 +41,9 @@ public:
   return !one || (other && *other < *one) ? other : one;
 }
 
+/// Whether the same request would fail again.
+[[nodiscard]] bool is_refused_for_good(const request_failed& failure) noexcept;
+
 /// What the parts of one machine share: the settings, the clocks, the outbox of the present call, and the end.
 class connection {
 public:

@@ -75,11 +75,11 @@ public:
   }
 
 protected:
-  [[nodiscard]] virtual bool is_resumed() const noexcept = 0;
+  [[nodiscard]] virtual bool takes_requests() const noexcept = 0;
 
   bool may_read(base::moment now, outbox& out) {
     link_.enter(now, out);
-    return is_resumed() && !link_.is_over();
+    return takes_requests() && !link_.is_over();
   }
 
   bool may_query(base::moment now, outbox& out) { return may_read(now, out) && link_.has_login(); }

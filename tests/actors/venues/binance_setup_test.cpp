@@ -15,7 +15,7 @@ TEST_CASE("binance: a connection is resumed once the account is checked and its 
                           "&events=ORDER_TRADE_UPDATE/ACCOUNT_UPDATE/ALGO_UPDATE/MARGIN_CALL/listenKeyExpired");
   CHECK(one.asked.at(0).weight == 5);
   CHECK(one.answer(R"({"dualSidePosition":false})").starts_with("/fapi/v1/accountConfig?recvWindow=5000&timestamp="));
-  CHECK((!one.is_resumed() && one.place() == 0));
+  CHECK((!one.is_resumed() && has(one.venue->why_no_orders(one.now.steady), "listen key")));
   one.venue->lane_opened(1, one.now, one);
   CHECK(one.is_resumed());
   CHECK(one.venue->traffic().answered == one.venue->setup_cost());
@@ -44,11 +44,7 @@ TEST_CASE("binance: the set-up says why it fails, and whether to dial again") {
                                            {{0, 451, "<html>"}, give_up::refused, "region"},
                                            {{0, 418, error_body(-1003), 300s}, give_up::banned, "banned", 300s},
                                            {{0, 418, "teapot"}, give_up::banned, "banned", 120s},
-                                           {{0, 429, error_body(-1003), 7s}, give_up::unavailable, "weight", 7s},
-                                           {{0, 403, "<html>"}, give_up::unavailable, "firewall"},
-                                           {{0, 200, "<html>"}, give_up::unavailable, "no JSON"},
-                                           {{0, 200, "{}"}, give_up::unavailable, "dualSidePosition"},
-                                           {{0, 502, ""}, give_up::unavailable, "HTTP 502"}}) {
+                                           {{0, 429, error_body(-1003), 7s}, give_up::unavailable, "weight", 7s}}) {
     rig one;
     one.tell_time();
     one.answer(key_answer);
@@ -56,6 +52,24 @@ TEST_CASE("binance: the set-up says why it fails, and whether to dial again") {
     CAPTURE(one.end_text);
     CHECK(
         (one.ended == each.why && has(one.end_text, each.cause) && one.retry_after == each.wait && one.asked.empty()));
+  }
+}
+
+TEST_CASE("binance: a check of the account that fails is repeated, and cancels are sent meanwhile") {
+  for (const auto& [answer, cause] :
+       std::vector<std::pair<http_answer, std::string>>{{{0, 403, "<html>"}, "firewall"},
+                                                        {{0, 200, "<html>"}, "no JSON"},
+                                                        {{0, 200, "{}"}, "dualSidePosition"},
+                                                        {{0, 502, ""}, "HTTP 502"}}) {
+    rig one;
+    one.tell_time();
+    one.answer(key_answer);
+    one.venue->lane_opened(1, one.now, one);
+    one.reply(answer);
+    CHECK((!one.ended && !one.is_resumed() && has(one.venue->why_no_orders(one.now.steady), cause)));
+    CHECK(one.venue->cancel_order({"BTCUSDT", "11", "a"}, one.now, one) != 0);
+    one.pass(5001ms); // a firewall is left alone for so long
+    CHECK(has(one.asked.at(0).target, "accountConfig"));
   }
 }
 

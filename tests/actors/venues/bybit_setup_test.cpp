@@ -27,13 +27,14 @@ TEST_CASE("bybit: time, then login, then the subscription beside the checks") {
   CHECK(one.answer("{}") == "/v5/market/time");
   one.feed(0, R"({"success":true,"op":"auth"})");
   CHECK(one.sent[0].size() == 1);
+  CHECK(one.venue->list_open_orders(one.now, one) == 0);
   one.feed(1, R"({"retCode":20001,"op":"auth"})");
   CHECK(has(one.sent[0].at(1), R"(["order.linear","execution.linear","position.linear"])"));
   REQUIRE(one.asked.size() == 3);
   while (!one.asked.empty())
     one.answer(page(""));
   CHECK(!one.is_resumed());
-  CHECK(one.venue->list_open_orders(one.now, one) == 0);
+  CHECK(has(one.venue->why_no_orders(one.now.steady), "the subscription"));
   one.confirm(1);
   CHECK(one.is_resumed());
   CHECK(one.venue->traffic().sent == one.venue->setup_cost());
@@ -112,18 +113,18 @@ TEST_CASE("bybit: a later 403 fails its query, and cancels still leave") {
 
 TEST_CASE("bybit: a set-up that is not answered says where it stands") {
   rig one;
-  std::string cause = "no JSON";
   SUBCASE("garbage") {
     one.reply({0, 200, "<html>"});
+    CHECK((!one.ended && one.sent[0].size() == 1)); // it logs in by its own clock
+    CHECK(has(one.venue->why_no_orders(one.now.steady), "no JSON"));
   }
   SUBCASE("silence") {
     one.answer("{}");
     one.feed(0, R"({"success":true,"op":"auth"})");
     one.pass(7s);
-    cause = "login of the trade lane";
+    CHECK(one.ended == give_up::unavailable);
+    CHECK(has(one.end_text, "login of the trade lane"));
   }
-  CHECK(one.ended == give_up::unavailable);
-  CHECK(has(one.end_text, cause));
 }
 
 TEST_CASE("bybit: hedge mode is refused wherever it shows") {

@@ -29,6 +29,7 @@ SCENARIO("a connection logs in, sets heartbeats, guards its orders, subscribes, 
         R"("client_id":"AMANDA","client_secret":"AMANDASECRECT"}})");
   CHECK(stages_of(rig) == std::vector{stage::authenticating});
 
+  CHECK(rig.machine->list_open_orders(rig.now, rig.out) == 0);
   rig.answer(2, test::grant_json); // answers may come in another order
   CHECK(rig.out.sent.size() == 2);
   rig.answer(1, R"("ok")");
@@ -42,7 +43,6 @@ SCENARIO("a connection logs in, sets heartbeats, guards its orders, subscribes, 
         R"({"jsonrpc":"2.0","id":4,"method":"private/subscribe","params":{"channels":["user.orders.any.any.raw",)"
         R"("user.trades.any.any.raw","ticker.BTC-PERPETUAL.100ms","book.BTC-PERPETUAL.100ms",)"
         R"("trades.BTC-PERPETUAL.100ms","platform_state"]}})");
-  CHECK(rig.machine->list_open_orders(rig.now, rig.out) == 0);
 
   rig.confirm_subscription();
   CHECK(stages_of(rig) == std::vector{stage::authenticating, stage::subscribing, stage::resumed});
@@ -83,10 +83,13 @@ SCENARIO("cancel-on-disconnect is switched off as explicitly as on") {
   }
   WHEN("the exchange fails") {
     rig.refuse(guard, 10049, "cancel_on_disconnect_failed");
-    THEN("the connection is given up, with the reason") {
+    THEN("the connection stays for cancels, says why, and tries again") {
       CHECK(rig.count("private/subscribe") == 0);
-      REQUIRE(rig.out.closed == std::vector{give_up::unavailable});
-      CHECK(rig.out.close_text == "private/disable_cancel_on_disconnect: 10049 cancel_on_disconnect_failed");
+      CHECK(rig.machine->why_no_orders(rig.now.steady).find("10049 cancel_on_disconnect_failed") != std::string::npos);
+      CHECK(rig.machine->cancel("1", rig.now, rig.out) != 0);
+      rig.pass(1s);
+      CHECK(rig.count("private/disable_cancel_on_disconnect") == 2);
+      CHECK(rig.out.closed.empty());
     }
   }
 }
@@ -164,7 +167,7 @@ SCENARIO("wrong credentials are refused for good, an overloaded login is not") {
   CHECK(rig.machine->next_due().has_value() == rig.out.closed.empty());
 }
 
-SCENARIO("every silent step of the handshake ends the connection at its deadline") {
+SCENARIO("a silent login ends the connection at its deadline, and a silent step behind it is repeated") {
   for (int answered = 0; answered < 4; ++answered) {
     CAPTURE(answered);
     deribit_rig rig;
@@ -178,6 +181,13 @@ SCENARIO("every silent step of the handshake ends the connection at its deadline
     rig.pass(4999ms);
     CHECK(rig.out.closed.empty());
     rig.pass(1ms);
+    if (answered > 1) {
+      const auto sent = rig.out.sent.size();
+      rig.pass(1s);
+      CHECK((rig.out.closed.empty() && rig.out.sent.size() == sent + 1));
+      CHECK(stages_of(rig).back() == stage::subscribing);
+      continue;
+    }
     REQUIRE(rig.out.closed == std::vector{give_up::unavailable});
     CHECK(rig.out.close_text.find("within 5000 ms") != std::string::npos);
     rig.receive(R"({"params":{"type":"test_request"},"method":"heartbeat","jsonrpc":"2.0"})");

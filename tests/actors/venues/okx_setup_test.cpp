@@ -39,7 +39,7 @@ TEST_CASE("okx: nothing is subscribed before the login's answer, nor resumed bef
   one.hear(R"({"event":"subscribe","arg":{"channel":"orders"}})");
   one.hear(R"({"event":"channel-conn-count","channel":"orders","connCount":"2"})");
   CHECK(!one.is_resumed());
-  CHECK(one.place() == 0);
+  CHECK(has(one.venue->why_no_orders(one.now.steady), "the instrument list"));
   CHECK(one.answer(instrument_row()) == "/api/v5/public/instruments?instType=SWAP");
   CHECK(one.is_resumed());
   CHECK(one.all<protocol_fault>().empty());
@@ -69,11 +69,32 @@ TEST_CASE("okx: a set-up that meets no JSON, a firewall or a closed region says 
                                                                     {404, give_up::unavailable, "REST host"},
                                                                     {451, give_up::refused, "region"}}};
   for (const auto& [status, end, word] : cases) {
-    rig one;
-    one.reply({0, status, "<html>no</html>"});
-    CHECK(one.ended == end);
-    CHECK(has(one.end_text, word));
+    auto config = trading();
+    config.follows_orders = false;
+    rig reader{config};
+    reader.reply({0, status, "<html>no</html>"});
+    CHECK(reader.ended == end);
+    CHECK(has(reader.end_text, word));
+    rig trader;
+    trader.reply({0, status, "<html>no</html>"});
+    CHECK(trader.ended.has_value() == (end == give_up::refused));
+    CHECK(has(trader.ended ? trader.end_text : trader.venue->why_no_orders(trader.now.steady), word));
   }
+}
+
+TEST_CASE("okx: without the instruments' codes a cancel goes by REST, and the list is asked for again") {
+  rig one;
+  one.tell_time();
+  one.reply({0, 503, "<html>"});
+  one.hear(R"({"event":"login","code":"0"})");
+  one.answer(R"({"posMode":"net_mode"})");
+  one.hear(R"({"event":"subscribe","arg":{"channel":"orders"}})");
+  CHECK(!one.is_resumed());
+  CHECK(one.venue->cancel_order({swap_name, "1", "a"}, one.now, one) != 0);
+  CHECK(one.answer(R"({"ordId":"1","sCode":"0"})") == "/api/v5/trade/cancel-order");
+  one.pass(1s);
+  CHECK(has(one.answer(instrument_row()), "/public/instruments"));
+  CHECK(one.is_resumed());
 }
 
 TEST_CASE("okx: a login without an answer ends the connection") {
