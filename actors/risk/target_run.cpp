@@ -1,6 +1,7 @@
 #include "actors/risk/target_run.hpp"
 
 #include "actors/orders/instrument_table.hpp"
+#include "actors/risk/unlisted_positions.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -98,8 +99,12 @@ void target_run::anchor::follow(numeric mark, venues::side side, base::time_poin
     *this = {first, worse, now};
 }
 
-target_step target_run::next(const flatten_rule& rule, const holdings& held, const mark_source& marks,
+target_step target_run::next(const flatten_rule& rule, const holdings& given, const mark_source& marks,
                              const std::set<position_place>& busy, base::time_point now) {
+  constexpr std::chrono::seconds list_awaited_for{1};
+  const auto assumed =
+      now - changed_ >= list_awaited_for ? with_assumed_rules(given, scope_, rule, marks) : std::nullopt;
+  const auto& held = assumed ? *assumed : given;
   turn made{rule, held, marks, busy, now};
   waited_ += now - std::exchange(waits_since_, std::nullopt).value_or(now);
   halt_entry_ = rule.stop ? 0 : std::min(halt_entry_, held.entry);

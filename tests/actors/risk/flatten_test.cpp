@@ -55,6 +55,23 @@ TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps to its first price, and cancels 
   CHECK(step().left.empty());
 }
 
+TEST_CASE_FIXTURE(flatten_rig,
+                  "a flatten does without the instrument list, unless its positions may offset each other") {
+  held.tables.clear();
+  pool().listed.clear();
+  prices["LINEAR"] = "60123.5";
+  CHECK(step().orders.empty());
+  SUBCASE("it is only long") {
+    const auto order = step(1s).orders.at(0);
+    CHECK((order.is_reduce_only && order.amount == dec("5") && order.price == dec("59600")));
+  }
+  SUBCASE("it is short too") {
+    trade("SWAP", "-500", "100");
+    static_cast<void>(step());
+    CHECK(step(1s).orders.empty());
+  }
+}
+
 TEST_CASE_FIXTURE(flatten_rig, "a flatten keeps the stop of a holding that it leaves open") {
   trade("LINEAR", "-5", "129");
   state({}); // too early to tell
