@@ -1,5 +1,6 @@
 #include "control/readiness.hpp"
 
+#include "actors/session/exits_only.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "control/request_text.hpp"
 #include "history/service.hpp"
@@ -71,6 +72,12 @@ readiness readiness_of(const node_views& views, std::string_view only) {
 std::string why_stuck(const node_views& views) {
   const auto& stalls = views.tree->stalls();
   return stalls.has_stuck_thread() ? fmt::format("{}", fmt::join(stalls.sentences(), "; ")) : std::string{};
+}
+
+std::string setup_trouble(const session::connection_view& connection) {
+  return connection.has_own_orders && session::sends_only_exits(connection.cause)
+             ? fmt::format("{} is not live: {}", connection.name, connection.cause)
+             : std::string{};
 }
 
 std::string history_trouble(const node_views& views) {

@@ -27,6 +27,9 @@ struct readiness {
 /// Empty: all threads run. Otherwise a read of the trading state may never return.
 [[nodiscard]] std::string why_stuck(const node_views& views);
 
+/// What an own connection lacks that sends only cancels and exits, as a sentence. Empty: it is no such connection.
+[[nodiscard]] std::string setup_trouble(const session::connection_view& connection);
+
 /// Empty: the history is written, or the node keeps none. It never makes a node unready.
 [[nodiscard]] std::string history_trouble(const node_views& views);
 

@@ -51,6 +51,8 @@ totals total_of(const session::board& board) {
     ++sum.in_phase[static_cast<std::size_t>(view.phase)];
     if (view.has_own_orders && view.phase == phase::live && !view.obstacle.empty())
       sum.obstacles.push_back(fmt::format("{} can send no order: {}", view.name, view.obstacle));
+    if (auto trouble = setup_trouble(view); !trouble.empty())
+      sum.obstacles.push_back(std::move(trouble));
     sum.asked += counted.heartbeats_asked.load(std::memory_order_relaxed);
     sum.answered += counted.heartbeats_answered.load(std::memory_order_relaxed);
     sum.missed += counted.heartbeats_missed.load(std::memory_order_relaxed);

@@ -5,6 +5,7 @@
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "actors/session/board.hpp"
+#include "actors/session/cancel_tries.hpp"
 #include "actors/session/messages.hpp"
 #include "runtime/base/record_codec.hpp"
 #include "runtime/process/tell.hpp"
@@ -52,12 +53,14 @@ std::string_view pool_name_of(const guard_inputs& inputs, const session::connect
   return inputs.is_clustered ? orders::pool_of_connection(name) : name;
 }
 
-/// By account, a gate of this node whose connection is live.
+/// By account, a gate of this node whose connection is live, or else logged in.
 std::map<std::string, caf::actor> live_gates(const guard_inputs& inputs, const risk::holdings& held) {
   std::map<std::string, caf::actor> gates;
-  for (const auto& connection : inputs.board->all()) {
+  auto connections = inputs.board->all();
+  std::ranges::stable_partition(connections, &session::connection_record::is_live);
+  for (const auto& connection : connections) {
     const auto pool = std::ranges::find(held.pools, pool_name_of(inputs, *connection), &risk::pool_holdings::name);
-    if (auto gate = pool != held.pools.end() && connection->is_live() ? connection->gate() : caf::actor{})
+    if (auto gate = pool != held.pools.end() ? session::gate_that_cancels(*connection) : caf::actor{})
       gates.try_emplace(pool->account, std::move(gate));
   }
   return gates;

@@ -3,6 +3,7 @@
 #include "actors/orders/rollback_check.hpp"
 #include "actors/pool/cancel_quota.hpp"
 #include "actors/session/cancels_committed.hpp"
+#include "actors/session/exits_only.hpp"
 #include "actors/session/machine_settings.hpp"
 #include "actors/session/messages.hpp"
 #include "runtime/base/points.hpp"
@@ -255,9 +256,9 @@ void berth::report(bool is_due) {
   said_.is_proven = said_.is_live && said_.is_swept && record->counters.orders_in_doubt == 0;
   if (said_.is_live)
     said_.trouble = view.obstacle.substr(0, 200);
-  else if (view.cause == orders::marker_wait_cause)
-    said_.trouble = view.cause;
-  else if (is_due)
+  else if (session::sends_only_exits(view.cause))
+    said_.trouble = view.cause.substr(0, 200);
+  else if (is_due || session::sends_only_exits(said_.trouble))
     said_.trouble =
         (view.closed.cause.empty() ? view.cause : view.closed.cause + ": " + view.closed.text).substr(0, 200);
   if (is_due)

@@ -11,7 +11,7 @@ cafnode_module(session
     gate/admission_queue.hpp gate/block_sweeper.hpp gate/cancel_queue.hpp gate/commit_barrier.hpp gate/edit_echoes.hpp
     gate/edit_table.hpp gate/gate_core.hpp gate/in_flight_table.hpp gate/ledger_writer.hpp gate/outcomes.hpp
     gate/position_monitor.hpp gate/reconciler.hpp gate/request_check.hpp gate/risk_check.hpp cancel_while_down.hpp
-    cancels_committed.hpp relayed_cancel.hpp cancel_tries.hpp
+    cancels_committed.hpp exits_only.hpp relayed_cancel.hpp cancel_tries.hpp
     asked_again.hpp board.hpp connection_place.hpp connection_seat.hpp connection_supervisor.hpp counting.hpp
     credit_pool.hpp depot.hpp dial_pace.hpp exchange_client.hpp fault_sampler.hpp from_config.hpp gap_model.hpp
     gate_policy.hpp heartbeat_manager.hpp heartbeat_watch.hpp instrument_check.hpp io_seats.hpp

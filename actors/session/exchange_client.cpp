@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_book.hpp"
 #include "actors/session/counting.hpp"
+#include "actors/session/exits_only.hpp"
 #include "actors/session/kept_refusal.hpp"
 #include "actors/session/position_news.hpp"
 #include "runtime/base/deferred_work.hpp"
@@ -72,6 +73,7 @@ caf::behavior exchange_client::behave() {
         if (gate_ && current_sender() && current_sender()->id() == gate_->id())
           on_reconciled(known.summary);
       },
+      [this](stream_began) { awaits_stream_began_ = false; },
       [this](orders_drained) {
         awaits_gate_ = false;
         finish_if_drained();
@@ -149,18 +151,52 @@ void exchange_client::on_event(const venues::event& happened) {
 void exchange_client::handle(const venues::stage_reached& reached) {
   if (stopping_)
     return;
-  if (reached.stage == venues::stage::subscribing && context_->outside.logins) {
+  if (reached.stage == venues::stage::subscribing)
+    on_logged_in();
+  else if (reached.stage == venues::stage::resumed)
+    on_set_up();
+}
+
+void exchange_client::on_logged_in() {
+  if (context_->outside.logins) {
     context_->outside.logins->accepted();
     lift_kept_refusals(*context_);
   }
-  if (reached.stage == venues::stage::subscribing)
-    advance(phase::subscribing, "logged in");
-  if (reached.stage != venues::stage::resumed)
+  advance(phase::subscribing, "logged in");
+  if (context_->config.has_orders)
+    setup_timer_ = after(has_failed_step_ ? base::duration{} : exits_wait_max, [this] { go_on_without_setup(); });
+}
+
+/// Its machine keeps trying. A new connection may fare better, at another address.
+void exchange_client::go_on_without_setup() {
+  if (phase_.current() != phase::subscribing)
     return;
-  resumed_ = true;
+  resumed_ = sends_exits_ = true;
   context_->pulse.ready(now().steady);
-  advance(phase::reconciling, unfit_.empty() ? "subscribed" : "it sends only cancels: " + unfit_);
+  advance(phase::reconciling, std::string{exits_only_cause} + runner_->machine().why_no_orders(now().steady));
   ask_for_reconciliation();
+  setup_timer_ = after(context_->config.phases.subscribing, [this] {
+    if (!stopping_)
+      give_up(process::reason_code::peer_unavailable, "overdue", 0,
+              at_peer("its set-up does not end: " + runner_->machine().why_no_orders(now().steady)));
+  });
+}
+
+/// What it has found out before it had the account's stream may be out of date, so it reconciles in any case.
+void exchange_client::on_set_up() {
+  setup_timer_.cancel();
+  if (phase_.current() == phase::closed)
+    return;
+  is_set_up_ = true;
+  const bool is_late = std::exchange(resumed_, true);
+  if (!is_late) {
+    context_->pulse.ready(now().steady);
+    advance(phase::reconciling, unfit_.empty() ? "subscribed" : std::string{exits_only_cause} + unfit_);
+  }
+  ask_for_reconciliation();
+  awaits_stream_began_ = is_late && gate_;
+  if (awaits_stream_began_)
+    process::tell(*this, gate_, stream_began{});
 }
 
 void exchange_client::handle(const venues::test_requested&) {
@@ -254,6 +290,12 @@ void exchange_client::handle(const venues::upkeep_failed& failed) {
   const bool again = failed.retry_in > base::duration::zero();
   context_->notify(fact::upkeep_failed{again ? std::optional{failed.retry_in} : std::nullopt}, now(),
                    failed.text + (again ? "; tried again, the connection stays up" : ""));
+  if (!again || is_set_up_ || !context_->config.has_orders)
+    return;
+  has_failed_step_ = true;
+  if (phase_.current() == phase::subscribing)
+    setup_timer_ = after({}, [this] { go_on_without_setup(); });
+  show_what_is_missing();
 }
 
 template<class Answer>

@@ -23,11 +23,12 @@ namespace cafnode::session {
 /// ends when the first of them does, and its supervisor starts the next. HTTP requests of the machine end with it.
 ///
 /// Accepts: runner_woken; manager_up, answer_heartbeat, send_probe, connection_silent (manager);
-///          gate_up, reconcile_waits, reconciled, private_stream_muted, order_command, orders_drained (gate);
+///          gate_up, reconcile_waits, reconciled, private_stream_muted, order_command, orders_drained,
+///          stream_began (gate);
 ///          close_connection, settings_changed (operator); account_request (pools); orders_kept (journal);
 ///          clock_set_back (any client of its exchange).
-/// Sends:   test_request_seen (manager); begin_reconcile, orders_allowed, order_news, news_ended (gate); limits_changed
-///          (both).
+/// Sends:   test_request_seen (manager); begin_reconcile, exits_allowed, stream_began, orders_allowed, order_news,
+///          news_ended (gate); limits_changed (both).
 /// Stops:   with peer_unavailable when the connection is lost or silent or gets no further in a phase, refused when the
 ///          exchange says no for good.
 class exchange_client final : public process::process_base, private runner_listener {
@@ -153,6 +154,11 @@ private:
   void find_siblings();
   [[nodiscard]] bool is_current() const;
   void ask_for_reconciliation();
+  void on_logged_in();
+  void on_set_up();
+  void go_on_without_setup();
+  void allow_exits();
+  void show_what_is_missing();
   void answer_now(bool by_ourselves);
   void count_answer(base::moment at, base::duration span);
   void count_missed(base::moment at, base::duration late, std::string_view how);
@@ -194,8 +200,14 @@ private:
   watch_id manager_watch_ = 0;
   watch_id gate_watch_ = 0;
   std::optional<venues::live_settings> changed_early_; // before the machine was opened
-  bool resumed_ = false;                               // the machine has everything subscribed
-  frame_role role_ = frame_role::news;                 // of the frame that is being read
+  bool resumed_ = false;                               // the machine is asked about orders
+  bool is_set_up_ = false;                             // and it has everything subscribed
+  bool has_failed_step_ = false;                       // of its set-up
+  bool awaits_stream_began_ = false;
+  bool sends_exits_ = false; // although it is not live
+  process::timer setup_timer_;
+  process::timer exits_timer_;
+  frame_role role_ = frame_role::news; // of the frame that is being read
   process::timer answer_timer_;
   caf::strong_actor_ptr deferring_self_; // until deferred work has run; a closure with it would be allocated
   base::time_point got_on_at_{};         // when something last happened in this phase
@@ -203,7 +215,7 @@ private:
   bool held_ = false;         // waits after a refusal of its predecessor
   process::timer turn_timer_; // until the next look at the budget, or until the turn is given back
   process::timer spare_timer_;
-  std::string unfit_; // why the account's settings allow only cancels; empty: they allow orders
+  std::string unfit_; // why the account's settings allow only cancels and exits; empty: they allow orders
   process::timer unfit_timer_;
   std::uint64_t deadline_record_ = 0;              // the latest that announces a deadline of a cancel timer
   base::time_point deadline_waits_since_{};        // since when such a record has not been durable

@@ -7,7 +7,8 @@
 #include <utility>
 
 // When the client has the instruments read, for all connections to its exchange: once it is live, and nothing
-// waits for it. Only after a rollback it is earlier, for the markers. instrument_reader does the reading.
+// waits for it. It is earlier after a rollback, for the markers, and while the connection sends only exits.
+// instrument_reader does the reading.
 namespace cafnode::session {
 
 namespace {
@@ -23,8 +24,8 @@ void exchange_client::tend_instruments() {
   const auto& book = context_->outside.instruments;
   if (!book || !context_->outside.make_reader_link || stopping_ || is_reading_)
     return;
-  const bool is_early = !context_->was_live;
-  if (is_early && !follows_rollback(*context_))
+  const bool is_early = !context_->was_live || sends_exits_;
+  if (is_early && !sends_exits_ && !follows_rollback(*context_))
     return;
   orders::instrument_book::turn turn{false, orders::instrument_book::keeper_looks};
   if (phase_.current() == (is_early ? phase::reconciling : phase::live) && !path_.is_outdated())

@@ -3,6 +3,7 @@
 #include "actors/session/connection_key.hpp"
 #include "actors/session/counting.hpp"
 #include "actors/session/exchange_client.hpp"
+#include "actors/session/exits_only.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -39,6 +40,17 @@ bool has_expired(const order_command& command, std::int64_t exchange_ms) {
   return valid_until_ms != 0 && valid_until_ms <= exchange_ms;
 }
 
+bool has_orders_or_position(const orders::ledger& book) {
+  return !book.live().empty() ||
+         std::ranges::any_of(book.sums().all(), [](const auto& sum) { return !sum.second.is_zero(); });
+}
+
+bool is_reduce_only(const order_command& command) {
+  const auto* order = std::get_if<venues::order_request>(&command.what);
+  const auto* edit = std::get_if<venues::edit_request>(&command.what);
+  return order != nullptr ? order->reduce_only : edit != nullptr && edit->reduce_only;
+}
+
 } // namespace
 
 void exchange_client::on_gate_up(const caf::actor& gate) {
@@ -46,6 +58,7 @@ void exchange_client::on_gate_up(const caf::actor& gate) {
     return;
   unwatch(gate_watch_);
   gate_ = gate;
+  awaits_stream_began_ = false;
   context_->outside.record->set_gate(gate);
   gate_watch_ = watch(gate, [this](const caf::error&) { gate_ = nullptr; });
   if (phase_.current() == phase::live)
@@ -56,16 +69,44 @@ void exchange_client::on_gate_up(const caf::actor& gate) {
 
 void exchange_client::ask_for_reconciliation() {
   if (!context_->config.has_orders || CAFNODE_MUTANT(live_unreconciled))
-    on_reconciled({});
-  else if (gate_)
-    process::tell(*this, gate_, begin_reconcile{});
+    return on_reconciled({});
+  if (!gate_)
+    return;
+  process::tell(*this, gate_, begin_reconcile{});
+  if (sends_exits_ || !unfit_.empty())
+    allow_exits();
+  else
+    exits_timer_ = after(exits_wait_max, [this] { allow_exits(); });
+}
+
+void exchange_client::allow_exits() {
+  if (phase_.current() != phase::reconciling || !gate_)
+    return;
+  sends_exits_ = true;
+  process::tell(*this, gate_, exits_allowed{});
+  show_what_is_missing();
+  if (!is_reading_) // not from inside the machine
+    instruments_timer_ = after({}, [this] { tend_instruments(); });
+}
+
+void exchange_client::show_what_is_missing() {
+  auto& record = *context_->outside.record;
+  const auto shown = record.view();
+  if (phase_.current() != phase::reconciling || !is_current() || shown.cause == orders::marker_wait_cause)
+    return;
+  const auto missing = !unfit_.empty() ? unfit_
+                       : is_set_up_    ? "it waits for the exchange's lists of its orders and fills"
+                                       : runner_->machine().why_no_orders(now().steady);
+  record.set_phase(shown.phase, shown.since, std::string{exits_only_cause} + missing);
 }
 
 void exchange_client::on_reconciled(const reconcile_summary& summary) {
   if (phase_.current() != phase::reconciling)
     return;
-  if (!unfit_.empty())
+  if (!unfit_.empty() || !is_set_up_ || awaits_stream_began_)
     return context_->spending.end_turn(now().steady);
+  sends_exits_ = false;
+  exits_timer_.cancel();
   const auto took = now().steady - phase_.since();
   if (context_->config.has_orders)
     context_->notify(fact::reconciled{summary, took}, now(), "what became of the orders is known");
@@ -102,7 +143,8 @@ void exchange_client::on_command(const order_command& command) {
   const auto* order = std::get_if<venues::order_request>(&command.what);
   const bool is_unlogged =
       order != nullptr && (orders::is_marker_label(order->label) || orders::is_closing_label(order->label));
-  const bool takes_it = !adds_risk || phase_.current() == phase::live || (is_unlogged && unfit_.empty());
+  const bool takes_it =
+      !adds_risk || phase_.current() == phase::live || is_unlogged || (sends_exits_ && is_reduce_only(command));
   const bool may = has_links() && resumed_ && !stopping_ && takes_it;
   epoch_ = CAFNODE_MUTANT(lease_unchecked) ? 0 : command.epoch;
   const bool is_deposed = epoch_ != 0 && !permit_.holds(epoch_); // so that it is refused, and not left in doubt
@@ -257,7 +299,7 @@ bool exchange_client::trades(std::string_view instrument) {
 /// It stays logged in for as long as it would have stayed away, and its successor looks at the settings again. In a
 /// pool it may have the orders of other connections to cancel.
 bool exchange_client::stays_to_cancel(std::string_view why) {
-  if (!context_->config.has_orders || (!context_->outside.tenure && context_->orders->book().live().empty()))
+  if (!context_->config.has_orders || (!context_->outside.tenure && !has_orders_or_position(context_->orders->book())))
     return false;
   if (!unfit_.empty() || stopping_)
     return true;
@@ -265,12 +307,14 @@ bool exchange_client::stays_to_cancel(std::string_view why) {
   unfit_ = at_peer(why);
   held_ = true;
   context_->notify(fact::refused{wait, retry_now()}, now(),
-                   fmt::format("{}; it sends only cancels, and is tried again in {} s, or now with `{}`", unfit_,
-                               std::chrono::ceil<std::chrono::seconds>(wait).count(), retry_now()));
+                   fmt::format("{}; it sends only cancels and exits, and is tried again in {} s, or now with `{}`",
+                               unfit_, std::chrono::ceil<std::chrono::seconds>(wait).count(), retry_now()));
   unfit_timer_ = after(wait, [this] { give_up(process::reason_code::refused, "refused", 0, unfit_); });
   if (phase_.current() == phase::live) {
-    advance(phase::reconciling, "it sends only cancels: " + unfit_);
+    advance(phase::reconciling, std::string{exits_only_cause} + unfit_);
     ask_for_reconciliation();
+  } else if (phase_.current() == phase::reconciling) {
+    allow_exits();
   }
   return true;
 }

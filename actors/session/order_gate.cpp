@@ -3,6 +3,7 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/cancels_committed.hpp"
+#include "actors/session/exits_only.hpp"
 #include "actors/session/gate/admission_queue.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "actors/session/gate/position_monitor.hpp"
@@ -165,6 +166,8 @@ caf::behavior order_gate::behave() {
       },
       [this](limits_changed) { parts_->core.policy.use(context_->config.gate); },
       [this](begin_reconcile) { on_begin_reconcile(); },
+      [this](exits_allowed) { on_exits_allowed(); },
+      [this](stream_began mark) { process::tell(*this, context_->client, mark); },
       [this](orders_allowed now) { on_allowed(now); },
   };
 }
@@ -220,6 +223,12 @@ void order_gate::on_begin_reconcile() {
   attend();
 }
 
+void order_gate::on_exits_allowed() {
+  parts_->core.are_exits_allowed = true;
+  parts_->sweeper.sweep();
+  attend();
+}
+
 void order_gate::on_look_now() {
   parts_->core.care.forget_refusals(parts_->core.book(), now());
   parts_->positions.forget_refusals();
@@ -236,6 +245,7 @@ void order_gate::on_held(orders_held asked) {
 
 void order_gate::allow(bool allowed) {
   parts_->core.is_live = allowed;
+  parts_->core.are_exits_allowed = false;
   set_listening(parts_->core, allowed);
   if (allowed)
     parts_->positions.hurry();
@@ -265,7 +275,10 @@ void order_gate::attend() {
   is.positions.read_baseline();
   is.admission.serve();
   attends_ = false;
+  const bool tended_exits = is.core.tends_exits();
   is.reconciler.announce();
+  if (!tended_exits && is.core.tends_exits()) // it may not become live, and exits need the sweep and their proofs
+    return on_exits_allowed();
   refresh_counters_later();
 }
 
@@ -279,7 +292,7 @@ void order_gate::look() {
   hurry_instruments(context_->outside);
   if (drop_orders_in_gaps(parts_->core, parts_->writer))
     attend();
-  if (!parts_->core.is_live || !parts_->reconciler.is_announced())
+  if (!parts_->core.tends_exits() || !parts_->reconciler.is_announced())
     return;
   parts_->stops.look();
   parts_->positions.drop_expired();

@@ -17,6 +17,7 @@ import conformance_lifetimes  # noqa: F401
 import conformance_numbers  # noqa: F401
 import conformance_orders  # noqa: F401
 import conformance_outside  # noqa: F401
+import conformance_setups  # noqa: F401
 import conformance_stops  # noqa: F401
 import conformance_strategies  # noqa: F401
 import conformance_timers  # noqa: F401

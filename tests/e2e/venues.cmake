@@ -7,6 +7,9 @@ add_test(NAME conformance COMMAND ${two_scenarios} --venue deribit bybit-linear 
 add_test(NAME conformance_extended COMMAND ${two_scenarios} --venue bybit-inverse bybit-spot okx-futures okx-spot)
 set_tests_properties(conformance conformance_extended PROPERTIES LABELS e2e TIMEOUT 200)
 cafnode_extended(conformance_extended)
+add_test(NAME exits_need_only_a_login
+         COMMAND ${conformance} --only exits_need_no_first_step --venue deribit bybit-linear okx-swap binance)
+set_tests_properties(exits_need_only_a_login PROPERTIES LABELS e2e TIMEOUT 200)
 foreach(row deribit bybit-linear bybit-inverse bybit-spot okx-swap okx-futures okx-spot binance)
   add_test(NAME conformance_${row} COMMAND ${conformance} --venue ${row})
   set_tests_properties(conformance_${row} PROPERTIES LABELS "e2e;full" TIMEOUT 1200)

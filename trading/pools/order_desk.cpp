@@ -5,6 +5,7 @@
 #include "actors/risk/closing_rules.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
+#include "actors/session/exits_only.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/ask.hpp"
 #include "trading/pools/exit_rules.hpp"
@@ -127,7 +128,10 @@ std::optional<order_outcome> order_desk::why_not_now(const routed_wish& wanted, 
   // An edit waits in the gate, so that a lost order is placed again with the new terms.
   const bool is_edit = std::holds_alternative<session::edit_order>(wanted.wish);
   const bool may_wait = is_edit && here->pool().rules.when_unavailable != conf::pool_wait::refuse;
-  if ((!here->record->is_live() && !may_wait) || !here->record->gate())
+  const auto goes_as_exit = [&] {
+    return is_reduce_only(wanted.wish) && session::sends_only_exits(here->record->view().cause);
+  };
+  if ((!here->record->is_live() && !may_wait && !goes_as_exit()) || !here->record->gate())
     return not_now(refusal_reason::not_live, name + " is not live");
   if ((here->tenure()->is_swept && !lacks_proof(at_, *here, wanted.wish)) || is_edit ||
       passes_sweep(*here, wanted.wish))

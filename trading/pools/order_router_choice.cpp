@@ -6,6 +6,7 @@
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
+#include "actors/session/exits_only.hpp"
 #include "runtime/base/points.hpp"
 #include "trading/pools/exit_rules.hpp"
 #include "trading/pools/order_router.hpp"
@@ -57,6 +58,17 @@ std::vector<order_part> valid_parts(const keeper_context& at, const pool_spec& p
     parts = parts_of(order.amount, listed, pool.rules.part_lots, ranked);
   }
   return parts;
+}
+
+/// A connection that is logged in, for an exit while no connection of its pool is live. Each try takes the next.
+std::vector<responder> exit_responder(const keeper_context& at, const pool_spec& pool, std::uint64_t tries) {
+  std::vector<responder> all;
+  for (const auto& [name, row] : at.tables().connections_like(pool.name))
+    if (const auto* node = row_of(at.picture.seen.nodes, row.node);
+        row.pool == pool.name && row.number <= pool.count && row.heir.empty() && row.said.is_swept &&
+        session::sends_only_exits(row.said.trouble) && node != nullptr && node->link.is_heard)
+      all.push_back({name});
+  return all.empty() ? all : std::vector{all[tries % all.size()]};
 }
 
 /// Whether orders of one pool share this name: some exchanges count their ids per instrument.
@@ -179,7 +191,9 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
     one.why_there = "where its id belongs (durability local)";
     return send(one, home);
   }
-  const auto ranked = responders(at_.tables(), at_.picture.seen, pool, in_flight_, incumbents_[pool.name]);
+  auto ranked = responders(at_.tables(), at_.picture.seen, pool, in_flight_, incumbents_[pool.name]);
+  if (ranked.empty() && order.reduce_only)
+    ranked = exit_responder(at_, pool, one.tries);
   if (ranked.empty() && !is_named)
     return wait(one, fmt::format("no connection of {0} is live (see `cafctl pool show {0}`)", pool.name));
   const bool is_preferred = one.tries == 0 && std::ranges::count(ranked, one.connection, &responder::connection) != 0;

@@ -38,6 +38,21 @@ std::size_t burst_room(const gate_core& core) {
   return static_cast<std::size_t>(std::min(left, burst_waiting_max));
 }
 
+/// A request is sent while it is still what was asked for, since prices move, and with time left for its way.
+base::duration budget_patience(const gate_core& core) {
+  return std::min<base::duration>(budget_wait_max, core.context.config.gate.valid_for / 2);
+}
+
+bool is_open_for(const gate_core& core, bool reduces) {
+  return reduces ? core.takes_exits() : core.is_live;
+}
+
+/// Whether an exit may wait for the connection. Without a socket its user is better told at once.
+bool has_socket(const gate_core& core) {
+  const auto now_in = core.context.outside.record->view().phase;
+  return now_in >= phase::authenticating && now_in <= phase::live;
+}
+
 std::int64_t deadline_within(std::int64_t valid_until_ms, std::int64_t ahead_until_ms) {
   return ahead_until_ms == 0 || CAFNODE_MUTANT(ahead_without_deadline) ? valid_until_ms
                                                                        : std::min(valid_until_ms, ahead_until_ms);
@@ -172,7 +187,7 @@ void admission_queue::ask(place_order&& wanted, caf::response_promise promise) {
   wrong = wrong ? wrong : why_not_taken(0, priority_of(wanted));
   if (wrong)
     return promise.deliver(std::move(*wrong));
-  const auto until = asked.steady + std::min<base::duration>(wanted.waits_at_most, budget_patience());
+  const auto until = asked.steady + std::min<base::duration>(wanted.waits_at_most, budget_patience(core_));
   expires_ = std::min(expires_, until);
   // An order that finds the line empty is mostly sent at once, and need not be shown.
   const auto show = [&record = *core_.context.outside.record](const std::string& id) {
@@ -213,7 +228,7 @@ void admission_queue::ask(const edit_order& wanted, caf::response_promise promis
                 : why_not_taken(wanted.asked_ms, needs_room ? std::optional{priority_of(turn{intent})} : std::nullopt);
   if (wrong || is_closed_)
     return promise.deliver(wrong.value_or(refusal_for(gate_verdict::not_live)));
-  const base::duration patience = edits_in_line_.contains(intent) ? budget_patience() : order_wait_max;
+  const base::duration patience = edits_in_line_.contains(intent) ? budget_patience(core_) : order_wait_max;
   const auto until = asked.steady + std::min<base::duration>(wanted.waits_at_most, patience);
   expires_ = std::min(expires_, until);
   edits_.put(intent, wanted, std::move(promise), until);
@@ -300,7 +315,7 @@ void admission_queue::review(std::uint64_t intent) {
     if (edits_in_line_.insert(intent).second)
       join_line(intent);
     if (!edit->promises.empty())
-      edit->until = std::min(edit->until, core_.now().steady + budget_patience());
+      edit->until = std::min(edit->until, core_.now().steady + budget_patience(core_));
     expires_ = std::min(expires_, edit->until);
   } else if (const auto one = core_.book().find(intent); !one) {
     edits_.refuse(intent, refusal_of(refusal_reason::not_found, "this order is over: nothing was sent"));
@@ -317,11 +332,6 @@ void admission_queue::close() {
 
 // -- the line ---------------------------------------------------------------------------------------------------------
 
-/// A request is sent while it is still what was asked for, since prices move, and with time left for its way.
-base::duration admission_queue::budget_patience() const {
-  return std::min<base::duration>(budget_wait_max, core_.context.config.gate.valid_for / 2);
-}
-
 gate_verdict admission_queue::admit(const turn& next, base::time_point at) {
   const auto* order = std::get_if<new_order>(&next);
   if (order != nullptr && core_.context.outside.record->orders_held())
@@ -332,15 +342,30 @@ gate_verdict admission_queue::admit(const turn& next, base::time_point at) {
   const auto lost = core_.care.due(orders::lane::orders);
   const bool reduces = priority_of(next) != priority::ordinary;
   const bool must_yield = reduces ? cancels_.has_mass_cancel() : !cancels_.empty() || (lost && *lost <= at);
-  if (core_.is_live && !is_closed_ && must_yield)
+  const bool is_open = is_open_for(core_, reduces) && !is_closed_;
+  if (is_open && must_yield)
     return gate_verdict::over_rate;
   const auto counted = order != nullptr
                            ? charge{venues::endpoints_of(venues::endpoint_place, order->wanted.trigger.has_value()),
                                     order->wanted.instrument}
                            : core_.charge_of(venues::endpoint_edit, std::get<std::uint64_t>(next));
-  const auto verdict = core_.policy.admit_order(core_.is_live && !is_closed_, at, counted, reduces);
+  const auto verdict = core_.policy.admit_order(is_open, at, counted, reduces);
   // Cancels and lost orders have taken the room that it had when it came.
   return verdict == gate_verdict::too_many_asked ? gate_verdict::over_rate : verdict;
+}
+
+/// The head of the line cannot be sent yet. Edits and exits wait for the connection, and no other order waits behind
+/// them. False: the head is such another order.
+bool admission_queue::leave_waiting_requests() {
+  const auto waits = [this](const turn& request) {
+    return !std::holds_alternative<new_order>(request) ||
+           (!is_closed_ && priority_of(request) != priority::ordinary && has_socket(core_));
+  };
+  if (!waits(line_.front()))
+    return false;
+  for (const auto& request : std::exchange(line_, {}))
+    waits(request) ? line_.push_back(request) : turn_away(request, gate_verdict::not_live);
+  return true;
 }
 
 void admission_queue::serve() {
@@ -354,12 +379,10 @@ void admission_queue::serve() {
   while (!line_.empty()) {
     const auto* intent = std::get_if<std::uint64_t>(&line_.front());
     const bool is_due = intent == nullptr || (edits_.find(*intent) != nullptr && is_editable(*intent));
-    if (is_due && intent != nullptr && !core_.is_live) { // it waits for the connection, and no order waits behind it
-      for (const auto& each : std::exchange(line_, {}))
-        std::holds_alternative<new_order>(each) ? turn_away(each, gate_verdict::not_live) : line_.push_back(each);
+    const bool is_open = core_.is_live || is_open_for(core_, priority_of(line_.front()) != priority::ordinary);
+    if (is_due && !is_open && leave_waiting_requests())
       break;
-    }
-    auto risk = is_due && core_.is_live ? look_at_risk(line_.front()) : risk_check::preview{};
+    auto risk = is_due && is_open ? look_at_risk(line_.front()) : risk_check::preview{};
     if (!parked_.empty() && !risk.may_wait && is_due && parked_in_.contains(instrument_of(line_.front())) &&
         !std::exchange(has_unparked, true)) {
       unpark(); // earlier requests in that instrument go first
@@ -437,7 +460,7 @@ void admission_queue::expire(base::time_point at) {
   for (auto& each : std::exchange(line_, {})) {
     const auto* order = std::get_if<new_order>(&each);
     if (order != nullptr && order->until <= at) {
-      turn_away(each, gate_verdict::over_rate);
+      turn_away(each, core_.is_live ? gate_verdict::over_rate : gate_verdict::not_live);
     } else if (order == nullptr && edits_.find(std::get<std::uint64_t>(each)) == nullptr) {
       edits_in_line_.erase(std::get<std::uint64_t>(each));
     } else {

@@ -13,7 +13,7 @@ namespace cafnode::session::gate {
 /// right now waits beside the line, and joins it when the order can.
 ///
 /// Orders that the exchange holds to reducing, and their edits, stand at the head of the line and wait for nothing but
-/// the budget. Other requests take none of their room.
+/// the budget. They are sent before the connection is live: see exits_only.hpp. Other requests take none of their room.
 class admission_queue {
 public:
   admission_queue(gate_core& core, commit_barrier& barrier, in_flight_table& in_flight, edit_table& edits,
@@ -57,7 +57,7 @@ private:
   void unpark();
   [[nodiscard]] bool answer_if_known(const place_order& wanted, caf::response_promise& promise) const;
   [[nodiscard]] bool is_editable(std::uint64_t intent) const;
-  [[nodiscard]] base::duration budget_patience() const;
+  [[nodiscard]] bool leave_waiting_requests();
   [[nodiscard]] gate_verdict admit(const turn& next, base::time_point at);
   std::size_t take_back(const std::function<bool(const place_order&)>& is_meant);
   void review(std::uint64_t intent);

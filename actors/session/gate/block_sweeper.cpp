@@ -101,7 +101,7 @@ void block_sweeper::sweep() {
   const auto& tenure = core_.context.outside.tenure;
   if (tenure && unproven_after_ != 0 && core_.book().last_number() > unproven_after_ + remembered_min)
     tenure->awaits_marker = false;
-  if (!tenure || !tenure->is_sweeping() || !core_.is_live)
+  if (!tenure || !tenure->is_sweeping() || !core_.tends_exits())
     return;
   if (tenure->is_swept && are_markers_halted(core_.context)) {
     timer_ = core_.self.after(halt_look_pause, [this] { sweep(); });

@@ -371,7 +371,7 @@ bool cancel_queue::replace(std::uint64_t intent, std::function<void()> answered)
   const auto& one = *core_.find_live(intent);
   const auto order = one.latest().report;
   if (one.asked.after_loss != orders::after_loss::restore || one.attempts.size() >= orders::label_shape::attempts_max ||
-      !core_.is_live || !has_room() || !core_.context.can_write(orders::features::loss_windows) ||
+      !core_.tends_exits() || !has_room() || !core_.context.can_write(orders::features::loss_windows) ||
       core_.policy.admit_cancel(true, core_.now().steady, core_.charge_of(venues::endpoint_cancel, intent)) !=
           gate_verdict::pass)
     return false;

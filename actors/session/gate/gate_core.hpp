@@ -58,6 +58,12 @@ public:
   /// Whether the exchange may keep this order if the node crashes.
   [[nodiscard]] bool may_outlive_crash(const orders::attempt& order) const;
 
+  /// Whether the connection takes reduce-only orders: see exits_only.hpp.
+  [[nodiscard]] bool takes_exits() const noexcept { return is_live || (can_cancel && are_exits_allowed); }
+
+  /// Whether it also knows what became of its orders, so that it can look after them.
+  [[nodiscard]] bool tends_exits() const noexcept { return is_live || (takes_exits() && is_reconciled); }
+
   process::process_base& self;
   session_context& context;
   gate_policy policy;
@@ -67,6 +73,8 @@ public:
   std::map<std::string, std::uint64_t> replaced;  // by label, the record of such a cancel; until it is placed again
   bool is_live = false;                           // the connection takes orders
   bool can_cancel = false;                        // it is logged in, reconciled or not
+  bool are_exits_allowed = false;                 // before it is live
+  bool is_reconciled = true;                      // the client knows that all was found out, or has not asked yet
   /// Has the gate act on all that has changed. For timers; a call from within such a round does nothing.
   const std::function<void()> attend;
 

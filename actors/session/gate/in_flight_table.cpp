@@ -483,9 +483,22 @@ void in_flight_table::await_report(table::iterator at) {
     return;
   ++awaiting_reports_;
   const auto patience = core_.context.config.gate.report_max;
-  at->second.report_timer = core_.self.after(patience, [this, patience, token = at->first] {
+  const auto give_up = [this, patience, token = at->first] {
     if (const auto still = open_.find(token); still != open_.end())
       give_up_report(still, fmt::format("and told nothing of the order within {} ms", patience.count()));
+    core_.attend();
+  };
+  if (core_.is_live || !core_.takes_exits() || at->second.what.kind == kind::edit) {
+    at->second.report_timer = core_.self.after(patience, give_up);
+    return;
+  }
+  // The connection may lack its stream, and then only a query can answer the request.
+  constexpr std::chrono::milliseconds stream_awaited_for{300};
+  at->second.report_timer = core_.self.after(stream_awaited_for, [this, give_up, patience, token = at->first] {
+    if (const auto still = open_.find(token); still != open_.end()) {
+      writer_.doubt(still->second.what.label, "the exchange has acknowledged the request, and no stream tells more");
+      still->second.report_timer = core_.self.after(patience, give_up);
+    }
     core_.attend();
   });
 }

@@ -1,9 +1,11 @@
 #include "actors/session/gate/marker_sender.hpp"
 
+#include "actors/orders/assumed_rules.hpp"
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/marker.hpp"
 #include "actors/orders/restore_rules.hpp"
 #include "actors/risk/closing_rules.hpp"
+#include "actors/risk/order_check.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "runtime/base/points.hpp"
 
@@ -26,6 +28,9 @@ constexpr std::chrono::seconds ticker_pause_max{60};
 constexpr std::chrono::milliseconds unsent_ticker_pause{500};
 constexpr std::int64_t ticker_overdue_ms = 1000; // after its marker was due
 constexpr std::chrono::seconds marker_warning_every{60};
+constexpr std::chrono::milliseconds live_looked_for_every{100};
+
+constexpr std::string_view no_price_text = "no price is known at which it cannot trade";
 
 /// An instrument that the table lacks may have been listed since it was read.
 bool takes_no_more_orders(const gate_core& core, const orders::instrument_table& table, const std::string& instrument) {
@@ -61,6 +66,27 @@ permission_check marker_permission(const gate_core& core, std::uint64_t intent) 
   };
 }
 
+/// The order in doubt, if it is reduce-only and may be sent. A marker like it may then be sent too. Otherwise null.
+const orders::intent* permitted_exit(const gate_core& core, std::uint64_t intent) {
+  const auto& outside = core.context.outside;
+  const auto* order = core.find_live(intent);
+  if (order == nullptr || !order->asked.reduce_only || !outside.risk)
+    return nullptr;
+  const auto is_stopped = marker_permission(core, intent);
+  const auto& pool = outside.tenure ? outside.tenure->pool : core.context.config.name;
+  return is_stopped && risk::check_permission(*outside.risk->rules(), pool, order->origin, true, false) ? nullptr
+                                                                                                        : order;
+}
+
+/// Whether a reduce-only marker may be taken where this marker was not. The sell is tried first, and then the buy.
+bool may_reduce_instead(const venues::order_request& refused, const venues::request_failed& failed) {
+  using venues::disposition;
+  if (refused.reduce_only)
+    return refused.side == venues::side::sell && failed.reason == refusal_reason::not_reducing;
+  return failed.disposition == disposition::reject || failed.disposition == disposition::reprice ||
+         failed.reason == refusal_reason::not_live || failed.is_unlisted;
+}
+
 void ask_ticker(gate_core& core, const std::string& instrument, auto& last) {
   const auto at = core.now().steady;
   const auto doubled = at - last.asked_at > 2 * ticker_pause_max ? base::duration{} : 2 * last.pause;
@@ -82,7 +108,9 @@ bool ticker_goes_first(const gate_core& core, const orders::errand& task) {
 void marker_sender::serve() {
   while (auto task = core_.care.next(orders::lane::markers, core_.book(), core_.now())) {
     const auto at = core_.now().steady;
-    if (const auto how = try_to_send(*task))
+    if (!core_.is_live && permitted_exit(core_, task->intent) == nullptr)
+      core_.care.put_back(*task, at + live_looked_for_every);
+    else if (const auto how = try_to_send(*task))
       core_.care.marked(*task, *how, core_.book(), core_.now());
     else
       core_.care.put_back(*task, at + std::max<base::duration>(core_.policy.cancel_wait(at), budget_retry_min));
@@ -91,7 +119,6 @@ void marker_sender::serve() {
 
 /// None: it waits for the rate budget, or for the ticker.
 std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& task) {
-  const auto at = core_.now().steady;
   const auto& instrument = task.what.ask.instrument;
   const auto& instruments = core_.context.outside.instruments;
   const auto table = instruments ? instruments->table() : nullptr;
@@ -104,15 +131,18 @@ std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& 
   if (!core_.context.config.care.proof.sends_markers)
     return withhold("orders.markers is false");
   auto stopped = marker_permission(core_, task.intent);
-  if (const auto why = stopped ? stopped() : std::nullopt)
-    return withhold(why->why);
+  const auto forbidden = stopped ? stopped() : std::nullopt;
+  const auto* exit = permitted_exit(core_, task.intent);
+  if (forbidden && exit == nullptr)
+    return withhold(forbidden->why);
   const auto* rules = table ? table->find(instrument) : nullptr;
   if (rules == nullptr && instruments)
     instruments->doubt();
+  if (exit != nullptr && (forbidden || rules == nullptr || !core_.is_live))
+    return send_like_exit(task, *exit, rules);
   if (rules == nullptr)
     return withhold("the instrument's rules are not known");
-  std::erase_if(sent_at_, [at](base::time_point each) { return at - each >= std::chrono::minutes{1}; });
-  if (sent_at_.size() >= markers_per_minute || !core_.may_decide() || CAFNODE_MUTANT(marker_unsent))
+  if (!has_room())
     return orders::marking::withheld;
   const auto& proof = core_.context.config.care.proof;
   auto marker = orders::marker_for(*rules, proof, fresh_price(instrument));
@@ -122,7 +152,7 @@ std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& 
     return std::nullopt;
   }
   if (!marker)
-    return withhold("no price is known at which it cannot trade");
+    return exit != nullptr ? send_like_exit(task, *exit, rules) : withhold(no_price_text);
   if (const auto used = tickers_.find(instrument); used != tickers_.end())
     used->second.pause = {};
   if (!sender_.admit(instrument))
@@ -131,13 +161,37 @@ std::optional<orders::marking> marker_sender::try_to_send(const orders::errand& 
   return orders::marking::sent;
 }
 
-/// An account without free margin can reduce, but not open. It tries both sides, since its position may be in doubt.
-bool marker_sender::send_reducing(const venues::order_request& refused, venues::refusal_reason why) {
+bool marker_sender::has_room() {
+  std::erase_if(sent_at_,
+                [at = core_.now().steady](base::time_point sent) { return at - sent >= std::chrono::minutes{1}; });
+  return sent_at_.size() < markers_per_minute && core_.may_decide() && !CAFNODE_MUTANT(marker_unsent);
+}
+
+std::optional<orders::marking> marker_sender::send_like_exit(const orders::errand& task, const orders::intent& exit,
+                                                             const venues::instrument_rules* rules) {
   const auto& context = core_.context;
-  const bool has_next = refused.reduce_only
-                            ? refused.side == venues::side::sell && why == refusal_reason::not_reducing
-                            : why == refusal_reason::no_funds || why == refusal_reason::price_out_of_range;
-  const auto table = has_next && context.outside.instruments ? context.outside.instruments->table() : nullptr;
+  const auto& instrument = task.what.ask.instrument;
+  const auto mark = context.outside.risk->marks().ask({context.config.exchange, instrument}, core_.now().steady).mark;
+  auto assumed = orders::assumed_rules(
+      instrument, quotient(mark.value_or(base::numeric{}), base::numeric::whole(100), base::rounding::toward_zero));
+  assumed.amount_min = exit.amount; // no smaller amount is known to be valid
+  auto marker =
+      mark ? orders::reducing_marker_for(rules != nullptr ? *rules : assumed, exit.asked.side, *mark) : std::nullopt;
+  if (!marker)
+    warn_if_lasting(task, no_price_text);
+  if (!marker || !has_room())
+    return orders::marking::withheld;
+  if (!sender_.admit(instrument))
+    return std::nullopt;
+  send(std::move(*marker), {});
+  return orders::marking::sent;
+}
+
+/// An account may be able to reduce, but not to open: it has no free margin, or the contract takes no new positions. It
+/// tries both sides, since its position may be in doubt.
+bool marker_sender::send_reducing(const venues::order_request& refused) {
+  const auto& context = core_.context;
+  const auto table = context.outside.instruments ? context.outside.instruments->table() : nullptr;
   const auto* rules = table ? table->find(refused.instrument) : nullptr;
   if (rules == nullptr || !context.outside.risk)
     return false;
@@ -203,7 +257,9 @@ void marker_sender::answered(const unlogged_orders::answer& answer) {
   const bool is_refused = failed != nullptr && failed->code != 0 &&
                           failed->disposition != venues::disposition::back_off &&
                           (failed->is_unlisted || failed->disposition != venues::disposition::unknown);
-  if (is_refused && !send_reducing(answer.order, failed->reason))
+  const bool is_followed =
+      failed != nullptr && may_reduce_instead(answer.order, *failed) && send_reducing(answer.order);
+  if (is_refused && !is_followed)
     warn(instrument, failed->text);
 }
 

@@ -37,7 +37,11 @@ private:
   [[nodiscard]] venues::market_price fresh_price(const std::string& instrument) const;
   [[nodiscard]] bool awaits_ticker(const std::string& instrument);
   /// In place of a marker that was refused. False: none was sent.
-  [[nodiscard]] bool send_reducing(const venues::order_request& refused, venues::refusal_reason why);
+  [[nodiscard]] bool send_reducing(const venues::order_request& refused);
+  /// For an exit in doubt, where no marker that opens can be sent. `rules` may be null.
+  [[nodiscard]] std::optional<orders::marking> send_like_exit(const orders::errand& task, const orders::intent& exit,
+                                                              const venues::instrument_rules* rules);
+  [[nodiscard]] bool has_room();
   void send(venues::order_request marker, permission_check stopped);
   void warn(const std::string& instrument, std::string_view why);
   void warn_if_lasting(const orders::errand& task, std::string_view why);

@@ -19,6 +19,7 @@ namespace {
 
 /// Longer than the 20 ms by which a reduce-only order is due early, or it would be due again at once, for ever.
 constexpr std::chrono::milliseconds mark_retry_after{50};
+constexpr std::chrono::milliseconds live_retry_after{100};
 
 bool keeps_label(const gate_core& core, const orders::intent* lost) {
   return lost != nullptr && lost->latest().ending == orders::ending::absent &&
@@ -122,6 +123,12 @@ void order_restorer::place_lost() {
   while (auto task = core_.care.next(orders::lane::orders, core_.book(), core_.now())) {
     const auto at = core_.now();
     const auto* lost = core_.find_live(task->intent);
+    // Before the connection is live only exits go on. The search after a rollback may yet find an old one's successor.
+    const bool is_exit = lost != nullptr && risk_.reduces(lost->asked.reduce_only, lost->asked.instrument);
+    if (!core_.is_live && (!is_exit || !rollback_.why_outdated(*lost).empty())) {
+      core_.care.put_back(*task, at.steady + live_retry_after);
+      continue;
+    }
     // Without its lease, a node of a pool may have a successor that has placed the order again.
     const bool is_replaceable = context.outside.tenure && !core_.may_decide();
     if (lost != nullptr && !is_replaceable && give_up_if_due(*lost, at)) {
@@ -150,9 +157,8 @@ void order_restorer::place_lost() {
       continue;
     }
     const bool held = context.outside.record->orders_held() || !context.orders->records().trouble().empty();
-    const bool reduces = lost != nullptr && risk_.reduces(lost->asked.reduce_only, lost->asked.instrument);
     const auto counted = core_.charge_of(venues::endpoint_place, task->intent);
-    if (held || core_.policy.admit_order(true, at.steady, counted, reduces) != gate_verdict::pass)
+    if (held || core_.policy.admit_order(true, at.steady, counted, is_exit) != gate_verdict::pass)
       return core_.care.put_back(*task, at.steady + core_.policy.order_wait(at.steady));
     place_again(std::move(*task), at);
   }

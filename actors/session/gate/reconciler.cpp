@@ -147,7 +147,7 @@ std::vector<const venues::order_report*> possible_news(const orders::ledger& boo
 // -- a connection begins ----------------------------------------------------------------------------------------------
 
 void reconciler::begin() {
-  announced_ = false;
+  core_.is_reconciled = false;
   asked_.clear();
   legs_due_.clear();
   legs_asked_.clear();
@@ -171,9 +171,9 @@ void reconciler::begin() {
 }
 
 void reconciler::announce() {
-  if (announced_ || !core_.care.is_through() || !rollback_.finish())
+  if (core_.is_reconciled || !core_.care.is_through() || !rollback_.finish())
     return;
-  announced_ = true;
+  core_.is_reconciled = true;
   reconcile_summary summary;
   for (const auto number : doubted_before_) {
     const auto one = core_.book().find(number);
@@ -226,9 +226,10 @@ void reconciler::serve() {
       next = due;
   };
   // The cancels of users go first, and wake the gate when the last one has left.
-  if ((core_.is_live || (core_.can_cancel && rollback_.awaits_lists())) && cancels_.empty()) {
+  const bool tends_exits = core_.tends_exits() || (core_.takes_exits() && rollback_.awaits_lists());
+  if ((tends_exits || (core_.can_cancel && rollback_.awaits_lists())) && cancels_.empty()) {
     cancel_unwanted();
-    if (core_.is_live) {
+    if (tends_exits) {
       restorer_.place_lost();
       wake_for(orders::lane::orders);
     }
@@ -236,7 +237,7 @@ void reconciler::serve() {
       wake_for(orders::lane::cancels);
   }
   // A cancel may be waiting for a proof, so a marker does not wait for cancels.
-  if (core_.is_live) {
+  if (tends_exits) {
     markers_.serve();
     wake_for(orders::lane::markers);
   }
@@ -259,7 +260,7 @@ void reconciler::ask_questions() {
     const auto at = core_.now().steady;
     if (core_.policy.admit_query(credits, at) != gate_verdict::pass) {
       core_.care.put_back(*task, at + core_.policy.query_wait(credits, at));
-      if (!announced_)
+      if (!core_.is_reconciled)
         process::tell(core_.self, core_.context.client, reconcile_waits{});
       return;
     }
@@ -351,9 +352,10 @@ void reconciler::answered(const orders::errand& asked, const order_news& news) {
       else if (core_.care.refused(asked, core_.book(), core_.now()))
         writer_.tell_refused_query(asked.what.label, *failed);
       if (asked.what.ask.kind == orders::question_kind::open_orders)
-        core_.context.notify(
-            fact::upkeep_failed{{}}, core_.now(),
-            failed->text + (announced_ ? "; asked again" : "; asked again, no order is taken before that is answered"));
+        core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
+                             failed->text + (core_.is_reconciled
+                                                 ? "; asked again"
+                                                 : "; asked again, no order is taken before that is answered"));
       return;
     }
   } else if (std::holds_alternative<not_sent>(news.what)) {
@@ -367,7 +369,7 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
   const bool is_list = asked.what.ask.kind == orders::question_kind::open_orders;
   foreign_ = is_list ? 0 : foreign_;
   listed_ms_ = is_list ? orders.exchange_ms : listed_ms_;
-  const bool skips_known = is_list && announced_;
+  const bool skips_known = is_list && core_.is_reconciled;
   for (const auto* row : possible_news(core_.book(), orders, skips_known)) {
     auto report = *row;
     if ((report.lacks & venues::field_label) != 0 && !is_list &&
@@ -376,8 +378,8 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
     if (is_list && CAFNODE_MUTANT(open_taken_for_cancelled))
       report.state = venues::order_state::cancelled;
     const auto asked_ms = orders.exchange_ms != 0 ? orders.exchange_ms : base::to_unix_ms(core_.now().wall);
-    const bool was_due = announced_ && should_have_been_streamed(core_, report);
-    const bool was_unknown = is_list && !announced_ && core_.book().number_of(report.label) == 0;
+    const bool was_due = core_.is_reconciled && should_have_been_streamed(core_, report);
+    const bool was_unknown = is_list && !core_.is_reconciled && core_.book().number_of(report.label) == 0;
     const bool is_news = writer_.learn_listed(report, asked_ms, settles_edit(core_, asked.what, report.label));
     if (const auto* known = is_list ? core_.book().find_attempt(report.label) : nullptr;
         known != nullptr && known->has_unknown_edit() && known->is_known())
@@ -389,7 +391,7 @@ void reconciler::listed(const orders::errand& asked, const venues::orders_listed
     const auto& name = report.label.empty() ? report.order_id : report.label;
     foreign_ += is_list && orders::number_at_exchange(core_.book(), name) == 0 ? 1 : 0;
   }
-  if (is_list && announced_ && orders.unreadable == 0)
+  if (is_list && core_.is_reconciled && orders.unreadable == 0)
     doubt_unlisted(orders);
 }
 

@@ -38,7 +38,7 @@ public:
   /// Checks that the stream keeps nothing to itself. True: there is work.
   [[nodiscard]] bool check_stream();
 
-  [[nodiscard]] bool is_announced() const noexcept { return announced_; }
+  [[nodiscard]] bool is_announced() const noexcept { return core_.is_reconciled; }
 
   [[nodiscard]] marker_sender& markers() noexcept { return markers_; }
 
@@ -70,7 +70,6 @@ private:
   rollback_checker rollback_{core_, writer_, markers_};
   order_restorer restorer_;
   cancel_queue& cancels_;
-  bool announced_ = true;                           // the client knows that all was found out, or has not asked yet
   std::map<std::uint64_t, orders::errand> asked_;   // by token; bounded by care_limits::under_way_max
   std::deque<held_trades> legs_due_;                // their errands are still under way, which bounds both
   std::map<std::uint64_t, held_trades> legs_asked_; // by token

@@ -1,5 +1,7 @@
 // Cancels on a connection that is logged in but not live, and cancels of other connections' orders.
+#include "actors/orders/instrument_book.hpp"
 #include "actors/session/cancel_while_down.hpp"
+#include "actors/session/exits_only.hpp"
 #include "actors/session/relayed_cancel.hpp"
 #include "runtime/process/tell.hpp"
 #include "tests/actors/session/order_steps.hpp"
@@ -162,6 +164,42 @@ TEST_CASE("a connection whose account allows no orders stays to cancel, and then
   CHECK(one.dials() == 1);
   one.world.pass(5s);
   CHECK(one.dials() == 2);
+}
+
+TEST_CASE("an exit waits a second for the connection to be live, and is then sent without that") {
+  cancelling_world one;
+  one.context->outside.instruments = std::make_shared<orders::instrument_book>();
+  one.lose_link();
+  one.link().peer_accepts();
+  one.world.run();
+  one.says("welcome");
+  SUBCASE("the subscription has no answer") {}
+  SUBCASE("the list of open orders has no answer") {
+    one.says("subscribed");
+  }
+  auto exit = wanted();
+  exit.reduce_only = true;
+  static_cast<void>(one.ask_gate(exit));
+  CHECK(one.sent("place") == 0);
+  one.world.pass(session::exits_wait_max + 10ms);
+  CHECK(one.sent("place") == 1);
+  CHECK(session::sends_only_exits(one.record->view().cause));
+  CHECK(one.ask_gate(wanted())->value().reason == session::refusal_reason::not_live);
+}
+
+TEST_CASE("a connection that gets its stream late is live only when it has reconciled with that stream") {
+  cancelling_world one;
+  one.lose_link();
+  one.link().peer_accepts();
+  one.world.run();
+  one.says("welcome");
+  one.world.pass(session::exits_wait_max + 10ms);
+  one.answer_reconciliation({});
+  CHECK(one.phase() == session::phase::reconciling);
+  one.says("subscribed");
+  CHECK(one.phase() == session::phase::reconciling);
+  one.answer_reconciliation({});
+  CHECK(one.phase() == session::phase::live);
 }
 
 TEST_CASE("a connection without orders has no reason to stay") {

@@ -1,3 +1,4 @@
+#include "actors/session/exits_only.hpp"
 #include "tests/actors/session/session_world.hpp"
 
 #include <doctest/doctest.h>
@@ -98,8 +99,10 @@ SCENARIO("a phase that gets no further ends the connection, and the next one is 
     world.link().peer_sends("welcome");
     world.world.run();
     REQUIRE(world.phase() == phase::subscribing);
-    world.world.pass(limits.subscribing);
-    CHECK(world.record->view().closed.text.find("subscribing") != std::string::npos);
+    world.world.pass(session::exits_wait_max);
+    REQUIRE(world.phase() == phase::reconciling);
+    world.world.pass(limits.reconciling);
+    CHECK(world.record->view().closed.text.find("reconciling") != std::string::npos);
   }
   world.world.pass(1s);
   CHECK(world.dials() == 2);
