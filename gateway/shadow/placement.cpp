@@ -249,6 +249,8 @@ void close_when(const placement& closing, bool (*holds)(const placement&), void 
       orders::keyed_id({}, response.key), [closing, holds] { return holds(closing); },
       response.asked + answer_patience / 2,
       [closing, then](bool has_held) {
+        if (closing.open->is_answered)
+          return;
         if (has_held)
           return then(closing);
         closing.response.respond(base::failure{
@@ -295,7 +297,11 @@ void replace_exits(const placement& closing) {
   const auto& response = closing.response;
   for (const auto& each : other_exits(closing))
     response.context->orders.cancel(response.pool, orders::keyed_id(each.id, each.key), answer_patience,
-                                    [](const auto&) {});
+                                    [closing](const session::order_outcome& outcome) {
+                                      // That exit stays, so the wait for its end would be in vain.
+                                      if (outcome.reason == refusal_reason::halted && !closing.open->is_answered)
+                                        closing.response.respond(base::failure{deribit_error(outcome)});
+                                    });
   close_when(
       closing, [](const placement& one) { return other_exits(one).empty(); }, send_closing);
 }

@@ -100,10 +100,12 @@ void edit_order(shadow_call& call) {
         if (outcome.outcome == session::outcome::refused)
           return response.respond(base::failure{deribit_error(outcome)});
         const bool is_done = outcome.outcome == session::outcome::done;
-        // A later edit may have overtaken this one.
+        // A later edit may have overtaken this one, and the exchange may have stopped the price at its band.
         const auto is_through = [outcome, has_terms, is_done](const order_view& view) {
+          const auto& told = outcome.order;
+          const bool is_as_told = view.terms.price == told.price && view.terms.amount == told.amount && !told.trigger;
           return has_caught_up(view, outcome) &&
-                 (view.is_over() || has_terms(view) || (is_done && view.updated_ms > outcome.order.updated_ms));
+                 (view.is_over() || has_terms(view) || (is_done && (is_as_told || view.updated_ms > told.updated_ms)));
         };
         response.await(
             is_through, is_done ? answer_patience : response.patience(),
@@ -167,7 +169,16 @@ std::string cancel_report(gateway_context& context, const std::vector<order_view
   return std::move(out.close_array()).take();
 }
 
-/// Adds up the parts of one request, and responds once the ledger shows its orders as over.
+/// Whether the order of this cancel stays, so that nobody need wait for its end.
+bool leaves_order_open(const session::order_outcome& outcome) {
+  using enum refusal_reason;
+  return outcome.outcome == session::outcome::refused && outcome.end != session::request_end::unknown &&
+         outcome.reason != filled && outcome.reason != cancelled && outcome.reason != not_found &&
+         outcome.reason != order_in_doubt && !orders::is_over(outcome.order.state);
+}
+
+/// Adds up the parts of one request. It responds once the ledger shows its orders as over, or with the refusal of a
+/// part once all parts are answered.
 class cancel_count {
 public:
   cancel_count(const shadow_call& call, std::vector<order_view> known, bool is_detailed)
@@ -175,11 +186,19 @@ public:
 
   void expect() { ++open_; }
 
+  /// Before the `take` of its part.
+  void note(const session::order_outcome& outcome) {
+    if (leaves_order_open(outcome))
+      refusal_ = outcome;
+  }
+
   void take(std::size_t cancelled, bool is_complete) {
     count_ += cancelled;
     is_complete_ = is_complete_ && is_complete;
     if (--open_ != 0)
       return;
+    if (refusal_)
+      return response_.respond(base::failure{deribit_error(*refusal_)});
     auto& context = *response_.context;
     const auto are_over = [&context, known = known_]() mutable {
       while (!known.empty()) {
@@ -207,6 +226,7 @@ private:
   std::size_t open_ = 1;
   std::size_t count_ = 0;
   bool is_complete_ = true;
+  std::optional<session::order_outcome> refusal_;
 };
 
 /// The cluster's cancel-all cannot filter by label or type. It still serves the type `limit` if the key has no stop.
@@ -283,6 +303,7 @@ void cancel_many(shadow_call& call) {
     call.context.orders.cancel(
         pool, keyed_id, answer_patience,
         [count](const session::order_outcome& outcome) {
+          count->note(outcome);
           count->take(outcome.outcome == session::outcome::refused ? 0 : 1, true);
         },
         tells_early(call.context, pool));
@@ -291,6 +312,8 @@ void cancel_many(shadow_call& call) {
     count->expect();
     const orders::order_filter filter{each, {}, call.key->name, chosen.type.empty()};
     call.context.orders.cancel_all({{}, {}, filter}, answer_patience, [count](const auto& report) {
+      if (!report)
+        count->note(report.fault());
       count->take(report ? report.value().matched : 0, report && report.value().left == 0 && report.value().is_durable);
     });
   }

@@ -51,6 +51,21 @@ async def a_key_follows_and_closes_its_own_position(nodes):
     expect((await bot.call("private/get_position", instrument_name=BTC))["size"] == 50, "the other key's is closed")
 
 
+async def a_cancel_that_an_operators_stop_outlasts_is_answered(nodes):
+    bot = await Socket.open(nodes, "bot", nodes.key("bot"))
+    await bot.call("private/buy", instrument_name=BTC, amount=10, type="market")
+    nodes.ctl(f"order place quotes sell 10 {BTC} --trigger-price 30000 --protective --key bot")
+    nodes.ctl("halt --key bot")
+    for method, params in (("", {}), ("_by_instrument", {"instrument_name": BTC}),
+                           ("_by_currency", {"currency": "BTC"}),
+                           ("_by_currency", {"currency": "BTC", "type": "trigger_all"})):
+        await bot.refused(10019, f"private/cancel_all{method}", **params)
+    expect(await bot.call("private/cancel_all_by_currency", currency="BTC", type="limit") == 0, "it has no other order")
+    expect(await bot.call("private/cancel_by_label", label="unused") == 0, "no order has that label")
+    await bot.refused(10019, "private/close_position", instrument_name=BTC, type="market")
+    expect(len(nodes.book()) == 1, "the operator's stop is gone")
+
+
 async def a_plain_post_only_order_rests_inside_the_spread(nodes):
     # A market that moves can cross the order again while it waits for its credit, and the node tries only three times.
     nodes.tell_exchange("/market", action="price", instrument=BTC, price="60000", liquidity="1000")
@@ -103,4 +118,4 @@ async def a_cancel_takes_the_order_that_was_sent_before_it(nodes):
 
 PARTS = [closing_twice_does_not_turn_a_position, a_cancel_takes_the_order_that_was_sent_before_it,
          every_form_of_cancel_takes_what_it_names, a_key_follows_and_closes_its_own_position,
-         a_plain_post_only_order_rests_inside_the_spread]
+         a_cancel_that_an_operators_stop_outlasts_is_answered, a_plain_post_only_order_rests_inside_the_spread]
