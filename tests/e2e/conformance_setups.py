@@ -13,9 +13,9 @@ from step_relay import Relay
 # The steps between the dial and `live`: what their requests have in them, and what the status says is missing. None:
 # the connection goes live without that step.
 STEPS = {
-    "deribit": {"heartbeats": ("public/set_heartbeat", "heartbeats"),
-                "cancel-on-disconnect": ("_cancel_on_disconnect", "cancel-on-disconnect"),
+    "deribit": {"cancel-on-disconnect": ("_cancel_on_disconnect", "cancel-on-disconnect"),
                 "subscriptions": (r"user\.orders", "subscriptions"),
+                "heartbeats": ("public/set_heartbeat", "heartbeats"),
                 "open orders": ("private/get_open_orders", "lists of its orders"),
                 "instruments": ("public/get_instruments", None),
                 "positions": ("private/get_positions", None)},
@@ -100,7 +100,8 @@ def gets_out(binaries, venue, step, hangs, restarts, is_cluster=False):
                 rig.start(name)
         else:
             market.tell("POST", "/kill")
-        if missing:
+        # At OKX, a recent answer about the settings serves the next connection.
+        if missing and (restarts or (venue.simulator, step) != ("okx", "settings")):
             wait_for(("the status tells of", missing), lambda: re.search("only cancels and exits.*" + missing,
                                                                         troubles(rig)))
             status, answer = rig.request("POST", "/orders?timeout_ms=500", rig.order_body("risky"))
@@ -116,6 +117,8 @@ def gets_out(binaries, venue, step, hangs, restarts, is_cluster=False):
         wait_for("the exit has traded", lambda: held(market) == 2 * venue.lot)
         stop(rig, "stop", lots=2)
         wait_for_stops(market, TRIGGER)
+        if step == "heartbeats":  # the socket of the mark price needs them too, and a flatten needs that price
+            relay.judge = lambda request: None
         flatten = rig.request("POST", "/flatten?timeout_ms=1000", {"all": True, "reason": "a test"})
         wait_for(("the flatten has closed the position", flatten), lambda: held(market) == 0)
 
@@ -136,8 +139,9 @@ def exits_need_no_first_step(binaries, venue):
 
 @scenario(needs=has_steps)
 def exits_need_no_step(binaries, venue):
-    for step, hangs in itertools.product(STEPS[venue.simulator], (False, True)):
-        gets_out(binaries, venue, step, hangs, restarts=hangs != (len(step) % 2 == 0))
+    """Each step meets one of its faults after a cut, and the other after a restart."""
+    for (number, step), hangs in itertools.product(enumerate(STEPS[venue.simulator]), (False, True)):
+        gets_out(binaries, venue, step, hangs, restarts=hangs == (number % 2 == 0))
 
 
 @scenario(needs=has_steps)
