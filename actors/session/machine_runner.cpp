@@ -147,7 +147,11 @@ void machine_runner::take_closed(venues::lane lane) {
     if (recorder_)
       recorder_->add("lane_missing", tools_.now(), lane);
     machine_->lane_missing(lane);
-    return is_open_ ? arm() : take_dialed();
+    if (!is_open_)
+      return take_dialed();
+    const auto end = lanes_.end_of(lane); // the machine dials again, and does not learn why
+    listener_->on_event(venues::upkeep_failed{end.reason.empty() ? end.detail : end.reason + "; " + end.detail});
+    return arm();
   }
   if (is_closing_ && live_ != 0)
     return;
