@@ -25,7 +25,6 @@ using namespace std::chrono_literals;
 
 const observe::channel own_rules_log{"orders"};
 
-constexpr std::string_view rules_read_note = "rules read";
 constexpr auto lease_tick = 50ms;
 constexpr auto idle_tick = 400ms; // less than the shortest lease
 constexpr auto sweep_every = 1s;  // for connections that were added with old orders
@@ -215,9 +214,6 @@ void own_rules::change(const risk::command::any& what, const session::on_outcome
 }
 
 void own_rules::follow() {
-  // The counter follows only this journal. With this note it also shows a copy of the log that lacks a revocation.
-  if (auto version = std::to_string(inputs_.risk->rules()->version()); version != records_->note(rules_read_note))
-    records_->write_note(std::string{rules_read_note}, std::move(version));
   const auto halts = inputs_.risk->rules()->only_halts();
   if (auto bytes = risk::written(halts); bytes != stored_ && (halts.version() != 0 || !stored_.empty())) {
     store(std::move(bytes));

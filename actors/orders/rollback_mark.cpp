@@ -155,6 +155,8 @@ std::string check_against_counter(ledger_archive& found, store::journal& journal
   const auto generation = generation_in(note, counted);
   if (note.empty() && counted.generation != 0)
     to.write(ledger_archive::note(lost_journal_note, "1"));
+  if (age != journal_age::latest && note != from_backup)
+    to.write(ledger_archive::note(unconfirmed_log_note, "1"));
   std::string news;
   if (age == journal_age::put_back) {
     mark_put_back(to, counted.generation - std::min(*generation, counted.generation) + 1, now_ms);

@@ -25,6 +25,10 @@ struct rollback_gap;
 /// Set when the node notices a copy, until the rules have the halt for it. It has the time of `rolled_back_ms`.
 inline constexpr std::string_view noticed_copy_note = "noticed copy";
 
+/// Set by a start that its counter does not confirm. The cluster's log on the same disk may then be a copy, until the
+/// pools' connections are seen to be live.
+inline constexpr std::string_view unconfirmed_log_note = "unconfirmed log";
+
 /// Whether the journal began empty beside a counter that had followed another journal.
 [[nodiscard]] bool follows_lost_journal(const order_records& records);
 

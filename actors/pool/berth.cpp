@@ -1,6 +1,7 @@
 #include "actors/pool/berth.hpp"
 
 #include "actors/orders/rollback_check.hpp"
+#include "actors/orders/rollback_mark.hpp"
 #include "actors/pool/cancel_quota.hpp"
 #include "actors/session/cancels_committed.hpp"
 #include "actors/session/exits_only.hpp"
@@ -61,6 +62,9 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   tenure_->planned = row.planned;
   tenure_->given_up = row.given_up;
   tenure_->is_state_checked = at_.reported_live.contains(name);
+  if (const auto& notes = at_.inputs.notes;
+      !tenure_->is_state_checked && notes && !notes->note(orders::unconfirmed_log_note).empty())
+    tenure_->unconfirmed = row.planned;
   tenure_->is_swept = row.unswept.instruments.empty();
   tenure_->records->use_level(at_.tables().level());
   for (const auto& [intent, edit] : at_.tables().extension.edits.of(name))

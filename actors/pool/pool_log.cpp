@@ -1,6 +1,7 @@
 #include "actors/pool/pool_log.hpp"
 
 #include "actors/orders/order_records.hpp"
+#include "actors/orders/rollback_mark.hpp"
 #include "runtime/base/idle_work.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/cluster/master/cluster_log.hpp"
@@ -19,6 +20,8 @@ constexpr std::string_view watched_prefix = "queue";
 
 constexpr std::string_view published_note = "pool fills published";
 constexpr std::chrono::seconds published_note_every{1}; // the fills of so long may be repeated after a crash
+constexpr std::string_view position_note = "log read";
+constexpr std::chrono::milliseconds position_note_every{250};
 constexpr std::size_t bytes_read_at_once = 12'000;
 constexpr std::size_t late_fills_at_once = 64; // so that orders and cancels do not wait for a backlog
 
@@ -47,11 +50,38 @@ void pool_log::tick() {
     watch();
   if (std::exchange(has_failed_, false) || at_.out.is_overdue(at_.lease_now()))
     at_.out.send_again();
+  note_position();
   if (!published_)
     return;
   publish_fills(0);
   if (at_.now() >= note_due_)
     note_published();
+}
+
+/// The counter follows only the node's own journal. With this note it also shows a copy of the log.
+void pool_log::note_position() {
+  if (!at_.inputs.notes || at_.now() < position_due_ || !std::exchange(has_unnoted_entry_, false))
+    return;
+  at_.inputs.notes->write_note(std::string{position_note}, consensus::bytes_of(at_.tables().applied));
+  position_due_ = at_.now() + position_note_every;
+}
+
+/// A connection is live in this run's time if its owner reports that, or still runs after an earlier report.
+void pool_log::note_live_connections(const batch& entry, bool is_taken) {
+  auto& live = at_.reported_live;
+  const auto& connections = at_.tables().connections;
+  const auto known = live.size();
+  for (const auto& each : entry.commands)
+    if (const auto* report = std::get_if<command::connection_report>(&each); report != nullptr && report->is_live)
+      live.insert(report->connection);
+  if (is_taken && entry.number != 0 && heard_nodes_.insert(entry.node).second)
+    for (const auto& [name, row] : connections)
+      if (row.node == entry.node && row.said.is_live)
+        live.insert(name);
+  const auto& notes = at_.inputs.notes;
+  if (live.size() != known && notes && !notes->note(orders::unconfirmed_log_note).empty() &&
+      std::ranges::all_of(connections, [&live](const auto& each) { return live.contains(each.first); }))
+    notes->write_note(std::string{orders::unconfirmed_log_note}, {});
 }
 
 /// A node without a note is new to the pools, and owes no earlier fill. A log that was restored may end before the
@@ -190,9 +220,9 @@ bool pool_log::take(std::uint64_t number, batch entry) {
     raise_missed_alarm(at_, std::move(news.events));
   if (!picture.has_caught_up || !is_enrolled())
     return !picture.has_caught_up;
-  for (const auto& each : entry.commands)
-    if (const auto* report = std::get_if<command::connection_report>(&each); report != nullptr && report->is_live)
-      at_.reported_live.insert(report->connection);
+  has_unnoted_entry_ |= !entry.commands.empty();
+  note_live_connections(entry, news.is_taken);
+  note_position();
   applied_(entry, std::move(news));
   return true;
 }

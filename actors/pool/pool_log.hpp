@@ -31,6 +31,8 @@ private:
   [[nodiscard]] bool take_entry(const consensus::value& one);
   [[nodiscard]] bool is_enrolled() const;
   void recall_published();
+  void note_live_connections(const batch& entry, bool is_taken);
+  void note_position();
 
   keeper_context& at_;
   std::function<void(const batch&, pool_news)> applied_;
@@ -43,6 +45,9 @@ private:
   std::optional<std::uint64_t> published_; // the number of a fill; none: this run has not caught up
   std::optional<std::uint64_t> noted_;     // what the node's journal has of that
   base::time_point note_due_{};
+  std::set<std::string> heard_nodes_; // that have written an entry since this run enrolled
+  bool has_unnoted_entry_ = false;
+  base::time_point position_due_{};
 };
 
 } // namespace cafnode::pool

@@ -55,6 +55,7 @@ struct tenure {
   std::atomic<bool> is_swept{false};             // all orders of that block are found
   std::atomic<bool> is_state_checked{false};     // an earlier owner was live in this node's time: no rollback since
   std::atomic<std::uint64_t> given_up{0};        // orders up to this number are from before a rollback of the log
+  std::uint64_t unconfirmed = 0;                 // orders up to this number are from a log that may be a copy
   std::atomic<bool> leaves_orders{false};        // when it stops, for a successor to adopt
   std::atomic<bool> knows_master{true};          // if not, a master may have given the connection to another node
   std::atomic<std::int64_t> exchange_lead_ms{0}; // of the exchange's clock before the steady one

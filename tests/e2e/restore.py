@@ -2,7 +2,9 @@
 """What strategies and operators meet after a state was restored from a backup, or put back from a copy."""
 import http.client
 import os
+import pathlib
 import shutil
+import signal
 import subprocess
 import tempfile
 from unittest import mock
@@ -124,6 +126,72 @@ async def only_the_latest_state_restores(binaries):
         expect(done.returncode == 78 and "inside the state folder" in done.stderr, done.stderr)
 
 
+async def only_the_latest_log_restores(binaries):
+    with (tempfile.TemporaryDirectory() as runtime, mock.patch.dict(os.environ, XDG_RUNTIME_DIR=runtime),
+          trading_nodes(binaries) as nodes):
+        folder = nodes.plan.folder
+
+        def place(name):
+            line = f"order place --id {name} quotes-1 buy 10 {BTC} --price 50000"
+            wait_for("it is placed", lambda: nodes.ask(TOKYO, *line.split())[0] == 0)
+
+        def crash():
+            for name in nodes.names:
+                nodes.processes[name].send_signal(signal.SIGSTOP)  # so that none takes over
+            for name in nodes.names:
+                nodes.kill(name)
+            wait_for("cancel-on-disconnect", lambda: not nodes.book())
+
+        def start():
+            for name in nodes.names:
+                nodes.start(name)
+
+        def stays_lost(name, why):
+            start()
+            says(nodes, TOKYO, f"order show {name}", why)
+            expect(not nodes.book(), "it was placed again")
+        place("a")
+        crash()
+        start()
+        wait_for("a crash of all nodes restores it", nodes.book)
+
+        nodes.wait_until_ready()
+        owner = next(row["node"] for row in nodes.ctl("pool show quotes")["connections"] if row["name"] == "quotes-1")
+        for name in set(nodes.names) - {owner}:
+            nodes.kill(name)
+            shutil.rmtree(next(pathlib.Path(runtime).glob(f"caf-node/counters/{name}-*")))  # as a reboot does
+            nodes.start(name)
+            nodes.wait_until_ready()
+        before = nodes.book()
+        nodes.kill(owner)
+        wait_for("a rebooted node that has seen the owner run restores it", lambda: nodes.book() not in ([], before))
+        nodes.start(owner)
+        nodes.wait_until_ready()
+
+        crash()
+        for name in nodes.names:
+            shutil.copytree(folder / name, folder / f"{name}.copy")
+        nodes.tell_exchange("/faults", type="refuse_upgrade")  # so it has no trace of the cancel
+        start()
+        says(nodes, TOKYO, "order show a", BTC)
+        wait_for("the cancel is acknowledged",
+                 lambda: nodes.call(TOKYO, "DELETE", "/api/v1/orders?id=a&timeout_ms=1000")[0] in (200, 202))
+        crash()
+        node.answer_of(http.client.HTTPConnection(nodes.market.control, timeout=5), "DELETE", "/faults", None)
+        for name in nodes.names:
+            shutil.rmtree(folder / name)
+            (folder / f"{name}.copy").rename(folder / name)
+        stays_lost("a", "is not placed again")
+        says(nodes, TOKYO, "status", "put back from a copy")
+        nodes.wait_until_ready()
+        nodes.ctl("resume --all")
+
+        place("b")
+        crash()
+        shutil.rmtree(f"{runtime}/caf-node")  # all are rebooted, perhaps from snapshots of their disks
+        stays_lost("b", "no counter confirmed")
+
+
 def lose_state(nodes):
     for name in nodes.names:
         nodes.kill(name)
@@ -184,4 +252,5 @@ async def a_restored_cluster_suspends_its_flatten(binaries):
 
 if __name__ == "__main__":
     check_async("restore", [one_node_is_restored_halted, a_cluster_is_restored_halted, only_the_latest_state_restores,
-                            a_restored_node_suspends_its_flatten, a_restored_cluster_suspends_its_flatten])
+                            only_the_latest_log_restores, a_restored_node_suspends_its_flatten,
+                            a_restored_cluster_suspends_its_flatten])

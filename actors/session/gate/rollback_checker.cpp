@@ -83,7 +83,9 @@ bool rollback_checker::is_from_before(const orders::intent& one) const {
 std::string_view rollback_checker::why_outdated(const orders::intent& one) const {
   if (is_from_before(one) && !CAFNODE_MUTANT(old_order_restored))
     return "it is from a backup or a copy of the state, and may have been cancelled since";
-  if (!core_.context.outside.tenure && one.placed_ms <= orders::unconfirmed_ms(core_.context.orders->records()))
+  const auto& tenure = core_.context.outside.tenure;
+  if (tenure ? one.number <= tenure->unconfirmed
+             : one.placed_ms <= orders::unconfirmed_ms(core_.context.orders->records()))
     return "no counter confirmed the state at a start, so this order may have been cancelled since";
   return {};
 }
