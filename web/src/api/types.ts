@@ -384,6 +384,7 @@ export interface ConfigPlan {
   children: PlannedConnection[];
   children_left_out: number;
   tunings?: PlannedTuning[];
+  deletion?: PlannedDeletion;
 }
 
 export interface ConfigPlanCounts {
@@ -1437,6 +1438,11 @@ export interface PlannedConnection {
   orders_known: boolean;
   cancels_orders: boolean;
   why: string[];
+}
+
+export interface PlannedDeletion {
+  rows: number | null;
+  obstacle: string;
 }
 
 export interface PlannedPool {
