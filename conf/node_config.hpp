@@ -358,7 +358,7 @@ struct node_config {
   conf::io_wait io_wait = io_wait::block;
   std::chrono::milliseconds io_spin_for{1'000};
   std::vector<supervisor_rule> supervisors{}; // by name
-  std::uint32_t history_keep_days = 30;
+  std::uint32_t history_keep_days = 0;        // 0: the history keeps all
 };
 
 /// What a node runs on without a file: four connections to a simulator on this machine, credentials from the

@@ -20,8 +20,7 @@ constexpr std::array tuning_keys{
     key{scope::node, "history.keep_days", value_form::integer, 0, 3'660, apply_effect::live, pushed_by::operate, false,
         [](const scopes& o) -> field { return &o.node->history_keep_days; },
         "The history keeps today and so many days before it, in UTC; with 0 it keeps all. A value that would delete "
-        "rows "
-        "at once needs `--force`."},
+        "rows at once needs `--force`."},
     key{scope::connection, "pool.predict", value_form::choice, 0, 0, apply_effect::live, pushed_by::operate, false,
         [](const scopes& o) -> field { return &o.connection->pool.predict; },
         "When a trend of this node nears its limit: `advise` reports it, `act` also moves connections and mastership "

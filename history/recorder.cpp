@@ -200,7 +200,7 @@ store_result<stored> recorder::write(const batch& rows) {
       return base::failure{store_fault{control::store_errc::full,
                                        fmt::format("the disk of {} has less than {} MiB free, which are left to orders",
                                                    inputs_.folder, disk_reserve_bytes >> 20U),
-                                       "make room, or lower history.keep_days"}};
+                                       "make room; with history.keep_days, the file reuses the room of old rows"}};
   }
   auto done = store_->write(rows);
   if (!done)

@@ -42,6 +42,14 @@ def has_event(nodes, kind, part, name=TOKYO):
     return any(each["kind"] == kind and part in json.dumps(each) for each in events)
 
 
+async def no_row_expires_by_default(binaries):
+    with trading_nodes(binaries, is_alone=True) as nodes:
+        await make_old_fill(nodes, 4000)
+        plan = nodes.ctl("config set history.keep_days=3660 --plan")
+        expect(plan["deletion"]["rows"] == 1, f"the row was at stake without the key too: {plan}")
+        expect("keep_days: 0" in nodes.ask(TOKYO, "config", "show")[1], "the default is not 0")
+
+
 async def no_way_to_a_shorter_retention_deletes_unforced(binaries):
     with trading_nodes(binaries, is_alone=True, **keeping(3)) as nodes:
         nodes.ctl("config set history.keep_days=")
@@ -129,7 +137,8 @@ async def the_history_leaves_a_filling_disk_to_orders(binaries):
 
 
 if __name__ == "__main__":
-    parts = [no_way_to_a_shorter_retention_deletes_unforced, a_rollout_that_deletes_needs_force,
+    parts = [no_row_expires_by_default,
+                                 no_way_to_a_shorter_retention_deletes_unforced, a_rollout_that_deletes_needs_force,
              clocks_that_are_a_day_ahead_turn_no_day]
     if "HAS_OWN_MOUNTS" in os.environ:
         parts.append(the_history_leaves_a_filling_disk_to_orders)
