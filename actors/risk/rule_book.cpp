@@ -651,12 +651,17 @@ rule_result rule_book::editor::take(const command::loss_reached& what) {
   halt_rule halt{halt_mode::reduce_only, false, text, what.at_ms};
   if (const auto known = book_.halts_.find(what.scope); known != book_.halts_.end())
     halt = stricter_of(known->second, halt);
-  auto result = limit->flatten_slippage ? start_flatten({what.scope, *limit->flatten_slippage, text, what.at_ms},
-                                                        what.admits_exits ? halt_mode::reduce_only : halt_mode::halted)
-                                        : take(command::halt{what.scope, halt});
+  // The limit's own flatten would be suspended, so it must not replace one that a person has given.
+  const auto running = book_.flattens_.find(what.scope);
+  const bool is_confirmed = book_.unconfirmed_past() != nullptr && running != book_.flattens_.end() &&
+                            !running->second.is_over && !running->second.is_suspended;
+  const auto slippage = is_confirmed ? std::nullopt : limit->flatten_slippage;
+  auto result = slippage ? start_flatten({what.scope, *slippage, text, what.at_ms},
+                                         what.admits_exits ? halt_mode::reduce_only : halt_mode::halted)
+                         : take(command::halt{what.scope, halt});
   if (!result.refusal.empty())
     return result;
-  if (limit->flatten_slippage && !make_automatic(book_.flattens_.at(what.scope)))
+  if (slippage && !make_automatic(book_.flattens_.at(what.scope)))
     result.news.pop_back(); // no flatten has started
   found->second.is_loss_reached = true;
   result.news.insert(result.news.begin(), {happened::loss_limit_reached, what.scope, text});

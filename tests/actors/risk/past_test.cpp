@@ -67,4 +67,13 @@ TEST_CASE_FIXTURE(past_rig, "no automatic target begins until the state is confi
   CHECK(rules.standing_targets().size() == 1);
 }
 
+TEST_CASE_FIXTURE(past_rig, "a loss limit leaves a flatten that a person has given since the restore") {
+  const loss_limit limit{dec("5"), "USD", dec("1")};
+  accept(rules, command::set_limits{.scope = "pool:q", .loss = limit});
+  accept(rules, halt_for_past("restored", 7, 1));
+  accept(rules, command::flatten{"pool:q", dec("1")});
+  accept(rules, command::loss_reached{"pool:q", limit, dec("6")});
+  CHECK(rules.standing_targets().size() == 1);
+}
+
 } // namespace cafnode::risk
