@@ -87,17 +87,19 @@ void alert_monitor::look_at_margins(const guard_inputs& inputs, const risk::hold
 }
 
 void alert_monitor::look(const guard_inputs& inputs, const risk::holdings& held, base::moment now) {
-  if (now.steady < due_ || !inputs.tell)
+  if (now.steady < due_)
     return;
   due_ = now.steady + look_every;
-  look_at_margins(inputs, held, now.steady);
+  if (inputs.tell) // a margin costs a request, so it is read only if somebody can hear of it
+    look_at_margins(inputs, held, now.steady);
   auto conditions = margins_;
   add_lost_connections(conditions, *inputs.board);
   add_past_alerts(conditions, inputs, held);
   if (inputs.nodes && inputs.master)
     add_lost_nodes(conditions, inputs);
   add_wrong_clock(conditions, inputs, now);
-  tell_alerts(states_.next(std::move(conditions), now.steady), now, inputs.tell);
+  if (const auto step = states_.next(std::move(conditions), now.steady); inputs.tell)
+    tell_alerts(step, now, inputs.tell);
   for (const auto kind : {risk::happened::margin_low, risk::happened::clock_wrong})
     inputs.strategies->board()->publish_alerts(kind, states_.texts_of(kind));
 }
