@@ -1,5 +1,6 @@
 #include "actors/orders/rollback_mark.hpp"
 
+#include "actors/orders/checked_time.hpp"
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/rollback.hpp"
 #include "actors/orders/rollback_check.hpp"
@@ -142,6 +143,11 @@ void mark_restored(ledger_archive& archive, std::int64_t taken_ms) {
   archive.fills().recall_last(archive.fills().last() + numbers_after_rollback);
   archive.notes().insert_or_assign(std::string{rollback_note}, std::to_string(last_placed_ms(archive, taken_ms)));
   archive.notes().insert_or_assign(std::string{counter_note}, std::string{from_backup});
+}
+
+void limit_rollback_mark(order_records& records, std::int64_t exchange_ms) {
+  if (rolled_back_ms(records) > exchange_ms + clock_error_max.count())
+    records.write_note(std::string{rollback_note}, std::to_string(exchange_ms));
 }
 
 /// The counter's note is written last, and the counter follows only from that record on. So a start that is cut short

@@ -25,8 +25,8 @@ struct rollback_gap;
 /// Set when the node notices a copy, until the rules have the halt for it. It has the time of `rolled_back_ms`.
 inline constexpr std::string_view noticed_copy_note = "noticed copy";
 
-/// Set by a start that its counter does not confirm. The cluster's log on the same disk may then be a copy, until the
-/// pools' connections are seen to be live.
+/// Set by a start that its counter does not confirm. The rules, or the cluster's log on the same disk, may then be a
+/// copy, until the connections are seen to be live.
 inline constexpr std::string_view unconfirmed_log_note = "unconfirmed log";
 
 /// Whether the journal began empty beside a counter that had followed another journal.
@@ -37,6 +37,9 @@ void mark_rollback(order_records& records);
 
 /// Likewise for the journal of a backup of that time, which also leaves out the numbers that may have been used since.
 void mark_restored(ledger_archive& archive, std::int64_t taken_ms);
+
+/// A host's clock that was far ahead at a backup or a start must not make the next orders pass for old ones.
+void limit_rollback_mark(order_records& records, std::int64_t exchange_ms);
 
 /// Compares a journal that was just read into `found` with the counter that is kept outside its folder, and writes down
 /// what follows. The counter follows the journal from then on; null: there is none. Gives a sentence for the operator;

@@ -100,6 +100,18 @@ SCENARIO("a state that is one record behind its counter is a copy, and the next 
   CHECK_FALSE(take_rollback_news(*host.records, "alpha"));
 }
 
+SCENARIO("a copy that is noticed under a clock that is days ahead does not outdate later orders") {
+  counted_host host;
+  host.run();
+  host.state.pop_back();
+  host.run();
+  const auto noticed_ms = rolled_back_ms(*host.records);
+  limit_rollback_mark(*host.records, noticed_ms - 1'000);
+  CHECK(rolled_back_ms(*host.records) == noticed_ms);
+  limit_rollback_mark(*host.records, noticed_ms - 100'000);
+  CHECK(rolled_back_ms(*host.records) == noticed_ms - 100'000);
+}
+
 SCENARIO("a second copy is known although it is longer than the state that the first one began") {
   counted_host host;
   host.run();
