@@ -292,7 +292,7 @@ void holdings_reader::read_pools(copy& into, risk::which_orders which) const {
       const auto* first = tables.home_of(name);
       made.is_here = first != nullptr && first->node == inputs_.node;
       made.is_retired = row.spec.count == 0;
-      made.is_read = made.is_retired;
+      made.is_read = made.is_live = made.is_retired;
       made.is_witnessed = true;
       auto& unswept_keys = made.unswept_keys.emplace();
       for (const auto& [connection, each] : tables.connections_like(name))
@@ -303,6 +303,7 @@ void holdings_reader::read_pools(copy& into, risk::which_orders which) const {
             add_unlogged_fills(made, *own, ledger->book());
           // The log has no comparisons. A connection makes one as soon as it is live.
           made.is_read = made.is_read || each.said.is_live || !ledger->book().sums().all().empty();
+          made.is_live = made.is_live || each.said.is_live;
           if (const auto* owner = pool::row_of(tables.nodes, each.node);
               owner != nullptr && !each.said.block.instruments.empty())
             made.entry_read = std::min(made.entry_read, owner->seen);
@@ -337,6 +338,7 @@ void holdings_reader::read_own(copy& into, risk::which_orders which) const {
     auto& made = add_pool(each->name(), each->exchange() + "/" + wanted->entry->account);
     const auto ledger = each->orders();
     made.is_complete = ledger != nullptr;
+    made.is_live = each->is_live();
     if (ledger)
       risk::add_orders(made, ledger->book(), which);
   }

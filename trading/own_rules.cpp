@@ -83,6 +83,16 @@ risk::cancel_counts cancel_forbidden_orders(const own_rules_inputs& inputs) {
   return counts;
 }
 
+/// A connection goes live only after its search at the exchange.
+void confirm_if_searched(orders::order_records& records, const session::board& board) {
+  if (records.note(orders::unconfirmed_log_note).empty())
+    return;
+  const auto connections = board.all();
+  if (!connections.empty() &&
+      std::ranges::all_of(connections, [](const auto& connection) { return connection->counters.lives != 0; }))
+    records.write_note(std::string{orders::unconfirmed_log_note}, {});
+}
+
 } // namespace
 
 own_rules::own_rules(own_rules_inputs inputs)
@@ -105,6 +115,10 @@ own_rules::own_rules(own_rules_inputs inputs)
     halt->rule.is_local = inputs_.is_clustered;
     rules_.apply(*halt, inputs_.node);
   }
+  if (!inputs_.is_clustered && stored_.empty() && orders::follows_lost_journal(*records_))
+    rules_.apply(risk::halt_for_past("this node has lost its earlier state, with its limits and halts", 1,
+                                     base::to_unix_ms(inputs_.clock->now().wall)),
+                 inputs_.node);
   if (!inputs_.is_clustered && rules_.version() != 0) {
     rules_.restart();
     store(risk::written(rules_));
@@ -277,6 +291,8 @@ base::duration own_rules::tick() {
   if (now >= sweep_due_) {
     sweep_due_ = now + sweep_every;
     cancel_forbidden();
+    if (!inputs_.is_clustered)
+      confirm_if_searched(*records_, *inputs_.board);
     if (profits_)
       profits_->store_overdue();
   }

@@ -121,6 +121,10 @@ closing_limit limit_closing(closing_order& order, const holdings& held, const po
   if (auto plain = order.is_reduce_only ? closing_limit{} : limit_plain(order, held, pool, context);
       !plain.why_not.empty())
     return plain;
+  // A stop may have closed the position unheard, and what the account holds now may be a person's.
+  if (!pool.is_live && order.is_reduce_only &&
+      context.stated_size != account_size(held, pool.account, instrument) + outside_of(held, pool, instrument, context))
+    return {"its connection is not live, and the exchange has not confirmed the position", true, true};
   // Alone on its side, the scope needs to wait for nothing: the exchange holds the order to what is left of it.
   const bool is_alone = order.is_reduce_only && others.of_traders.is_zero() && others.outside.is_zero();
   const auto mark = is_alone ? std::nullopt : std::optional{context.mark};

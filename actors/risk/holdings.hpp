@@ -73,6 +73,7 @@ struct pool_holdings {
   std::optional<std::set<std::string, std::less<>>> unswept_keys{};
   /// While the node is out of touch with the log: what the fills of its own connections add to `sizes`, by instrument.
   rule_book::by_name<base::numeric> unlogged{};
+  bool is_live = true; // false: none of its connections is, so `sizes` may lack fills
 
   /// Whether all orders and fills of this key are here; of the whole pool, if `key` is empty.
   [[nodiscard]] bool is_complete_for(std::string_view key) const {

@@ -72,7 +72,7 @@ void exchange_client::ask_for_reconciliation() {
     return on_reconciled({});
   if (!gate_)
     return;
-  process::tell(*this, gate_, begin_reconcile{});
+  process::tell(*this, gate_, begin_reconcile{.lacks_setup = !is_set_up_});
   if (sends_exits_ || !unfit_.empty())
     allow_exits();
   else

@@ -58,7 +58,9 @@ struct gate_up {
 };
 
 /// Find out what became of the orders. Client to gate, at each connect and for each new gate.
-struct begin_reconcile {};
+struct begin_reconcile {
+  bool lacks_setup = false; // the client goes on without it, and asks again when it is done
+};
 
 /// A question waits for the account's budget: the reconciliation gets on, if slowly. Gate to client.
 struct reconcile_waits {};

@@ -165,7 +165,11 @@ caf::behavior order_gate::behave() {
         parts_->core.attend();
       },
       [this](limits_changed) { parts_->core.policy.use(context_->config.gate); },
-      [this](begin_reconcile) { on_begin_reconcile(); },
+      [this](begin_reconcile begun) {
+        parts_->core.lacks_setup = begun.lacks_setup;
+        parts_->core.queries_rest_until = {};
+        on_begin_reconcile();
+      },
       [this](exits_allowed) { on_exits_allowed(); },
       [this](stream_began mark) { process::tell(*this, context_->client, mark); },
       [this](orders_allowed now) { on_allowed(now); },

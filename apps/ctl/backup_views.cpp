@@ -119,7 +119,7 @@ boost::json::array next_steps(const restore_target& target) {
   steps.emplace_back("Repeat what was changed after the backup: revoked keys, limits, halts and cancels.");
   steps.emplace_back(
       "Check `cafctl order ls` and `cafctl position ls`. Lost orders are not placed again: use new IDs.");
-  steps.emplace_back("A flatten of the backup is suspended: `cafctl status` says how to confirm or withdraw it.");
+  steps.emplace_back("If the backup has a flatten, it is suspended: `cafctl status` says how to confirm it.");
   if (target.is_halted)
     steps.emplace_back("Trading is halted until you run `cafctl resume --all`.");
   return steps;

@@ -5,7 +5,7 @@ import json
 import re
 from decimal import Decimal
 
-from conformance_rig import FAR, prepared, reason_of, scenario
+from conformance_rig import FAR, Rig, prepared, reason_of, scenario
 from conformance_stops import START, TRIGGER, move, stop, wait_for_stops
 from real_processes import expect, wait_for
 from step_relay import Relay
@@ -49,8 +49,8 @@ def refusal(venue, frame, code):
     request = json.loads(frame)
     return json.dumps({
         "deribit": {"jsonrpc": "2.0", "id": request.get("id"), "error": {"code": code, "message": "no"}},
-        "bybit": {"op": request.get("op"), "success": False, "ret_msg": "no"} if "reqId" not in request else
-                 {"op": request["op"], "reqId": request["reqId"], "retCode": code, "retMsg": "no"},
+        "bybit": ({"op": request.get("op"), "success": False, "ret_msg": "no"} if "reqId" not in request else
+                  {"op": request["op"], "reqId": request["reqId"], "retCode": code, "retMsg": "no"}),
         "okx": {"id": request.get("id"), "code": str(code), "msg": "no",
                 **({"event": "error"} if request.get("op") == "subscribe" else {"op": request.get("op"), "data": []})},
         "binance": {"id": request.get("id"), "status": 400, "error": {"code": code, "msg": "no"}},
@@ -102,8 +102,8 @@ def gets_out(binaries, venue, step, hangs, restarts, is_cluster=False):
             market.tell("POST", "/kill")
         # At OKX, a recent answer about the settings serves the next connection.
         if missing and (restarts or (venue.simulator, step) != ("okx", "settings")):
-            wait_for(("the status tells of", missing), lambda: re.search("only cancels and exits.*" + missing,
-                                                                        troubles(rig)))
+            wait_for(("the status tells of", missing),
+                     lambda: re.search("only cancels and exits.*" + missing, troubles(rig)))
             status, answer = rig.request("POST", "/orders?timeout_ms=500", rig.order_body("risky"))
             expect(status >= 400 and reason_of(answer) in ("not_live", "not_master"), f"an order got {answer}")
 
@@ -130,6 +130,29 @@ def gets_out(binaries, venue, step, hangs, restarts, is_cluster=False):
 
 def has_steps(venue):
     return venue.has_positions and venue.is_complete
+
+
+@scenario(needs=has_steps)
+def a_flatten_without_the_lists_needs_the_counted_position(binaries, venue):
+    with relayed(binaries, venue) as (rig, market, relay):
+        stop(rig, "stop", lots=3)
+        wait_for_stops(market, TRIGGER)
+        rig.kill(rig.by)
+        move(rig, TRIGGER - 100)
+        wait_for("the stop has closed the position", lambda: held(market) == 0)
+        with Rig(binaries, venue, market, False) as person:
+            person.exchange["connections"] = [{"name": "person"}]
+            person.start_all()
+            person.place("hand", None, connection="person")
+            person.wait_for_order("hand", "filled", 1)
+        break_step(relay, venue, STEPS[venue.simulator]["open orders"][0], hangs=False)
+        rig.start(rig.by)
+        wait_for("it sends exits", lambda: "only cancels and exits" in troubles(rig))
+        flatten = rig.request("POST", "/flatten?timeout_ms=3000", {"all": True, "reason": "a test"})
+        expect("has not confirmed the position" in json.dumps(flatten), f"the flatten does not wait: {flatten}")
+        relay.judge = lambda request: None
+        rig.wait_until_ready()
+        expect(held(market) == venue.lot, "the flatten has sold a person's holding")
 
 
 @scenario(needs=has_steps)

@@ -115,6 +115,19 @@ def a_halt_and_an_id_outlive_a_restart(binaries, market):
         expect((user.folder / "other/caf-node/desk/orders").is_dir(), "XDG_STATE_HOME is ignored")
 
 
+def a_node_that_has_lost_its_state_starts_halted(binaries, market):
+    with User(binaries, market) as user:
+        user.start()
+        user.do(BID)
+        user.stop()
+        shutil.rmtree(user.state)
+        user.start()
+        expect("lost its earlier state" in json.dumps(user.status()["halts"]), "it trades without its limits")
+        user.do("resume --all")
+        user.start()
+        expect(not user.status()["halts"], "the halt has come back")
+
+
 def a_push_that_cannot_be_stored_is_refused(binaries, market):
     with User(binaries, market) as user:
         (user.state / "config.db").mkdir(parents=True)
@@ -203,4 +216,5 @@ if __name__ == "__main__":
     check("state_folder", [a_halt_and_an_id_outlive_a_restart, a_node_without_a_home_does_not_start,
                            a_push_that_cannot_be_stored_is_refused, a_copy_of_the_disk_is_noticed_and_its_alarm_stays,
                            a_state_has_one_counter_wherever_it_was_left, no_counter_is_taken_from_a_folder_of_others,
-                           counters_of_states_that_are_gone_do_not_pile_up])
+                           counters_of_states_that_are_gone_do_not_pile_up,
+                           a_node_that_has_lost_its_state_starts_halted])

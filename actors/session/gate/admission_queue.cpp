@@ -2,6 +2,8 @@
 
 #include "actors/orders/checked_time.hpp"
 #include "actors/orders/order_names.hpp"
+#include "actors/orders/rollback_check.hpp"
+#include "actors/orders/rollback_mark.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/gate/early_news.hpp"
 #include "actors/session/gate/outcomes.hpp"
@@ -45,6 +47,16 @@ base::duration budget_patience(const gate_core& core) {
 
 bool is_open_for(const gate_core& core, bool reduces) {
   return reduces ? core.takes_exits() : core.is_live;
+}
+
+/// The flatten may be of a copy of the state, which only the search at the exchange can show now.
+bool awaits_first_search(const gate_core& core, const place_order& wanted) {
+  if (wanted.purpose != orders::purpose::flatten || core.context.was_live || core.tends_exits())
+    return false;
+  const auto& tenure = core.context.outside.tenure;
+  const bool is_unconfirmed =
+      tenure ? tenure->unconfirmed != 0 : !core.context.orders->records().note(orders::unconfirmed_log_note).empty();
+  return is_unconfirmed && core.context.outside.record->view().cause != orders::marker_wait_cause;
 }
 
 /// Whether an exit may wait for the connection. Without a socket its user is better told at once.
@@ -181,6 +193,10 @@ void admission_queue::ask(place_order&& wanted, caf::response_promise promise) {
         refusal_of(refusal_reason::id_taken, "the id " + wanted.id +
                                                  " is the exchange's id of an open order, so a cancel "
                                                  "could mean either: nothing was sent; take another id"));
+  if (awaits_first_search(core_, wanted))
+    return promise.deliver(refusal_of(refusal_reason::not_live,
+                                      "no counter confirmed the state, and the exchange's lists of orders and fills "
+                                      "have not been read: nothing was sent"));
   // A pool holds an order for as long as its user waits.
   auto wrong = why_not_taken(core_.context.outside.tenure ? 0 : wanted.asked_ms, std::nullopt);
   wrong = wrong ? wrong : check_request(core_.context, wanted, asked);

@@ -234,7 +234,7 @@ void cancel_queue::serve() {
     }
     queue_.erase(queue_.begin() + static_cast<std::ptrdiff_t>(place));
     queued_.erase(intent);
-    if (is_due && core_.is_live && one->latest().is_known())
+    if (is_due && core_.tends_exits() && one->latest().is_known())
       send(core_.care.begin_cancel(intent, one->latest()), true);
     else if (is_due)
       send_unconfirmed(*one);
@@ -260,7 +260,8 @@ bool cancel_queue::is_unconfirmed(std::uint64_t intent) const {
   if (one == nullptr || one->is_wanted || !can_cancel(core_))
     return false;
   const auto& which = one->latest();
-  return which.standing == orders::standing::in_doubt || (which.standing == orders::standing::open && !core_.is_live);
+  return which.standing == orders::standing::in_doubt ||
+         (which.standing == orders::standing::open && !core_.tends_exits());
 }
 
 void cancel_queue::repeat_unconfirmed() {

@@ -64,6 +64,14 @@ public:
   /// Whether it also knows what became of its orders, so that it can look after them.
   [[nodiscard]] bool tends_exits() const noexcept { return is_live || (takes_exits() && is_reconciled); }
 
+  /// A list that fails beside the set-up means an outage. Lists are dear, and the recovery needs the address's budget.
+  void note_failed_query() {
+    if (lacks_setup)
+      queries_rest_until = now().steady + outage_rest;
+  }
+
+  static constexpr std::chrono::seconds outage_rest{10};
+
   process::process_base& self;
   session_context& context;
   gate_policy policy;
@@ -75,6 +83,8 @@ public:
   bool can_cancel = false;                        // it is logged in, reconciled or not
   bool are_exits_allowed = false;                 // before it is live
   bool is_reconciled = true;                      // the client knows that all was found out, or has not asked yet
+  bool lacks_setup = false;                       // see begin_reconcile
+  base::time_point queries_rest_until{};
   /// Has the gate act on all that has changed. For timers; a call from within such a round does nothing.
   const std::function<void()> attend;
 

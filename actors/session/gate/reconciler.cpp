@@ -258,6 +258,8 @@ void reconciler::ask_questions() {
   const auto credits = core_.context.config.query_credits;
   while (auto task = core_.care.next(orders::lane::questions, core_.book(), core_.now())) {
     const auto at = core_.now().steady;
+    if (at < core_.queries_rest_until)
+      return core_.care.put_back(*task, core_.queries_rest_until);
     if (core_.policy.admit_query(credits, at) != gate_verdict::pass) {
       core_.care.put_back(*task, at + core_.policy.query_wait(credits, at));
       if (!core_.is_reconciled)
@@ -347,10 +349,12 @@ void reconciler::answered(const orders::errand& asked, const order_news& news) {
     worth = orders::worth_of(*fills);
   } else if (const auto* failed = std::get_if<venues::request_failed>(&news.what)) {
     if (!tells_that_none_is_there(asked.what.ask, *failed, core_.context.outside.instruments.get())) {
-      if (!orders::is_final_refusal(failed->disposition))
+      if (!orders::is_final_refusal(failed->disposition)) {
+        core_.note_failed_query();
         core_.care.failed(asked, core_.book(), core_.now());
-      else if (core_.care.refused(asked, core_.book(), core_.now()))
+      } else if (core_.care.refused(asked, core_.book(), core_.now())) {
         writer_.tell_refused_query(asked.what.label, *failed);
+      }
       if (asked.what.ask.kind == orders::question_kind::open_orders)
         core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
                              failed->text + (core_.is_reconciled

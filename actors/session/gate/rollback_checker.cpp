@@ -95,6 +95,8 @@ void rollback_checker::begin() {
   const auto& tenure = core_.context.outside.tenure;
   for (auto& [token, each] : std::exchange(asked_, {}))
     failed(std::move(each), nullptr);
+  if (!tenure)
+    orders::limit_rollback_mark(core_.context.orders->records(), core_.context.exchange.ms(core_.now()));
   if (!tenure && orders::take_rollback_news(core_.context.orders->records(), core_.context.orders->name()))
     core_.context.notify(fact::order_alarm{{}, {}}, core_.now(),
                          "the state was put back from a copy: it is behind its counter. Orders that rest are adopted "
@@ -156,7 +158,7 @@ void rollback_checker::await_lists() {
     stage_ = stage::by_time;
     lacks_proof_ = !CAFNODE_MUTANT(search_not_repeated);
     const std::string_view why = lists == state::timed_out  ? "the exchange lists none"
-                                 : lists == state::unmarked ? "none may be sent"
+                                 : lists == state::unmarked ? "none may be sent, as under a halt"
                                                             : "no instrument is known for one";
     core_.context.notify(fact::upkeep_failed{{}}, core_.now(),
                          fmt::format("no marker proves that the exchange's lists are up to date: {}. Orders and fills "
@@ -221,9 +223,10 @@ void rollback_checker::ask_questions() {
     const auto at = core_.now().steady;
     if (is_in_background() && !core_.context.spending.can_spare(credits, at)) // orders in doubt go first
       paused_until_ = std::max(paused_until_, at + retry_after);
-    if (at < paused_until_ || core_.policy.admit_query(credits, at) != gate_verdict::pass) {
-      const auto wait = at < paused_until_ ? std::min<base::duration>(paused_until_ - at, retry_after)
-                                           : core_.policy.query_wait(credits, at);
+    const auto due = std::max(paused_until_, core_.queries_rest_until);
+    if (at < due || core_.policy.admit_query(credits, at) != gate_verdict::pass) {
+      const auto wait =
+          at < due ? std::min<base::duration>(due - at, retry_after) : core_.policy.query_wait(credits, at);
       if (!is_in_background())
         process::tell(core_.self, core_.context.client, reconcile_waits{});
       timer_ = core_.self.after(std::max<base::duration>(wait, std::chrono::milliseconds{1}), core_.attend);
@@ -322,6 +325,8 @@ void rollback_checker::failed(query asked, const venues::request_failed* why) {
   const bool is_of_account = asked.is_of_account;
   const auto at = core_.now().steady;
   const bool may_pass = why == nullptr || !orders::is_final_refusal(why->disposition);
+  if (may_pass && why != nullptr)
+    core_.note_failed_query();
   if (may_pass && core_.rollback->retry(std::move(asked))) {
     paused_until_ = at + retry_after;
     return;

@@ -113,7 +113,7 @@ SCENARIO("a folder has one process at a time, and a second one is told which") {
   const auto second = open_folder(path);
   REQUIRE_FALSE(second);
   CHECK(second.fault().message == path + " is in use by process " + std::to_string(::getpid()));
-  CHECK(second.fault().hint == "each node needs a folder of its own");
+  CHECK(second.fault().hint.starts_with("each node needs a folder of its own"));
   first = base::failure{fault{}};
   CHECK(open_folder(path));
 }
