@@ -3,7 +3,6 @@
 #include "actors/orders/checked_time.hpp"
 #include "actors/orders/order_names.hpp"
 #include "actors/orders/rollback_check.hpp"
-#include "actors/orders/rollback_mark.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/gate/early_news.hpp"
 #include "actors/session/gate/outcomes.hpp"
@@ -51,12 +50,8 @@ bool is_open_for(const gate_core& core, bool reduces) {
 
 /// The flatten may be of a copy of the state, which only the search at the exchange can show now.
 bool awaits_first_search(const gate_core& core, const place_order& wanted) {
-  if (wanted.purpose != orders::purpose::flatten || core.context.was_live || core.tends_exits())
-    return false;
-  const auto& tenure = core.context.outside.tenure;
-  const bool is_unconfirmed =
-      tenure ? tenure->unconfirmed != 0 : !core.context.orders->records().note(orders::unconfirmed_log_note).empty();
-  return is_unconfirmed && core.context.outside.record->view().cause != orders::marker_wait_cause;
+  return wanted.purpose == orders::purpose::flatten && !core.tends_exits() && core.is_state_unconfirmed() &&
+         core.context.outside.record->view().cause != orders::marker_wait_cause;
 }
 
 /// Whether an exit may wait for the connection. Without a socket its user is better told at once.

@@ -1,5 +1,6 @@
 #include "actors/session/gate/gate_core.hpp"
 
+#include "actors/orders/rollback_mark.hpp"
 #include "actors/session/gate/early_news.hpp"
 #include "runtime/base/deferred_work.hpp"
 #include "runtime/base/points.hpp"
@@ -88,6 +89,12 @@ void gate_core::raise_as_owner(fact::order_alarm alarm, std::string cause) const
 }
 
 /// Cancel-on-disconnect ends only the orders that this socket placed: not those that were adopted, or found unplanned.
+bool gate_core::is_state_unconfirmed() const {
+  const auto& tenure = context.outside.tenure;
+  return !context.was_live &&
+         (tenure ? tenure->unconfirmed != 0 : !context.orders->records().note(orders::unconfirmed_log_note).empty());
+}
+
 bool gate_core::may_outlive_crash(const orders::attempt& order) const {
   return !context.config.cancel_on_disconnect || !context.config.traits.end_with_connection || order.planned_ms == 0 ||
          order.report.trigger || inherited_.contains(order.report.label);

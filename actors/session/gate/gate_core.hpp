@@ -58,6 +58,9 @@ public:
   /// Whether the exchange may keep this order if the node crashes.
   [[nodiscard]] bool may_outlive_crash(const orders::attempt& order) const;
 
+  /// Whether no counter has confirmed the state at this start, and the connection has not been live since.
+  [[nodiscard]] bool is_state_unconfirmed() const;
+
   /// Whether the connection takes reduce-only orders: see exits_only.hpp.
   [[nodiscard]] bool takes_exits() const noexcept { return is_live || (can_cancel && are_exits_allowed); }
 

@@ -19,6 +19,7 @@ constexpr std::size_t under_way_max = 4;
 constexpr std::chrono::milliseconds retry_after{500};
 constexpr std::int64_t block_slack_ms = 10'000;       // the exchange's clock may step
 constexpr std::chrono::seconds marker_tried_every{1}; // nothing tells the gate of a halt's end
+constexpr std::chrono::minutes unconfirmed_tried_for{1};
 constexpr std::chrono::seconds repeat_pause_min{4};
 constexpr std::chrono::minutes repeat_pause_max{10};
 constexpr std::chrono::minutes repeated_for{60}; // and for as long as a halt lasts
@@ -327,8 +328,13 @@ void rollback_checker::failed(query asked, const venues::request_failed* why) {
   const bool may_pass = why == nullptr || !orders::is_final_refusal(why->disposition);
   if (may_pass && why != nullptr)
     core_.note_failed_query();
+  // Only this search can show a copy now, so a short outage must not end it.
+  const bool must_persist =
+      core_.is_state_unconfirmed() && !core_.rollback->gap() && at - begun_ < unconfirmed_tried_for;
+  const auto pause = must_persist ? std::max<base::duration>(retry_after, (at - begun_) / 2) : retry_after;
+  asked.tries = must_persist ? 0 : asked.tries;
   if (may_pass && core_.rollback->retry(std::move(asked))) {
-    paused_until_ = at + retry_after;
+    paused_until_ = at + pause;
     return;
   }
   if (!may_pass && !is_of_account && core_.rollback->read_singly(instrument))
