@@ -2,6 +2,7 @@
 
 #include "actors/old_formats/codec.hpp"
 #include "actors/orders/order_view.hpp"
+#include "actors/orders/rollback_mark.hpp"
 #include "actors/risk/closing_rules.hpp"
 #include "actors/session/asked_again.hpp"
 #include "actors/session/cancel_while_down.hpp"
@@ -58,6 +59,19 @@ std::optional<order_outcome> beyond_older_nodes(const keeper_context& at, const 
   return answer_of(request_end::answered, session::refusal_reason::bad_amount,
                    "the position in " + terms.instrument + " could reach " + more.to_string() + ", and " +
                        at.why_not(orders::features::wide_numbers) + "; nothing was sent");
+}
+
+/// The flatten may be of a copy of the log, and any connection's search at the exchange may be the one that shows it.
+bool awaits_searches(const keeper_context& at, const std::string& pool, const order_wish& wish) {
+  const auto* order = std::get_if<session::place_order>(&wish);
+  if (order == nullptr || order->purpose != orders::purpose::flatten || !at.inputs.notes ||
+      at.inputs.notes->note(orders::unconfirmed_log_note).empty())
+    return false;
+  return std::ranges::any_of(at.tables().connections_like(pool), [&](const auto& connection) {
+    const auto& row = connection.second;
+    return row.pool == pool && row.number <= at.tables().spec_of(row).count &&
+           !at.reported_live.contains(connection.first);
+  });
 }
 
 /// Whether a lost home's order with this ID is known, with its terms.
@@ -125,6 +139,8 @@ std::optional<order_outcome> order_desk::why_not_now(const routed_wish& wanted, 
     return not_now(refusal_reason::not_master, at_.inputs.node + " does not reach the master");
   if (at_.stamp_ms() - wanted.stamp_ms > node_lease.count())
     return not_now(refusal_reason::expired, "the request took too long to get to " + at_.inputs.node);
+  if (awaits_searches(at_, here->pool().name, wanted.wish))
+    return not_now(refusal_reason::not_live, "no counter confirmed the log, and not all connections have been live");
   // An edit waits in the gate, so that a lost order is placed again with the new terms.
   const bool is_edit = std::holds_alternative<session::edit_order>(wanted.wish);
   const bool may_wait = is_edit && here->pool().rules.when_unavailable != conf::pool_wait::refuse;
