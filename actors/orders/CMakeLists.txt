@@ -6,7 +6,7 @@ cafnode_module(orders
     order_filter.hpp order_names.hpp order_records.hpp position_check.hpp reading.hpp written.hpp
     answer_worth.hpp closed_order_scans.hpp leg_book.hpp legs.hpp own_label.hpp refused_questions.hpp restore_rules.hpp
     stop_rules.hpp exposure_book.hpp order_stream.hpp order_view.hpp rollback.hpp rollback_check.hpp rollback_mark.hpp
-    loss_windows.hpp early_stream.hpp marker.hpp features.hpp ../old_formats/codec.hpp ../old_formats/orders.hpp
+    loss_windows.hpp early_stream.hpp marker.hpp
     position_table.hpp trading_thread.hpp ledger_pools.hpp fill_sums.hpp ended_stops.hpp label_index.hpp
     spared_ids.hpp checked_time.hpp transfers.hpp assumed_rules.hpp
   SOURCES
@@ -19,6 +19,6 @@ cafnode_module(orders
   POINTS
     ledger_written.cpp stop_rules.cpp exchange_clock.cpp fill_sums.cpp order_stream.cpp
     account_positions.cpp caretaker.cpp errand.cpp intent.cpp label.cpp ledger.cpp ledger_news.cpp order_records.cpp
-    rollback_mark.cpp legs.cpp marker.cpp position_check.cpp position_table.cpp ../old_formats/orders.cpp
+    rollback_mark.cpp legs.cpp marker.cpp position_check.cpp position_table.cpp
   DEPS cafnode::base cafnode::store cafnode::venues
   PRIVATE_DEPS fmt::fmt)

@@ -1,9 +1,8 @@
 #include "actors/orders/command.hpp"
 
-#include "actors/old_formats/orders.hpp"
 #include "actors/orders/written.hpp"
 
-// The fields of a ledger's commands in format 7. Append only: see envelope.hpp.
+// The stored fields of a ledger's commands. Append only: see envelope.hpp.
 namespace cafnode::orders::command {
 
 template<class Archive>
@@ -146,33 +145,12 @@ void fields(Archive& all, alarm_raised& of) {
   all(of.label);
 }
 
-std::optional<feature> missing_feature(const any& command, std::uint32_t level) {
-  static constexpr auto kinds =
-      std::to_array<feature>({{1, "place"},           {1, "place_again"},  {1, "unsent"},       {1, "refused"},
-                              {1, "acknowledged"},    {1, "reported"},     {1, "traded"},       {1, "lost"},
-                              {1, "doubted"},         {1, "edit"},         {1, "edit_settled"}, {1, "absent"},
-                              {1, "forgotten"},       {1, "trades_lost"},  {1, "unwanted"},     {1, "wanted_after_all"},
-                              {1, "started"},         {1, "place_ahead"},  {1, "named"},        {2, "amended"},
-                              {2, "errored"},         {2, "leg_traded"},   {2, "expired"},      {6, "timer_set"},
-                              {6, "label_cancelled"}, {10, "alarm_found"}, {10, "alarm_raised"}});
-  if (const auto* placed = level < features::stops.level ? std::get_if<place>(&command) : nullptr) {
-    if (placed->terms.trigger || !placed->partner.empty())
-      return features::stops;
-    if (placed->terms.purpose == purpose::flatten || placed->origin.is_by_operator)
-      return features::profits;
-  }
-  if (const auto* placed = level < features::standing_targets.level ? std::get_if<place>(&command) : nullptr;
-      placed != nullptr && placed->terms.follows_position)
-    return features::standing_targets;
-  return missing_feature_of(command, level, kinds);
-}
-
 void append_to(std::string& text, const any& command) {
-  base::envelope_writer{text.append(format_7_mark)}.put(command);
+  base::envelope_writer{text.append(record_mark)}.put(command);
 }
 
 bool read_from(std::string_view text, any& command) {
-  return is_format_7(text) ? read_record(text, command) : old_formats::read(text, command);
+  return read_record(text, command);
 }
 
 } // namespace cafnode::orders::command

@@ -1,8 +1,6 @@
 #pragma once
 
-#include "actors/orders/features.hpp"
 #include "actors/orders/intent.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <cstdint>
 #include <string>
@@ -18,16 +16,16 @@ struct risk_evidence {
   std::optional<numeric> mark{}; // none: no limit needed it, or there was no fresh one
   bool is_inverse = false;       // the amount is in the quote currency
   numeric unit_size{};           // as of venues::instrument_rules
-  bool is_reducing = false;      // the exchange holds the order to reducing; needs features::reducing_orders
+  bool is_reducing = false;      // the exchange holds the order to reducing
   bool lacks_instrument = false; // `is_inverse` and `unit_size` are not known
 };
 
-/// What a request at the home of a direct pool takes from its block. Needs features::direct_pools.
+/// What a request at the home of a direct pool takes from its block.
 struct block_use {
   bool is_ahead = false;                     // it is sent before the log has it, so the log cannot refuse it
   numeric growth{};                          // of the order's open amount; it comes out of the reserves
   bool shows_label = false;                  // the strategy's own label follows the direct one at the exchange
-  std::optional<std::uint32_t> spare_code{}; // of the key, in that direct label; needs features::block_rules
+  std::optional<std::uint32_t> spare_code{}; // of the key, in that direct label
 };
 
 /// A user wants an order. Its number is the ledger's next.
@@ -40,7 +38,7 @@ struct place {
   std::optional<risk_evidence> evidence{};
   bool is_first = false; // its client vouches that no home has sent this id ahead, or will
   std::optional<block_use> block{};
-  std::string partner{}; // see intent::partner; needs features::stops
+  std::string partner{}; // see intent::partner
 };
 
 /// The remainder of an intent is placed again.
@@ -74,7 +72,7 @@ struct acknowledged {
 struct reported {
   venues::order_report report;
   std::int64_t asked_ms = 0; // when it answered a question, by its clock; 0: it said so by itself
-  std::string key{}; // whose order it is, if the ledger has none under its label; needs features::keys_in_labels
+  std::string key{}; // whose order it is, if the ledger has none under its label
 };
 
 /// The exchange says what an order has traded.
@@ -189,7 +187,6 @@ struct label_cancelled {
   std::string label;
   std::int64_t earliest_ms = 0; // by the exchange's clock
   std::int64_t latest_ms = 0;
-  base::unknown_fields unknown{};
 };
 
 /// The owner of a pool's connection raises this `order_alarm` once the log has the record. The log keeps the alarm
@@ -199,7 +196,6 @@ struct alarm_found {
   std::string order_id;
   std::string subject;
   std::string cause;
-  base::unknown_fields unknown{};
 };
 
 struct alarm_raised {
@@ -212,13 +208,10 @@ using any =
                  absent, forgotten, trades_lost, unwanted, wanted_after_all, started, place_ahead, named, amended,
                  errored, leg_traded, expired, timer_set, label_cancelled, alarm_found, alarm_raised>;
 
-/// What a node of this level lacks to read the command; none: nothing.
-[[nodiscard]] std::optional<feature> missing_feature(const any& command, std::uint32_t level);
-
-/// Writes a command behind what is there, in format 7.
+/// Writes a command behind what is there.
 void append_to(std::string& text, const any& command);
 
-/// Of any format. False: this is no command that this version knows.
+/// False: this is no command.
 [[nodiscard]] bool read_from(std::string_view text, any& command);
 
 } // namespace cafnode::orders::command

@@ -150,7 +150,7 @@ void ended_shelf::drop_oldest() {
     const auto packed = bytes_at(found->second);
     if (const auto id = number_and_id_in(packed).second; !id.empty()) {
       spared_numbers_.leave_window(key_of_id(id));
-      if (is_sparing_ && !spared_numbers_.is_busy(key_of_id(id)))
+      if (!spared_numbers_.is_busy(key_of_id(id)))
         spare(number, id, packed);
       else
         forget_id(number, id);

@@ -30,9 +30,6 @@ public:
 
   explicit ended_shelf(std::size_t max);
 
-  /// Nothing is spared until this is set, as in records from before features::ids_by_key.
-  void spare_ids(bool is_sparing) noexcept { is_sparing_ = is_sparing; }
-
   /// Puts it on top of the others; one that is there under its number is replaced.
   void put(intent one);
 
@@ -124,7 +121,6 @@ private:
   std::vector<number_map> places_; // both are empty until the first order: 512 empty maps take 24 kB
   std::vector<id_map> ids_;
   std::shared_ptr<const intent> unpacked_; // the newest; null: all are in the blocks
-  bool is_sparing_ = false;
   spared_ids<std::uint64_t> spared_numbers_;
   std::map<std::uint64_t, std::string> spared_; // packed, by number
 };

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "actors/orders/intent.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <cstdint>
 #include <deque>
@@ -21,7 +20,6 @@ struct told_fill {
   venues::side side = venues::side::buy;
   fill what;
   orders::purpose purpose = purpose::user;
-  base::unknown_fields unknown{};
 };
 
 /// The latest fills in the order in which they became known, so that a reader that was away goes on where it was. Pure.

@@ -26,7 +26,7 @@ base::numeric fill_sums::of(std::string_view key, std::string_view instrument) c
 }
 
 key_positions fill_sums::saved_keys() const {
-  key_positions saved{{}, unknown_};
+  key_positions saved;
   for (const auto& [key, sizes] : by_key_)
     for (const auto& [instrument, size] : sizes)
       if (!size.is_zero() && !CAFNODE_MUTANT(key_position_unsaved))
@@ -37,7 +37,6 @@ key_positions fill_sums::saved_keys() const {
 void fill_sums::restore_keys(const key_positions& saved) {
   for (const auto& [holder, size] : saved.rows)
     by_key_[holder.first][holder.second] = size;
-  unknown_ = saved.unknown;
 }
 
 } // namespace cafnode::orders

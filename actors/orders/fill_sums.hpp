@@ -1,7 +1,6 @@
 #pragma once
 
 #include "runtime/base/numeric.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <functional>
 #include <map>
@@ -17,11 +16,10 @@ using position_sizes = std::map<std::string, base::numeric, std::less<>>;
 /// The sums of the keys, as a snapshot has them.
 struct key_positions {
   std::vector<std::pair<std::pair<std::string, std::string>, base::numeric>> rows{}; // by key and instrument; none is 0
-  base::unknown_fields unknown{};
 };
 
 /// What the fills of one ledger add up to. These are no positions: the position table has those. A snapshot stores the
-/// sums, since it forgets old fills and nodes of earlier releases read them. They also show how far a direct pool's
+/// sums, since it forgets old fills. They also show how far a direct pool's
 /// home is ahead of the log, and what the exchange's figure is compared with. Pure.
 class fill_sums {
 public:
@@ -56,7 +54,6 @@ private:
   position_sizes all_;
   std::map<std::string, position_sizes, std::less<>> by_key_;
   position_sizes legs_;
-  base::unknown_fields unknown_; // of the restored keys
 };
 
 } // namespace cafnode::orders

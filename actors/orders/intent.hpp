@@ -2,7 +2,6 @@
 
 #include "actors/venues/order.hpp"
 #include "runtime/base/numeric.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -26,7 +25,7 @@ enum class after_loss : std::uint8_t {
 enum class purpose : std::uint8_t {
   user,
   hedge,   // the cluster's own, against a fill or a loss: limits do not apply to it, and its fills are not hedged
-  flatten, // the guard's, to close a position: no halt, lease or limit applies. Needs features::profits
+  flatten, // the guard's, to close a position: no halt, lease or limit applies.
 };
 
 /// What a user asked for. The same id again has to say the same.
@@ -41,10 +40,9 @@ struct order_terms {
   numeric price;
   orders::after_loss after_loss = after_loss::restore;
   orders::purpose purpose = purpose::user;
-  base::unknown_fields unknown{};
-  std::optional<venues::trigger> trigger{}; // needs features::stops
+  std::optional<venues::trigger> trigger{};
   bool is_protective = false;               // a reduce-only stop that outlives its lease, its key and a halt
-  bool follows_position = false; // of a protective stop: the guard edits its amount. Needs features::standing_targets
+  bool follows_position = false; // of a protective stop: the guard edits its amount.
 
   friend bool operator==(const order_terms&, const order_terms&) = default;
 };
@@ -78,7 +76,6 @@ struct pending_edit {
   numeric amount; // of the attempt
   numeric price;
   std::int64_t valid_until_ms = 0;
-  base::unknown_fields unknown{};
   numeric trigger_price{}; // of a stop that has not fired
 
   /// It stands for whatever a lost home may have sent ahead of the log. No report can show that this is through.
@@ -115,7 +112,6 @@ struct attempt {
   bool may_again = false;           // it was refused for now, not for good; or it is sent again under its label
   venues::order_report report;      // what the exchange last said; before that, what was asked for
   std::string refusal;              // in the exchange's words
-  base::unknown_fields unknown{};
 
   [[nodiscard]] bool is_over() const noexcept { return standing == standing::over; }
 
@@ -139,8 +135,7 @@ struct fill {
   std::string fee_currency;
   std::int64_t at_ms = 0;
   bool maker = false;
-  bool is_fee_in_base = false; // needs features::pool_positions
-  base::unknown_fields unknown{};
+  bool is_fee_in_base = false;
 
   /// What it does to the position, if its order is on that side.
   [[nodiscard]] numeric position_change(venues::side side) const noexcept {
@@ -153,9 +148,8 @@ struct order_origin {
   std::string key{};        // empty: none did
   std::uint64_t lease = 0;  // the order is cancelled when this ends; 0: it has none
   std::string label{};      // the strategy's own text; it never reaches the exchange
-  bool is_in_label = false; // the exchange's labels have a mark of the key; needs features::keys_in_labels
-  base::unknown_fields unknown{};
-  bool is_by_operator = false; // for the key, whose rights and lease it does not need; needs features::profits
+  bool is_in_label = false; // the exchange's labels have a mark of the key
+  bool is_by_operator = false; // for the key, whose rights and lease it does not need
 };
 
 /// An order as its user sees it, however often it had to be placed.
@@ -172,7 +166,6 @@ struct intent {
   std::vector<fill> fills;       // as they became known
   std::string note;              // why it is not placed again, or what somebody should look at; empty: nothing
   order_origin origin{};
-  base::unknown_fields unknown{};
   numeric trigger_price{}; // of a stop, as it is wanted now
   bool has_fired = false;  // for good: no later attempt has a trigger
   std::string partner{};   // the id of the order that ends when this one is filled, and the reverse
@@ -183,7 +176,7 @@ struct intent {
   [[nodiscard]] std::optional<venues::trigger> trigger() const noexcept {
     if (!asked.trigger || has_fired)
       return std::nullopt;
-    return venues::trigger{trigger_price, asked.trigger->kind, asked.trigger->by, asked.trigger->unknown};
+    return venues::trigger{trigger_price, asked.trigger->kind, asked.trigger->by};
   }
 
   /// The last one that was meant to be.

@@ -1,6 +1,5 @@
 #include "actors/orders/kept_ledger.hpp"
 
-#include "actors/old_formats/orders.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/orders/transfers.hpp"
 #include "runtime/base/deferred_work.hpp"
@@ -61,20 +60,6 @@ void kept_ledger::told(std::uint64_t number) {
 applied kept_ledger::apply(const command::any& what, bool defers_event) {
   if (is_of_another(what, *this, *records_))
     return {};
-  const auto level = records_->level();
-  book_.use_level(level);
-  if (level >= newest_level)
-    return apply_and_write(what, defers_event);
-  auto fitted = what;
-  if (level < features::wide_numbers.level)
-    if (auto why = old_formats::fit_to_decimals(fitted, book_); !why.empty())
-      return {.refusal = std::move(why)};
-  if (const auto missing = command::missing_feature(fitted, level))
-    return {.refusal = "a node of the cluster runs an older version, which knows no " + std::string{missing->name}};
-  return apply_and_write(fitted, defers_event);
-}
-
-applied kept_ledger::apply_and_write(const command::any& what, bool defers_event) {
   expect_trading_thread();
   publish_placed();
   if (const auto* expired = std::get_if<command::expired>(&what))

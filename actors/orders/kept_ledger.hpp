@@ -100,7 +100,6 @@ public:
 
 private:
   applied apply(const command::any& what, bool defers_event);
-  applied apply_and_write(const command::any& what, bool defers_event);
   void publish_placed();
 
   std::string name_;

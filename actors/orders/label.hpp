@@ -76,8 +76,8 @@ public:
   /// None: it is no label of this connection.
   [[nodiscard]] std::optional<label_parts> read(std::string_view label) const;
 
-  /// Reads a legacy label, `<connection>.<birth>.<sequence>`, as nodes wrote them before they had a ledger. It has no
-  /// check, so another node's connection of this name may have written it. None: it has another shape or connection.
+  /// Reads a legacy label, `<connection>.<birth>.<sequence>`, as nodes wrote them before they had a ledger. No such
+  /// order is adopted, but a journal can hold one. None: it has another shape or connection.
   [[nodiscard]] std::optional<label_parts> read_legacy(std::string_view label) const;
 
   /// The start of a label, which all attempts of one intent share: connection, birth and number.

@@ -99,9 +99,6 @@ public:
 
   static applied apply(const command::alarm_raised& /*alarm*/) { return {}; }
 
-  /// Of the records that the next commands are written to, or read from.
-  void use_level(std::uint32_t level) noexcept { ended_.spare_ids(level >= features::ids_by_key.level); }
-
   /// For a `place` that was set aside: the orders after it keep the numbers that are in their labels.
   /// Likewise for those that an earlier owner may have sent without a record.
   void skip_number(std::uint64_t count = 1) noexcept { last_ += count; }
@@ -197,7 +194,7 @@ public:
 
   // -- snapshots ------------------------------------------------------------------------------------------------------
 
-  /// Writes all of it in format 7, an item at a time.
+  /// Writes all of it, an item at a time.
   void write(const std::function<void(std::string_view)>& item) const;
 
   /// Takes over one item of a snapshot of any format. False: it cannot be read.
@@ -253,7 +250,6 @@ private:
   std::vector<std::uint64_t> failed_stops_;
   std::size_t open_ = 0;
   std::size_t in_doubt_ = 0;
-  base::unknown_fields unknown_; // of its snapshot's head
 };
 
 } // namespace cafnode::orders

@@ -1,7 +1,7 @@
 #include "actors/orders/ledger_archive.hpp"
 
-#include "actors/old_formats/orders.hpp"
 #include "actors/orders/written.hpp"
+#include "runtime/base/level.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -13,15 +13,13 @@ using base::record_reader;
 
 namespace {
 
-/// What a record, or an item of a snapshot, begins with in every format. Append only.
-enum class entry : std::uint8_t { opening, command, ledger_item, fill, last_fill, part, telling, note };
+using entry = ledger_archive::entry;
 
 /// Of an item that is longer than a journal takes: intents of ten thousand fills are.
 constexpr std::size_t part_bytes = std::size_t{512} << 10U;
 constexpr std::size_t note_bytes_max = 1'000'000; // a record of the journal has 1 MiB at most
 
-/// Begins the text of a long note's last record, and is followed by the number of its parts. A release that does not
-/// know parts cannot read it, and so does not take an older text for the latest.
+/// Begins the text of a long note's last record, and is followed by the number of its parts.
 constexpr std::string_view in_parts = "in parts: ";
 
 std::string part_name(std::string_view note, std::size_t part) {
@@ -36,15 +34,10 @@ std::string written(entry kind, const Values&... values) {
   return text;
 }
 
-template<class Value>
-bool read_any_format(std::string_view bytes, Value& value) {
-  return is_format_7(bytes) ? read_record(bytes, value) : old_formats::read(bytes, value);
-}
-
 /// Whether a command that cannot be read begins as one that has taken a number.
 bool begins_as_place(std::string_view bytes) {
   std::size_t kind = 0;
-  record_reader from{bytes.substr(is_format_7(bytes) ? format_7_mark.size() : 0)};
+  record_reader from{bytes.substr(has_record_mark(bytes) ? record_mark.size() : 0)};
   from(kind);
   return from.is_good() &&
          (kind == command::any{command::place{}}.index() || kind == command::any{command::place_ahead{}}.index());
@@ -119,10 +112,14 @@ std::string_view ledger_archive::command_in(std::string_view record) {
 }
 
 std::uint32_t ledger_archive::level() const {
-  auto level = features::format_7.level;
+  std::uint32_t level = 0;
   if (const auto noted = notes_.find(level_note); noted != notes_.end())
     std::from_chars(noted->second.data(), noted->second.data() + noted->second.size(), level);
   return level;
+}
+
+bool ledger_archive::is_of_later_release() const {
+  return level() > base::level;
 }
 
 void ledger_archive::put_aside(std::string_view record, const std::string& why) {
@@ -155,7 +152,7 @@ std::string ledger_archive::take_record(std::string_view record) {
     return "it names no ledger";
   if (kind == entry::opening) {
     ledger_traits traits;
-    if (!read_any_format(from.rest(), traits) || !are_usable(traits))
+    if (!read_record(from.rest(), traits) || !are_usable(traits))
       return "no labels can be made for the ledger " + name;
     ledgers_.try_emplace(name, kept{traits, make_ledger(traits, limits_)});
     return {};
@@ -182,7 +179,6 @@ std::string ledger_archive::take_command(const std::string& name, ledger& book, 
   }
   if (std::holds_alternative<command::started>(what))
     fills_.leave_out_numbers();
-  book.use_level(level());
   auto done = book.apply(what);
   if (done.fill) {
     done.fill->ledger = name;
@@ -225,7 +221,7 @@ std::string ledger_archive::take_item(std::string_view item) {
       return "an item of " + name + " in the snapshot cannot be read";
   } else if (kind == entry::fill) {
     told_fill one;
-    if (!read_any_format(from.rest(), one))
+    if (!read_record(from.rest(), one))
       return "a fill in the snapshot cannot be read";
     fills_.recall(std::move(one));
   } else {

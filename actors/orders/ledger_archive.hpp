@@ -2,7 +2,6 @@
 
 #include "actors/orders/fill_feed.hpp"
 #include "actors/orders/ledger.hpp"
-#include "runtime/base/unknown_fields.hpp"
 #include "runtime/store/journal.hpp"
 
 #include <cstdint>
@@ -20,12 +19,14 @@ struct ledger_traits {
   std::size_t label_bytes_max = 64;
   std::string label_signs;
   std::int64_t birth_ms = 0; // Unix time now: when the ledger began, or is gone on with
-  base::unknown_fields unknown{};
 };
 
 /// All ledgers of a node and the fills that were told of them, as the records of its journal make them.
 class ledger_archive final : public store::digest {
 public:
+  /// What a record, or an item of a snapshot, begins with. Append only.
+  enum class entry : std::uint8_t { opening, command, ledger_item, fill, last_fill, part, telling, note };
+
   explicit ledger_archive(ledger_limits limits = {}) : limits_{limits} {}
 
   // -- records --------------------------------------------------------------------------------------------------------
@@ -54,6 +55,7 @@ public:
   void recall(std::string_view item) override;
   void apply(std::uint64_t number, std::string_view record) override;
   void write(const std::function<void(std::string_view)>& item) const override;
+  [[nodiscard]] bool is_of_later_release() const override;
 
   // -- what they add up to --------------------------------------------------------------------------------------------
 
@@ -77,10 +79,7 @@ public:
   /// Of the first of those.
   [[nodiscard]] const std::string& why_set_aside() const noexcept { return why_set_aside_; }
 
-  /// How many of those a later version may have written: it would be wrong to go on without them.
-  [[nodiscard]] std::size_t unreadable() const { return level() > newest_level ? set_aside_ : 0; }
-
-  /// The highest level of a build that has written here. A build above level 7 says so in the note `level_note`.
+  /// The highest level of a build that has written here, by the note `level_note`; 0: there is no such note.
   [[nodiscard]] std::uint32_t level() const;
 
   static constexpr std::string_view level_note = "level";

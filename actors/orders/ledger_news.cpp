@@ -24,13 +24,6 @@ std::uint64_t stray_number(const label_parts& parts) noexcept {
   return mixed | stray_bit;
 }
 
-/// Whether an order with a legacy label was left by a run that ended before this ledger began. What was placed later
-/// belongs to a node that still runs, and what is over is none of this ledger's business.
-bool was_left_resting(const label_parts& parts, const venues::order_report& report, std::int64_t birth_ms) noexcept {
-  return report.state == venues::order_state::open && !report.order_id.empty() && parts.birth_ms < birth_ms &&
-         report.created_ms > 0 && report.created_ms <= birth_ms;
-}
-
 /// The attempt that a report is of: that with the exchange's id, else the one whose label it has.
 attempt* attempt_of(intent& one, std::uint32_t number, const std::string& order_id) {
   const auto by_id = std::find_if(one.attempts.begin(), one.attempts.end(), [&](const attempt& each) {
@@ -253,8 +246,7 @@ applied ledger::apply(const command::reported& what) {
 applied ledger::take_stray(const venues::order_report& report, const std::string& key) {
   const std::string_view label = report.label;
   const auto at = locate(label);
-  const auto legacy = labels_.read_legacy(label);
-  if (at.intent == 0 || (legacy && !was_left_resting(*legacy, report, birth_ms_)))
+  if (at.intent == 0)
     return {};
   if (at.intent < stray_bit) // given after what this ledger was read from: nobody gets that number again
     last_ = std::max(last_, at.intent);

@@ -1,4 +1,3 @@
-#include "actors/old_formats/orders.hpp"
 #include "actors/orders/ledger.hpp"
 #include "actors/orders/ledger_change.hpp"
 #include "actors/orders/written.hpp"
@@ -140,7 +139,7 @@ void ledger::shelve(std::uint64_t number) {
 }
 
 void ledger::write(const std::function<void(std::string_view)>& item) const {
-  item(record_of(item_kind::head, ledger_head{birth_ms_, last_, sums_.all(), unknown_}));
+  item(record_of(item_kind::head, ledger_head{birth_ms_, last_, sums_.all()}));
   for (const auto& [number, one] : live_)
     item(record_of(item_kind::live, one));
   const auto ended = record_of(item_kind::ended);
@@ -161,7 +160,7 @@ bool ledger::recall(std::string_view item) {
   if (item.starts_with(ended)) // a million of them are not unpacked at each start
     return ended_.put_packed(item.substr(ended.size()));
   ledger_item read;
-  if (!(is_format_7(item) ? read_record(item, read) : old_formats::read(item, read)))
+  if (!read_record(item, read))
     return false;
   if (auto* head = std::get_if<item_kind::head>(&read)) {
     if (head->birth_ms < 0 || head->birth_ms > label_shape::birth_ms_max)
@@ -170,7 +169,6 @@ bool ledger::recall(std::string_view item) {
     labels_.use_birth(birth_ms_);
     last_ = head->last;
     sums_.restore_all(std::move(head->positions));
-    unknown_ = std::move(head->unknown);
   } else if (auto* live = std::get_if<item_kind::live>(&read)) {
     const auto [kept, is_new] = live_.try_emplace(live->number, std::move(*live));
     if (!is_new)

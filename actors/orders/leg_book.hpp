@@ -28,7 +28,6 @@ public:
     numeric fee;
     std::string fee_currency;
     std::int64_t at_ms = 0;
-    base::unknown_fields unknown{};
   };
 
   /// False: it was counted before, or its amount or side cannot be read.
@@ -53,7 +52,6 @@ private:
   std::deque<trade> trades_;                          // as they arrived
   std::set<std::pair<std::string, std::string>> ids_; // of these and their orders
   std::int64_t forgotten_until_ms_ = -1;
-  base::unknown_fields unknown_;
 };
 
 /// One item of a snapshot.

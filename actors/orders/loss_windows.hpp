@@ -1,7 +1,6 @@
 #pragma once
 
 #include "actors/orders/command.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <deque>
 #include <map>
@@ -25,7 +24,6 @@ public:
     std::int64_t earliest_ms = 0;
     std::int64_t latest_ms = 0;
     std::int64_t held_since_ms = 0; // from then until `earliest_ms` the timer did not run out; 0: it is unconfirmed
-    base::unknown_fields unknown{};
   };
 
   void add(const command::timer_set& set);
@@ -56,7 +54,6 @@ private:
 
   std::map<std::string, std::vector<window>, std::less<>> timers_; // by instrument; oldest first, never empty
   std::deque<command::label_cancelled> labels_;                    // oldest first
-  base::unknown_fields unknown_;
 };
 
 } // namespace cafnode::orders

@@ -1,6 +1,7 @@
 #include "actors/orders/open_records.hpp"
 
 #include "actors/orders/rollback_mark.hpp"
+#include "runtime/base/level.hpp"
 #include "runtime/store/open_journal.hpp"
 
 #include <fmt/format.h>
@@ -16,10 +17,6 @@ store::result<std::shared_ptr<order_records>> open_records(const journal_opener&
   auto journal = open(*found, [limits] { return std::make_unique<ledger_archive>(limits); });
   if (!journal)
     return base::failure{journal.fault()};
-  if (found->unreadable() > 0)
-    return base::failure{store::fault{
-        std::to_string(found->unreadable()) + " records of orders cannot be read: a later version wrote them",
-        "start that version, or move the folder away and look after open orders by hand"}};
   if (found->set_aside() > 0 && tell)
     tell(fmt::format("records of orders were set aside: {}; the first because {}. Compare the open orders and the "
                      "positions with the exchange",
@@ -30,8 +27,8 @@ store::result<std::shared_ptr<order_records>> open_records(const journal_opener&
       tell(news);
   const auto level = found->level();
   auto records = std::make_shared<order_records>(std::move(found), std::move(journal).value(), limits);
-  if (level < newest_level)
-    records->write_note(std::string{ledger_archive::level_note}, std::to_string(newest_level));
+  if (level < base::level)
+    records->write_note(std::string{ledger_archive::level_note}, std::to_string(base::level));
   return records;
 }
 

@@ -22,9 +22,8 @@ struct counter_check {
   std::int64_t now_ms = 0;
 };
 
-/// The orders of a node as its journal has them. Refused: what the journal says; or records of a later version that
-/// this one cannot read, since an order among them might live. `tell` hears of other records that are set aside, and of
-/// a journal that `check` does not confirm. Without a check it is taken for the latest.
+/// The orders of a node as its journal has them. Refused: what the journal says. `tell` hears of records that are set
+/// aside, and of a journal that `check` does not confirm. Without a check it is taken for the latest.
 [[nodiscard]] store::result<std::shared_ptr<order_records>>
 open_records(const journal_opener& open, const ledger_limits& limits = {},
              const std::function<void(std::string_view)>& tell = {}, std::optional<counter_check> check = {});

@@ -55,11 +55,6 @@ public:
   /// Null: they are not published.
   [[nodiscard]] const std::shared_ptr<order_stream>& stream() const noexcept { return stream_; }
 
-  /// The features up to this level may be written. In a pool it is the level that every node of the cluster has.
-  [[nodiscard]] std::uint32_t level() const noexcept { return level_; }
-
-  void use_level(std::uint32_t level) noexcept { level_ = level; }
-
   /// For backups. Null: nothing is written.
   [[nodiscard]] const std::shared_ptr<store::journal>& journal() const noexcept { return journal_; }
 
@@ -160,7 +155,6 @@ public:
 
 private:
   ledger_limits limits_;
-  std::atomic<std::uint32_t> level_{newest_level};
   std::shared_ptr<position_table> positions_ = std::make_shared<position_table>(); // the stream can outlive this
   position_table::by_name<std::vector<const kept_ledger*>> by_pool_;
   fill_listener on_fill_;

@@ -309,16 +309,13 @@ std::vector<shared_event> order_stream::fills(const stream_scope& scope) const {
 }
 
 saved_stream order_stream::saved() const {
-  saved_stream made{id_, {}, {}, {}, unknown_};
+  saved_stream made{id_};
   for (const auto& [order_id, view] : live_)
     made.live.push_back(view);
-  for (const auto& position : positions_in(*positions_, {}, false))
-    made.positions[{position.key, position.instrument}] += position.size;
-  std::erase_if(made.positions, [](const auto& each) { return each.second.is_zero(); });
   const auto share = events_written / 2 / std::max<std::size_t>(histories_.size(), 1);
   for (const auto& [key, kept] : histories_)
     made.histories[key] = {CAFNODE_MUTANT(stream_numbers_unsaved) ? 0 : kept.last, latest_of(kept.events, share),
-                           latest_of(kept.fills, share), kept.unknown};
+                           latest_of(kept.fills, share)};
   if (has_all_orders_)
     made.counts = CAFNODE_MUTANT(copy_numbers_unsaved) ? pool_counts{counts_.after} : counts_;
   return made;
@@ -332,7 +329,6 @@ void order_stream::restore(saved_stream saved) {
   histories_ = std::move(saved.histories);
   has_all_orders_ = saved.counts.has_value();
   counts_ = saved.counts.value_or(pool_counts{history_of({}).last});
-  unknown_ = std::move(saved.unknown);
 }
 
 } // namespace cafnode::orders

@@ -4,7 +4,6 @@
 #include "actors/orders/label_index.hpp"
 #include "actors/orders/order_view.hpp"
 #include "actors/orders/position_table.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <algorithm>
 #include <concepts>
@@ -28,7 +27,6 @@ struct streamed_fill {
   std::uint64_t trade_seq = 0;
   venues::trade_context market;
   numeric position; // of the key in this pool and instrument, after the fill
-  base::unknown_fields unknown{};
 };
 
 /// One change of an order.
@@ -38,7 +36,6 @@ struct order_event {
   order_view order;                // after the change
   std::optional<streamed_fill> fill{};
   bool changes_only_flags = false; // nothing but `is_in_doubt` or `is_cancelling`
-  base::unknown_fields unknown{};
 };
 
 using shared_event = std::shared_ptr<const order_event>;
@@ -70,23 +67,19 @@ struct key_history {
   std::uint64_t last = 0;
   std::deque<shared_event> events{};
   std::deque<shared_event> fills{};
-  base::unknown_fields unknown{};
 };
 
 /// How many of all events each pool has had.
 struct pool_counts {
   std::uint64_t after = 0; // the number among all at which the counting began
   std::map<std::string, std::uint64_t> by_pool{};
-  base::unknown_fields unknown{};
 };
 
 /// What a checkpoint has of an order_stream.
 struct saved_stream {
   std::uint64_t id = 0;
   std::vector<order_view> live{};
-  std::map<std::pair<std::string, std::string>, numeric> positions{}; // by key and instrument; for older nodes
   std::map<std::string, key_history, std::less<>> histories{};
-  base::unknown_fields unknown{};
   std::optional<pool_counts> counts{}; // none: it has only the orders of strategies
 };
 
@@ -114,8 +107,7 @@ public:
   /// The version of the events that follow.
   void use_version(order_version version) noexcept { version_ = std::move(version); }
 
-  /// From now on it also has the orders of operators and hedges, which only read-only keys need. Below
-  /// features::all_orders_streamed, nodes would then number the events differently.
+  /// From now on it also has the orders of operators and hedges, which only read-only keys need.
   void include_all_orders(const std::vector<std::shared_ptr<const kept_ledger>>& followed);
 
   [[nodiscard]] bool has_all_orders() const noexcept { return has_all_orders_; }
@@ -162,9 +154,8 @@ private:
   std::map<std::string, order_view> live_;                    // by order_id
   label_index labelled_;                                      // of `live_`
   bool has_all_orders_ = false;
-  pool_counts counts_; // without all orders they are this node's own: an older node's checkpoint has none
+  pool_counts counts_; // without all orders they are this node's own, and no checkpoint has them
   std::function<void()> wake_;
-  base::unknown_fields unknown_; // of what was restored
 };
 
 } // namespace cafnode::orders

@@ -2,7 +2,6 @@
 
 #include "actors/orders/intent.hpp"
 #include "actors/orders/label.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <string>
 
@@ -20,7 +19,6 @@ enum class order_status : std::uint8_t {
 struct order_version {
   std::uint64_t epoch = 0; // of the connection's ownership; 0: it has no version
   std::uint64_t record = 0;
-  base::unknown_fields unknown{};
 };
 
 /// A strategy's order as the strategy sees it: one order, however often it was placed.
@@ -41,8 +39,7 @@ struct order_view {
   std::string text;   // a sentence on that; may be empty
   std::int64_t created_ms = 0;
   std::int64_t updated_ms = 0; // never falls
-  base::unknown_fields unknown{};
-  order_version version{}; // needs features::early_events
+  order_version version{};
   bool has_fired = false;  // of a stop
   std::string partner{};   // the other one of a pair of exits, as `id`
 

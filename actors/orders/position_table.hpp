@@ -29,7 +29,7 @@ struct key_position {
 /// in a pool, or that of a whole pool. It changes only by a fill, by a transfer and by an expiry.
 ///
 /// The table itself is not stored. A journal and a checkpoint have each ledger's sums of fills and the rules'
-/// transfers, which is what older nodes read. Pure.
+/// transfers. Pure.
 class position_table {
 public:
   struct row {

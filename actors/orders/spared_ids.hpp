@@ -37,8 +37,11 @@ public:
     change(row_of(key), [&id](std::deque<Id>& ids) { ids.push_back(std::move(id)); });
   }
 
-  void erase(std::string_view key, const Id& id) {
+  /// False: it was not spared.
+  bool erase(std::string_view key, const Id& id) {
+    const auto before = size_;
     change(row_of(key), [&id](std::deque<Id>& ids) { std::erase(ids, id); });
+    return size_ != before;
   }
 
   /// Takes out an ID that has to go: of `key` if that has too many, or else of the key that has the most. None: all

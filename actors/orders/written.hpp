@@ -1,6 +1,5 @@
 #pragma once
 
-#include "actors/orders/features.hpp"
 #include "actors/orders/ledger_archive.hpp"
 #include "actors/orders/order_filter.hpp"
 #include "actors/orders/order_stream.hpp"
@@ -9,18 +8,18 @@
 #include <algorithm>
 #include <array>
 
-// The fields of orders in format 7. Append only: see envelope.hpp.
+// The stored fields of orders. Append only: see envelope.hpp.
 
 namespace cafnode::venues {
 
 template<class Archive>
 void fields(Archive& all, trigger& of) {
-  all(of.unknown, of.price, of.kind, of.by);
+  all(of.price, of.kind, of.by);
 }
 
 template<class Archive>
 void fields(Archive& all, order_report& of) {
-  all(of.unknown, of.order_id, of.label, of.instrument, of.side, of.kind, of.state, of.price, of.amount, of.filled,
+  all(of.order_id, of.label, of.instrument, of.side, of.kind, of.state, of.price, of.amount, of.filled,
       of.average_price, of.cancel_reason, of.created_ms, of.updated_ms, of.replaced, of.post_only, of.reduce_only,
       of.lacks, of.trigger);
 }
@@ -33,7 +32,7 @@ void fields(Archive& all, fill_report& of) {
 
 template<class Archive>
 void fields(Archive& all, trade_context& of) {
-  all(of.unknown, of.index_price, of.mark_price, of.tick_direction);
+  all(of.index_price, of.mark_price, of.tick_direction);
 }
 
 } // namespace cafnode::venues
@@ -42,79 +41,64 @@ namespace cafnode::orders {
 
 // -- whole records ----------------------------------------------------------------------------------------------------
 
-/// Begins each record of format 7. It is a number that no earlier writer spells so, and that is too large for any
-/// earlier reader to take for a kind or a length.
-inline constexpr std::string_view format_7_mark{"\xf7\xff\xff\x00", 4};
+/// Begins each record. No record that migrate/ converts begins so.
+inline constexpr std::string_view record_mark{"\xf7\xff\xff\x00", 4};
 
-[[nodiscard]] constexpr bool is_format_7(std::string_view record) noexcept {
-  return record.starts_with(format_7_mark);
+[[nodiscard]] constexpr bool has_record_mark(std::string_view record) noexcept {
+  return record.starts_with(record_mark);
 }
 
 template<class... Values>
 [[nodiscard]] std::string record_of(const Values&... values) {
-  std::string record{format_7_mark};
+  std::string record{record_mark};
   base::envelope_writer to{record};
   (to.put(values), ...);
   return record;
 }
 
-/// False: it is no whole record of format 7.
+/// False: it is no whole record.
 template<class Value>
 [[nodiscard]] bool read_record(std::string_view record, Value& value) {
-  if (!is_format_7(record))
+  if (!has_record_mark(record))
     return false;
-  base::envelope_reader from{record.substr(format_7_mark.size())};
+  base::envelope_reader from{record.substr(record_mark.size())};
   from.take(value);
   return from.at_end();
-}
-
-/// What a node of this level lacks to read the command; none: nothing. `kinds` has a row for each alternative.
-template<class... Kinds>
-[[nodiscard]] std::optional<feature> missing_feature_of(const std::variant<Kinds...>& command, std::uint32_t level,
-                                                        const std::array<feature, sizeof...(Kinds)>& kinds) {
-  if (const auto& kind = kinds[command.index()]; kind.level > level)
-    return kind;
-  if (level >= features::wide_numbers.level)
-    return std::nullopt;
-  std::string bytes;
-  base::envelope_writer to{bytes};
-  to.put(command);
-  return to.fits_decimal() ? std::nullopt : std::optional{features::wide_numbers};
 }
 
 // -- orders -----------------------------------------------------------------------------------------------------------
 
 template<class Archive>
 void fields(Archive& all, order_terms& of) {
-  all(of.unknown, of.instrument, of.side, of.kind, of.tif, of.post_only, of.reduce_only, of.amount, of.price,
+  all(of.instrument, of.side, of.kind, of.tif, of.post_only, of.reduce_only, of.amount, of.price,
       of.after_loss, of.purpose, of.trigger, of.is_protective, of.follows_position);
 }
 
 template<class Archive>
 void fields(Archive& all, pending_edit& of) {
-  all(of.unknown, of.amount, of.price, of.valid_until_ms, of.trigger_price);
+  all(of.amount, of.price, of.valid_until_ms, of.trigger_price);
 }
 
 template<class Archive>
 void fields(Archive& all, attempt& of) {
-  all(of.unknown, of.number, of.epoch, of.is_second, of.standing, of.ending, of.planned_ms, of.valid_until_ms, of.edit,
+  all(of.number, of.epoch, of.is_second, of.standing, of.ending, of.planned_ms, of.valid_until_ms, of.edit,
       of.clear_from_ms, of.traded, of.trades_lost, of.may_again, of.report, of.refusal);
 }
 
 template<class Archive>
 void fields(Archive& all, fill& of) {
-  all(of.unknown, of.trade_id, of.order_id, of.attempt, of.price, of.amount, of.fee, of.fee_currency, of.at_ms,
+  all(of.trade_id, of.order_id, of.attempt, of.price, of.amount, of.fee, of.fee_currency, of.at_ms,
       of.maker, of.is_fee_in_base);
 }
 
 template<class Archive>
 void fields(Archive& all, order_origin& of) {
-  all(of.unknown, of.key, of.lease, of.label, of.is_in_label, of.is_by_operator);
+  all(of.key, of.lease, of.label, of.is_in_label, of.is_by_operator);
 }
 
 template<class Archive>
 void fields(Archive& all, intent& of) {
-  all(of.unknown, of.number, of.id, of.placed_ms, of.asked, of.amount, of.price, of.is_wanted, of.filled, of.attempts,
+  all(of.number, of.id, of.placed_ms, of.asked, of.amount, of.price, of.is_wanted, of.filled, of.attempts,
       of.fills, of.note, of.origin, of.trigger_price, of.has_fired, of.partner, of.is_resized, of.edited_amount);
   if constexpr (Archive::is_reading)
     if (of.attempts.empty())
@@ -128,69 +112,68 @@ void fields(Archive& all, order_filter& of) {
 
 template<class Archive>
 void fields(Archive& all, told_fill& of) {
-  all(of.unknown, of.number, of.ledger, of.intent, of.id, of.label, of.instrument, of.side, of.what, of.purpose);
+  all(of.number, of.ledger, of.intent, of.id, of.label, of.instrument, of.side, of.what, of.purpose);
 }
 
 // -- a ledger's snapshot ----------------------------------------------------------------------------------------------
 
 template<class Archive>
 void fields(Archive& all, ledger_traits& of) {
-  all(of.unknown, of.connection, of.system, of.label_bytes_max, of.label_signs, of.birth_ms);
+  all(of.connection, of.system, of.label_bytes_max, of.label_signs, of.birth_ms);
 }
 
 struct ledger_head {
   std::int64_t birth_ms = 0;
   std::uint64_t last = 0;
   std::map<std::string, numeric, std::less<>> positions{};
-  base::unknown_fields unknown{};
 };
 
 template<class Archive>
 void fields(Archive& all, ledger_head& of) {
-  all(of.unknown, of.birth_ms, of.last, of.positions);
+  all(of.birth_ms, of.last, of.positions);
 }
 
 template<class Archive>
 void fields(Archive& all, leg_book::trade& of) {
-  all(of.unknown, of.trade_id, of.order_id, of.label, of.combination_trade_id, of.fee, of.fee_currency, of.at_ms);
+  all(of.trade_id, of.order_id, of.label, of.combination_trade_id, of.fee, of.fee_currency, of.at_ms);
 }
 
 template<class Archive>
 void fields(Archive& all, stored_legs& of) {
-  all(of.legs.unknown_, of.legs.forgotten_until_ms_, of.sums, of.legs.trades_);
+  all(of.legs.forgotten_until_ms_, of.sums, of.legs.trades_);
   if constexpr (Archive::is_reading)
     of.legs.index_trades();
 }
 
 template<class Archive>
 void fields(Archive& all, loss_windows::window& of) {
-  all(of.unknown, of.earliest_ms, of.latest_ms, of.held_since_ms);
+  all(of.earliest_ms, of.latest_ms, of.held_since_ms);
 }
 
 namespace command {
 
 template<class Archive>
 void fields(Archive& all, label_cancelled& of) {
-  all(of.unknown, of.label, of.earliest_ms, of.latest_ms);
+  all(of.label, of.earliest_ms, of.latest_ms);
 }
 
 template<class Archive>
 void fields(Archive& all, alarm_found& of) {
-  all(of.unknown, of.label, of.order_id, of.subject, of.cause);
+  all(of.label, of.order_id, of.subject, of.cause);
 }
 
 } // namespace command
 
 template<class Archive>
 void fields(Archive& all, loss_windows& of) {
-  all(of.unknown_, of.timers_, of.labels_);
+  all(of.timers_, of.labels_);
   if constexpr (Archive::is_reading)
     std::erase_if(of.timers_, [](const auto& each) { return each.second.empty(); });
 }
 
 template<class Archive>
 void fields(Archive& all, key_positions& of) {
-  all(of.unknown, of.rows);
+  all(of.rows);
 }
 
 /// One item of a ledger's snapshot.
@@ -205,39 +188,40 @@ inline constexpr std::size_t head = 0, live = 1, ended = 2, legs = 3, key_positi
 
 template<class Archive>
 void fields(Archive& all, order_version& of) {
-  all(of.unknown, of.epoch, of.record);
+  all(of.epoch, of.record);
 }
 
 template<class Archive>
 void fields(Archive& all, order_view& of) {
-  all(of.unknown, of.order_id, of.id, of.key, of.label, of.connection, of.terms, of.filled, of.average_price, of.status,
+  all(of.order_id, of.id, of.key, of.label, of.connection, of.terms, of.filled, of.average_price, of.status,
       of.is_in_doubt, of.is_cancelling, of.is_edited, of.reason, of.text, of.created_ms, of.updated_ms, of.version,
       of.has_fired, of.partner);
 }
 
 template<class Archive>
 void fields(Archive& all, streamed_fill& of) {
-  all(of.unknown, of.what, of.trade_seq, of.market, of.position);
+  all(of.what, of.trade_seq, of.market, of.position);
 }
 
 template<class Archive>
 void fields(Archive& all, order_event& of) {
-  all(of.unknown, of.number, of.number_of_all, of.order, of.fill, of.changes_only_flags);
+  all(of.number, of.number_of_all, of.order, of.fill, of.changes_only_flags);
 }
 
 template<class Archive>
 void fields(Archive& all, key_history& of) {
-  all(of.unknown, of.last, of.events, of.fills);
+  all(of.last, of.events, of.fills);
 }
 
 template<class Archive>
 void fields(Archive& all, pool_counts& of) {
-  all(of.unknown, of.after, of.by_pool);
+  all(of.after, of.by_pool);
 }
 
 template<class Archive>
 void fields(Archive& all, saved_stream& of) {
-  all(of.unknown, of.id, of.live, of.positions, of.histories, of.counts);
+  std::map<std::pair<std::string, std::string>, numeric> retired;
+  all(of.id, of.live, retired, of.histories, of.counts);
 }
 
 } // namespace cafnode::orders

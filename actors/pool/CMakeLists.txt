@@ -15,5 +15,5 @@ cafnode_module(pool
     offer_board.cpp offer_follower.cpp order_quota.cpp pool_board.cpp pool_controller.cpp pool_offer.cpp
     pool_progress.cpp probe_set.cpp renewal_queue.cpp self_report.cpp session_host.cpp spare_set.cpp tenure_journal.cpp
     checkpoint_builder.cpp block_uses.cpp
-  POINTS berth.cpp block_holder.cpp cancel_quota.cpp keeper_context.cpp pool_log.cpp pool_master.cpp tenancy.cpp
-  DEPS cafnode::pool_plan cafnode::agent cafnode::session)
+  POINTS berth.cpp block_holder.cpp cancel_quota.cpp pool_log.cpp pool_master.cpp tenancy.cpp
+  DEPS cafnode::pool_plan cafnode::agent cafnode::session cafnode::migrate)

@@ -12,9 +12,6 @@
 
 namespace cafnode::pool {
 
-/// Until when a node that starts now passes for one of level 6. Only a simulation draws a time that is to come.
-[[nodiscard]] base::time_point draw_older_version(base::time_point now);
-
 /// What the parts of one run of a keeper share. Of its thread, but for `post`.
 struct keeper_context {
   process::process_base& self;
@@ -33,7 +30,7 @@ struct keeper_context {
   bool knows_master = true;                       // as of the last tick
   base::time_point lease_end{};                   // by the lease clock
   std::vector<pool_offer> offers = inputs.offers; // as they are now
-  base::time_point acts_older_until = draw_older_version(now());
+  std::uint64_t last_earlier_entry = 0;           // see level_filter
   /// Sends an early fill to the other nodes of its key. A copy can be called from any thread.
   std::function<void(const orders::order_event&)> forward_fill{};
   by_name<std::shared_ptr<session::witness_book>> witnesses{}; // by pool
@@ -54,16 +51,8 @@ struct keeper_context {
 
   [[nodiscard]] bool has_lease() const { return lease_now() < lease_end; }
 
-  /// What this node reports that it knows.
-  [[nodiscard]] std::uint32_t own_level() const;
-  /// All nodes that are not forgotten, whether the pools have heard of them or not.
-  [[nodiscard]] std::vector<std::string> members() const;
-  /// Why the log may not take what needs this feature now; empty: it may.
-  [[nodiscard]] std::string why_not(const orders::feature& feature) const;
-  /// Likewise for a command, by its kind and its numbers.
-  [[nodiscard]] std::string why_not(const command::any& what) const;
-  /// Why a pool cannot change while its nodes run; empty: it can.
-  [[nodiscard]] std::string why_no_live_change() const;
+  /// Whether the log has entries of an earlier level that no checkpoint of this level covers yet.
+  [[nodiscard]] bool awaits_conversion() const noexcept { return tables().applied < last_earlier_entry; }
 
   /// Shows the end of the lease by the steady clock, which may run at another pace. Under the board's lock.
   void show_lease() {

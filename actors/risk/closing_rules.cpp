@@ -83,8 +83,6 @@ closing_limit limit_plain(const closing_order& order, const holdings& held, cons
   const bool has_positions = pool.rules_of(instrument)->enforces_reduce_only();
   if (!is_certain(held, pool, {instrument, std::string{key_in(context.scope)}}))
     return {"it is uncertain, and may be closed already: correct it with `cafctl position set`", false, has_positions};
-  if (!held.stores_values)
-    return {"no reduce-only order can close it, and a node of the cluster runs an older version"};
   if (!has_positions)
     return {};
   if (!outside_of(held, pool, instrument, context).is_zero())

@@ -37,14 +37,12 @@ public:
 
   due_bookings find() {
     for (const auto& [instrument, positions] : by_instrument()) {
-      if (held_.stores_values)
-        add_values(instrument, positions);
+      add_values(instrument, positions);
       if (positions.is_unpriced)
         add_change(instrument, positions);
     }
-    if (held_.stores_values)
-      for (const auto& currencies : needed_rates())
-        add_rate(currencies);
+    for (const auto& currencies : needed_rates())
+      add_rate(currencies);
     return std::move(due_);
   }
 

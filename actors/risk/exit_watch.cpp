@@ -218,7 +218,7 @@ void exit_watch::look_at_failure(turn& now, const pool_holdings& pool, const fai
   const bool is_passed = may_have_fired(order, now.marks(pool.exchange, order.instrument).value_or(numeric{}));
   // A stop with a limit keeps its limit, nobody fights a person's cancel, and a later position may be meant to stay.
   if (is_passed && !order.price && !stop.is_by_person && opened_after.count() <= 0 && age < failure_age_max &&
-      now.held.stores_values && !CAFNODE_MUTANT(stop_rest_left))
+      !CAFNODE_MUTANT(stop_rest_left))
     continue_stop(now, pool, order);
   else if (is_stop_loss(order) &&
            has_lasted(now, "failed " + name,
@@ -239,7 +239,7 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
       has_lasted(now, "passed " + name, settles_in) && !has_lasted(now, "passed " + name, missing_max) &&
       is_due(now, "look up " + name))
     now.result.silent.emplace_back(pool.name, exit.name);
-  if (exit.is_stalled && now.held.stores_values && has_lasted(now, "stalled " + name, settles_in))
+  if (exit.is_stalled && has_lasted(now, "stalled " + name, settles_in))
     continue_stop(now, pool, exit);
   else if (exit.is_stop && is_stop_loss(exit) && size > numeric{} && (exit.has_fired || !exit.stops_loss) &&
            has_lasted(now, "away " + name, missing_max))
@@ -248,7 +248,7 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
                           exit.has_fired ? "has fired, and rests at its limit" : "is not at the exchange"));
   const auto surplus = (now.sizes[name] = size_of(pool, exit)).surplus;
   const bool is_large = is_too_large(now.held, pool, exit, surplus);
-  if (!(is_large || has_other_size(pool, exit)) || !now.held.stores_values || !pool.is_complete ||
+  if (!(is_large || has_other_size(pool, exit)) || !pool.is_complete ||
       CAFNODE_MUTANT(exit_not_trimmed))
     return;
   if (now.held.rules->unconfirmed_past() != nullptr) // positions from the past must not cost anybody a stop

@@ -57,7 +57,7 @@ std::vector<command::book_profit> funding_shares(const holdings& held, const std
       continue;
     pools[pool.name] = sizes[{}];
     pools[{}] = pool.outside_size(payment.instrument);
-    if (pool.profits.booked_ms(payment.instrument, payment.is_fee && held.stores_values) < payment.at_ms)
+    if (pool.profits.booked_ms(payment.instrument, payment.is_fee) < payment.at_ms)
       unpaid[pool.name] = std::move(sizes);
   }
   std::vector<command::book_profit> shares;
@@ -71,7 +71,7 @@ std::vector<command::book_profit> funding_shares(const holdings& held, const std
     auto parts = divide(share, keys->second);
     parts[{}] = share;
     shares.push_back({pool, payment.instrument, payment.at_ms, {}, {parts.begin(), parts.end()}, payment.currency});
-    shares.back().is_fee = payment.is_fee && held.stores_values; // as funding, it still counts against a loss limit
+    shares.back().is_fee = payment.is_fee;
   }
   return shares;
 }

@@ -84,20 +84,20 @@ base::numeric account_size(const holdings& held, const std::string& account, con
   return sum;
 }
 
-void add_outside(holdings& held, const std::map<account_instrument, base::numeric>& compared) {
+void add_outside(holdings& held) {
   const auto& book = held.rules->positions();
   std::map<std::string, std::vector<std::string>> pools; // by account
-  auto places = compared;
+  std::set<account_instrument> places;
   for (const auto& [place, entry] : book.outside())
-    places[place] = {};
+    places.insert(place);
   for (const auto& pool : held.pools) {
     pools[pool.account].push_back(pool.name);
     for (const auto& [instrument, listed] : pool.listed)
-      if (held.stores_values && listed.enforces_reduce_only()) // spot and combinations are not compared
-        places.try_emplace({pool.account, instrument});
+      if (listed.enforces_reduce_only()) // spot and combinations are not compared
+        places.insert({pool.account, instrument});
   }
-  for (const auto& [place, beside] : places)
-    if (const auto size = beside + book.outside_size(place, pools[place.first]); !size.is_zero())
+  for (const auto& place : places)
+    if (const auto size = book.outside_size(place, pools[place.first]); !size.is_zero())
       for (auto& pool : held.pools)
         if (pool.account == place.first && !pool.ended.contains(place.second))
           pool.outside[place.second] = size;

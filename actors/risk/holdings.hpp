@@ -93,8 +93,6 @@ struct holdings {
   std::vector<pool_holdings> pools{};
   instrument_tables tables{};
   bool is_current = true;      // false: the node is out of touch with the cluster's log
-  bool is_counted = true;      // false: not every node knows features::profits
-  bool stores_values = true;   // false: not every node knows features::market_values and standing_targets
   std::int64_t started_ms = 0; // when this node did
   std::uint64_t entry = 0;     // the latest of the pools' log
   rule_book::by_name<account_reading> readings{}; // by account; the guard adds them
@@ -117,9 +115,8 @@ void add_orders(pool_holdings& to, const orders::ledger& book, which_orders whic
 /// What all pools of the account count.
 [[nodiscard]] base::numeric account_size(const holdings& held, const std::string& account,
                                          const std::string& instrument);
-/// Gives each pool the `outside` of its account. `compared` is what accounts hold beside our fills by this node's own
-/// comparisons, which count only while the rules cannot have that.
-void add_outside(holdings& held, const std::map<account_instrument, base::numeric>& compared);
+/// Gives each pool the `outside` of its account.
+void add_outside(holdings& held);
 /// When a trade opened that position; 0: that is not known, or an operator has set it.
 [[nodiscard]] std::int64_t opening_ms(const holdings& held, const pool_holdings& pool, const holder_name& holder);
 /// See position_entry.

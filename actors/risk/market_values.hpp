@@ -1,7 +1,6 @@
 #pragma once
 
 #include "runtime/base/numeric.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <cstdint>
 #include <map>
@@ -9,7 +8,7 @@
 #include <utility>
 
 // What a valuation needs of the market. It is stored beside the profits, since an exchange stops sending it: in an
-// outage, and for good once an instrument has expired. All of it needs features::market_values.
+// outage, and for good once an instrument has expired.
 namespace cafnode::risk {
 
 /// The part of venues::instrument_rules that turns amounts and prices into money.
@@ -22,7 +21,6 @@ struct contract_terms {
   std::string quote_currency{};
   std::string profit_currency{};
   std::int64_t expires_ms = 0; // 0: never
-  base::unknown_fields unknown{};
 
   friend bool operator==(const contract_terms&, const contract_terms&) = default;
 };
@@ -31,7 +29,6 @@ struct dated_price {
   base::numeric value{};
   std::int64_t at_ms = 0;
   bool is_final = false; // the exchange has delivered the instrument at this price
-  base::unknown_fields unknown{};
 
   friend bool operator==(const dated_price&, const dated_price&) = default;
 };
@@ -42,7 +39,6 @@ struct market_values {
   std::map<std::string, contract_terms, std::less<>> contracts{}; // by instrument
   std::map<std::string, dated_price, std::less<>> prices{};       // likewise
   std::map<currency_pair, dated_price> rates{};                   // what one unit is worth
-  base::unknown_fields unknown{};
 
   [[nodiscard]] bool empty() const noexcept { return contracts.empty() && prices.empty() && rates.empty(); }
 };

@@ -27,21 +27,20 @@ std::array<std::string, 2> scopes_of(std::string_view pool, const orders::order_
 }
 
 bool passes_all_rules(const checked_request& request) {
-  return is_exempt(request.terms, request.kind) || (request.frees_exits && request.only_resizes);
+  return is_exempt(request.terms, request.kind) || request.only_resizes;
 }
 
 bool is_free_stop(const checked_request& request) {
-  return request.frees_exits && request.terms.is_protective && request.terms.reduce_only;
+  return request.terms.is_protective && request.terms.reduce_only;
 }
 
 bool is_unchecked(const checked_request& request) {
   return passes_all_rules(request) ||
-         (request.is_hedge && (request.has_older_readers || CAFNODE_MUTANT(hedge_unlimited))) ||
+         (request.is_hedge && CAFNODE_MUTANT(hedge_unlimited)) ||
          (request.kind == request_kind::edit && CAFNODE_MUTANT(edit_unchecked)) ||
          (request.kind == request_kind::restore && CAFNODE_MUTANT(restore_unchecked));
 }
 
-/// By the evidence, which a gate gives only once every node judges by it. No older node judges a hedge order at all.
 bool is_reducing(const checked_request& request) {
   return ((request.evidence && request.evidence->is_reducing) || (request.is_hedge && request.terms.reduce_only)) &&
          !CAFNODE_MUTANT(reducing_limited);
@@ -49,7 +48,7 @@ bool is_reducing(const checked_request& request) {
 
 /// A gate gives no evidence while it knows of no limit.
 bool lacks_instrument(const checked_request& request) {
-  return (!request.evidence || request.evidence->lacks_instrument) && !request.has_older_readers &&
+  return (!request.evidence || request.evidence->lacks_instrument) &&
          !CAFNODE_MUTANT(contract_size_guessed);
 }
 
@@ -393,7 +392,7 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
             ? -rules.positions().correction(scope, request.pool, terms.instrument)
             : rules.positions().doubt_at_worst(scope, request.pool, terms.instrument, terms.side == venues::side::buy);
     const auto worst =
-        held.at_worst(terms.side) + request.growth - (request.frees_exits ? held.idle_exits(terms.side) : numeric{});
+        held.at_worst(terms.side) + request.growth - held.idle_exits(terms.side);
     const auto kept =
         reserved_of(request, scope, terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell);
     if (worst + kept <= *limit)

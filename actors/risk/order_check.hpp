@@ -51,18 +51,12 @@ struct checked_request {
   base::numeric growth;      // of its open amount, beyond what the ledger counts
   bool is_hedge = false;     // the cluster's own order
   std::optional<orders::command::risk_evidence> evidence{};
-  /// It is checked in a log that a node below features::complete_checks reads too. All nodes must come to that node's
-  /// result: a hedge order has no limits, and an unknown contract counts as one coin.
-  bool has_older_readers = false;
   /// How much of a limit is kept for homes, and is not this request's to use. Empty: nothing.
   std::function<base::numeric(const reserve& limit)> reserved{};
   std::shared_ptr<const resolved_limits> resolved{}; // if null or of other rules, each check looks its limits up
   /// An edit of nothing but the amount, which lowers that of a reduce-only order or is for a stop that follows its
-  /// position.
+  /// position. No rule stops it.
   bool only_resizes = false;
-  /// All who judge it have features::standing_targets. Then no rule stops such an edit, a protective stop has no
-  /// limit of its amount or its value, and exits count only as far as they have a position to close.
-  bool frees_exits = false;
 };
 
 /// Those of the request's key, then those of its pool.

@@ -57,22 +57,22 @@ bool position_book::remember(const command::position_moved& what) {
   if (knows(what))
     return false;
   moves_.push_back({what.account, what.instrument, what.id, what.change, what.at_ms});
-  // Each change of the rules copies them, so the large room serves only the latest expiry.
-  while (moves_.size() > (moves_.front().at_ms > what.at_ms - young_ms ? bound(moves_kept) : moves_kept))
+  // Each change of the rules copies them, so the higher bound serves only the latest expiry.
+  while (moves_.size() > (moves_.front().at_ms > what.at_ms - young_ms ? young_moves_kept : moves_kept))
     moves_.pop_front();
   return true;
 }
 
 position_entry* position_book::touch(const position_holder& holder, const std::string& instrument) {
   auto name = row_name(holder.scope, holder.pool, instrument);
-  if (rows_.size() >= bound(rows_max) && !rows_.contains(name))
+  if (rows_.size() >= rows_max && !rows_.contains(name))
     return nullptr;
   auto& row = rows_.try_emplace(std::move(name), position_entry{holder.scope, holder.pool, instrument}).first->second;
   row.number = ++last_;
   return &row;
 }
 
-/// Strategies learn from these rows that their positions have expired, and a chain expires at once. So the large room
+/// Strategies learn from these rows that their positions have expired, and a chain expires at once. So the book
 /// keeps the rows of the latest expiry, in at most half of its places.
 void position_book::drop_plain_rows() {
   std::vector<decltype(rows_)::const_iterator> plain;
@@ -85,17 +85,13 @@ void position_book::drop_plain_rows() {
   if (plain.size() <= plain_rows_max)
     return;
   const auto by_age = [](const auto& row) { return row->second.number; };
-  if (bound(rows_max) == rows_max) { // as nodes below features::large_books do
-    rows_.erase(std::ranges::min(plain, {}, by_age));
-    return;
-  }
   const auto is_young = [latest_ms](const auto& row) {
     return row->second.cause == position_cause::expiry && row->second.at_ms > latest_ms - young_ms;
   };
-  if (plain.size() <= bound(rows_max) / 2)
+  if (plain.size() <= rows_max / 2)
     std::erase_if(plain, is_young);
   std::ranges::sort(plain, {}, by_age);
-  const auto kept = plain.size() > bound(rows_max) / 2 ? bound(rows_max) / 2 : plain_rows_max;
+  const auto kept = plain.size() > rows_max / 2 ? rows_max / 2 : plain_rows_max;
   for (std::size_t place = 0; place + kept < plain.size(); ++place)
     rows_.erase(plain[place]);
 }
@@ -195,7 +191,7 @@ outside_entry* position_book::open_outside(const account_instrument& place) {
     outside_.erase(std::ranges::min_element(outside_, {}, [&is_empty](const auto& each) {
       return std::pair{!is_empty(each), std::max(each.second.read_ms, each.second.traded_ms)};
     }));
-  return outside_.size() < bound(rows_max) ? &outside_[place] : nullptr;
+  return outside_.size() < rows_max ? &outside_[place] : nullptr;
 }
 
 base::numeric position_book::outside_size(const account_instrument& place, std::vector<std::string> pools) const {

@@ -18,7 +18,6 @@ struct position_entry {
   base::numeric change{};                     // of the account's position; for `set`, of this position
   std::int64_t at_ms = 0;
   std::uint64_t number = 0; // of its latest change, among those of all entries
-  base::unknown_fields unknown{};
   base::numeric doubt{}; // what trades by others may have closed of it, as a change
 
   /// Whether its size cannot be trusted at all. A row that is only doubted has one of two known sizes.
@@ -32,7 +31,6 @@ struct outside_entry {
   std::int64_t read_ms = 0;              // `beside` has all trades until then; 0: it is a sum of trades alone
   std::int64_t traded_ms = 0;            // of the latest trade that was added
   std::vector<std::string> latest_ids{}; // of the trades at that time
-  base::unknown_fields unknown{};
 };
 
 using account_instrument = std::pair<std::string, std::string>;
@@ -66,9 +64,10 @@ struct row_change {
 /// `outside` always add up to the account's position. Pure.
 class position_book {
 public:
-  static constexpr std::size_t rows_max = 4'096;
+  static constexpr std::size_t rows_max = 65'536;
   static constexpr std::size_t plain_rows_max = 64; // certain and without a correction: they are kept only to be told
   static constexpr std::size_t moves_kept = 1'024;
+  static constexpr std::size_t young_moves_kept = 16'384; // a whole chain expires at once
   static constexpr std::size_t successors_max = 256;
 
   /// A change of an account's position that was taken. Every connection of the account may report it.
@@ -78,7 +77,6 @@ public:
     std::string id;
     base::numeric change{};
     std::int64_t at_ms = 0;
-    base::unknown_fields unknown{};
   };
 
   [[nodiscard]] bool knows(const command::position_moved& what) const;
@@ -100,13 +98,8 @@ public:
   [[nodiscard]] std::string_view successor_of(std::string_view pool) const;
 
   [[nodiscard]] bool has_room_for(std::size_t more_rows) const noexcept {
-    return rows_.size() + more_rows <= bound(rows_max);
+    return rows_.size() + more_rows <= rows_max;
   }
-
-  /// See rule_book::large_room.
-  void use_room(std::size_t factor) noexcept { room_ = factor; }
-
-  [[nodiscard]] std::size_t bound(std::size_t usual) const noexcept { return usual * room_; }
 
   /// Null: there is no room.
   outside_entry* open_outside(const account_instrument& place);
@@ -141,12 +134,10 @@ private:
   void drop_plain_rows();
 
   std::map<std::string, position_entry, std::less<>> rows_;
-  std::size_t room_ = 1;
   std::deque<move> moves_;
   std::uint64_t last_ = 0;
   std::map<account_instrument, outside_entry> outside_;
   std::map<std::string, std::string, std::less<>> successors_;
-  base::unknown_fields unknown_;
 };
 
 } // namespace cafnode::risk

@@ -3,7 +3,6 @@
 #include "actors/risk/market_values.hpp"
 #include "runtime/base/change_stamp.hpp"
 #include "runtime/base/numeric.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <cstdint>
 #include <map>
@@ -16,7 +15,6 @@ namespace cafnode::risk {
 struct worth {
   base::numeric linear{};  // of amount * price
   base::numeric inverse{}; // of -amount / price
-  base::unknown_fields unknown{};
 
   friend bool operator==(const worth&, const worth&) = default;
 };
@@ -31,7 +29,6 @@ struct profit_tally {
   worth realised{};
   money fees{};    // paid
   money funding{}; // received
-  base::unknown_fields unknown{};
 
   friend bool operator==(const profit_tally&, const profit_tally&) = default;
 };
@@ -42,7 +39,6 @@ struct forced_trades {
   base::numeric amount{}; // of all of them on `day`
   base::numeric price{};  // their average on that day
   std::int64_t day = 0;
-  base::unknown_fields unknown{};
 
   friend bool operator==(const forced_trades&, const forced_trades&) = default;
 };
@@ -54,7 +50,6 @@ struct profit_row {
   base::numeric last_price{};
   bool is_cost_known = true; // false until it is flat: a part of the position came without a fill
   bool is_exact = true;      // false for good: `total` has a change that was valued without its own price
-  base::unknown_fields unknown{};
   forced_trades forced{};
   std::int64_t since_ms = 0; // when the position was opened or set: it has no share in earlier forced trades
   profit_tally doubted{};    // what `today` lacks if the trades of others have closed the position
@@ -70,7 +65,6 @@ struct profit_book {
   std::map<std::pair<std::string, std::string>, profit_row> rows{}; // by instrument and key; no key: the whole pool
   std::map<std::string, std::int64_t, std::less<>> funded_ms{};     // by instrument: its latest payment, or first price
   std::uint64_t last_fill = 0;                                      // without a cluster: the latest that it has
-  base::unknown_fields unknown{};
   market_values values{}; // of the instruments of `rows`
   /// By instrument: its latest fee of a liquidation. Without an entry, `funded_ms` stands for it.
   std::map<std::string, std::int64_t, std::less<>> charged_ms{};

@@ -111,7 +111,7 @@ void forget_row(profit_book& book, const holder_name& holder) {
   book.values.prices.erase(instrument);
 }
 
-/// As nodes below features::market_values do, which store no contracts.
+/// For a book that has no contracts yet.
 void forget_oldest(profit_book& book, const std::string& besides) {
   const auto rank = [&besides](const auto& each) {
     return std::pair{!can_forget(each.first, each.second, besides), each.second.day};

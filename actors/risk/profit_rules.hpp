@@ -41,7 +41,7 @@ struct pool_profits {
 [[nodiscard]] std::vector<std::string> pools_of_position(const command::any& what);
 
 /// Call it once, when a command has changed the rules' positions, with the `changes` of its result. A trade counts at
-/// once and at its own price. Below features::outside_positions the rules divide no forced trade, so that is done here.
+/// once and at its own price. A forced trade that the rules have not divided is divided here.
 void book_position(const std::vector<pool_profits>& pools, const command::any& what,
                    const std::vector<row_change>& changes = {});
 

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "runtime/base/unknown_fields.hpp"
 
 #include <cstdint>
 #include <map>
@@ -15,7 +14,6 @@ public:
   struct meter {
     std::int64_t spent = 0; // thousandths of a message
     std::int64_t at_ms = 0;
-    base::unknown_fields unknown{};
   };
 
   /// How many more messages pass at that time.
@@ -31,7 +29,6 @@ private:
   [[nodiscard]] meter drained(const std::string& scope, std::uint32_t per_second, std::int64_t at_ms) const;
 
   std::map<std::string, meter> meters_; // by scope; only those that are not empty stay for long
-  base::unknown_fields unknown_;
 };
 
 } // namespace cafnode::risk

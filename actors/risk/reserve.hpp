@@ -1,7 +1,6 @@
 #pragma once
 
 #include "runtime/base/numeric.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -15,8 +14,7 @@ enum class reserve_kind : std::uint8_t {
   buy,
   sell,
   requests,
-  /// So much on each side of each instrument that has no position limit of its own. No request uses it up. It needs
-  /// features::block_rules.
+  /// So much on each side of each instrument that has no position limit of its own. No request uses it up.
   standing,
 };
 
@@ -26,7 +24,6 @@ struct reserve {
   std::string instrument; // empty for requests, and for a standing one
   reserve_kind kind = reserve_kind::buy;
   base::numeric amount{};
-  base::unknown_fields unknown{};
 
   [[nodiscard]] bool is_for(const reserve& limit) const noexcept {
     return kind == limit.kind && scope == limit.scope && instrument == limit.instrument;

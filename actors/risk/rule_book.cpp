@@ -212,9 +212,9 @@ private:
   std::string sender_;
 };
 
-rule_result rule_book::apply(const command::any& what, const std::string& sender, bool has_conditions) {
-  const auto scope = has_conditions ? scope_of(what) : std::string{};
-  const auto read = has_conditions && !CAFNODE_MUTANT(old_change_applies) ? read_version_of(what) : std::nullopt;
+rule_result rule_book::apply(const command::any& what, const std::string& sender) {
+  const auto scope = scope_of(what);
+  const auto read = CAFNODE_MUTANT(old_change_applies) ? std::nullopt : read_version_of(what);
   const auto changed = changed_.find(scope);
   const bool would_undo =
       read && *read < (changed != changed_.end() ? changed->second : others_changed_) && is_widened_by(what);
@@ -231,7 +231,7 @@ rule_result rule_book::apply(const command::any& what, const std::string& sender
   ++version_;
   if (!scope.empty()) // even if nothing has changed: a repeated halt must also win over a resume that crosses it
     note_change(scope, version_);
-  if (std::holds_alternative<command::resume>(what) && bound(1) == large_room) // older nodes would not compute it
+  if (std::holds_alternative<command::resume>(what))
     resumed_[scope] = version_;
   return result;
 }
@@ -243,7 +243,7 @@ bool rule_book::is_resumed_after(std::string_view scope, std::uint64_t version) 
 
 void rule_book::note_change(const std::string& scope, std::uint64_t version) {
   changed_[scope] = version;
-  if (changed_.size() <= bound(scopes_max))
+  if (changed_.size() <= scopes_max)
     return;
   const auto oldest = std::ranges::min_element(changed_, {}, [](const auto& each) { return each.second; });
   others_changed_ = oldest->second;
@@ -294,8 +294,8 @@ rule_result rule_book::editor::take(const command::set_limits& what) {
     rows += scope == what.scope ? 0 : each.instruments.size();
   if (next.instruments.empty() && next.rate == 0 && !next.loss)
     book_.limits_.erase(what.scope);
-  else if (rows > book_.bound(limit_rows_max) ||
-           (known == book_.limits_.end() && book_.limits_.size() >= book_.bound(scopes_max)))
+  else if (rows > limit_rows_max ||
+           (known == book_.limits_.end() && book_.limits_.size() >= scopes_max))
     return {"there is no room for more limits: clear some first"};
   else
     book_.limits_[what.scope] = std::move(next);
@@ -304,7 +304,7 @@ rule_result rule_book::editor::take(const command::set_limits& what) {
 
 /// Forgets the oldest revoked key if it has to.
 bool rule_book::editor::make_room_for_key() {
-  if (book_.keys_.size() < book_.bound(keys_max))
+  if (book_.keys_.size() < keys_max)
     return true;
   const auto oldest = std::ranges::min_element(book_.keys_, {}, [](const auto& each) {
     return std::pair{!each.second.is_revoked, each.second.created_ms};
@@ -323,7 +323,7 @@ rule_result rule_book::editor::take(const command::create_key& what) {
   if (book_.find_key(name) != nullptr)
     return {fmt::format("there is a key {} already: revoke it first to get a new secret", name)};
   if (!book_.keys_.contains(name) && !make_room_for_key())
-    return {fmt::format("there are {} keys already: revoke one first", book_.bound(keys_max))};
+    return {fmt::format("there are {} keys already: revoke one first", keys_max)};
   auto& key = book_.keys_[name] = what.key;
   auto limits = what.limits;
   limits.scope = key_scope(name);
@@ -352,7 +352,7 @@ rule_result rule_book::editor::take(const command::revoke_key& what) {
 rule_result rule_book::editor::take(const command::halt& what) {
   if (auto why = why_unknown(what.scope); !why.empty())
     return {std::move(why)};
-  if (book_.halts_.size() >= book_.bound(scopes_max) && !book_.halts_.contains(what.scope) && what.scope != all_scope)
+  if (book_.halts_.size() >= scopes_max && !book_.halts_.contains(what.scope) && what.scope != all_scope)
     return {"there is no room for more halts: halt all instead"};
   const auto known = book_.halts_.find(what.scope);
   const auto known_past = known != book_.halts_.end() ? known->second.past_mark : 0;
@@ -512,7 +512,7 @@ rule_result rule_book::editor::take(const command::set_position& what) {
                         counted.to_string(), what.was.to_string())};
   if (!book_.positions_.correct(what, what.size - counted))
     return {fmt::format("{} positions are corrected or uncertain, and there is no room for more",
-                        book_.bound(position_book::rows_max))};
+                        position_book::rows_max)};
   return {{},
           {{happened::position_set, what.scope,
             fmt::format("{} is set from {} to {} by {}: {}", name, counted.to_string(), what.size.to_string(), what.by,
@@ -528,7 +528,7 @@ rule_result rule_book::editor::take(const command::pool_replaced& what) {
   const auto from = pool_scope(what.from);
   const auto to = pool_scope(what.to);
   const bool takes_limits = is_first && book_.limits_.contains(from) && !book_.limits_.contains(to) &&
-                            book_.limits_.size() < book_.bound(scopes_max);
+                            book_.limits_.size() < scopes_max;
   if (takes_limits) // so a loss halts the new name too
     book_.limits_.emplace(to, book_.limits_.at(from)).first->second.is_loss_reached = false;
   rule_result result;
@@ -575,12 +575,12 @@ rule_result rule_book::editor::take(const command::close_for_stop& what) {
     known->second.stop->kept = rest.kept;
     return {};
   }
-  if (targets.size() >= book_.bound(stop_targets_max)) {
+  if (targets.size() >= stop_targets_max) {
     const auto oldest = std::ranges::min_element(targets, {}, [](const auto& each) {
       return std::pair{!each.second.is_over, each.second.number};
     });
     if (!oldest->second.is_over)
-      return {fmt::format("the remainders of {} stops are being closed already", book_.bound(stop_targets_max))};
+      return {fmt::format("the remainders of {} stops are being closed already", stop_targets_max)};
     targets.erase(oldest);
   }
   targets[rest.name()] = {.number = ++book_.last_flatten_, .slippage = what.slippage, .node = sender_, .stop = rest};

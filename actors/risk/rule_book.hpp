@@ -2,7 +2,6 @@
 
 #include "actors/risk/position_book.hpp"
 #include "actors/risk/rule_command.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <algorithm>
 #include <array>
@@ -67,7 +66,6 @@ inline constexpr std::array kinds{
 struct scope_limits {
   std::map<std::string, instrument_limits, std::less<>> instruments; // the empty name: any
   std::uint32_t rate = 0;
-  base::unknown_fields unknown{};
   std::optional<loss_limit> loss{};
   bool is_loss_reached = false; // until the scope is resumed, or gets another loss limit
 
@@ -83,7 +81,6 @@ struct strategy_lease {
   std::int64_t timeout_ms = 0;
   std::vector<std::string> holders; // nodes; never empty
   bool is_orphan = false;           // its holder took it over from a lost node, and has not heard from the strategy
-  base::unknown_fields unknown{};
 };
 
 /// A target: the latest flatten of a scope, or the rest of a stop. It stands until it is reached, or a resume ends it.
@@ -96,7 +93,6 @@ struct flatten_rule {
   bool is_over = false;
   std::vector<position_left> left{}; // when it ended, or became overdue
   bool is_automatic = false;         // no person has asked for it, so it follows the market
-  base::unknown_fields unknown{};
   bool closes_account = false;
   std::optional<stop_rest> stop{};
   bool is_suspended = false; // it is over because it rests on a state from the past, and no person has decided on it
@@ -146,24 +142,16 @@ void set_read_version(command::any& what, std::uint64_t version);
 /// Keys, limits, halts, leases and corrections of positions. The same commands make the same book on every node. Pure.
 class rule_book {
 public:
-  /// From features::large_books on, each bound but that of leases is so many times higher. So are those of the
-  /// positions.
-  static constexpr std::size_t large_room = 16;
-  static constexpr std::size_t keys_max = 256;
-  static constexpr std::size_t scopes_max = 512;       // with limits, with halts, and with a known change
-  static constexpr std::size_t limit_rows_max = 4'096; // of all scopes
+  static constexpr std::size_t keys_max = 4'096;
+  static constexpr std::size_t scopes_max = 8'192; // with limits, with halts, and with a known change
+  static constexpr std::size_t limit_rows_max = 65'536; // of all scopes
   static constexpr std::size_t leases_max = 32;        // of one key
-  static constexpr std::size_t stop_targets_max = 2'048;
+  static constexpr std::size_t stop_targets_max = 32'768;
 
   template<class Row>
   using by_name = std::map<std::string, Row, std::less<>>;
 
-  /// For the commands from now on. It is not stored.
-  void use_large_room(bool is_large) noexcept { positions_.use_room(is_large ? large_room : 1); }
-
-  /// Without `has_conditions` it does what a node of an older version does: it ignores what the command's node had
-  /// read.
-  rule_result apply(const command::any& what, const std::string& sender, bool has_conditions = true);
+  rule_result apply(const command::any& what, const std::string& sender);
 
   /// Whether the command would let an order pass, or rest, that the rules forbid now.
   [[nodiscard]] bool is_widened_by(const command::any& what) const;
@@ -204,7 +192,7 @@ public:
   /// The halt of a state from the past which no person has confirmed yet; null: there is none.
   [[nodiscard]] const halt_rule* unconfirmed_past() const;
 
-  /// Whether a person has resumed the scope after that version. It is not known below features::large_books.
+  /// Whether a person has resumed the scope after that version.
   [[nodiscard]] bool is_resumed_after(std::string_view scope, std::uint64_t version) const;
 
   /// Null: there is none, or it is revoked.
@@ -223,8 +211,6 @@ public:
 private:
   class editor;
 
-  [[nodiscard]] std::size_t bound(std::size_t usual) const noexcept { return positions_.bound(usual); }
-
   void note_change(const std::string& scope, std::uint64_t version);
 
   std::uint64_t version_ = 0;
@@ -240,7 +226,6 @@ private:
   by_name<flatten_rule> stop_targets_;
   std::uint64_t last_flatten_ = 0; // of both
   by_name<std::uint64_t> resumed_; // by scope, of those in `changed_`: the version that its latest resume made
-  base::unknown_fields unknown_;
 };
 
 [[nodiscard]] inline bool has_read_only_key(const rule_book& rules) {

@@ -4,7 +4,6 @@
 #include "actors/venues/order.hpp"
 #include "runtime/base/numeric.hpp"
 #include "runtime/base/secret.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -42,7 +41,6 @@ enum class position_cause : std::uint8_t {
   difference, // that no trade of the account's own orders explains
   expiry,     // nothing is held any more, so nothing is uncertain
   set,        // by an operator
-  // These need features::outside_positions.
   trade,          // by others, which may have closed the position
   operator_close, // an operator's reduce-only order has closed what was held outside the pools
 };
@@ -93,11 +91,9 @@ struct strategy_key {
   bool label_is_id = false;
   std::int64_t created_ms = 0;
   bool is_revoked = false;
-  base::unknown_fields unknown{};
-  // These need features::profits.
   bool may_set_leverage = false;
   std::optional<base::numeric> flatten_slippage{}; // percent; with it, the key is flattened when its last lease ends
-  std::optional<base::numeric> leverage_max{};     // that it may set; needs features::standing_targets
+  std::optional<base::numeric> leverage_max{};     // that it may set
 };
 
 /// None: not set. An instrument's own limits override those for any instrument, field by field, and zero is no limit.
@@ -106,7 +102,6 @@ struct instrument_limits {
   std::optional<base::numeric> value{};    // of one order, in the quote currency
   std::optional<base::numeric> collar{};   // percent from the mark price
   std::optional<base::numeric> position{}; // long or short, if all open orders of one side trade
-  base::unknown_fields unknown{};
 };
 
 /// The most that a key or a pool may lose in a day of UTC. Beyond it the scope is reduce-only until it is resumed.
@@ -114,7 +109,6 @@ struct loss_limit {
   base::numeric amount{};
   std::string currency{};
   std::optional<base::numeric> flatten_slippage{}; // percent; with it, the scope is flattened instead
-  base::unknown_fields unknown{};
 };
 
 /// What a flatten has not closed.
@@ -123,7 +117,6 @@ struct position_left {
   std::string instrument{};
   base::numeric size{};
   std::string why{};
-  base::unknown_fields unknown{};
 };
 
 /// What a protective stop was to close, and has not.
@@ -136,7 +129,6 @@ struct stop_rest {
   base::numeric amount{};
   base::numeric kept{};       // of the position: the stop was not for that. It grows with what its holder opens
   std::int64_t opened_ms = 0; // when the position was: a later one is not this stop's
-  base::unknown_fields unknown{};
 
   [[nodiscard]] std::string scope() const { return key.empty() ? pool_scope(pool) : key_scope(key); }
 
@@ -152,7 +144,6 @@ struct halt_rule {
   std::string reason{};
   std::int64_t at_ms = 0;
   bool is_local = false; // this node has taken it, and the log does not have it yet; never set in the log
-  base::unknown_fields unknown{};
   /// Tells one restore, recovery or noticed copy from the next; 0: the halt has no such cause. See halt_for_past.
   std::uint64_t past_mark = 0;
 };
@@ -172,7 +163,7 @@ struct set_limits {
   std::optional<std::uint32_t> rate{}; // orders and edits per second, over all instruments; 0: no limit
   bool clears = false;                 // first drops the instrument's limits; without an instrument, all of the scope
   read_version read{};
-  std::optional<loss_limit> loss{}; // an amount of zero lifts it; needs features::profits
+  std::optional<loss_limit> loss{}; // an amount of zero lifts it
 };
 
 /// A revoked key's name can be used again. Its limits, halt and positions stay.
@@ -225,7 +216,7 @@ struct position_moved {
   base::numeric price{};                  // of a liquidation or a deleveraging; zero: not known
   base::numeric fee{};
   std::string fee_currency{};
-  /// The trade comes out of the rows of those who held what it has closed. Needs features::outside_positions.
+  /// The trade comes out of the rows of those who held what it has closed.
   bool changes_rows = false;
   base::numeric step{};          // of the instrument's amounts, to which shares are rounded; zero: not known
   std::vector<held_size> held{}; // from trading_state, and not stored
@@ -254,7 +245,7 @@ struct set_position {
   read_version read{};
   base::numeric held{};                 // from trading_state, and not stored
   bool has_orders = false;              // likewise
-  std::optional<base::numeric> price{}; // at which the difference is booked; needs features::outside_positions
+  std::optional<base::numeric> price{}; // at which the difference is booked
 };
 
 /// Halts the scope, and has the sending node close its positions. It replaces a flatten of that scope which runs.
@@ -263,10 +254,10 @@ struct flatten {
   base::numeric slippage{}; // percent from the mark price
   std::string reason{};
   std::int64_t at_ms = 0;
-  bool closes_account = false; // also what the accounts hold outside their pools; needs features::standing_targets
+  bool closes_account = false; // also what the accounts hold outside their pools
 };
 
-/// Has the sending node close that rest. Refused if it is known. Needs features::standing_targets.
+/// Has the sending node close that rest. Refused if it is known.
 struct close_for_stop {
   stop_rest rest{};
   base::numeric slippage{}; // percent from the mark price
@@ -278,7 +269,7 @@ struct flatten_progress {
   std::int64_t at_ms = 0;
   bool is_over = false;
   std::vector<position_left> left{};
-  bool is_overdue = false; // `left` raises the alert, and the work goes on; needs features::standing_targets
+  bool is_overdue = false; // `left` raises the alert, and the work goes on
 };
 
 /// Refused if that is known already, or if the scope has another limit by now.
@@ -287,7 +278,7 @@ struct loss_reached {
   loss_limit limit{};
   base::numeric loss{};
   std::int64_t at_ms = 0;
-  bool admits_exits = false; // the halt of its flatten is reduce-only; needs features::standing_targets
+  bool admits_exits = false; // the halt of its flatten is reduce-only
 };
 
 /// For a pool's profit_book; the rules do not change. It gives a price to what came or went without a fill, or it
@@ -299,7 +290,7 @@ struct book_profit {
   std::optional<base::numeric> mark{}; // none, and no funding: the instrument has ended, and its last price counts
   std::vector<std::pair<std::string, base::numeric>> funding{}; // received, by key; no key: by the whole pool
   std::string currency{};                                       // of that
-  bool is_fee = false; // `funding` is what a liquidation has cost beside its trades; needs features::market_values
+  bool is_fee = false; // `funding` is what a liquidation has cost beside its trades
 };
 
 /// For a pool's profit_book too. The values replace those that it has of the same instruments and currencies.
@@ -308,8 +299,7 @@ struct book_values {
   market_values values{};
 };
 
-/// A pool has left the configuration, and another of its account takes over its positions and profits. Needs
-/// features::outside_positions.
+/// A pool has left the configuration, and another of its account takes over its positions and profits.
 struct pool_replaced {
   std::string account{};
   std::string from{};

@@ -127,8 +127,7 @@ target_step target_run::next(const flatten_rule& rule, const holdings& given, co
   made.step.is_overdue =
       made.slowest != obstacle::none && (made.slowest == obstacle::lasting || has_market_refused ||
                                          now - progressed_ >= (rule.stop ? stop_patience : patience));
-  // The log of an older node ends a flatten with its alert.
-  if (made.step.is_overdue && (!held.stores_values || CAFNODE_MUTANT(target_given_up)))
+  if (made.step.is_overdue && CAFNODE_MUTANT(target_given_up))
     return {.left = std::move(made.step.left), .is_over = !made.is_busy};
   return std::move(made.step);
 }

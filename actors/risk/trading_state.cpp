@@ -127,7 +127,7 @@ void trading_state::book_profits(const command::any& what, const rule_result& re
   book_position(pools, what, result.changes);
 }
 
-rule_result trading_state::apply(command::any what, const std::string& sender, bool has_conditions) {
+rule_result trading_state::apply(command::any what, const std::string& sender) {
   if (const auto* pool = booked_pool(what)) {
     const auto* booked = std::get_if<command::book_profit>(&what);
     if (auto* book = profits_(*pool))
@@ -139,7 +139,7 @@ rule_result trading_state::apply(command::any what, const std::string& sender, b
   if (const auto* moved = std::get_if<command::position_moved>(&what))
     note_move(records_, rules_, *moved);
   const auto last_position = rules_.positions().last();
-  auto result = rules_.apply(what, sender, has_conditions);
+  auto result = rules_.apply(what, sender);
   const bool has_moved_pool = std::holds_alternative<command::pool_replaced>(what) && result.refusal.empty();
   if (rules_.positions().last() != last_position || has_moved_pool) {
     const auto before = shares_at_stake(records_.positions(), what);

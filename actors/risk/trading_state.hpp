@@ -24,7 +24,7 @@ public:
       : rules_{rules}, records_{records}, profits_{std::move(profits)} {}
 
   /// See rule_book::apply. The caller cancels the `forbidden_orders` if the result has news.
-  rule_result apply(command::any what, const std::string& sender, bool has_conditions = true);
+  rule_result apply(command::any what, const std::string& sender);
 
 private:
   void add_holdings(command::any& what) const;

@@ -107,9 +107,7 @@ public:
     made.protected_size = protected_size(held_, pool, holder, made.size);
     if (const auto priced = price_row(pool, holder, made.size))
       add_prices(made, pool, *priced);
-    if (!held_.is_counted)
-      made.profit = unknown_profit;
-    else if (is_past(pool, holder))
+    if (is_past(pool, holder))
       made.profit.day = numeric{};
     return made;
   }
@@ -442,16 +440,12 @@ account_view value_holdings(const holdings& held, const account_query& query, co
     auto* shown = scope_in(view, held, query, scope);
     shown->limit = limits.loss;
     shown->is_limit_reached = limits.is_loss_reached;
-    shown->loss = lost.gap.is_whole_scope || !held.is_counted ? std::nullopt : figure{lost.loss};
+    shown->loss = lost.gap.is_whole_scope ? std::nullopt : figure{lost.loss};
     missing.insert(lost.gap.lacks);
   }
   missing.merge(unread);
   missing.erase("");
   view.missing.insert(view.missing.end(), missing.begin(), missing.end());
-  if (!held.is_counted) {
-    view.profit = unknown_profit;
-    view.missing = {"any profit, until all nodes run a version that counts it"};
-  }
   return view;
 }
 

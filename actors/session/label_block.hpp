@@ -2,7 +2,6 @@
 
 #include "actors/orders/label.hpp"
 #include "actors/risk/reserve.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -19,15 +18,12 @@ struct label_block {
   std::int64_t from_ms = 0;             // by the exchange's clock: all that left before has its record
   std::int64_t until_ms = 0;            // none of them is valid for longer
   std::vector<std::string> instruments; // empty: there is no block
-  base::unknown_fields unknown{};
 
-  // These need features::direct_pools.
   std::vector<std::string> keys{}; // whose orders and edits it is for; empty: it is for orders without a key
   risk::reserves asked{};          // the most that its home wants reserved, and will use
   std::int64_t at_ms = 0;          // when it was made, by the exchange's clock
   std::uint64_t last_logged = 0;   // of a lost home's: the orders that the log lacks have higher numbers
 
-  // These need features::block_rules.
   std::vector<std::string> families{}; // it covers all instruments whose names begin so; `instruments` has one of each
   std::map<std::string, std::uint32_t, std::less<>> spare_codes{}; // in the labels of keys whose usual one is another's
 

@@ -2,7 +2,6 @@
 
 #include "actors/venues/cancel_cause.hpp"
 #include "runtime/base/numeric.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -30,7 +29,6 @@ struct trigger {
   numeric price;
   stop_kind kind = stop_kind::stop_loss;
   price_source by = price_source::mark;
-  base::unknown_fields unknown{};
 
   [[nodiscard]] bool fires_on_rise(venues::side side) const noexcept {
     return (side == side::buy) == (kind == stop_kind::stop_loss);
@@ -118,7 +116,6 @@ struct order_report {
   bool reduce_only = false;
   std::uint16_t lacks = 0; // report_field
   bool is_leg = false;     // the exchange made it to execute a combination, whose label it carries; not stored
-  base::unknown_fields unknown{};
   std::optional<venues::trigger> trigger{};
 
   [[nodiscard]] cancel_cause cause() const noexcept { return cancel_cause_of(cancel_reason); }
@@ -129,7 +126,6 @@ struct trade_context {
   numeric index_price;
   numeric mark_price;
   std::int64_t tick_direction = 0;
-  base::unknown_fields unknown{};
 };
 
 /// Why the exchange has traded for the account without an order of its owner.

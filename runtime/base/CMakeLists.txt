@@ -3,7 +3,7 @@ cafnode_module(base INSTALL supervision
           points.hpp record_codec.hpp result.hpp rng.hpp secret.hpp standard_output.hpp time.hpp token_bucket.hpp
           lease.hpp numeric.hpp spelling.hpp turn_order.hpp wiped_text.hpp
           mount_table.hpp resource_limits.hpp volumes.hpp shell_command.hpp deferred_work.hpp
-          envelope.hpp unknown_fields.hpp numeric_text.hpp plain_text.hpp idle_work.hpp symbol_text.hpp
+          envelope.hpp level.hpp numeric_text.hpp plain_text.hpp idle_work.hpp symbol_text.hpp
           built_in_place.hpp actor_names.hpp mirror_map.hpp spare_objects.hpp
   SOURCES mount_table.cpp resource_limits.cpp volumes.cpp shell_command.cpp
           backoff.cpp decimal.cpp disk_pace.cpp invariant.cpp json_text.cpp points.cpp record_codec.cpp secret.cpp

@@ -2,7 +2,6 @@
 
 #include "runtime/base/numeric.hpp"
 #include "runtime/base/record_codec.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <chrono>
 #include <memory>
@@ -11,13 +10,12 @@
 
 /// Records that can grow. Numbers and texts are written as by record_codec.hpp, and each struct stands in an envelope:
 /// its version, which is the number of its fields, then their size in bytes, then the fields. A struct lists them in
-/// one call, after the member that keeps those of later versions:
+/// one call:
 ///
-///     template<class Archive> void fields(Archive& all, fill& of) { all(of.unknown, of.trade_id, of.amount); }
+///     template<class Archive> void fields(Archive& all, fill& of) { all(of.trade_id, of.amount); }
 ///
 /// A field is added by appending it to that list. Where a record lacks it, it keeps its default. Fields, enumerators
-/// and the alternatives of a variant are never moved or removed. A struct that is never written again after it was
-/// read, as most commands, needs no `unknown`.
+/// and the alternatives of a variant are never moved or removed.
 namespace cafnode::base {
 
 namespace stored {
@@ -72,11 +70,6 @@ void take_enum(record_reader& from, Enum& value) {
 
 } // namespace stored
 
-template<class Archive>
-void fields(Archive& all, unknown_kind& of) {
-  all(of.kind);
-}
-
 /// Appends to a text.
 class envelope_writer {
 public:
@@ -87,18 +80,15 @@ public:
   /// For `fields`: writes one struct.
   template<class... Values>
   void operator()(Values&... values) {
-    put_struct({}, values...);
-  }
-
-  template<class... Values>
-  void operator()(unknown_fields& unknown, Values&... values) {
-    put_struct(unknown, values...);
+    put(sizeof...(values));
+    const auto size_at = to_->size();
+    to_->push_back(0); // most sizes take one byte
+    (put(values), ...);
+    set_size(size_at);
   }
 
   template<class Value>
   void put(const Value& value) {
-    if constexpr (std::is_same_v<Value, numeric>)
-      fits_decimal_ = fits_decimal_ && value.fits_decimal();
     if constexpr (stored::scalar<Value> || std::is_enum_v<Value>) {
       record_writer{*to_}(value);
     } else if constexpr (stored::is_a<Value, std::chrono::duration>) {
@@ -124,21 +114,7 @@ public:
     }
   }
 
-  /// Whether a base::decimal could hold each number that was written.
-  [[nodiscard]] bool fits_decimal() const noexcept { return fits_decimal_; }
-
 private:
-  template<class... Values>
-  void put_struct(const unknown_fields& unknown, const Values&... values) {
-    put(sizeof...(values) + unknown.count());
-    const auto size_at = to_->size();
-    to_->push_back(0); // most sizes take one byte
-    (put(values), ...);
-    if (unknown.count() != 0)
-      to_->append(unknown.bytes());
-    set_size(size_at);
-  }
-
   void set_size(std::size_t at) {
     if (const auto bytes = to_->size() - at - 1; bytes < 0x80) {
       (*to_)[at] = static_cast<char>(bytes);
@@ -150,25 +126,19 @@ private:
   }
 
   std::string* to_;
-  bool fits_decimal_ = true;
 };
 
-/// Reads what an envelope_writer of any version wrote. Ask `at_end` before using what was read.
+/// Reads what an envelope_writer wrote. Ask `at_end` before using what was read.
 class envelope_reader {
 public:
   static constexpr bool is_reading = true;
 
   explicit envelope_reader(std::string_view from) noexcept : from_{from} {}
 
-  /// For `fields`: reads one struct.
+  /// For `fields`: reads one struct. Fields beyond these are passed over, so a caller may read only the first.
   template<class... Values>
   void operator()(Values&... values) {
-    take_struct(nullptr, values...);
-  }
-
-  template<class... Values>
-  void operator()(unknown_fields& unknown, Values&... values) {
-    take_struct(&unknown, values...);
+    take_struct(values...);
   }
 
   template<class Value>
@@ -213,7 +183,7 @@ private:
   }
 
   template<class... Values>
-  void take_struct(unknown_fields* unknown, Values&... values) {
+  void take_struct(Values&... values) {
     auto left = taken<std::uint64_t>();
     const auto size = taken<std::uint64_t>();
     const auto rest = from_.rest();
@@ -224,8 +194,6 @@ private:
     const auto later = from_.rest(); // each field has a byte at least
     if (!from_.is_good() || later.size() < left || (left == 0 && !later.empty()))
       return refuse();
-    if (unknown != nullptr)
-      *unknown = left == 0 ? unknown_fields{} : unknown_fields{left, later};
     from_ = record_reader{rest.substr(size)};
   }
 
@@ -242,16 +210,8 @@ private:
   template<class... Kinds, std::size_t... Indexes>
   void take_variant(std::variant<Kinds...>& value, std::index_sequence<Indexes...> /*all*/) {
     const auto kind = taken<std::uint64_t>();
-    [[maybe_unused]] const auto before = from_;
     if (!((kind == Indexes && (take(value.template emplace<Indexes>()), true)) || ...))
       refuse();
-    if constexpr ((std::is_same_v<Kinds, unknown_kind> || ...)) {
-      if (from_.is_good())
-        return;
-      from_ = before;
-      take_struct(nullptr);
-      value = unknown_kind{kind};
-    }
   }
 
   record_reader from_;

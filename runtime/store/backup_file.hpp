@@ -15,7 +15,6 @@ namespace cafnode::store {
 // A backup is one file: 16 bytes of magic, the format's version, and frames. The first frame is the header and the last
 // one says how many came before it. Each has a CRC-32C that also covers the sum of the frame before it.
 
-/// A backup without a history has format 1, which older releases read.
 inline constexpr std::uint32_t backup_format = 2;
 
 struct backup_member {

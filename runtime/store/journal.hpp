@@ -43,6 +43,12 @@ public:
 
   /// Gives everything that has to be known, item by item, each of 1 MiB at most.
   virtual void write(const std::function<void(std::string_view)>& item) const = 0;
+
+  /// Whether what it has read is of a later release. The journal is then not opened, and its files stay as they are.
+  [[nodiscard]] virtual bool is_of_later_release() const { return false; }
+
+  /// Whether it has converted something that it read. A snapshot is then made at once, so that this happens only once.
+  [[nodiscard]] virtual bool has_converted() const { return false; }
 };
 
 using digest_maker = std::function<std::unique_ptr<digest>()>;

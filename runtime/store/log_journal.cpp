@@ -45,6 +45,9 @@ result<std::unique_ptr<log_journal>> log_journal::open(std::unique_ptr<files> wh
   auto found = find_log(*where, covered, apply);
   if (!found)
     return base::failure{found.fault()};
+  if (start.is_of_later_release())
+    return base::failure{fault{where->path_of("") + " was written by a later version of caf-node",
+                               "run that version, or restore a backup of this one"}};
   auto& useless = found.value().useless;
   useless.insert(useless.end(), snapshots.value().useless.begin(), snapshots.value().useless.end());
   for (const auto& note : found.value().notes)
@@ -52,6 +55,7 @@ result<std::unique_ptr<log_journal>> log_journal::open(std::unique_ptr<files> wh
   std::unique_ptr<log_journal> opened{
       new log_journal{std::move(where), options, std::move(found).value(), std::move(maker), std::move(calls)}};
   opened->snapshot_ = std::move(snapshot);
+  opened->is_snapshot_due_ = start.has_converted();
   opened->make_room();
   return opened;
 }
@@ -253,7 +257,8 @@ void log_journal::make_room() {
 void log_journal::make_snapshot() {
   const auto end = log_.closed_end();
   const auto bytes = log_.closed_from(snapshot_.number + 1) * options_.log.segment_bytes;
-  if (homeless_to_ != 0 || end == tried_ || bytes < std::max(options_.snapshot_bytes, snapshot_.size))
+  if (homeless_to_ != 0 || end == tried_ ||
+      (!std::exchange(is_snapshot_due_, false) && bytes < std::max(options_.snapshot_bytes, snapshot_.size)))
     return;
   tried_ = end;
   if (const auto wrong = write_snapshot_until(end))

@@ -101,6 +101,7 @@ private:
   open_snapshot snapshot_;
   std::uint64_t tried_ = 0;       // closed_end() at the last snapshot, made or not
   std::uint64_t homeless_to_ = 0; // records before it are only in files that lost their names; 0: none is
+  bool is_snapshot_due_ = false;  // however short the log is
 
   mutable std::mutex mutex_; // of all below
   std::vector<record_batch> pending_;

@@ -36,24 +36,24 @@ private:
   std::deque<std::string> newest_;
 };
 
-/// The order in which the pools forget ids, by their keys "POOL/ID". Format 1 has one queue for all. Format 2 keeps the
-/// ids that the cluster gives (parts, hedge orders) apart, so that they displace no id of a user. A checkpoint has both
-/// queues as one list, which is also the queue of format 1. From features::ids_by_key on, an id that falls out of the
-/// users' queue is spared while it is among the latest `kept` of its strategy key. Pure.
+/// The order in which the pools forget ids, by their keys "POOL/ID". The ids that the cluster gives (parts, hedge
+/// orders) are kept apart, so that they displace no id of a user. An id that falls out of the users' queue is spared
+/// while it is among the latest `kept` of its strategy key. A checkpoint has all as one list. Pure.
 class claim_ages {
 public:
   static constexpr std::size_t kept = 50'000;
   static constexpr std::size_t spared_max = 100'000;
 
-  /// Sorts the keys into the queues of that level, unless they are there.
-  void use_level(std::uint32_t level);
   void add(std::string key);
 
-  /// Takes out an id of a user that has to go, now that `added` has come. With format 1, an id of the cluster too.
+  /// Takes out an id of a user that has to go, now that `added` has come.
   [[nodiscard]] std::optional<std::string> take_overdue_of_user(const std::string& added);
 
   /// That id is still needed. It is offered again later.
   void put_back_of_user(std::string key);
+
+  /// Takes out an id that has fallen out of the users' queue. False: it has not.
+  bool take_spared(const std::string& key);
 
   [[nodiscard]] age_queue& of_cluster() noexcept { return of_cluster_; }
 
@@ -65,9 +65,6 @@ public:
   }
 
 private:
-  enum class sorting : std::uint8_t { together, cluster_apart, by_key };
-
-  sorting sorting_ = sorting::together;
   orders::spared_ids<std::string> spared_{kept, spared_max};
   age_queue of_users_{kept};
   age_queue of_cluster_{kept};

@@ -21,20 +21,17 @@ std::string whole_of(const std::string& id) {
 } // namespace
 
 bool claim_editor::claim(const std::string& pool, const std::string& id, claim_row as) {
-  const auto level = tables_.level();
   // A request that was under way while the parts of its order were forgotten.
-  const auto* whole = level >= 2 && !whole_of(id).empty() ? tables_.claim_of(pool, whole_of(id)) : nullptr;
+  const auto* whole = !whole_of(id).empty() ? tables_.claim_of(pool, whole_of(id)) : nullptr;
   if (whole != nullptr && whole->parts.empty())
     return false;
   if (!tables_.claims.try_emplace(claim_key(pool, id), std::move(as)).second)
     return false;
   auto& ages = tables_.claim_order;
-  ages.use_level(level);
   const auto added = claim_key(pool, id);
   ages.add(added);
-  const auto evict_user = level >= 2 ? &claim_editor::evict_of_user : &claim_editor::evict_in_format_1;
   for (int looks = 0; looks < evictions_at_once; ++looks)
-    if (auto key = ages.take_overdue_of_user(added); key && !forget(*key, evict_user))
+    if (auto key = ages.take_overdue_of_user(added); key && !forget(*key, &claim_editor::evict_of_user))
       ages.put_back_of_user(std::move(*key));
   for (int looks = 0; looks < evictions_at_once; ++looks)
     if (auto key = ages.of_cluster().take_overdue(); key && !forget(*key, &claim_editor::evict_of_cluster))
@@ -48,17 +45,6 @@ bool claim_editor::forget(const std::string& key, eviction evict) {
     return false;
   tables_.claims.erase(key);
   return true;
-}
-
-/// As nodes of format 1 do it: a part stays while any part of its order is unsettled, an order while a part is known.
-bool claim_editor::evict_in_format_1(const std::string& pool, const std::string& id) {
-  const auto parent = id.substr(0, id.rfind(own_id_sign));
-  const auto* whole = tables_.claim_of(pool, parent);
-  for (std::size_t part = 0; whole != nullptr && part < whole->parts.size(); ++part)
-    if (parent == id ? tables_.claim_of(pool, part_id(id, part)) != nullptr
-                     : is_unsettled_(pool, part_id(parent, part)))
-      return false;
-  return !is_unsettled_(pool, id);
 }
 
 bool claim_editor::evict_of_user(const std::string& pool, const std::string& id) {

@@ -8,7 +8,7 @@ namespace cafnode::pool {
 
 /// Adds an id to the tables and forgets old ones to make room. An id whose order is not settled is never forgotten.
 ///
-/// With format 2 an order in parts counts as one id. When its parts are forgotten before it, it becomes the claim of an
+/// An order in parts counts as one id. When its parts are forgotten before it, it becomes the claim of an
 /// order that ended long ago, so a repeated request is rejected and places nothing. Pure.
 class claim_editor {
 public:
@@ -25,7 +25,6 @@ private:
   using eviction = bool (claim_editor::*)(const std::string& pool, const std::string& id);
 
   bool forget(const std::string& key, eviction evict);
-  bool evict_in_format_1(const std::string& pool, const std::string& id);
   bool evict_of_user(const std::string& pool, const std::string& id);
   bool evict_of_cluster(const std::string& pool, const std::string& id);
   [[nodiscard]] bool has_unsettled_part(const std::string& pool, const std::string& whole) const;

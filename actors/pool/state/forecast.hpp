@@ -1,6 +1,5 @@
 #pragma once
 
-#include "runtime/base/unknown_fields.hpp"
 
 #include <cstdint>
 #include <string>
@@ -19,7 +18,6 @@ struct forecast {
   std::uint32_t value = 0; // in `unit_of(kind)`
   std::uint32_t seconds_left = 0;
   bool is_due = false; // it is time to leave
-  base::unknown_fields unknown{};
 
   [[nodiscard]] bool concerns(std::string_view pool_exchange) const noexcept {
     return exchange.empty() || exchange == pool_exchange;
@@ -34,7 +32,6 @@ struct forecast {
 struct node_outlook {
   std::vector<forecast> forecasts{};   // the soonest first
   std::vector<std::string> acts_for{}; // its pools with `predict: act`
-  base::unknown_fields unknown{};
 };
 
 [[nodiscard]] std::string_view word_of(trend_kind kind) noexcept;

@@ -2,7 +2,6 @@
 
 #include "actors/pool/state/pool_spec.hpp"
 #include "conf/node_config.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <optional>
 #include <string>
@@ -16,7 +15,6 @@ struct offered_hedges {
   std::string node;
   std::string pool;
   std::vector<conf::hedge_rule> rules;
-  base::unknown_fields unknown{};
 
   friend bool operator==(const offered_hedges&, const offered_hedges&) = default;
 };
@@ -25,7 +23,6 @@ struct offered_hedges {
 struct hedge_order {
   std::uint64_t number = 0;
   base::numeric amount{}; // a sell is negative
-  base::unknown_fields unknown{};
 
   [[nodiscard]] std::string id() const { return hedge_id(number, 1); }
 };
@@ -36,7 +33,6 @@ struct hedge_source {
   std::string kind{};
   bool is_inverse = false;
   base::numeric unit_size{};
-  base::unknown_fields unknown{};
 };
 
 /// The balance of one rule, in the unit of its target instrument; what is to be sold is negative. The opposite of its
@@ -56,16 +52,14 @@ struct hedge_row {
   std::string failure{};                // why the last of them has
   std::string alarm{};                  // why it is stuck, as `cover_failed` has told; empty: it is not
   std::optional<hedge_source> source{}; // none: no node has told it yet
-  base::unknown_fields unknown{};
 };
 
-/// Rules travel apart from pool_spec, so that older nodes can read every offer.
+/// Rules travel apart from pool_spec.
 struct hedge_tables {
   std::vector<offered_hedges> offers;
   std::vector<hedge_row> rows;
   std::uint64_t last_row = 0;
   bool is_used = false; // the log has had a hedge command
-  base::unknown_fields unknown{};
 };
 
 namespace hedge_command {

@@ -7,7 +7,7 @@ std::uint64_t outbox::push(command::any what, bool wants_witness) {
   return ++pushed_;
 }
 
-std::optional<std::string> outbox::next(std::uint64_t seen, base::time_point now, std::uint32_t level) {
+std::optional<std::string> outbox::next(std::uint64_t seen, base::time_point now) {
   if (sent_ == open_.size()) {
     if (waiting_.empty() || open_.size() >= window)
       return std::nullopt;
@@ -22,7 +22,6 @@ std::optional<std::string> outbox::next(std::uint64_t seen, base::time_point now
   }
   auto& one = open_[sent_++];
   one.what.seen = seen;
-  one.what.level = level;
   one.last_sent = now;
   return written(one.what);
 }

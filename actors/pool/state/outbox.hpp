@@ -18,9 +18,8 @@ public:
 
   /// Gives its place among all commands of this run, from 1.
   std::uint64_t push(command::any what, bool wants_witness = false);
-  /// The bytes of the next batch to send; none: nothing now. `seen` is what this node has acted on, and `level` the
-  /// agreed level by then.
-  [[nodiscard]] std::optional<std::string> next(std::uint64_t seen, base::time_point now, std::uint32_t level = 0);
+  /// The bytes of the next batch to send; none: nothing now. `seen` is what this node has acted on.
+  [[nodiscard]] std::optional<std::string> next(std::uint64_t seen, base::time_point now);
 
   /// The command at this place is not sent, or not again: a sign takes its place. The log may still take a copy that is
   /// on its way.

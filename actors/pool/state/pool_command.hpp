@@ -1,12 +1,11 @@
 #pragma once
 
-#include "actors/orders/features.hpp"
 #include "actors/orders/order_filter.hpp"
 #include "actors/pool/state/forecast.hpp"
 #include "actors/pool/state/hedge_tables.hpp"
 #include "actors/pool/state/pool_spec.hpp"
 #include "actors/session/label_block.hpp"
-#include "runtime/base/unknown_fields.hpp"
+#include "runtime/base/level.hpp"
 
 #include <algorithm>
 #include <variant>
@@ -23,21 +22,18 @@ struct reach {
   std::string exchange;
   std::uint32_t round_trip_us = 0;
   std::uint32_t jitter_us = 0;
-  base::unknown_fields unknown{};
 };
 
 /// How long an order has to wait at a connection before it leaves, as for credits. No part of its latency.
 struct queue_wait {
   std::string connection;
   std::uint32_t us = 0;
-  base::unknown_fields unknown{};
 };
 
 /// How much of an account's rate for orders a node could use.
 struct rate_demand {
   std::string account;
   std::uint32_t permille = 0;
-  base::unknown_fields unknown{};
 
   friend bool operator==(const rate_demand&, const rate_demand&) = default;
 };
@@ -48,7 +44,6 @@ enum class move_cause : std::uint8_t { first, lost, failed, drained, balance, fi
 struct order_part {
   std::string connection;
   base::numeric amount;
-  base::unknown_fields unknown{};
 };
 
 namespace command {
@@ -60,7 +55,6 @@ struct enrol {
   std::string region;
   std::string host;
   std::vector<pool_spec> offers;
-  base::unknown_fields unknown{};
 };
 
 struct node_report {
@@ -74,11 +68,9 @@ struct node_report {
   std::uint32_t voter_trip_us = 0; // to the farthest voter
   std::uint32_t master_lease_us = 0;
   std::vector<reach> reaches{}; // of the exchanges that answer it
-  std::uint32_t level = 1;      // it knows all features up to this: see orders::feature
   std::vector<queue_wait> waits{};
   node_outlook outlook{};
-  base::unknown_fields unknown{};
-  std::vector<rate_demand> demands{}; // those above 0; needs features::order_shares
+  std::vector<rate_demand> demands{}; // those above 0
 
   [[nodiscard]] std::uint32_t demand_of(std::string_view account) const noexcept {
     const auto found = std::ranges::find(demands, account, &rate_demand::account);
@@ -102,11 +94,11 @@ struct split {
   std::vector<order_part> parts;
 };
 
-/// A cancel of an order whose connection nobody has. With `features::cancels_of_others`, of any order.
+/// A cancel that goes past the owner of the order's connection.
 struct unwanted {
   std::string connection;
   std::uint64_t intent = 0;
-  std::string note{}; // the rule that cancels it, if no user does; needs `features::cancels_of_others`
+  std::string note{}; // the rule that cancels it, if no user does
 };
 
 struct cover_ended {
@@ -115,7 +107,6 @@ struct cover_ended {
   bool tries_again = false;
   std::string failure{}; // empty: none
 
-  // These need features::complete_checks.
   base::numeric filled{};   // by the attempt, if another follows
   bool only_waits = false;  // nothing ends: `failure` is why the cover is stuck
   bool is_unplaced = false; // nothing happens if a ledger has the attempt; without a failure it is kept as a remainder
@@ -134,7 +125,6 @@ struct connection_report {
   std::uint32_t mean_us = 0;    // of heartbeats
   std::uint32_t p99_us = 0;
   session::label_block block{};
-  base::unknown_fields unknown{};
   bool is_silent = false; // see answer_watch
   bool is_witnessed =
       false; // the lost home's block is over, and this node has heard the account's stream all through it
@@ -268,7 +258,7 @@ struct hedge {
 
 using any = std::variant<enrol, node_report, sign, split, unwanted, cover_ended, connection_report, record, bar,
                          release, define, assign, grant, lapse, grade, checkpoint, cancel_matching, takeover_edit, rule,
-                         offer, key_proof, rotate, rotated, hedge, base::unknown_kind>;
+                         offer, key_proof, rotate, rotated, hedge>;
 
 } // namespace command
 
@@ -281,19 +271,14 @@ struct batch {
   bool wants_witness = false; // nodes of other regions say at once that they have seen it
   std::vector<command::any> commands{};
   std::uint64_t revision = 0; // where the log has it; set by its reader
-  /// The agreed level as its writer knew it, or the one that a decree raises it to. 0: it is written in format 6.
-  std::uint32_t level = 0;
+  std::uint32_t level = base::level; // of its writer
   bool is_unreadable = false; // set by its reader, which leaves all else empty
 };
 
-/// What a node of this level lacks to read the command; none: nothing. The bytes of a record or rule are not looked at.
-[[nodiscard]] std::optional<orders::feature> missing_feature(const command::any& what, std::uint32_t level);
-
-/// In the format that its level calls for.
 [[nodiscard]] std::string written(const batch& what);
-/// How many bytes it adds to a batch of format 7. In format 6 it adds about as many.
+/// How many bytes it adds to a batch.
 [[nodiscard]] std::size_t size_of(const command::any& what);
-/// Of any format. None: it cannot be read.
+/// None: it cannot be read. The caller looks at its level.
 [[nodiscard]] std::optional<batch> read_batch(std::string_view bytes);
 
 } // namespace cafnode::pool

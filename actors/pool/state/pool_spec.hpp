@@ -3,7 +3,6 @@
 #include "actors/orders/intent.hpp"
 #include "actors/session/rate_budget.hpp"
 #include "conf/node_config.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <string>
 
@@ -23,7 +22,6 @@ struct pool_spec {
   std::uint32_t label_bytes_max = 64;
   std::string label_signs = ".-";
   std::uint64_t version = 0; // a sum of all that
-  base::unknown_fields unknown{};
 
   /// From 1.
   [[nodiscard]] std::string connection(std::uint64_t number) const { return name + "-" + std::to_string(number); }
@@ -44,19 +42,14 @@ struct pool_spec {
 /// The number of the connection that is a direct pool's home.
 inline constexpr std::uint32_t home_number = 1;
 
-/// The only connection that may send an order of this id ahead of its record: so a repeated request finds it.
-[[nodiscard]] inline std::string home_of(const pool_spec& pool, std::string_view id) {
-  return pool.connection(is_direct(pool) ? home_number : 1 + sum_of(id) % std::max(pool.count, 1U));
+/// The only connection that may send an order ahead of its record: so a repeated request finds it.
+[[nodiscard]] inline std::string home_of(const pool_spec& pool) {
+  return pool.connection(home_number);
 }
 
 /// Whether connections have to log in again for this change. A home needs no new epoch to begin a block.
 [[nodiscard]] constexpr bool needs_new_epoch(conf::pool_durability before, conf::pool_durability after) noexcept {
   return before != after && !(before == conf::pool_durability::quorum && after == conf::pool_durability::direct);
-}
-
-/// Format 6 writes a direct pool as `quorum`, under its own version. Whether `logged` is that of `offer`.
-[[nodiscard]] inline bool lacks_direct(const pool_spec& logged, const pool_spec& offer) noexcept {
-  return logged.version == offer.version && is_direct(offer) && !is_direct(logged);
 }
 
 /// Ids with this in them are given by the cluster: "big::2" is a part of "big", "cover::7.1" is cover.
@@ -67,11 +60,6 @@ inline constexpr std::string_view hedge_id_prefix = "cover::";
 
 [[nodiscard]] inline std::string hedge_id(std::uint64_t number, std::uint32_t attempt) {
   return std::string{hedge_id_prefix} + std::to_string(number) + "." + std::to_string(attempt);
-}
-
-[[nodiscard]] inline bool goes_ahead(const pool_spec& pool, std::string_view id) noexcept {
-  return pool.rules.durability == conf::pool_durability::local && id.find(own_id_sign) == std::string_view::npos &&
-         !orders::is_keyed_id(id);
 }
 
 } // namespace cafnode::pool

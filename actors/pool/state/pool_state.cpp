@@ -3,7 +3,6 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/order_stream.hpp"
-#include "actors/orders/transfers.hpp"
 #include "actors/pool/state/forecast_events.hpp"
 #include "actors/pool/state/hedge_book.hpp"
 #include "actors/pool/state/reserve_book.hpp"
@@ -51,42 +50,28 @@ pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
   shelf_->records->publish_orders();
 }
 
-pool_news pool_state::apply(const batch& what) {
+pool_news pool_state::apply(const batch& what, const verdicts& rules) {
   ++is_.applied;
-  is_.rules.use_large_room(is_.agreed_level >= orders::features::large_books.level);
-  // Commands are held to the levels up to this one before they reach a ledger.
-  shelf_->records->use_level(std::max(is_.agreed_level, orders::features::large_books.level));
+  verdicts_ = &rules;
   sender_ = what.node;
   news_.has_only_orders = what.number > 1 && std::ranges::all_of(what.commands, is_about_orders);
   if (const auto before = std::exchange(is_.revision, what.revision);
       what.revision >= before + consensus::revision_leap)
-    give_up_orders(what.revision >= before + consensus::restore_leap && is_.level() >= 2);
+    give_up_orders(what.revision >= before + consensus::restore_leap);
   news_.is_taken = what.number == 0 || admit(what);
   if (what.is_unreadable)
     set_aside({}, "it cannot be read");
-  if (what.number == 0)
-    raise_level(what);
   if (news_.is_taken)
     for (const auto& each : what.commands)
-      if (!is_premature(missing_feature(each, checked_level()), {}))
-        std::visit([this](const auto& one) { take(one); }, each);
+      std::visit([this](const auto& one) { take(one); }, each);
   hedge_book{is_, *this, news_.events}.finish(what);
   widen_stream();
   return std::exchange(news_, {});
 }
 
-/// Not if a node of a lower level has enrolled since the master decided.
-void pool_state::raise_level(const batch& what) {
-  if (what.level <= is_.agreed_level || what.level > is_.level_to_agree({}))
-    return;
-  if (is_.agreed_level == 0) // a checkpoint of format 6 has no transfers, so the nodes may remember different ones
-    orders::restore_transfers(*shelf_->records, {});
-  is_.agreed_level = what.level;
-}
-
 /// Only read-only keys see orders without a key, so a cluster that never had one does not pay for their events.
 void pool_state::widen_stream() {
-  if (is_.agreed_level < orders::features::all_orders_streamed.level || stream()->has_all_orders() ||
+  if (stream()->has_all_orders() ||
       !risk::has_read_only_key(is_.rules))
     return;
   std::vector<std::shared_ptr<const orders::kept_ledger>> ledgers;
@@ -96,9 +81,6 @@ void pool_state::widen_stream() {
 }
 
 bool pool_state::admit(const batch& what) {
-  // A node of this level sends it again when it has read the log; one of a lower level must get no connection.
-  if (what.number == 1 && what.level < is_.agreed_level)
-    return false;
   auto* node = what.number == 1 ? &is_.nodes[what.node] : row_of(is_.nodes, what.node);
   if (node == nullptr)
     return false;
@@ -122,7 +104,7 @@ bool pool_state::admit(const batch& what) {
     });
   for (auto& [account, share] : node->shares)
     if (what.seen >= share.since)
-      share = {share.granted, share.granted, share.since, 0, share.unknown};
+      share = {share.granted, share.granted, share.since, 0};
   return true;
 }
 
@@ -143,31 +125,12 @@ void pool_state::set_aside(const std::string& pool, const std::string& why) {
     tell_of(name);
 }
 
-std::uint32_t pool_state::checked_level() const noexcept {
-  return std::max(is_.agreed_level, orders::features::format_7.level);
-}
-
-/// A node that knows the command does what one does that cannot read it.
-bool pool_state::is_premature(const std::optional<orders::feature>& missing, const std::string& pool) {
-  if (missing)
-    set_aside(pool, fmt::format("not every node knows {}", missing->name));
-  return missing.has_value();
-}
-
 void pool_state::end_epoch(const std::string& connection) {
   take(command::assign{connection,
                        is_.connections.at(connection).epoch,
                        {},
                        move_cause::failed,
                        "a record of its orders was set aside"});
-}
-
-void pool_state::take(const base::unknown_kind& what) {
-  set_aside({}, fmt::format("a command of kind {} cannot be read", what.kind));
-  if (what.kind == command::any{command::record{}}.index())
-    for (const auto& [name, row] : is_.connections)
-      if (!row.node.empty() && row.node == sender_)
-        end_epoch(name);
 }
 
 // -- nodes ------------------------------------------------------------------------------------------------------------
@@ -230,7 +193,7 @@ void pool_state::take(const command::lapse& what) {
   else if (!std::exchange(node->has_lapsed, true))
     for (auto& [account, share] : node->shares) {
       const auto left = std::max(session::floor_of(share.held), share.floor);
-      share = {left, left, is_.applied, left, share.unknown};
+      share = {left, left, is_.applied, left};
       // A node that is alone cancels with the floor of its account's share, also where orders have had less.
       if (auto* of_orders = row_of(node->shares, orders_of(account)))
         of_orders->floor = std::min(of_orders->held, left);
@@ -247,13 +210,10 @@ void pool_state::take(const command::define& what) {
   auto& pool = is_.pools[spec.name];
   if (!is_.is_one_account(pool.spec.identity, spec.identity) && live_orders(spec.name) != 0)
     return;
-  const bool moves_homes = goes_ahead(pool.spec, {}) && (pool.spec.count != spec.count || !goes_ahead(spec, {}));
   pool.spec = spec;
   for (auto& [name, row] : is_.connections)
-    if (row.pool == spec.name) {
-      row.has_other_ids |= moves_homes && (!row.node.empty() || !row.unswept.instruments.empty());
+    if (row.pool == spec.name)
       positions(spec.account)->join(shelf_->ledgers.at(name));
-    }
   for (std::uint32_t number = 1; number <= spec.count; ++number) {
     const auto name = spec.connection(number);
     if (is_.connections.contains(name))
@@ -350,7 +310,6 @@ void pool_state::hand_over(const std::string& name, connection_row& row, std::st
          event_fields::order_alarm{.label = alarm.label, .order_id = alarm.order_id});
   if (!row.node.empty())
     row.before = row.node;
-  row.has_other_ids &= !row.unswept.instruments.empty();
   ++row.epoch;
   row.records = 0;
   row.node = std::move(node);
@@ -376,7 +335,6 @@ void pool_state::take(const command::connection_report& what) {
   if (what.is_swept)
     row->unswept = {};
   reserve_book{*this, *row}.follow_report(what.connection);
-  row->has_other_ids &= !what.is_swept || !what.block.instruments.empty();
   if (what.is_proven)
     for (auto& [number, cover] : is_.covers)
       cover.is_wanted = cover.is_wanted && cover.until_proven != what.connection;
@@ -405,9 +363,7 @@ std::shared_ptr<orders::order_stream> pool_state::stream() const {
 
 orders::exposure pool_state::exposure_of(std::string_view pool, std::string_view key,
                                          std::string_view instrument) const {
-  const bool is_netted = !key.empty() && (is_.agreed_level < orders::features::pool_positions.level ||
-                                          CAFNODE_MUTANT(position_over_pools));
-  if (!is_netted)
+  if (key.empty() || !CAFNODE_MUTANT(position_over_pools))
     return shelf_->records->exposure_of(pool, key, instrument);
   orders::exposure sum;
   for (const auto& [name, row] : is_.pools)

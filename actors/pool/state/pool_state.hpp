@@ -4,8 +4,11 @@
 #include "actors/orders/order_records.hpp"
 #include "actors/pool/state/pool_news.hpp"
 #include "actors/pool/state/pool_tables.hpp"
+#include "actors/pool/state/verdicts.hpp"
 
 namespace cafnode::pool {
+
+struct saved_pools;
 
 /// The replicated state machine of the pools: who has which connection, the ledger of each, the ids of users, shares of
 /// accounts, cover. The same batches make the same state on every node. What holds in it:
@@ -29,10 +32,12 @@ public:
   pool_state();
   /// From what `checkpoint` gave; none: it cannot be read.
   [[nodiscard]] static std::optional<pool_state> recall(std::string_view checkpoint);
+  /// Likewise from what `read` fills in.
+  [[nodiscard]] static std::optional<pool_state> recall(const std::function<bool(saved_pools&)>& read);
   [[nodiscard]] std::string checkpoint() const;
 
   /// The next entry of the queue.
-  pool_news apply(const batch& what);
+  pool_news apply(const batch& what, const verdicts& rules = todays_verdicts());
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return is_; }
 
@@ -44,8 +49,7 @@ public:
   /// The changes of the orders of strategies.
   [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const;
 
-  /// Of a key in that pool; of all the pool, if `key` is empty. Until every node knows positions
-  /// by pool, that of a key is the sum over all pools.
+  /// Of a key in that pool; of all the pool, if `key` is empty.
   [[nodiscard]] orders::exposure exposure_of(std::string_view pool, std::string_view key,
                                              std::string_view instrument) const;
 
@@ -69,9 +73,7 @@ private:
 
   // pool_state.cpp
   [[nodiscard]] bool admit(const batch& what);
-  void raise_level(const batch& what);
   void widen_stream();
-  void take(const base::unknown_kind& what);
   void take(const command::enrol& what);
   void take(const command::node_report& what);
   void take(const command::connection_report& what);
@@ -95,10 +97,6 @@ private:
 
   /// `pool` is empty where it may be of any.
   void set_aside(const std::string& pool, const std::string& why);
-  /// Whether a command was set aside since it needs more than the agreed level.
-  bool is_premature(const std::optional<orders::feature>& missing, const std::string& pool);
-  /// The level that commands are held to. Up to 7 their senders alone see to it, as older nodes check nothing.
-  [[nodiscard]] std::uint32_t checked_level() const noexcept;
   /// Its owner counts on a record that the log has not applied, so nothing more of this epoch may be.
   void end_epoch(const std::string& connection);
   void hand_over(const std::string& name, connection_row& row, std::string node, bool is_released);
@@ -138,7 +136,7 @@ private:
   std::shared_ptr<shelf> shelf_;
   std::string sender_;           // of the batch that is being applied
   pool_news news_;               // likewise
-  base::unknown_fields unknown_; // of the checkpoint that it was made from
+  const verdicts* verdicts_ = nullptr; // likewise
 };
 
 } // namespace cafnode::pool

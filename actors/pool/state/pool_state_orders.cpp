@@ -6,7 +6,6 @@
 #include "actors/pool/state/pool_state.hpp"
 #include "actors/pool/state/reserve_book.hpp"
 #include "actors/risk/cancel_counts.hpp"
-#include "actors/risk/closing_rules.hpp"
 #include "actors/risk/reserve_rules.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "actors/risk/trading_state.hpp"
@@ -84,14 +83,6 @@ std::string cover_words(const orders::order_terms& terms) {
                      terms.instrument);
 }
 
-bool has_conditional_rules(const pool_tables& tables) {
-  return tables.agreed_level >= orders::features::conditional_rules.level;
-}
-
-bool has_complete_checks(const pool_tables& tables) {
-  return tables.agreed_level >= orders::features::complete_checks.level;
-}
-
 /// Orders that left ahead of the log may be found only after the halt, or after its resume.
 void halt_blocks(pool_tables& tables, const std::string& scope) {
   if (tables.rules.halts().at(scope).keeps_orders)
@@ -110,8 +101,7 @@ bool is_halted_stray(const connection_row& row, const orders::intent* one) {
 /// An order that the sweep has found only after a loss took it. A repeated request would place it again.
 std::optional<orders::intent> lost_stray(const pool_tables& tables, const connection_row& row,
                                          const orders::ledger& book, std::uint64_t number) {
-  if (row.unswept.instruments.empty() || row.halted_until_ms == 0 || book.live().contains(number) ||
-      tables.agreed_level < orders::features::block_rules.level)
+  if (row.unswept.instruments.empty() || row.halted_until_ms == 0 || book.live().contains(number))
     return std::nullopt;
   auto order = book.find(number);
   const bool is_lost = order && order->latest().report.cause() == venues::cancel_cause::connection_lost;
@@ -148,8 +138,8 @@ void drop_owed_hedges(pool_tables& tables) {
 }
 
 /// The lost entries may have revoked a key, lowered a limit or ended a flatten.
-risk::rule_result halt_old_log(pool_tables& tables, const std::string& sender, std::string reason) {
-  if (tables.agreed_level < orders::features::past_states.level)
+risk::rule_result halt_old_log(pool_tables& tables, const verdicts& rules, const std::string& sender, std::string reason) {
+  if (!rules.halts_old_log())
     return {};
   return tables.rules.apply(risk::halt_for_past(std::move(reason), tables.revision, 0), sender);
 }
@@ -178,13 +168,12 @@ orders::applied pool_state::change(const std::string& connection, const orders::
         one != nullptr && one->is_wanted && one->latest().is_known() && orders::may_live(*one))
       news_.unwanted.emplace_back(connection, mark->intent);
   const auto& row = is_.connections.at(connection);
-  if (is_.agreed_level >= orders::features::early_events.level)
-    stream()->use_version({row.epoch, row.records});
+  stream()->use_version({row.epoch, row.records});
   const auto live_before = kept.book().live().size();
   auto done = kept.apply(what);
   shelf_->live_orders.at(row.pool) += kept.book().live().size() - live_before;
   stream()->use_version({});
-  if (done.fill && is_.agreed_level >= orders::features::profits.level) {
+  if (done.fill) {
     const auto order = kept.book().peek(done.intent);
     risk::book_fill(is_.pools.at(row.pool).profits, shelf_->records->positions(), row.pool,
                     order ? std::string_view{order->origin.key} : std::string_view{}, *done.fill);
@@ -198,13 +187,11 @@ void pool_state::take(const command::record& what) {
   if (row == nullptr)
     return;
   orders::command::any wanted;
-  const bool is_read = orders::command::read_from(what.bytes, wanted);
-  if (!is_read)
+  if (!orders::command::read_from(what.bytes, wanted)) {
     set_aside(row->pool, "a record of " + what.connection + " cannot be read");
-  if (!is_read || is_premature(orders::command::missing_feature(wanted, checked_level()), row->pool))
     return end_epoch(what.connection);
-  if (is_.agreed_level >= orders::features::early_events.level)
-    row->records = what.number;
+  }
+  row->records = what.number;
   if (const auto* mark = std::get_if<orders::command::unwanted>(&wanted); mark && mark->note == orders::rollback_note)
     take_rollback(*row, mark->intent);
   track_alarms(*row, wanted);
@@ -220,7 +207,7 @@ bool pool_state::is_id_refused(const connection_row& row, const std::string& con
   if (placed != nullptr && !placed->is_first && row.number != home_number &&
       is_.has_ids_at_home(row.pool, placed->origin.key))
     return true;
-  return (!is_.other_pool_of(row.pool, *id).empty() || !claim(row.pool, *id, {connection})) &&
+  return (!verdicts_->may_claim(*this, is_, row.pool, *id) || !claim(row.pool, *id, {connection})) &&
          !CAFNODE_MUTANT(id_unclaimed);
 }
 
@@ -299,7 +286,7 @@ void pool_state::end_if_unwanted(const connection_row& row, const std::string& c
     note = CAFNODE_MUTANT(found_order_adopted) ? std::nullopt : std::optional{std::string{}};
   else if (is_halted_stray(row, one))
     note = "halted: it was sent before a halt, and found later";
-  else if (const auto why = was_ahead ? risk::check_resting(is_.rules, row.pool, *one) : std::nullopt;
+  else if (const auto why = was_ahead ? verdicts_->check_resting(is_.rules, row.pool, *one) : std::nullopt;
            why && !CAFNODE_MUTANT(late_record_unchecked))
     note = why->note();
   if (!note)
@@ -314,21 +301,14 @@ risk::verdict pool_state::check_risk(connection_row& row, std::optional<risk::ch
     return std::nullopt;
   if (request->terms.purpose == orders::purpose::flatten && request->kind == risk::request_kind::place &&
       !CAFNODE_MUTANT(flatten_unchecked))
-    if (auto why = risk::why_not_closing(is_.rules, row.pool, request->origin.key, request->terms, *shelf_->records);
-        !why.empty())
+    if (auto why = verdicts_->why_not_closing(*this, *request); !why.empty())
       return risk::risk_refusal{venues::refusal_reason::not_reducing, std::move(why)};
-  request->has_older_readers = !has_complete_checks(is_);
-  request->frees_exits = is_.agreed_level >= orders::features::standing_targets.level;
   if (block != nullptr)
     reserve_book{*this, row}.draw(risk::draws_of(*request, block->growth));
-  if (block != nullptr && block->is_ahead) {
-    risk::count_rate(is_.rules, *request, is_.rates);
-    return std::nullopt;
-  }
-  const auto exposure = [&](std::string_view key, std::string_view instrument) {
-    return exposure_of(row.pool, key, instrument);
-  };
-  return risk::check_all(is_.rules, *request, exposure, is_.rates);
+  if (block == nullptr || !block->is_ahead)
+    return verdicts_->check(*this, *request, is_.rates);
+  verdicts_->count_rate(is_.rules, *request, is_.rates);
+  return std::nullopt;
 }
 
 /// The lost home may have placed orders under the next numbers, and may edit those of its block until that ends.
@@ -360,10 +340,13 @@ void pool_state::inherit_block(const std::string& name, connection_row& row) {
 
 void pool_state::take(const command::rule& what) {
   auto wanted = risk::read_command(what.bytes);
-  if (!wanted)
+  if (!wanted) {
     set_aside({}, "a change of keys, limits or halts cannot be read");
-  if (!wanted || is_premature(risk::missing_feature(*wanted, checked_level()), {})) {
     news_.ruled.emplace_back(what.ticket, "the log has set this change aside");
+    return;
+  }
+  if (auto why = verdicts_->prepare_change(is_.rules, *wanted); !why.empty()) {
+    news_.ruled.emplace_back(what.ticket, std::move(why));
     return;
   }
   if (is_.rules.version() == 0 && risk::booked_pool(*wanted) == nullptr)
@@ -394,12 +377,12 @@ void pool_state::take(const command::rule& what) {
   };
   const bool had_own_limit = has_own_limit();
   const auto result =
-      risk::trading_state{is_.rules, *shelf_->records, profits_of}.apply(*wanted, sender_, has_conditional_rules(is_));
+      risk::trading_state{is_.rules, *shelf_->records, profits_of}.apply(*wanted, sender_);
   if (!had_own_limit && has_own_limit())
     for (auto& [name, row] : is_.connections)
       reserve_book{*this, row}.keep_standing_in(limits->scope, limits->instrument);
   if (const auto* halt = std::get_if<risk::command::halt>(&*wanted);
-      halt != nullptr && !halt->is_waived && result.refusal.empty() && has_conditional_rules(is_))
+      halt != nullptr && !halt->is_waived && result.refusal.empty())
     halt_blocks(is_, halt->scope);
   if (const auto* lost = std::get_if<risk::command::loss_reached>(&*wanted); lost != nullptr && result.refusal.empty())
     halt_blocks(is_, lost->scope);
@@ -421,7 +404,11 @@ void pool_state::enforce(const risk::rule_result& changed) {
   for (const auto& [name, row] : is_.connections) {
     cancelled_orders cancelled{name, row.epoch, {}};
     const auto& book = shelf_->ledgers.at(name).book();
-    for (auto& each : risk::forbidden_orders(is_.rules, row.pool, book)) {
+    std::vector<orders::command::unwanted> forbidden;
+    for (const auto& [number, order] : book.live())
+      if (const auto why = order.is_wanted ? verdicts_->check_resting(is_.rules, row.pool, order) : std::nullopt)
+        forbidden.push_back({number, why->note()});
+    for (auto& each : forbidden) {
       counts.add(is_.rules, row.pool, book.live().at(each.intent));
       cancelled.intents.push_back(each.intent);
       change(name, std::move(each));
@@ -435,15 +422,14 @@ void pool_state::enforce(const risk::rule_result& changed) {
 
 void pool_state::take(const command::unwanted& what) {
   const auto* row = row_of(is_.connections, what.connection);
-  const bool is_past_owner = checked_level() >= orders::features::cancels_of_others.level;
-  if (row == nullptr || (!row->node.empty() && !is_past_owner))
+  if (row == nullptr)
     return;
   // The reason of whoever came first stays. But a node that halts without a master also asks the owner for a plain
   // cancel, and the record of that may be here first.
   const auto one = shelf_->ledgers.at(what.connection).book().find(what.intent);
   const bool lacks_reason =
       one && (one->is_wanted ? !orders::is_settled(*one) : one->note.empty() && what.note.starts_with("halted: "));
-  auto note = is_past_owner && lacks_reason ? what.note : std::string{};
+  auto note = lacks_reason ? what.note : std::string{};
   if (change(what.connection, orders::command::unwanted{what.intent, std::move(note)}).changed && !row->node.empty())
     news_.cancelled.push_back({what.connection, row->epoch, {what.intent}});
 }
@@ -498,7 +484,7 @@ void pool_state::give_up_orders(bool is_restored) {
   hedge_book{is_, *this, news_.events}.give_up();
   is_.extension.edits = {};
   if (!is_restored) // a restore writes its own halt, which a person can waive
-    enforce(halt_old_log(is_, sender_, "the log was recovered"));
+    enforce(halt_old_log(is_, *verdicts_, sender_, "the log was recovered"));
   if (is_.rules.version() != 0)
     stream()->use_id(is_.revision + 1);
   for (auto& [name, row] : is_.connections) {
@@ -526,7 +512,7 @@ void pool_state::give_up_orders(bool is_restored) {
 void pool_state::take_rollback(connection_row& row, std::uint64_t given_up) {
   news_.has_only_orders = false;
   if (row.given_up == 0 || row.given_up < row.planned) { // else it is known
-    enforce(halt_old_log(is_, sender_, "the log was put back from a copy"));
+    enforce(halt_old_log(is_, *verdicts_, sender_, "the log was put back from a copy"));
     tell(happened::orders_given_up, row.pool,
          with_unknown_orders(
              "the log was put back from a copy: orders that rest are adopted, and no other is placed again or covered",
@@ -605,7 +591,7 @@ void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
     terms.kind = venues::order_kind::market;
     terms.reduce_only = terms.instrument == fill.instrument;
     cover_row cover{row.pool, std::move(terms)};
-    if (!cover.terms.reduce_only && has_complete_checks(is_)) {
+    if (!cover.terms.reduce_only) {
       cover.fill_instrument = fill.instrument;
       cover.fill_price = fill.what.price;
       cover.terms.amount += take_remainder(pool, cover.terms);

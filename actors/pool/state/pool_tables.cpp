@@ -67,8 +67,7 @@ const pool_spec* pool_tables::spec_named(std::string_view name) const {
 }
 
 std::string pool_tables::other_pool_of(const std::string& pool, const std::string& id) const {
-  if (pools.size() > 1 && orders::is_keyed_id(id) && agreed_level >= orders::features::pool_positions.level &&
-      !CAFNODE_MUTANT(id_only_in_its_pool))
+  if (pools.size() > 1 && orders::is_keyed_id(id) && !CAFNODE_MUTANT(id_only_in_its_pool))
     for (const auto& [name, row] : pools)
       if (name != pool && claim_of(name, id) != nullptr)
         return name;
@@ -86,36 +85,6 @@ bool pool_tables::is_withdrawn(std::string_view id) const {
          });
 }
 
-std::uint32_t pool_tables::level() const noexcept {
-  if (agreed_level != 0)
-    return agreed_level;
-  auto common = nodes.empty() ? 1 : orders::features::format_7.level - 1;
-  for (const auto& [name, node] : nodes)
-    common = std::min(common, node.said.level);
-  return common;
-}
-
-std::uint32_t pool_tables::level_to_agree(const std::vector<std::string>& members) const {
-  if (nodes.empty() || !who_lacks(orders::features::format_7, members).empty())
-    return agreed_level;
-  auto common = nodes.begin()->second.said.level;
-  for (const auto& [name, node] : nodes)
-    common = std::min(common, node.said.level);
-  return std::max(common, agreed_level);
-}
-
-std::string pool_tables::who_lacks(const orders::feature& feature, const std::vector<std::string>& members) const {
-  if (agreed_level >= feature.level)
-    return {};
-  for (const auto& [name, node] : nodes)
-    if (node.said.level < feature.level)
-      return fmt::format("{} runs an older version, which knows no {}: upgrade it first", name, feature.name);
-  for (const auto& each : members)
-    if (!nodes.contains(each))
-      return fmt::format("{} has not said which version it runs: start it, or `cafctl node forget` it", each);
-  return {};
-}
-
 bool pool_tables::is_one_account(std::uint64_t one, std::uint64_t other) const {
   const auto *first = row_of(accounts, one), *second = row_of(accounts, other);
   return one == other || (first != nullptr && second != nullptr && *first == *second);
@@ -123,7 +92,7 @@ bool pool_tables::is_one_account(std::uint64_t one, std::uint64_t other) const {
 
 bool pool_tables::can_serve(const pool_spec& offer, const pool_spec& pool) const {
   return offer.version == pool.version ||
-         (level() >= orders::features::live_changes.level && offer.account == pool.account &&
+         (offer.account == pool.account &&
           is_one_account(offer.identity, pool.identity));
 }
 

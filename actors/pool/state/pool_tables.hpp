@@ -7,7 +7,6 @@
 #include "actors/risk/profit_book.hpp"
 #include "actors/risk/rate_meters.hpp"
 #include "actors/risk/rule_book.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <map>
 #include <unordered_map>
@@ -29,8 +28,7 @@ struct pool_row {
   pool_grade grade = pool_grade::starting;
   by_name<base::numeric> last_prices;        // of fills, by instrument
   by_name<base::numeric> cover_remainders{}; // too little for an order, as by "sell ETHUSDT"
-  base::unknown_fields unknown{};
-  risk::profit_book profits{}; // needs features::profits
+  risk::profit_book profits{};
 };
 
 /// Thousandths of an account's limits. Of all nodes together no more than 1000 are held.
@@ -39,7 +37,6 @@ struct share_row {
   std::uint32_t held = 0; // more than that, until its node has seen the entry `since`
   std::uint64_t since = 0;
   std::uint32_t floor = 0; // what a lapse has left, likewise: a second one cannot make that less
-  base::unknown_fields unknown{};
 };
 
 struct node_row {
@@ -52,7 +49,6 @@ struct node_row {
   std::uint64_t seen = 0;
   bool has_lapsed = false;
   by_name<share_row> shares; // by account
-  base::unknown_fields unknown{};
 
   /// Null: its configuration has no such pool.
   [[nodiscard]] const pool_spec* offer(std::string_view pool) const noexcept;
@@ -64,7 +60,6 @@ struct node_row {
 struct attempt_name {
   std::uint64_t intent = 0;
   std::uint32_t attempt = 0;
-  base::unknown_fields unknown{};
 };
 
 struct connection_row {
@@ -83,14 +78,12 @@ struct connection_row {
   bool is_starting = false; // it has not been live under this epoch
   command::connection_report said;
   session::label_block unswept;
-  bool has_other_ids = false;          // its blocks are from when ids had other homes: any id may be among their orders
   std::vector<attempt_name> inherited; // what was not settled when this epoch began
   std::uint64_t planned = 0;           // the number of its latest order
   std::uint64_t given_up = 0;          // what that was at the last recovery of the log
   /// The end of its label blocks at the latest halt. Orders of a block that began by then are from before that halt.
   std::int64_t halted_until_ms = 0;
-  base::unknown_fields unknown{};
-  std::uint64_t records = 0;                          // the number of this epoch's latest; needs features::early_events
+  std::uint64_t records = 0;                          // the number of this epoch's latest
   risk::reserves reserves{};                          // of a home
   risk::reserves lost_reserves{};                     // of its lost owners, until all that they may have sent is known
   std::vector<orders::command::alarm_found> alarms{}; // that its owner has not raised yet
@@ -107,7 +100,6 @@ struct claim_row {
   std::vector<order_part> parts{};
   std::optional<orders::order_terms> terms{}; // of those together
   base::numeric filled{};                     // of a part, which its ledger may forget while others live
-  base::unknown_fields unknown{};
 };
 
 /// An order that the cluster owes.
@@ -120,7 +112,6 @@ struct cover_row {
   std::string fill_instrument{}; // of the fill that it is for; empty: the same as its own, or not known
   base::numeric fill_price{};
   std::string alarm{}; // why it is stuck, as `cover_failed` has told; empty: it was not
-  base::unknown_fields unknown{};
 };
 
 /// The name under which an account's limits for orders are dealt out, once a node has needed more than its share.
@@ -133,7 +124,6 @@ struct cover_row {
 /// `part` counts from 0.
 [[nodiscard]] std::string part_id(std::string_view parent, std::size_t part);
 
-/// What format 2 has added to a checkpoint.
 struct pool_extension {
   takeover_edits edits;
 
@@ -172,18 +162,7 @@ struct pool_tables {
   risk::rate_meters rates;
   std::map<std::uint64_t, std::string> accounts; // at the exchange, by the identity of a key
   hedge_tables hedges;
-  /// The master has raised the log to this level, for good; 0: not yet, and the log is written in format 6.
-  std::uint32_t agreed_level = 0;
-  base::unknown_fields unknown{};
-
-  /// The features up to this level may be written to the log. Until a level is agreed it is the lowest of all nodes,
-  /// also of those that are down, and 6 at most.
-  [[nodiscard]] std::uint32_t level() const noexcept;
-  /// What the master may raise the agreed level to: the lowest of all nodes, once each of the cluster's `members` has
-  /// reported its own. The agreed level itself, if that is no higher.
-  [[nodiscard]] std::uint32_t level_to_agree(const std::vector<std::string>& members) const;
-  /// Names a node that does not know the feature, or a member that has not said; empty: there is none.
-  [[nodiscard]] std::string who_lacks(const orders::feature& feature, const std::vector<std::string>& members) const;
+  std::uint32_t level = base::level; // of the build that has written the checkpoint
 
   [[nodiscard]] const pool_spec& spec_of(const connection_row& row) const { return pools.at(row.pool).spec; }
 
@@ -192,7 +171,7 @@ struct pool_tables {
   /// Of a pool, or of one of its connections; null: there is neither.
   [[nodiscard]] const pool_spec* spec_named(std::string_view name) const;
   [[nodiscard]] const claim_row* claim_of(const std::string& pool, const std::string& id) const;
-  /// The other pool in which this id of a key is taken; empty: there is none, or not every node checks that.
+  /// The other pool in which this id of a key is taken; empty: there is none.
   [[nodiscard]] std::string other_pool_of(const std::string& pool, const std::string& id) const;
   /// Whether that is the id of cover for which the need has passed.
   [[nodiscard]] bool is_withdrawn(std::string_view id) const;

@@ -1,5 +1,4 @@
 // How batches and checkpoints are written down. Fields are appended, never moved: see envelope.hpp.
-#include "actors/old_formats/pool.hpp"
 #include "actors/orders/transfers.hpp"
 #include "actors/pool/state/pool_fields.hpp"
 #include "actors/pool/state/pool_state.hpp"
@@ -160,65 +159,25 @@ void fields(Archive& all, batch& of) {
   all(of.level, of.node, of.run, of.number, of.seen, of.wants_witness, of.commands);
 }
 
-std::optional<orders::feature> missing_feature(const command::any& what, std::uint32_t level) {
-  static constexpr auto kinds = std::to_array<orders::feature>({{1, "enrol"},
-                                                                {1, "node_report"},
-                                                                {1, "sign"},
-                                                                {1, "split"},
-                                                                {1, "unwanted"},
-                                                                {1, "cover_ended"},
-                                                                {1, "connection_report"},
-                                                                {1, "record"},
-                                                                {1, "bar"},
-                                                                {1, "release"},
-                                                                {1, "define"},
-                                                                {1, "assign"},
-                                                                {1, "grant"},
-                                                                {1, "lapse"},
-                                                                {1, "grade"},
-                                                                {1, "checkpoint"},
-                                                                {2, "cancel_matching"},
-                                                                {2, "takeover_edit"},
-                                                                {3, "rule"},
-                                                                {4, "offer"},
-                                                                {4, "key_proof"},
-                                                                {4, "rotate"},
-                                                                {4, "rotated"},
-                                                                {6, "hedge"},
-                                                                {7, "unknown_kind"}});
-  static constexpr auto hedge_kinds = std::to_array<orders::feature>({{6, "hedge offer"},
-                                                                      {6, "hedge cut"},
-                                                                      {6, "hedge withdraw"},
-                                                                      {6, "hedge alarm"},
-                                                                      {6, "hedge close"},
-                                                                      {8, "hedge describe"}});
-  const auto* hedge = std::get_if<command::hedge>(&what);
-  return hedge != nullptr ? orders::missing_feature_of(hedge->what, level, hedge_kinds)
-                          : orders::missing_feature_of(what, level, kinds);
-}
-
 std::string written(const batch& what) {
-  return what.level >= orders::features::format_7.level ? orders::record_of(what) : old_formats::written(what);
+  return orders::record_of(what);
 }
 
 std::size_t size_of(const command::any& what) {
-  return orders::record_of(what).size() - orders::format_7_mark.size();
+  return orders::record_of(what).size() - orders::record_mark.size();
 }
 
 std::optional<batch> read_batch(std::string_view bytes) {
   batch what;
-  const bool is_read = orders::is_format_7(bytes)
-                           ? orders::read_record(bytes, what) && what.level >= orders::features::format_7.level
-                           : old_formats::read(bytes, what);
-  return is_read ? std::optional{std::move(what)} : std::nullopt;
+  return orders::read_record(bytes, what) ? std::optional{std::move(what)} : std::nullopt;
 }
 
 // -- checkpoints ------------------------------------------------------------------------------------------------------
 
 namespace {
 
-/// Stands before a checkpoint of format 7. Earlier ones begin with numbers of any size, and this is too long for one.
-constexpr std::string_view checkpoint_mark = "\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff";
+constexpr std::array stored_durabilities{conf::pool_durability::quorum, conf::pool_durability::global,
+                                         conf::pool_durability::direct};
 
 /// Whether all that the tables name is in them.
 bool are_consistent(const pool_tables& tables) {
@@ -237,6 +196,17 @@ bool are_consistent(const pool_tables& tables) {
 }
 
 } // namespace
+
+std::uint8_t stored_number_of(conf::pool_durability durability) noexcept {
+  return static_cast<std::uint8_t>(std::ranges::find(stored_durabilities, durability) - stored_durabilities.begin() + 1);
+}
+
+bool read_durability(std::uint8_t number, conf::pool_durability& durability) noexcept {
+  if (number > stored_durabilities.size())
+    return false;
+  durability = stored_durabilities[number == 0 ? 0 : number - 1U];
+  return true;
+}
 
 aged_claims claims_of(const pool_tables& tables) {
   aged_claims claims;
@@ -257,24 +227,24 @@ std::string pool_state::checkpoint() const {
                     shelf_->records->fill_numbers().second,
                     {},
                     stream()->saved(),
-                    unknown_};
-  if (is_.agreed_level != 0)
-    saved.transfers = orders::saved_transfers(*shelf_->records);
+                    orders::saved_transfers(*shelf_->records)};
   for (const auto& [name, kept] : shelf_->ledgers)
     kept.book().write([&items = saved.ledgers[name]](std::string_view item) { items.emplace_back(item); });
-  // Format 6 cannot hold a position beyond its range. No older node has survived the entry that made it.
-  if (auto old = is_.agreed_level == 0 ? old_formats::written(saved) : std::nullopt)
-    return std::move(*old);
   return std::string{checkpoint_mark} + orders::record_of(saved);
 }
 
+bool read_checkpoint(std::string_view bytes, saved_pools& saved) {
+  return bytes.starts_with(checkpoint_mark) && orders::read_record(bytes.substr(checkpoint_mark.size()), saved);
+}
+
 std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
+  return recall([checkpoint](saved_pools& saved) { return read_checkpoint(checkpoint, saved); });
+}
+
+std::optional<pool_state> pool_state::recall(const std::function<bool(saved_pools&)>& read) {
   pool_state made;
   saved_pools saved{made.is_};
-  const bool is_read = checkpoint.starts_with(checkpoint_mark)
-                           ? orders::read_record(checkpoint.substr(checkpoint_mark.size()), saved)
-                           : old_formats::read(checkpoint, saved);
-  if (!is_read || !are_consistent(made.is_))
+  if (!read(saved) || made.is_.level != base::level || !are_consistent(made.is_))
     return std::nullopt;
   auto archive = std::make_unique<orders::ledger_archive>();
   for (auto& each : saved.fills)
@@ -293,7 +263,6 @@ std::optional<pool_state> pool_state::recall(std::string_view checkpoint) {
   risk::set_transfers(made.shelf_->records->positions(), made.is_.rules);
   orders::restore_transfers(*made.shelf_->records, saved.transfers);
   made.stream()->restore(std::move(saved.stream));
-  made.unknown_ = std::move(saved.unknown);
   return made;
 }
 

@@ -24,6 +24,11 @@ std::optional<command::checkpoint> queue_copies::take(const consensus::value& pi
   const auto entry = piece.bytes ? read_batch(*piece.bytes) : std::nullopt;
   const auto* part = entry ? piece_in(*entry) : nullptr;
   auto& one = copies_[name];
+  if (piece.bytes && (part == nullptr || entry->level != base::level)) { // it is never whole, and goes with the oldest
+    one.base = one.total = 1;
+    one.pieces[offset] = {};
+    return std::nullopt;
+  }
   if (part == nullptr) {
     one.pieces.erase(offset);
     if (one.pieces.empty())

@@ -1,6 +1,23 @@
 #include "actors/pool/state/queue_reader.hpp"
 
+#include "actors/orders/written.hpp"
+
 namespace cafnode::pool {
+
+bool level_filter::passes(std::uint64_t number, const consensus::value& value) {
+  if (!value.bytes || value.bytes->empty())
+    return true;
+  const std::string_view bytes{*value.bytes};
+  std::uint32_t level = 0;
+  if (orders::has_record_mark(bytes))
+    base::envelope_reader{bytes.substr(orders::record_mark.size())}(level);
+  if (level == 0 && has_todays_) // it is damaged, and is set aside
+    return true;
+  has_todays_ |= level == base::level;
+  has_later_ |= level > base::level;
+  last_earlier_ = level < base::level ? number : last_earlier_;
+  return level == base::level;
+}
 
 batch entry_in(const consensus::value& value) {
   auto entry = value.bytes == "" ? batch{} : read_batch(value.bytes.value_or(""));
@@ -39,6 +56,16 @@ std::optional<pool_state> queue_reader::take(const command::checkpoint& whole) {
     state->apply(entries_[at - first_]);
   entries_ = {};
   return state;
+}
+
+std::optional<std::vector<batch>> queue_reader::take_after(std::uint64_t base) {
+  if (!entries_.empty() && base + 1 < first_)
+    return std::nullopt;
+  auto later = std::exchange(entries_, {});
+  if (!later.empty())
+    later.erase(later.begin(),
+                later.begin() + static_cast<std::ptrdiff_t>(std::min<std::uint64_t>(base + 1 - first_, later.size())));
+  return later;
 }
 
 } // namespace cafnode::pool

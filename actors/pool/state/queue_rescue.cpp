@@ -24,15 +24,24 @@ std::vector<consensus::command> queue_rescue::next(const view& log, base::time_p
   }
   if (log.is_full && copy_.bytes.empty() && now >= settled_at_) {
     if (const auto applied = log.state.tables().applied; applied > durable) {
-      copy_ = {applied, 0, 0, log.state.checkpoint()};
-      name_ = queue_copies::name_of(applied, copy_.bytes);
-      resend_at_ = {};
+      begin_copy({applied, 0, 0, log.state.checkpoint()});
     } else {
       trimmed_ = 0; // the last trim was lost
     }
   }
-  if (!copy_.bytes.empty() && (now >= resend_at_ || log.copies.has(name_, awaited_)))
-    write_pieces(log, now, out);
+  write_pieces(log.copies, now, writes_max, out);
+  return out;
+}
+
+void queue_rescue::begin_copy(command::checkpoint whole) {
+  copy_ = std::move(whole);
+  name_ = queue_copies::name_of(copy_.base, copy_.bytes);
+  resend_at_ = {};
+}
+
+std::vector<consensus::command> queue_rescue::next_pieces(const queue_copies& copies, base::time_point now) {
+  commands out;
+  write_pieces(copies, now, converted_writes_max, out);
   return out;
 }
 
@@ -42,13 +51,14 @@ void queue_rescue::trim(commands& out) {
   out.push_back({epoch_, consensus::key_in(pool_queue, trimmed_)});
 }
 
-void queue_rescue::write_pieces(const view& log, base::time_point now, commands& out) {
+void queue_rescue::write_pieces(const queue_copies& copies, base::time_point now, std::size_t at_once, commands& out) {
+  if (!has_copy() || (now < resend_at_ && !copies.has(name_, awaited_)))
+    return;
   const auto& whole = copy_.bytes;
-  for (std::size_t offset = 0, sent = 0; offset < whole.size() && sent < writes_max; offset += piece_bytes_) {
-    if (log.copies.has(name_, offset))
+  for (std::size_t offset = 0, sent = 0; offset < whole.size() && sent < at_once; offset += piece_bytes_) {
+    if (copies.has(name_, offset))
       continue;
     batch piece;
-    piece.level = log.state.tables().agreed_level;
     piece.commands.emplace_back(
         command::checkpoint{copy_.base, offset, whole.size(), whole.substr(offset, piece_bytes_)});
     out.push_back({epoch_, consensus::key_in(name_, offset), written(piece)});

@@ -7,11 +7,12 @@ namespace cafnode::pool {
 
 /// The master's way out of a full queue, which takes no checkpoint either. It writes the checkpoint beside the queue,
 /// trims the queue once the log has all of that copy, and removes the copy once the queue has a newer checkpoint. So
-/// the log holds the whole state at every moment, and any next master can go on. It uses only commands that every
-/// version of the log knows. One for each epoch; pure.
+/// the log holds the whole state at every moment, and any next master can go on. A converted log gets
+/// its first checkpoint in the same way. One for each epoch; pure.
 class queue_rescue {
 public:
   static constexpr std::size_t writes_max = 8;            // of pieces, on their way at once
+  static constexpr std::size_t converted_writes_max = 32; // likewise, while no order waits behind them
   static constexpr std::size_t removals_max = 256;        // likewise
   static constexpr std::uint64_t trimmed_at_once = 1'000; // the thread of the lease does it
   static constexpr std::chrono::seconds retry_after{1};
@@ -28,11 +29,18 @@ public:
   /// What to write to the log now. Nothing while the queue is not full and no copy exists.
   [[nodiscard]] std::vector<consensus::command> next(const view& log, base::time_point now);
 
+  /// Begins to write this checkpoint of a converted log.
+  void begin_copy(command::checkpoint whole);
+  /// In place of `next`, until the log has all of that copy. Nothing is trimmed meanwhile.
+  [[nodiscard]] std::vector<consensus::command> next_pieces(const queue_copies& copies, base::time_point now);
+
+  [[nodiscard]] bool has_copy() const noexcept { return !copy_.bytes.empty(); }
+
 private:
   using commands = std::vector<consensus::command>;
 
   void trim(commands& out);
-  void write_pieces(const view& log, base::time_point now, commands& out);
+  void write_pieces(const queue_copies& copies, base::time_point now, std::size_t at_once, commands& out);
 
   std::uint64_t epoch_;
   std::size_t piece_bytes_;

@@ -1,6 +1,5 @@
 #include "actors/pool/state/restored_queue.hpp"
 
-#include "actors/orders/features.hpp"
 #include "actors/pool/state/queue_reader.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
@@ -14,7 +13,7 @@ void append_halt(std::vector<consensus::shared_value>& values, consensus::log_in
   std::uint64_t last = 0;
   for (const auto& value : values)
     last = std::max(last, consensus::number_in(pool_queue, value->key));
-  batch entry{.level = orders::features::format_7.level}; // format 6 has no place for the halt's mark
+  batch entry;
   entry.commands.emplace_back(command::rule{0, risk::written(halt)});
   values.push_back(std::make_shared<const consensus::value>(
       consensus::value{consensus::key_in(pool_queue, last + 1), written(entry), revision}));

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "actors/pool/state/pool_command.hpp"
-#include "runtime/base/unknown_fields.hpp"
 
 #include <functional>
 #include <map>
@@ -17,7 +16,6 @@ public:
     std::string node;        // that took the request
     std::uint64_t entry = 0; // of the queue
     std::uint64_t epoch = 0; // of the connection then
-    base::unknown_fields unknown{};
   };
 
   using by_intent = std::map<std::uint64_t, row>;
@@ -39,7 +37,6 @@ public:
 
 private:
   std::map<std::string, by_intent> rows_; // by connection; none is empty
-  base::unknown_fields unknown_;
 };
 
 } // namespace cafnode::pool

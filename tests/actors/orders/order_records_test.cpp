@@ -347,7 +347,7 @@ SCENARIO("a journal of a later level is opened unless it has a command that this
   std::vector<std::string> alarms;
   CHECK(start_with(records, alarms));
   auto& last = records.back();
-  last[last.find(format_7_mark) + format_7_mark.size()] = 99;
+  last[last.find(record_mark) + record_mark.size()] = 99;
   const auto opened = start_with(records, alarms);
   REQUIRE_FALSE(opened);
   CHECK(opened.fault().message.find("a later version wrote") != std::string::npos);

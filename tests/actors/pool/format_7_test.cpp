@@ -57,13 +57,13 @@ struct later_writer {
 
 template<class Value>
 std::string later_record(const Value& value) {
-  later_writer to{std::string{orders::format_7_mark}};
+  later_writer to{std::string{orders::record_mark}};
   to.put(value);
   return to.bytes;
 }
 
 std::string later_checkpoint(const std::string& checkpoint) {
-  const auto begin = checkpoint.find(orders::format_7_mark);
+  const auto begin = checkpoint.find(orders::record_mark);
   pool_tables tables;
   saved_pools saved{tables};
   REQUIRE(orders::read_record(checkpoint.substr(begin), saved));

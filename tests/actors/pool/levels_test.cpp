@@ -40,7 +40,7 @@ SCENARIO("a record and a rule within an entry have the format of that entry") {
   rolling_rig rig;
   auto entry = rig.next_of("a1", rig.record_of("q-1", pool_rig::order("x")));
   entry.commands.emplace_back(command::rule{1, risk::written(risk::command::any{risk::command::halt{"all"}})});
-  CHECK(written(entry).find(orders::format_7_mark) == std::string::npos);
+  CHECK(written(entry).find(orders::record_mark) == std::string::npos);
   CHECK(read_batch(written(entry)).value().commands.size() == 2);
 }
 
@@ -110,15 +110,15 @@ SCENARIO("an order's purpose comes from its ID in format 6 only") {
   hedge.terms.purpose = orders::purpose::hedge;
   auto named_so = pool_rig::order("cover::1.1");
   named_so.terms.purpose = orders::purpose::user;
-  bool is_format_7 = false;
+  bool has_record_mark = false;
   GIVEN("format 6") {}
   GIVEN("format 7") {
     rig.upgrade();
-    is_format_7 = true;
+    has_record_mark = true;
   }
   for (const auto& each : {hedge, named_so}) {
     rig.write("q-1", each);
-    const bool is_hedge = (each.id == "x") == is_format_7;
+    const bool is_hedge = (each.id == "x") == has_record_mark;
     const auto expected = is_hedge ? orders::purpose::hedge : orders::purpose::user;
     CHECK(rig.state.order("q", each.id).value().asked.purpose == expected);
     CHECK(pool_state::recall(rig.state.checkpoint()).value().order("q", each.id).value().asked.purpose == expected);

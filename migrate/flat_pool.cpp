@@ -167,7 +167,7 @@ void old_fields(Archive& all, pool::command::node_report& of) {
 template<class Command, class Archive>
 void inner_command(Archive& all, std::string& bytes, const std::optional<Command>& command) {
   const auto old = command ? old_formats::written(*command) : std::nullopt;
-  if (orders::is_format_7(bytes) && !old)
+  if (orders::has_record_mark(bytes) && !old)
     all.refuse();
   all(old.value_or(bytes));
 }
