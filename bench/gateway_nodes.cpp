@@ -122,7 +122,6 @@ std::string gateway_nodes::exchange_entry(std::string_view name, const std::stri
                      tls_.server ? fmt::format(R"(url.ca_file: "{}")", tls_.files.authority) : "");
 }
 
-/// It is text, so that the node of an older release gets no key that it does not know.
 std::string gateway_nodes::config(std::size_t place) const {
   // The load must not move a connection.
   constexpr std::string_view steady = "rebalance: false, lost_after: 10s, node_max: 1000, sessions_max: 1000";

@@ -362,16 +362,16 @@ report run_pools(const pools_options& options) {
 bench_case place_quorum_case(std::size_t rounds, const std::string& folder) {
   std::vector<double> ours, commits, ahead, stand_in;
   run_in_drawn_order({[&] { std::tie(ours, commits) = place_times(conf::pool_durability::quorum, rounds, folder); },
-                      [&] { ahead = place_times(conf::pool_durability::local, rounds, folder).first; },
-                      [&] { stand_in = place_times(conf::pool_durability::local, rounds, folder).first; }});
+                      [&] { ahead = place_times(conf::pool_durability::direct, rounds, folder).first; },
+                      [&] { stand_in = place_times(conf::pool_durability::direct, rounds, folder).first; }});
   return {"place_quorum",
           percentiles(ours),
-          {{"local", percentiles(ahead)},
+          {{"direct", percentiles(ahead)},
            {"commit", percentiles(commits)},
            {"bound", {{"p50_us", quantile(ahead, 50) + quantile(commits, 50)}}}},
           {{"p50_us", "p50"}},
           {{"bound", "p50", 1.15}},
-          control_run{"local", percentiles(stand_in), percentiles(ahead), run_tolerance}};
+          control_run{"direct", percentiles(stand_in), percentiles(ahead), run_tolerance}};
 }
 
 } // namespace cafnode::bench

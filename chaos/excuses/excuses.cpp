@@ -116,11 +116,6 @@ constexpr std::array excuse_rows{
                "A node cannot know of a refused login that was lost in a crash before it reached the disk, or with a "
                "state that was put back. Nor can it if the log did not carry it, because one of the two nodes was lost "
                "or cut off. The key is then tried at once."},
-    excuse_row{excuse::order_lost_before_record, "order_lost_before_record", excuse_kind::lost_state,
-               "end_untold not_restored",
-               "With `durability: local`, a request can be lost with its node before the log has it, and its user gets "
-               "no answer. Unless the user repeats it, nothing has its `after_loss`. If the exchange does not list the "
-               "order either, nothing tells of its end."},
     excuse_row{excuse::unlogged_order_unlisted, "unlogged_order_unlisted", excuse_kind::exchange_limit,
                "stream_wrong early_unconfirmed I1_one_id_two_orders end_untold",
                "With `durability: direct`, a home can be lost before the log has an order. If no witness has heard it, "

@@ -39,7 +39,6 @@ enum class excuse : std::uint8_t {
   // Proxies.
 
   // Pools, under the rules that they share with other connections.
-  order_lost_before_record,
   unlogged_order_unlisted,
   stop_cancel_lost,
   lease_ends_early,

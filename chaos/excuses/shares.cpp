@@ -31,7 +31,6 @@ constexpr std::array share_rows{
     share_row{excuse::held_past_deadline, {0, 10, 7, 7, 0}},
     share_row{excuse::lease_ends_early, {12, 10, 17, 18, 0}},
     share_row{excuse::memory_lost_in_rollback, {159, 161, 79, 181, 0}},
-    share_row{excuse::order_lost_before_record, {50, 4, 4, 4, 0}},
     share_row{excuse::post_only_ends_late, {0, 2, 121, 0, 0}},
     share_row{excuse::refusal_lost_with_node, {3, 5, 1, 5, 0}},
     share_row{excuse::remainder_refused, {75, 7, 0, 34, 0}},

@@ -200,8 +200,7 @@ private:
     }
     for (const auto& [id, order] : exchange_.orders)
       if (const bool matters = order.lives() || !order.filled.is_zero();
-          !shown.contains(order.label) && order.placed_us <= told_.rest_us &&
-          (matters || (told_.rules.durability != conf::pool_durability::local && !was_sent_ahead(order.label))))
+          !shown.contains(order.label) && order.placed_us <= told_.rest_us && (matters || !was_sent_ahead(order.label)))
         blame(matters ? "I8_unaccounted" : "I7_never_committed", owners_[order.label], order.placed_us,
               lists.node + " does not know " + order.label);
   }

@@ -16,12 +16,11 @@ constexpr std::int64_t takers_max = 500; // their prices stay within the exchang
 
 } // namespace
 
-pool_users::pool_users(std::uint64_t seed, bool names_connections, bool vary, simulated_market market)
+pool_users::pool_users(std::uint64_t seed, bool vary, simulated_market market)
     : market_{market},
       chance_{seed},
       flags_{stream(seed, "order flags")},
       variety_{vary ? std::optional{stream(seed, "variety")} : std::nullopt},
-      names_connections_{names_connections},
       cancels_all_{vary && stream(seed, "cancel all").chance(1, 4)} {}
 
 void pool_users::vary(pool_order& order, bool takes) {
@@ -35,16 +34,15 @@ void pool_users::vary(pool_order& order, bool takes) {
 std::size_t pool_users::add(const user_operation& wanted, std::string id) {
   const auto away =
       wanted.ticks_away < 0 && takers_ < takers_max ? -100 - 2 * takers_++ : 2'000 + 2 * std::ssize(orders_);
-  orders_.push_back(
-      {std::move(id),
-       names_connections_ && chance_.chance(1, 2) ? pool_connection(wanted.connection) : std::string{pool_name},
-       wanted.buys, market_.amount_of(wanted.amount), price_at(wanted.buys, away), price_at(wanted.buys, away + 1)});
+  orders_.push_back({std::move(id), chance_.chance(1, 2) ? pool_connection(wanted.connection) : std::string{pool_name},
+                     wanted.buys, market_.amount_of(wanted.amount), price_at(wanted.buys, away),
+                     price_at(wanted.buys, away + 1)});
   orders_.back().is_post_only = away > 0 && flags_.chance(1, 3);
   if (variety_)
     vary(orders_.back(), away < 0);
   if (wanted.ends_with_session) {
     orders_.back().after_loss = conf::pool_loss::cancel;
-    orders_.back().target = names_connections_ ? pool_connection(wanted.connection) : std::string{pool_name};
+    orders_.back().target = pool_connection(wanted.connection);
   }
   if (open_cancels_ > 0)
     orders_.back().cancel = last_word::unknown;

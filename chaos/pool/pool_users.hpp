@@ -59,10 +59,9 @@ struct pool_call {
 /// id, for the same order or for another. Pure.
 class pool_users {
 public:
-  /// Where ids choose the connection, none is named. Unless they `vary`, all orders rest and take the pool's word for
-  /// a loss, and edits are of the price alone.
-  pool_users(std::uint64_t seed, bool names_connections, bool vary = false,
-             simulated_market market = simulated_deribit.markets.front());
+  /// Unless they `vary`, all orders rest and take the pool's word for a loss, and edits are of the price alone.
+  explicit pool_users(std::uint64_t seed, bool vary = false,
+                      simulated_market market = simulated_deribit.markets.front());
 
   [[nodiscard]] std::vector<pool_call> calls_for(const user_operation& wanted);
   /// Gives what is asked after that.
@@ -87,7 +86,6 @@ private:
   base::rng chance_;
   base::rng flags_;
   std::optional<base::rng> variety_;
-  bool names_connections_;
   std::vector<pool_order> orders_;
   std::vector<std::size_t> kept_; // that nobody has wanted to cancel
   std::int64_t takers_ = 0;

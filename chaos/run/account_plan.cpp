@@ -15,7 +15,6 @@ run_plan draw_account_plan(std::uint64_t seed, conf::venue venue) {
   plan.seed = drawn.seed;
   plan.size = drawn.size;
   plan.world = drawn.world;
-  plan.takes_rare_branches = false; // they include nodes of an older version, which keep no `outside`
   auto& world = plan.world;
   world.market = 0;
   world.has_makers = false;

@@ -48,7 +48,7 @@ world_plan draw_target(const world_plan& first, conf::venue venue, base::rng& ch
   target.nodes = first.nodes;
   target.cluster = first.cluster;
   target.pool = pool_plan{static_cast<std::uint32_t>(chance.between(1, 3))};
-  target.pool->rules.durability = chance.chance(1, 3) ? conf::pool_durability::local : conf::pool_durability::quorum;
+  target.pool->rules.durability = chance.chance(1, 3) ? conf::pool_durability::direct : conf::pool_durability::quorum;
   simulated(venue).draw_settings(target, 1, chance);
   return target;
 }
@@ -99,8 +99,6 @@ void add_checks(run_plan& plan, hedge_plan& hedging) {
                       base::numeric::whole(chance.chance(1, 3) ? 2 : 0),
                       pick >= 2 ? times(amount, factor) : base::numeric{}};
   }
-  // With a node of an older version the log holds no hedge order to a limit, and knows no contract size.
-  plan.takes_rare_branches = !hedging.is_size_wrong && hedging.limits.position.is_zero();
   if (target.venue != conf::venue::deribit && chance.chance(1, 4))
     target.exchange_settings.insert(1, to.units_per_coin == 1 && !is_in_ether ? R"("market_lots_max":2,)"
                                                                               : R"("market_lots_max":30,)");

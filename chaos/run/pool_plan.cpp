@@ -28,9 +28,9 @@ void add_fault(run_plan& plan, std::chrono::microseconds at, fault_order what) {
 conf::pool_config draw_rules(base::rng& chance) {
   using enum conf::pool_durability;
   conf::pool_config rules;
-  rules.durability = any_of(chance, std::array{local, local, quorum, quorum, quorum, global});
+  rules.durability = any_of(chance, std::array{direct, direct, quorum, quorum, quorum, global});
   rules.balance = static_cast<conf::pool_balance>(chance.between(0, 2));
-  rules.strategy = rules.durability != local && chance.chance(1, 4) ? conf::pool_strategy::distribute : rules.strategy;
+  rules.strategy = rules.durability != direct && chance.chance(1, 4) ? conf::pool_strategy::distribute : rules.strategy;
   rules.part_lots = 5;
   rules.when_unavailable = chance.chance(1, 4) ? conf::pool_wait::refuse : conf::pool_wait::hold;
   rules.cover = static_cast<conf::pool_cover>(std::max<std::int64_t>(0, chance.between(-2, 2)));
@@ -443,7 +443,7 @@ void make_halt_run(run_plan& plan) {
       return plan.trading.changes.clear();
     return halt_pool(plan, at + 1ms * chance.between(1'200, 4'000), node);
   case 2: // a node that has not read the halt sends orders ahead of the log
-    world.pool->rules.durability = conf::pool_durability::local;
+    world.pool->rules.durability = conf::pool_durability::direct;
     world.pool->rules.strategy = conf::pool_config{}.strategy;
     add_fault(plan, at, {"net_cut", names[node], {}, 4s});
     add_quotes(plan, at + 200ms, 24);
@@ -548,6 +548,13 @@ fault_order draw_late_list(base::rng& chance, conf::venue venue) {
   if (venue == conf::venue::okx && chance.chance(1, 2))
     return {"exchange_late_instruments", "", {{"ms", std::to_string(ms + 6'000)}, {"count", "3"}}, 15s};
   return {"exchange_late_instruments", "", {{"ms", std::to_string(ms)}}, 15s};
+}
+
+fault_order draw_storm_fault(base::rng& chance, const world_plan& world) {
+  auto fault = draw_trouble(chance, world);
+  if (find_fault_kind(fault.type)->course == course_of::once)
+    fault.lasts = {};
+  return fault;
 }
 
 run_plan draw_pool_plan(std::uint64_t seed, conf::venue venue) {

@@ -28,6 +28,9 @@ inline constexpr std::uint64_t push_seeds_from = 20'000'000;
 /// The instrument list of that venue comes late, for longer than a pool needs to come up.
 [[nodiscard]] fault_order draw_late_list(base::rng& chance, conf::venue venue);
 
+/// One of the faults of which a storm is made.
+[[nodiscard]] fault_order draw_storm_fault(base::rng& chance, const world_plan& world);
+
 /// Three or five nodes in two or three regions.
 [[nodiscard]] run_plan draw_pool_plan(std::uint64_t seed, conf::venue venue = conf::venue::deribit);
 

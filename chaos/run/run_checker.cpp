@@ -54,30 +54,12 @@ strategy_bounds bounds_of_strategies(const run_history& history) {
   return bounds;
 }
 
-/// Whether the node has found the order, and has said that it lacks the terms to place it again.
-bool lacks_terms(const testimony& told, const std::string& label) {
-  return std::ranges::any_of(told.events, [&label](const told_event& each) {
-    return each.what.kind == "order_dropped" && field_of(each.what, "label") == label &&
-           each.what.cause.find("no record has its terms") != std::string::npos;
-  });
-}
-
 /// For a violation of the rules that pools share with other connections.
 std::optional<excuse> excuse_in_pool(const run_history& history, const violation& found) {
   const auto& written = history.written;
   const auto* order = written.exchange.find(found.label);
-  const auto answers_it = [&found](const told_answer& each) {
-    return each.label == found.label && each.act == user_act::place && !each.outcome.empty();
-  };
-  if (order != nullptr && was_sent_ahead(found.label) && was_unlisted(written, *order))
-    return excuse::unlogged_order_unlisted;
-  if (!row_of(excuse::order_lost_before_record).covers(found.rule) || order == nullptr ||
-      history.pool->rules.durability != conf::pool_durability::local ||
-      std::ranges::any_of(written.told.answers, answers_it))
-    return std::nullopt;
-  return excuse_if(was_unlisted(written, *order) ||
-                       (found.rule == "not_restored" && lacks_terms(written.told, found.label)),
-                   excuse::order_lost_before_record);
+  return excuse_if(order != nullptr && was_sent_ahead(found.label) && was_unlisted(written, *order),
+                   excuse::unlogged_order_unlisted);
 }
 
 /// By the rules of chaos/judge.

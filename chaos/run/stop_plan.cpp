@@ -77,7 +77,6 @@ run_plan draw_stop_plan(std::uint64_t seed, conf::venue venue) {
   world.market = 0;
   world.pool->rules.cover = conf::pool_cover::none;
   world.pool->rules.cover_instrument.clear();
-  plan.takes_rare_branches = false; // they include nodes of an older version, which take no stops
   // A flatten takes a sale without a key for a close by hand, and asks a person. The accounts' runs have those.
   for (auto& operation : plan.operations)
     operation.buys = true;

@@ -141,9 +141,8 @@ workload::workload(world& where, std::uint64_t seed, bool users_vary)
       others_{where.exchange(), where.plan()},
       connections_{connections_of(where.plan())},
       orders_(connections_.size()) {
-  if (const auto& pool = where.plan().pool)
-    pool_users_.emplace(seed, pool->rules.durability != conf::pool_durability::local, users_vary,
-                        market_of(where.plan()));
+  if (where.plan().pool)
+    pool_users_.emplace(seed, users_vary, market_of(where.plan()));
 }
 
 workload::own_order* workload::aim(const user_operation& wanted) {

@@ -71,8 +71,6 @@ conf::pool_config read_pool(const document_node& from, conf::venue venue, conf::
   out.spares = static_cast<std::uint32_t>(spares);
   out.cover_instrument =
       out.cover == conf::pool_cover::each_fill ? simulated(venue).markets.front().hedge_instrument : "";
-  if (out.durability == conf::pool_durability::local && out.strategy == conf::pool_strategy::distribute)
-    in.blame("durability", fault_code::contradiction, "what is distributed has to be committed first", "take quorum");
   return out;
 }
 

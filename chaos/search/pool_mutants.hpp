@@ -50,7 +50,6 @@ inline constexpr std::array pool_mutants{
     pool_mutant{"loss_unnoticed", "actors/pool/plan/coordinator.cpp", "waits for a lost node to come back"},
     pool_mutant{"moved_without_logout", "actors/pool/tenancy.cpp", "closes a connection that is being moved"},
     pool_mutant{"fill_uncovered", "actors/pool/state/pool_state_orders.cpp", "owes no cover for a fill"},
-    pool_mutant{"old_purpose_lost", "actors/old_formats/orders.cpp", "takes a hedge order of format 6 for a user's"},
     pool_mutant{"position_unchecked", "actors/risk/order_check.cpp", "does not check the position in the log",
                 "risk_position"},
     pool_mutant{"liquidation_unreported", "actors/session/position_news.cpp", "keeps a liquidation from the rules",

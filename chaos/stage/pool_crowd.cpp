@@ -46,7 +46,7 @@ pool_crowd::pool_crowd(std::vector<api_address> nodes, conf::pool_config rules, 
       names_{std::move(names)},
       rules_{std::move(rules)},
       clock_us_{std::move(clock_us)},
-      users_{seed, rules_.durability != conf::pool_durability::local, false, names_.market} {}
+      users_{seed, false, names_.market} {}
 
 std::size_t pool_crowd::waiting() {
   asking_.remove_if([](auto& each) {

@@ -43,8 +43,10 @@ protected:
   void place(const std::string& key, std::int64_t planned, std::int64_t price, session::on_outcome finish,
              const std::string& other_instrument = {});
   void trade(const std::string& key, std::int64_t planned);
-  /// The fault begins just before or just after the event.
+  /// A node is lost just before or just after the event, and up to two faults of a storm begin with that.
   void with_fault(const std::function<void()>& event);
+  /// Whether all nodes run, no fault lasts, and the pool is at rest.
+  [[nodiscard]] bool is_back();
 
   [[nodiscard]] violation broken(std::string rule, std::string why) const;
   void blame(std::string rule, std::string why);
@@ -62,7 +64,10 @@ protected:
 
 private:
   void stand_in_for_gateway(computer& host);
+  void strike_storm_faults();
 
+  base::rng storm_chance_;
+  base::time_point storm_ends_at_{};
   std::size_t orders_ = 0;
 };
 

@@ -286,11 +286,8 @@ private:
   void check_at_rest() {
     std::optional<violation> wrong;
     const auto is_right = [&] {
-      const auto runs = [this](const auto& host) {
-        return host->node() != nullptr && !host->is_frozen(world_.time().now());
-      };
       wrong = broken("I3_no_rest", "connections are away, or orders in doubt");
-      if (!std::ranges::all_of(world_.computers(), runs) || !hooks_.is_settled())
+      if (!is_back())
         return false;
       const auto right = books();
       return std::ranges::none_of(world_.computers(),

@@ -39,7 +39,6 @@ void copy_reader::on_note(std::size_t node, const std::string& text) {
                                                       world_.computers()[node]->name(), text));
 }
 
-/// While the log is of an older level, nodes may number a pool's events differently, and then name the stream so too.
 void copy_reader::on_subscribed(std::size_t node, const boost::json::object& result) {
   auto& copy = history_.copies[place_];
   const std::string name{result.at("stream").as_string()};

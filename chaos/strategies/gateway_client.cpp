@@ -84,8 +84,7 @@ void gateway_client::tick() {
   watch_silence();
   for (auto* place : {&current_, &candidate_, &standby_, &former_})
     watch(*place);
-  if (login_.keeps_standby)
-    keep_standby();
+  keep_standby();
   if (!candidate_ && !(current_ && current_->is_ready) && now() >= dial_from_)
     dial();
   if (!candidate_ && current_ && home_ && *home_ != current_->node && now() >= seek_from_) {
@@ -396,7 +395,7 @@ void gateway_client::on_try(call_place call, const call_outcome& said) {
   call->next_try = now() + retry_pause;
   call->last = said;
   call->last.may_be_done = may_be_done;
-  if (call->was_first && said.is_unsent && login_.keeps_standby)
+  if (call->was_first && said.is_unsent)
     call->wanted.params["first"] = true;
   if (said.what == call_outcome::kind::unknown)
     return;

@@ -39,7 +39,6 @@ struct client_login {
   std::uint64_t seed = 0;            // of nonces and latencies
   bool is_early = false;
   bool seeks_home = false;
-  bool keeps_standby = false; // the clients of earlier releases do not
 };
 
 /// Is told what a gateway_client learns. It must not destroy the client from inside a call.

@@ -184,8 +184,8 @@ void check_value_refusals(run_evidence& run) {
 /// What strategies were told of their reduce-only orders, edits and restorations.
 void check_exits(run_evidence& run) {
   const auto hold = [&run](const strategy_order& order, std::string_view reason, std::int64_t at_us) {
-    if (order.passes_limits && (reason == "stale_mark" || reason == "no_instrument_data" || reason == "limit_rate" ||
-                                reason == "limit_position"))
+    if (order.is_reduce_only && (reason == "stale_mark" || reason == "no_instrument_data" || reason == "limit_rate" ||
+                                 reason == "limit_position"))
       run.blame("reducing_refused", nullptr, at_us, fmt::format("{} is reduce-only, and met {}", order.id, reason));
   };
   const auto& history = run.history;

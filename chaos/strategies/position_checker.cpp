@@ -191,7 +191,7 @@ void check_positions(run_evidence& run, const exchange_story& exchange) {
   for (const auto& each : run.history.orders)
     scopes.insert("key:" + each.key);
   for (const auto& each : exchange.liquidations)
-    if (each.instrument == run.bounds.market.instrument && run.history.knows_positions && !run.orders.empty() &&
+    if (each.instrument == run.bounds.market.instrument && !run.orders.empty() &&
         each.account == run.orders.begin()->second.attempts.front()->account)
       for (const auto& scope : scopes)
         check_told(run, each.at_us, scope);

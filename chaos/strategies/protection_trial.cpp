@@ -228,11 +228,7 @@ private:
   }
 
   void check_closed() {
-    const auto runs = [this](const auto& host) {
-      return host->node() != nullptr && !host->is_frozen(world_.time().now());
-    };
     const auto is_flat = [this] { return account_size() <= others_size(); };
-    const auto is_back = [&] { return std::ranges::all_of(world_.computers(), runs) && hooks_.is_settled(); };
     if (!pass_until(2min, [&] { return is_flat() || is_back(); }))
       return blame("I3_no_rest", "connections are away, or orders in doubt");
     if (!pass_until(closed_within, is_flat))

@@ -35,7 +35,6 @@ struct strategy_order {
   std::uint64_t lease = 0;
   bool buys = true;
   bool is_reduce_only = false;
-  bool passes_limits = false;      // it is reduce-only, and no node of an older version was left when it was asked for
   std::int64_t gone_us = never_us; // when a cancel was answered: it is over, or will never be placed
   bool is_cancel_taken = false;
   std::uint64_t changes = 0; // edits and cancels that were asked for, by any strategy
@@ -158,7 +157,6 @@ struct strategy_history {
   std::vector<uncertain_position> uncertain;
   std::vector<uncertain_position> doubted; // by trades of others, which restricts nothing
   std::vector<account_rows> rows;
-  bool knows_positions = false;           // at rest no node of an older version is left
   std::vector<std::int64_t> without_list; // times at which a node with a connection had no instrument list
   std::vector<node_end> node_ends;
   std::vector<node_absence> absences;

@@ -235,10 +235,7 @@ const strategy_history& strategy_load::at_rest() {
     watch(node);
     auto& at = *world_.computers()[node];
     const auto stream = at.node() != nullptr ? board_of(at)->stream() : nullptr;
-    history_.knows_positions |= at.node() != nullptr && at.node()->member()->pools().tables().agreed_level >=
-                                                            orders::features::pool_positions.level;
-    if (stream && at.node()->strategies().is_current() &&
-        at.node()->member()->pools().tables().agreed_level >= orders::features::outside_positions.level)
+    if (stream && at.node()->strategies().is_current())
       history_.rows.push_back(rows_at(at, std::string{market_of(world_.plan()).instrument}));
     history_.snapshots[at.name()] = stream ? stream->snapshot({}) : orders::stream_snapshot{};
   }

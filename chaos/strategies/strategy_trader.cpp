@@ -19,15 +19,6 @@ constexpr std::size_t burst_size = 5;
 /// In ticks, by price_range. Users' prices stay clear of each of these for hundreds of orders.
 constexpr std::array<std::int64_t, 3> first_distances{3'000, 6'000, -1'200};
 
-/// Whether each node that runs has read that the log may hold this. While no node runs, nothing shows that.
-bool all_know(world& where, const orders::feature& feature) {
-  const auto is_down = [](const auto& each) { return each->node() == nullptr; };
-  return !std::ranges::all_of(where.computers(), is_down) &&
-         std::ranges::all_of(where.computers(), [&](const auto& each) {
-           return is_down(each) || each->node()->member()->pools().tables().level() >= feature.level;
-         });
-}
-
 } // namespace
 
 void strategy_trader::act(const strategy_step& step, strategy_trader& partner) {
@@ -133,9 +124,8 @@ void strategy_trader::cross(const strategy_step& step, strategy_trader& partner)
 
 std::size_t strategy_trader::new_order(const strategy_step& step) {
   const auto order = history_.orders.size();
-  history_.orders.push_back({fmt::format("s{}", order), session_.key(), session_.lease(), step.buys,
-                             step.is_reduce_only,
-                             step.is_reduce_only && all_know(world_, orders::features::reducing_orders)});
+  history_.orders.push_back(
+      {fmt::format("s{}", order), session_.key(), session_.lease(), step.buys, step.is_reduce_only});
   first_leases_[order] = session_.lease();
   return order;
 }

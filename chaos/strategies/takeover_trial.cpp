@@ -107,7 +107,7 @@ private:
     }
     client_.emplace(world_,
                     client_login{quoting_key, secret_of_key(quoting_key), "trial", 5s, chance_.next() % 3,
-                                 chance_.next(), true, true, true},
+                                 chance_.next(), true, true},
                     listener_);
     serve(4s);
     for (const auto& [id, price] : {std::pair{"entry", 0}, {"kept", 50'000}, {"cancelled", 50'100}}) {

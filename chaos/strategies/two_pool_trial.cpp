@@ -38,9 +38,6 @@ public:
   two_pool_trial(world& where, const run_plan& plan)
       : world_{where},
         chance_{stream(plan.seed, "two pools")},
-        // Such a pool sends an order before the log has judged it.
-        is_ahead_of_log_{plan.world.pool->rules.durability == conf::pool_durability::local ||
-                         plan.hedging->target.pool->rules.durability == conf::pool_durability::local},
         legs_{leg_of(pool_name, plan.world), leg_of(target_pool, plan.hedging->target)} {
     if (legs_[0].instrument == legs_[1].instrument) // one name has one limit
       legs_[0].amount = legs_[1].amount = std::max(legs_[0].amount, legs_[1].amount);
@@ -95,10 +92,7 @@ private:
 
   bool set_up() {
     const auto& hosts = world_.computers();
-    if (!std::ranges::all_of(hosts, [](const auto& each) {
-          return each->node() != nullptr &&
-                 each->node()->member()->pools().tables().agreed_level >= orders::features::pool_positions.level;
-        }))
+    if (!std::ranges::all_of(hosts, [](const auto& each) { return each->node() != nullptr; }))
       return false;
     for (const auto& each : hosts)
       each->serve_strategies();
@@ -148,7 +142,7 @@ private:
     const auto first = static_cast<std::size_t>(chance_.next() % 2);
     const auto id = fmt::format("sell-{}", number);
     place(legs_.at(first), id, false, number);
-    pass(is_ahead_of_log_ ? delays.back() : delays.at(chance_.next() % delays.size()));
+    pass(delays.at(chance_.next() % delays.size()));
     place(legs_.at(1 - first), id, false, number);
     await_answers();
   }
@@ -187,7 +181,6 @@ private:
   world& world_;
   std::int64_t began_us_ = world_.age_us();
   base::rng chance_;
-  bool is_ahead_of_log_;
   strategy_findings found_;
   deaf_listener listener_;
   std::array<trial_leg, 2> legs_;

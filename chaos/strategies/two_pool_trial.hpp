@@ -13,7 +13,7 @@ namespace cafnode::chaos {
 /// - `limit_passed_in_pool`: in neither pool more rests than the key's position limit allows;
 /// - `limit_shared_by_pools`: that limit refuses no order for which the order's own pool has room.
 ///
-/// The plan has hedges. Nothing is done while a node of an older version is a member.
+/// The plan has hedges.
 [[nodiscard]] strategy_findings try_two_pools(world& where, const run_plan& plan);
 
 } // namespace cafnode::chaos

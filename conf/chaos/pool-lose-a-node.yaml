@@ -3,7 +3,7 @@ kind: Chaos
 name: pool-lose-a-node
 description: A node is killed, one stands still and one is cut off, while orders leave ahead of their records.
 
-stage: {nodes: 3, distances: metro, pool: {durability: local}}
+stage: {nodes: 3, distances: metro, pool: {durability: direct}}
 workload: {rate: 2/s}
 
 steps:
