@@ -6,6 +6,19 @@
 
 namespace cafnode::chaos {
 
+namespace {
+
+std::vector<std::vector<fault_order>> draw_storms(const run_plan& plan, std::size_t count) {
+  auto chance = stream(plan.seed, "account storms");
+  std::vector<std::vector<fault_order>> storms(count);
+  for (auto& storm : storms)
+    for (auto left = chance.between(0, 2); left > 0; --left)
+      storm.push_back(draw_storm_fault(chance, plan.world));
+  return storms;
+}
+
+} // namespace
+
 run_plan draw_account_plan(std::uint64_t seed, conf::venue venue) {
   using namespace std::chrono_literals;
   using enum account_event;
@@ -36,6 +49,7 @@ run_plan draw_account_plan(std::uint64_t seed, conf::venue venue) {
   if (stream(seed, "wrong clock plan").chance(2, 3))
     account.events.push_back(wrong_clock);
   account.events.push_back(chance.chance(1, 2) ? loss : loss_without_prices);
+  account.storms = draw_storms(plan, account.events.size());
   return plan;
 }
 
@@ -46,6 +60,7 @@ run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue) {
     plan.world.exchange_settings.insert(1, R"("counts_open_reduce_only":true,)");
   const bool tries_restore = seed % 5 == 0;
   plan.account = account_plan{.tries_protection = !tries_restore, .tries_restore = tries_restore};
+  plan.account->storms = draw_storms(plan, 1);
   return plan;
 }
 

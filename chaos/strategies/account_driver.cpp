@@ -2,7 +2,6 @@
 
 #include "chaos/plan/chance.hpp"
 #include "chaos/run/node_text.hpp"
-#include "chaos/run/pool_plan.hpp"
 #include "trading/strategy_service.hpp"
 
 #include <fmt/format.h>
@@ -24,8 +23,7 @@ account_driver::account_driver(world& where, const run_plan& plan, const account
       plan_{plan},
       hooks_{hooks},
       market_{market_of(plan.world)},
-      chance_{stream(plan.seed, "account")},
-      storm_chance_{stream(plan.seed, "account storm")} {}
+      chance_{stream(plan.seed, "account")} {}
 
 void account_driver::pass(base::duration span) {
   for (const auto end = world_.time().now() + span; world_.time().now() < end;) {
@@ -119,16 +117,17 @@ void account_driver::with_fault(const std::function<void()>& event) {
         hooks_.strike({"kill_node", host->name(), {}, lasts});
     if (!hits_all)
       hooks_.strike({chance_.chance(3, 4) ? "kill_node" : "freeze_node", some_host().name(), {}, lasts});
-    strike_storm_faults();
+    begin_storm();
   };
   is_first ? strike() : event();
   pass(apart);
   is_first ? event() : strike();
 }
 
-void account_driver::strike_storm_faults() {
-  for (auto left = storm_chance_.between(0, 2); left > 0; --left) {
-    const auto fault = draw_storm_fault(storm_chance_, plan_.world);
+void account_driver::begin_storm() {
+  if (storms_ == plan_.account->storms.size())
+    return;
+  for (const auto& fault : plan_.account->storms[storms_++]) {
     storm_ends_at_ = std::max(storm_ends_at_, world_.time().now() + fault.lasts);
     hooks_.strike(fault);
   }

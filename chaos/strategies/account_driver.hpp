@@ -43,7 +43,7 @@ protected:
   void place(const std::string& key, std::int64_t planned, std::int64_t price, session::on_outcome finish,
              const std::string& other_instrument = {});
   void trade(const std::string& key, std::int64_t planned);
-  /// A node is lost just before or just after the event, and up to two faults of a storm begin with that.
+  /// A node is lost just before or just after the event, and the next storm of the plan begins with that.
   void with_fault(const std::function<void()>& event);
   /// Whether all nodes run, no fault lasts, and the pool is at rest.
   [[nodiscard]] bool is_back();
@@ -64,9 +64,9 @@ protected:
 
 private:
   void stand_in_for_gateway(computer& host);
-  void strike_storm_faults();
+  void begin_storm();
 
-  base::rng storm_chance_;
+  std::size_t storms_ = 0;
   base::time_point storm_ends_at_{};
   std::size_t orders_ = 0;
 };
