@@ -100,7 +100,7 @@ std::optional<status_board::quota> status_board::peer_quota(const std::string& n
   return found != known.quotas.end() && now < known.good_until ? std::optional{found->second} : std::nullopt;
 }
 
-/// A node without a gateway, or of an older version, tells none.
+/// A node without a gateway tells none.
 void status_board::take_quotas(const std::string& node, const std::string& answer) {
   const auto response = control::read_answer(answer);
   const auto body = response && response->status == 200 ? parse_json(response->body) : json{};

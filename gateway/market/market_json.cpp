@@ -1,6 +1,5 @@
 #include "gateway/market/market_json.hpp"
 
-#include "actors/risk/mark_board.hpp"
 #include "gateway/rpc/json_buffer.hpp"
 #include "gateway/rpc/request.hpp"
 #include "runtime/base/json_text.hpp"
@@ -154,12 +153,8 @@ std::string market_notification(const topic& of, const market_news& news, bool w
 market_update read_update(const json& fields, base::moment received) {
   constexpr std::int64_t holds_max_ms = 60'000;
   market_update update{.received = received.steady, .received_ms = base::to_unix_ms(received.wall)};
-  const auto& holds = fields["mark_holds_ms"]; // an older node does not say
-  update.mark_expires =
-      received.steady +
-      (holds.is(json::kind::null)
-           ? std::chrono::milliseconds{risk::mark_board::fresh_for}
-           : std::chrono::milliseconds{std::clamp<std::int64_t>(whole_in<std::int64_t>(holds), -1, holds_max_ms)});
+  const auto holds_ms = std::clamp<std::int64_t>(whole_in<std::int64_t>(fields["mark_holds_ms"]), -1, holds_max_ms);
+  update.mark_expires = received.steady + std::chrono::milliseconds{holds_ms};
   update.quote_at_ms = whole_in<std::int64_t>(fields["quote_at_ms"]);
   update.mark_at_ms = whole_in<std::int64_t>(fields["mark_at_ms"]);
   update.at_ms = whole_in<std::int64_t>(fields["at_ms"]);

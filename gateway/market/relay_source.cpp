@@ -70,7 +70,7 @@ void relay_source::tick() {
     ask_for_marks();
 }
 
-/// Only the other node can confirm a quiet ticker before its mark price expires. An older node ignores the names.
+/// Only the other node can confirm a quiet ticker before its mark price expires.
 void relay_source::ask_for_marks() {
   marks_asked_at_ = loop_.now();
   std::vector<std::string_view> names;

@@ -2,7 +2,6 @@
 
 #include "gateway/client_socket.hpp"
 #include "gateway/method_access.hpp"
-#include "gateway/native/api_version.hpp"
 #include "gateway/native/native_json.hpp"
 #include "gateway/native/rpc_responder.hpp"
 #include "gateway/native/status_reader.hpp"
@@ -35,10 +34,6 @@ struct native_state {
   bool is_early = false;        // it takes answers and events that the cluster's log does not have yet
   bool has_had_lease = false;   // false: the node could not hold one at the login, or since
   std::string relayed_exchange; // of another node's socket
-  api_version version = latest_api_version;
-  bool is_version_stated = false;
-  bool is_version_guessed = false; // by the form of the login: `status.subscribe` shows that the guess is wrong
-  bool has_order_stream = false;
   std::optional<status_reader> status{};
   std::optional<account_subscription> account{};
 };

@@ -164,20 +164,9 @@ void write_positions(json_writer& out, const std::vector<orders::key_position>& 
     out.close_array();
   };
   write_list("positions", false);
-  // Released clients take each row of `positions` for a key's.
+  // Each row of `positions` is a key's, so the others have a list of their own.
   if (std::ranges::any_of(positions, [](const auto& each) { return each.key.empty(); }))
     write_list("keyless_positions", true);
-}
-
-void write_net_positions(json_writer& out, const std::vector<orders::key_position>& positions) {
-  out.key("positions").open_array();
-  for (const auto& row : positions)
-    out.open_object()
-        .field("key", row.key)
-        .field("instrument", row.instrument)
-        .field("size", row.size.to_string())
-        .close_object();
-  out.close_array();
 }
 
 void write_instrument(json_writer& out, const venues::instrument_rules& rules) {

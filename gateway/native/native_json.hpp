@@ -35,7 +35,6 @@ void write_early_fill(json_writer& out, const orders::order_event& event, std::s
 void write_version(json_writer& out, const orders::order_view& order);
 void write_positions(json_writer& out, const std::vector<orders::key_position>& positions,
                      const risk::rule_book& rules);
-void write_net_positions(json_writer& out, const std::vector<orders::key_position>& positions);
 /// Of a key's position. The one without a key is as certain as its pool's.
 [[nodiscard]] bool is_position_certain(const risk::rule_book& rules, const std::string& key, std::string_view pool,
                                        std::string_view instrument);

@@ -24,8 +24,6 @@ constexpr std::size_t order_name_max = 256; // an ID with its key, or an order_i
 /// For this node to read the log as far as the last one had. A node that is cut off counts as current for 2.5 s more,
 /// so one that is still current after this time has read all that the client can know.
 constexpr milliseconds resume_patience{2'600};
-/// For the `status.subscribe` that tells a client's version. It is sent without waiting for `orders.subscribe`.
-constexpr milliseconds version_patience{250};
 constexpr milliseconds lease_end_patience{2'000}; // for the log to end a lease whose countdown has run out here
 
 milliseconds read_timeout(params& in) {
@@ -470,44 +468,27 @@ std::string early_notification(gateway_context& context, const orders::order_eve
   return std::move(out.close_object().close_object()).take();
 }
 
-bool is_shown(const orders::order_view& order, api_version version) {
-  return !order.key.empty() || version != api_version::net_positions;
-}
-
-void write_logged_fill(json_writer& out, gateway_context& context, const risk::strategy_key& reader,
-                       const orders::order_event& event, api_version version) {
+void write_logged_fill(json_writer& out, gateway_context& context, const orders::order_event& event) {
   const auto pool = context.names.pool_of(event.order.connection);
-  const auto position = version == api_version::net_positions ? net_position_after(context, reader, event)
-                                                              : position_after(context, event);
-  write_fill(out, event, pool, context.names.exchange_of(pool), position);
-}
-
-void write_snapshot_positions(json_writer& out, gateway_context& context, const orders::stream_snapshot& snapshot,
-                              api_version version) {
-  if (version == api_version::net_positions)
-    write_net_positions(out, net_positions(snapshot.positions));
-  else
-    write_positions(out, snapshot.positions, *context.rules());
+  write_fill(out, event, pool, context.names.exchange_of(pool), position_after(context, event));
 }
 
 void follow(client_socket& socket, const native_state& state, std::uint64_t stream, std::uint64_t after,
             side_notices notices) {
   socket.follow_orders(
       "#orders", stream, after,
-      [&context = socket.context(), reader = *socket.key(), is_early = state.is_early, version = state.version,
+      [&context = socket.context(), may_trade = socket.key()->may_trade, is_early = state.is_early,
        seq = after](const orders::order_event& event) mutable {
         if (is_early && event.number == 0)
           return early_notification(context, event);
-        seq = reader.may_trade ? event.number : seq + 1;
-        if (!is_shown(event.order, version))
-          return std::string{};
+        seq = may_trade ? event.number : seq + 1;
         auto out = begin_notification(event.fill ? "fill" : "order");
         out.open_object().field("seq", seq);
         if (is_early)
           write_version(out, event.order);
         write_order(out.key("order"), event.order, context.names.pool_of(event.order.connection));
         if (event.fill)
-          write_logged_fill(out.key("fill"), context, reader, event, version);
+          write_logged_fill(out.key("fill"), context, event);
         return std::move(out.close_object().close_object()).take();
       },
       std::move(notices), state.is_early);
@@ -526,19 +507,18 @@ void begin_stream(client_socket& socket, const native_state& state, std::optiona
   const auto scope = scope_of(*socket.key());
   const bool resumes = from && stream->id(scope) == from->stream && stream->after(scope, from->after, 0);
   // Before the snapshot, so that no change falls between.
-  auto notices = state.version == api_version::net_positions ? side_notices{} : position_notices(socket, resumes);
+  auto notices = position_notices(socket, resumes);
   const auto snapshot = resumes ? orders::stream_snapshot{from->stream, from->after, {}, {}} : stream->snapshot(scope);
   json_writer out;
   out.open_object()
-      .field("stream", std::to_string(public_stream_id(snapshot.stream, state.version)))
+      .field("stream", std::to_string(snapshot.stream))
       .field("seq", snapshot.number)
       .field("resumed", resumes);
   if (!resumes) {
     out.key("orders").open_array();
     for (const auto& each : snapshot.orders)
-      if (is_shown(each, state.version))
-        write_order(out, each, context.names.pool_of(each.connection));
-    write_snapshot_positions(out.close_array(), context, snapshot, state.version);
+      write_order(out, each, context.names.pool_of(each.connection));
+    write_positions(out.close_array(), snapshot.positions, *context.rules());
   }
   respond(finished(out));
   auto first = snapshot.number;
@@ -549,41 +529,29 @@ void begin_stream(client_socket& socket, const native_state& state, std::optiona
   follow(socket, state, snapshot.stream, first, std::move(notices));
 }
 
-/// `name` and `after` are where the client wants to resume. Both are none for a snapshot.
-void resume_or_begin_stream(const std::shared_ptr<client_socket>& socket, const std::shared_ptr<native_state>& state,
-                            const std::optional<std::string>& name, std::optional<std::int64_t> after,
-                            const rpc_responder& respond) {
-  auto& context = socket->context();
-  const auto scope = scope_of(*socket->key());
-  const auto id = context.stream()->id(scope);
-  state->has_order_stream = true;
-  if (!after || *name != std::to_string(public_stream_id(id, state->version)))
-    return begin_stream(*socket, *state, std::nullopt, respond);
-  const auto number = static_cast<std::uint64_t>(*after);
-  const auto has_read = [&context, scope, number] { return context.stream()->last(scope) >= number; };
-  const auto resume = [socket, state, id, number, respond](bool is_read) {
-    if (!is_read && !socket->context().inputs.strategies->is_current()) // its snapshot would take the client back
-      return respond(base::failure{native_refusal(refusal_reason::not_master,
-                                                  "this node has not read the cluster's log that far: go to another")});
-    begin_stream(*socket, *state, resume_point{id, number}, respond);
-  };
-  context.waits.add(orders::keyed_id({}, socket->key()->name), has_read, context.loop.now() + resume_patience, resume);
-}
-
 void subscribe_orders(native_call& call) {
   constexpr std::size_t digits_max = 20;
   const auto name = call.in.any_text("stream", digits_max);
   const auto after = call.in.whole("after", 0, INT64_MAX);
   if (name.has_value() != after.has_value())
     call.in.fail(name ? "after" : "stream", "is missing: a stream is resumed by its name and a number");
-  if (!stream_for(call))
+  const auto stream = stream_for(call);
+  if (!stream)
     return;
   auto& context = call.context();
-  const auto is_version_known = [state = call.state] { return !state->is_version_guessed; };
-  context.waits.add(wait_table::next_tick, is_version_known, context.loop.now() + version_patience,
-                    [socket = call.socket, state = call.state, name, after, respond = call.respond](bool) {
-                      resume_or_begin_stream(socket, state, name, after, respond);
-                    });
+  const auto scope = scope_of(call.key());
+  const auto id = stream->id(scope);
+  if (!after || *name != std::to_string(id))
+    return begin_stream(*call.socket, *call.state, std::nullopt, call.respond);
+  const auto number = static_cast<std::uint64_t>(*after);
+  const auto has_read = [&context, scope, number] { return context.stream()->last(scope) >= number; };
+  const auto resume = [socket = call.socket, state = call.state, id, number, respond = call.respond](bool is_read) {
+    if (!is_read && !socket->context().inputs.strategies->is_current()) // its snapshot would take the client back
+      return respond(base::failure{native_refusal(refusal_reason::not_master,
+                                                  "this node has not read the cluster's log that far: go to another")});
+    begin_stream(*socket, *state, resume_point{id, number}, respond);
+  };
+  context.waits.add(orders::keyed_id({}, call.key().name), has_read, context.loop.now() + resume_patience, resume);
 }
 
 void list_fills(native_call& call) {
@@ -593,8 +561,7 @@ void list_fills(native_call& call) {
   json_writer out;
   out.open_object().key("fills").open_array();
   for (const auto& each : stream->fills(scope_of(call.key())))
-    if (is_shown(each->order, call.state->version))
-      write_logged_fill(out, call.context(), call.key(), *each, call.state->version);
+    write_logged_fill(out, call.context(), *each);
   call.respond(finished(out.close_array()));
 }
 
@@ -604,7 +571,7 @@ void list_positions(native_call& call) {
     return;
   json_writer out;
   const auto scope = scope_of(call.key());
-  write_snapshot_positions(out.open_object(), call.context(), stream->snapshot(scope), call.state->version);
+  write_positions(out.open_object(), stream->snapshot(scope).positions, *call.context().rules());
   call.respond(finished(out));
 }
 

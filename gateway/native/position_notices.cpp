@@ -107,15 +107,4 @@ base::numeric position_after(gateway_context& context, const orders::order_event
              .transferred;
 }
 
-base::numeric net_position_after(gateway_context& context, const risk::strategy_key& reader,
-                                 const orders::order_event& event) {
-  const auto stream = context.stream();
-  std::map<std::string, base::numeric> by_pool;
-  for (const auto& pool : context.names.pools_of(reader))
-    by_pool[pool.name] = stream->position_of(event.order.key, pool.name, event.order.terms.instrument);
-  const auto latest_fills = stream->fills(scope_of(reader));
-  return sum_after_fill(event, std::move(by_pool), latest_fills,
-                        [&context](const std::string& connection) { return context.names.pool_of(connection); });
-}
-
 } // namespace cafnode::gateway

@@ -12,8 +12,4 @@ namespace cafnode::gateway {
 /// The position after that fill. The event of an order without a key has only the sum of its fills.
 [[nodiscard]] base::numeric position_after(gateway_context& context, const orders::order_event& event);
 
-/// The position after that fill of a key, summed over the pools of `reader`.
-[[nodiscard]] base::numeric net_position_after(gateway_context& context, const risk::strategy_key& reader,
-                                               const orders::order_event& event);
-
 } // namespace cafnode::gateway

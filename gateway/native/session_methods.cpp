@@ -16,6 +16,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
+constexpr int api_version = 2;
 constexpr auto usual_lease = 5000ms;
 constexpr auto new_key_patience = 500ms; // another node may have made it a moment ago
 
@@ -40,9 +41,7 @@ rpc_reply login_result_of(gateway_context& context, const risk::strategy_key& ke
       out.field("home", home);
     out.close_object();
   }
-  out.close_array().field("early", state.is_early);
-  if (state.is_version_stated) // the schemas that older clients have allow no other fields
-    out.field("api_version", static_cast<int>(state.version));
+  out.close_array().field("early", state.is_early).field("api_version", api_version);
   return finished(out);
 }
 
@@ -75,9 +74,6 @@ void complete_login(const std::shared_ptr<client_socket>& socket, const std::sha
         base::failure{native_error(rpc_code::invalid_params, "bad_request",
                                    fmt::format("lease_ms is above the {} that the key allows", key.lease_ms))});
   asked.wanted.is_early &= key.may_trade;
-  asked.wanted.is_version_guessed &= !key.may_trade || key.pools.size() != 1; // or both versions give the same
-  if (asked.wanted.is_version_guessed)
-    asked.wanted.version = api_version::net_positions;
   if (!key.may_trade)
     timeout = 0ms;
   else if (timeout == 0ms && (longest != 0ms || asked.wanted.ends_with_socket))
@@ -115,13 +111,11 @@ void login(native_call& call) {
   asked.wanted.ends_with_socket = in.flag("cancel_on_disconnect").value_or(false);
   asked.wanted.is_early = in.flag("early").value_or(false);
   asked.is_standby = in.flag("standby").value_or(false);
-  if (const auto version = in.whole("api_version", 1, INT32_MAX)) {
-    asked.wanted.version = static_cast<api_version>(std::min(*version, static_cast<std::int64_t>(latest_api_version)));
-    asked.wanted.is_version_stated = true;
-  }
-  asked.wanted.is_version_guessed = may_be_client_of_version_1(in.members());
-  if (asked.wanted.is_early && asked.wanted.version == api_version::net_positions)
-    in.fail("early", "needs api_version 2");
+  if (const auto stated = in.whole("api_version", 1, INT32_MAX); stated && *stated < api_version)
+    in.fail("api_version",
+            fmt::format("{} is no longer served: state {}, in which a key has a position in each pool, and add up the "
+                        "pools where you need the sum",
+                        *stated, api_version));
   if (call.is_faulty())
     return;
   auto& context = call.context();
@@ -177,11 +171,6 @@ void subscribe_status(native_call& call) {
   const bool wants_budget = call.in.flag("budget").value_or(false);
   if (call.is_faulty())
     return;
-  if (std::exchange(call.state->is_version_guessed, false)) {
-    if (call.state->has_order_stream)
-      return call.socket->close(close_code::elsewhere, "this socket got positions of api_version 1: connect again");
-    call.state->version = api_version::pool_positions;
-  }
   call.respond(std::string{"{}"});
   call.state->status.emplace(wants_budget).tell(*call.socket);
 }

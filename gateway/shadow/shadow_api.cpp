@@ -186,7 +186,7 @@ std::shared_ptr<client_socket> make_shadow_socket(std::shared_ptr<gateway_contex
 
 bool shadow_http::spend(const std::optional<risk::strategy_key>& key, std::int64_t cost) {
   const auto now = context_.loop.now();
-  if (rates_.size() > 2 * risk::rule_book::large_room * risk::rule_book::keys_max)
+  if (rates_.size() > 2 * risk::rule_book::keys_max)
     rates_.clear();
   return rates_.try_emplace(key ? key->name : "", client_socket::logged_in_rate, now).first->second.take(cost, now);
 }

@@ -284,8 +284,30 @@ async def the_manuals_strategy_runs(binaries):
             expect(first.returncode == 0 and b"bought 10 at" in first.stdout.read(), "it has bought")
 
 
+async def every_login_gets_positions_by_pool(binaries):
+    two_pools = [("[{name: quotes}]", "[{name: left}, {name: right}]")]
+    with trading_nodes(binaries, is_alone=True, changes=two_pools) as nodes:
+        secret = nodes.key("hedger", "--pool left --pool right")
+        trader = await Socket.open(nodes.url(), "hedger", secret, session="trader")
+        await trader.call("orders.subscribe")
+        for pool, side, amount in (("left", "buy", 30), ("right", "sell", 10)):
+            await trader.place(pool, None, amount, side, pool=pool, type="market")
+            await trader.notice("fill")
+        for stated in ({}, {"api_version": 2}, {"api_version": 9}):
+            socket = await Socket.open(nodes.url())
+            login = {"key": "hedger", "session": "reader", "cancel_on_disconnect": False} | signed("hedger", secret)
+            welcome = await socket.call("login", **login, **stated)
+            sizes = {row["pool"]: row["size"] for row in (await socket.call("orders.subscribe"))["positions"]}
+            expect((welcome["api_version"], sizes) == (2, {"left": "30", "right": "-10"}),
+                   f"a login with {stated} got {welcome} and {sizes}")
+            await socket.call("status.subscribe")
+        socket = await Socket.open(nodes.url())
+        error = await socket.refused("bad_request", "login", **signed("hedger", secret), api_version=1)
+        expect("api_version 1 is no longer served: state 2" in error["message"], f"it gives no remedy: {error}")
+
+
 if __name__ == "__main__":
     check_async("strategy_api", [every_method_is_as_described, keys_keep_strategies_apart, limits_stop_orders_and_edits,
                                  a_halt_outlives_a_restart, a_hung_strategy_loses_its_orders,
                                  waiting_for_the_exchange_is_no_hang, bad_input_costs_its_sender_alone,
-                                 off_loopback_needs_tls, the_manuals_strategy_runs])
+                                 off_loopback_needs_tls, the_manuals_strategy_runs, every_login_gets_positions_by_pool])

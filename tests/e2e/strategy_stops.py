@@ -3,7 +3,6 @@
 import asyncio
 import contextlib
 import os
-import pathlib
 import subprocess
 import sys
 from decimal import Decimal
@@ -20,8 +19,6 @@ from strategy_failover import next_event
 import cafnode
 
 STOP = {"instrument": BTC, "side": "sell", "amount": 10, "trigger_price": 59_000}
-# The clients of earlier releases run these tests too, and lack later fields.
-IS_OWN_CLIENT = pathlib.Path(cafnode.__file__).resolve().is_relative_to(ROOT / "clients")
 
 
 def stops_at(market):
@@ -156,8 +153,7 @@ async def the_client_reads_profit_margin_and_funding(binaries):
                    f"the node has {account}, and the exchange {books}")
             expect(account.accounts[0].total.initial_margin > 0, f"no margin is used: {account.accounts}")
             expect((await client.stats(name)).funding_rate == Decimal("0.0003"), "the funding rate is wrong")
-            if IS_OWN_CLIENT:
-                expect((await client.stats(name)).funding_interval_ms == 8 * 3_600_000, "the funding interval is wrong")
+            expect((await client.stats(name)).funding_interval_ms == 8 * 3_600_000, "the funding interval is wrong")
             await client.subscribe("stats", name)
             expect((await next_event(events, cafnode.Stats)).next_funding_ms, "the funding has no time")
             await client.subscribe("candles", name, period="5m")
