@@ -49,12 +49,6 @@ json::object signed_login(const client_options& as) {
   return params;
 }
 
-/// An older node refuses the first parameter that it does not know, by its name. False: the fault is another one.
-bool drop_refused_parameter(json::object& login, std::string_view fault) {
-  const std::string name{fault.substr(0, fault.find(' '))};
-  return (name == "api_version" || name == "early") && login.erase(name) != 0;
-}
-
 } // namespace
 
 std::string random_name(std::size_t bytes) {
@@ -71,12 +65,9 @@ task<outcome<welcome>> log_in(connection& at, const client_options& as, bool is_
   auto params = signed_login(as);
   if (is_standby)
     params["standby"] = true;
-  for (;;) {
-    connection::request login{at, "login", params};
-    const auto result = co_await login.response(limit);
-    if (result || !drop_refused_parameter(params, result.fault().text))
-      co_return read_result(result, read_as<welcome>);
-  }
+  connection::request login{at, "login", params};
+  const auto result = co_await login.response(limit);
+  co_return read_result(result, read_as<welcome>);
 }
 
 task<bool> log_out(connection& at) {

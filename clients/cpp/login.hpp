@@ -12,7 +12,7 @@ inline constexpr std::chrono::seconds login_wait{3};
 /// Random hex digits, two for each byte.
 [[nodiscard]] std::string random_name(std::size_t bytes);
 
-/// Opens the connection, and logs in. A second login holds no lease, and an older node refuses it.
+/// Opens the connection, and logs in. A second login holds no lease.
 [[nodiscard]] task<outcome<welcome>> log_in(connection& at, const client_options& as, bool is_standby = false);
 
 /// Gives false if the node has not confirmed it.

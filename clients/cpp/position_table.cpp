@@ -25,13 +25,9 @@ number position_table::unlogged_in(const holding& which) const {
 
 number position_table::set(const position_row& logged) {
   const auto size = logged.size + unlogged_in({logged.key, logged.pool, logged.instrument});
-  auto& by_pool = sizes_[{logged.key, logged.instrument}];
-  const auto before = sum_of(by_pool);
-  if (logged.pool.empty()) // a node of an older version sums over all pools
-    by_pool.clear();
-  by_pool.erase("");
-  by_pool[logged.pool] = size;
-  totals_[logged.instrument] += sum_of(by_pool) - before;
+  auto& shown = sizes_[{logged.key, logged.instrument}][logged.pool];
+  totals_[logged.instrument] += size - shown;
+  shown = size;
   return size;
 }
 
@@ -62,7 +58,7 @@ number position_table::in_pool(std::string_view pool, std::string_view instrumen
 }
 
 bool position_table::has_pool(std::string_view pool) const {
-  return !pool.empty() && std::ranges::any_of(sizes_, [pool](const auto& each) { return each.second.contains(pool); });
+  return std::ranges::any_of(sizes_, [pool](const auto& each) { return each.second.contains(pool); });
 }
 
 } // namespace cafnode::strategy

@@ -17,13 +17,13 @@ struct welcome {
   bool ready = false;
   std::int64_t lease_ms = 0;
   std::optional<std::uint64_t> lease;
-  std::optional<bool> early; // none: a node of an older version
+  bool early = false;
   std::vector<pool_entry> pools;
 };
 
 struct position_row {
   std::string key;
-  std::string pool; // empty: a node of an older version sums over all
+  std::string pool;
   std::string instrument;
   number size;
 };

@@ -72,7 +72,7 @@ struct fill {
   std::string id;
   std::string order_id;
   std::string key;
-  std::string pool; // empty from a node of an older version
+  std::string pool;
   std::string instrument;
   order_side side = order_side::buy;
   number price;
@@ -82,7 +82,7 @@ struct fill {
   bool maker = false;
   number position; // the key's in the pool and instrument, after this fill
   std::int64_t at_ms = 0;
-  std::string exchange{}; // empty from a node of an older version
+  std::string exchange{};
 };
 
 /// The first event. A later one replaces events that are no longer kept.

@@ -195,8 +195,6 @@ task<outcome<json::value>> session::try_once(const link& at, repeated_call& what
   const bool has_first = what.params.contains("first");
   if (auto* timeout_ms = what.params.if_contains("timeout_ms"))
     *timeout_ms = std::max<std::int64_t>(1, (deadline - steady::now()) / std::chrono::milliseconds{1});
-  if (!login_.early) // a node of an older version
-    what.params.erase("first");
   connection::request sent{*at, what.method, what.params};
   if (has_first)
     what.params["first"] = false;
@@ -306,7 +304,7 @@ task<bool> session::find_node(bool only_if_ready) {
 
 /// Moves to the node that sends the orders of the key's first pool, if that has a home.
 task<void> session::go_home() {
-  if (failure_ || login_.early != true || !login_.ready || login_.pools.empty())
+  if (failure_ || !login_.early || !login_.ready || login_.pools.empty())
     co_return;
   const auto pool = login_.pools.front().name;
   const auto known = inbox_.state().homes.find(pool);
@@ -376,7 +374,7 @@ task<outcome<done>> session::subscribe(connection& at, const welcome& as) {
     if (!stream)
       co_return base::failure{stream.fault()};
     const auto told = co_await status.response(limit);
-    if (!told && told.fault().kind != error_kind::refused) // a node of an older version refuses it
+    if (!told)
       co_return base::failure{told.fault()};
   }
   if (as.ready && subscribed_.account) {

@@ -63,7 +63,7 @@ task<void> standby::tell(std::shared_ptr<standby> self, std::size_t index, stead
   for (steady::duration pause = look_pause; steady::now() < until && self->is_of_use(index);) {
     const auto at = *self->dialed_.insert(self->owner_.dial(index)).first;
     const auto result = co_await log_in(*at, self->options_, true);
-    bool is_over = !result && at->is_open() && result.fault().kind != error_kind::unknown; // an older node
+    bool is_over = false;
     if (result) {
       connection::request moved{*at, "lease.moved", {}};
       auto limit = time_limit::patient(login_wait);

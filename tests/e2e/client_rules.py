@@ -255,19 +255,17 @@ class ScriptedNode:
     """Takes logins, and keeps the other requests for the test to answer."""
 
     def __init__(self):
-        self.requests, self.is_old = asyncio.Queue(), False
+        self.requests = asyncio.Queue()
 
     async def serve(self, socket, *_):
         welcome = {"node": "n", "may_trade": True, "ready": True, "lease_ms": 60_000, "lease": 1, "pools": []}
-        results = {"login": welcome | ({} if self.is_old else {"early": True}), "status.subscribe": {}, "logout": {},
+        results = {"login": welcome | {"early": True}, "status.subscribe": {}, "logout": {},
                    "orders.subscribe": {"stream": "1", "seq": 0, "resumed": True}, "lease.renew": {"lease": 1}}
         self.socket = socket
         with contextlib.suppress(websockets.ConnectionClosed):
             async for text in socket:
                 request = json.loads(text)
-                if self.is_old and (unknown := request["params"].keys() & {"api_version", "early"}):
-                    await self.refuse(request, 1, "bad_request", f"{min(unknown)} is no parameter")
-                elif request["method"] in results:
+                if request["method"] in results:
                     await self.answer(request, results[request["method"]])
                 else:
                     self.requests.put_nowait(request)
@@ -315,14 +313,6 @@ class Repetitions(unittest.IsolatedAsyncioTestCase):
         await placing
         self.assertEqual(request["params"], options | {"instrument": "X", "side": "sell", "price": "2.5",
                                                        "amount": "0.000000000000000001", "timeout_ms": mock.ANY})
-
-    async def test_a_node_of_an_older_version_gets_neither_early_nor_first(self):
-        self.node.is_old = True
-        placing = asyncio.create_task((await self.connect()).place("X", "buy", 10, 1))
-        await self.node.refuse(request := await self.node.next(), 1, "halted")
-        with self.assertRaisesRegex(cafnode.Refused, "^halted"):
-            await placing
-        self.assertNotIn("first", request["params"])
 
     async def test_after_a_lost_response_only_a_conclusive_answer_ends_the_doubt(self):
         client = await self.connect(timeout=3)
@@ -377,7 +367,7 @@ class Repetitions(unittest.IsolatedAsyncioTestCase):
             cancelling = asyncio.create_task(client.cancel_all(protective=is_named))
             await self.node.answer(request := await self.node.next(), {"matched": 0, "left": 0, "durable": True})
             await cancelling
-            self.assertEqual("protective" in request["params"], is_named)  # an older node would refuse it
+            self.assertEqual("protective" in request["params"], is_named)
             await self.node.refuse(unanswered, 2, "no_answer")
         with self.assertRaisesRegex(cafnode.Unknown, "^superseded"):
             await placing
@@ -440,7 +430,7 @@ class NodeOfTwo:
     """Keeps the names of all requests, and takes every order. A frozen one reads nothing."""
 
     def __init__(self, name):
-        self.name, self.methods, self.sockets, self.is_old = name, [], [], False
+        self.name, self.methods, self.sockets, self.refuses_standby = name, [], [], False
 
     async def serve(self, socket, *_):
         self.sockets.append(socket)
@@ -453,8 +443,8 @@ class NodeOfTwo:
                                      "lease_ms": 60_000, "lease": None if params.get("standby") else 1},
                            "orders.subscribe": {"stream": "1", "seq": 0, "resumed": True}, "lease.renew": {"lease": 1},
                            "order.place": {"order": order(params.get("id")), "epoch": 1, "record": 1}}
-                refusal = {"code": 1, "message": "standby is no parameter", "data": {"reason": "bad_request"}}
-                is_refused = self.is_old and params.get("standby")
+                refusal = {"code": 1, "message": "too many requests", "data": {"reason": "too_many_requests"}}
+                is_refused = self.refuses_standby and params.get("standby")
                 answer = {"error": refusal} if is_refused else {"result": results.get(method, {})}
                 await socket.send(json.dumps({"id": request["id"], **answer}))
 
@@ -465,16 +455,16 @@ class NodeOfTwo:
 
 
 class SecondLogin(unittest.IsolatedAsyncioTestCase):
-    async def connect(self, is_second_old=False):
+    async def connect(self, refuses_standby=False):
         asyncio.get_running_loop().set_debug(False)
         self.first, self.second = nodes = NodeOfTwo("first"), NodeOfTwo("second")
-        self.second.is_old = is_second_old
+        self.second.refuses_standby = refuses_standby
         servers = [await self.enterAsyncContext(websockets.serve(each.serve, "127.0.0.1", 0, close_timeout=0.1))
                    for each in nodes]
         urls = [f"127.0.0.1:{next(iter(each.sockets)).getsockname()[1]}" for each in servers]
         client = await self.enterAsyncContext(Client(urls, "k", "s", timeout=20))
         await self.second.hears("standby")
-        await (await self.second.sockets[0].ping() if not is_second_old else self.second.sockets[0].wait_closed())
+        await (await self.second.sockets[0].ping() if not refuses_standby else self.second.sockets[0].wait_closed())
         await client.place("X", "buy", 10, 1)
         return client
 
@@ -487,7 +477,7 @@ class SecondLogin(unittest.IsolatedAsyncioTestCase):
         await self.first.hears("lease.moved")
 
     async def test_a_node_that_takes_no_second_login_still_takes_over(self):
-        client = await self.connect(is_second_old=True)
+        client = await self.connect(refuses_standby=True)
         await self.first.sockets[0].close()
         await client.place("X", "buy", 10, 1)
         self.assertLess(self.second.methods.index("login"), self.second.methods.index("order.place"))

@@ -66,9 +66,9 @@ class Inbox:
         self._recent: collections.OrderedDict[str, tuple[Order | None, Decimal]] = collections.OrderedDict()
         self._merger = Merger()
         # Early fills that the numbered stream has not had: by key, pool and instrument, what each adds to the position.
-        self._unlogged: dict[tuple[str, str | None, str], dict[tuple[str, str], Decimal]] = {}
+        self._unlogged: dict[tuple[str, str, str], dict[tuple[str, str], Decimal]] = {}
         self._lease: int | None = None
-        self._position_rows: dict[tuple[str, str], dict[str | None, Decimal]] = {}  # by key and instrument, then pool
+        self._position_rows: dict[tuple[str, str], dict[str, Decimal]] = {}  # by key and instrument, then pool
         self._position_news: dict[tuple[object, ...], tuple[object, ...]] = {}  # the last of each position
         self._own: collections.deque[Event] = collections.deque()
         self._market: dict[Topic, Event | Levels] = {}
@@ -96,7 +96,7 @@ class Inbox:
         for each in result["orders"]:
             self._note_order(self._merger.take(read(Order, each), None, False))
         for each in result["positions"] + result.get("keyless_positions", []):
-            self._note_position(each["key"], each.get("pool"), each["instrument"], Decimal(each["size"]))
+            self._note_position(each["key"], each["pool"], each["instrument"], Decimal(each["size"]))
         self._add(self._snapshot())
 
     def notify(self, method: str, params: Fields) -> None:
@@ -155,7 +155,7 @@ class Inbox:
 
     def pools(self) -> set[str]:
         """Those that a node has told of."""
-        return {pool for sizes in self._position_rows.values() for pool in sizes if pool} | self.pool_states.keys()
+        return {pool for sizes in self._position_rows.values() for pool in sizes} | self.pool_states.keys()
 
     def position_in(self, pool: str, instrument: str) -> Decimal:
         return sum((sizes[pool] for (_, name), sizes in self._position_rows.items()
@@ -281,16 +281,12 @@ class Inbox:
         else:
             self.orders.pop(name, None)
 
-    def _note_position(self, key: str, pool: str | None, instrument: str, size: Decimal) -> Decimal:
-        """Adds the early fills to the log's `size`. A node of an older version names no pool, and sums over all."""
+    def _note_position(self, key: str, pool: str, instrument: str, size: Decimal) -> Decimal:
+        """Adds the early fills to the log's `size`."""
         size += sum(self._unlogged.get((key, pool, instrument), {}).values())
         sizes = self._position_rows.setdefault((key, instrument), {})
-        before = sum(sizes.values())
-        if pool is None:
-            sizes.clear()
-        sizes.pop(None, None)
+        self.positions[instrument] += size - sizes.get(pool, 0)
         sizes[pool] = size
-        self.positions[instrument] += sum(sizes.values()) - before
         return size
 
     def _snapshot(self) -> Snapshot:

@@ -76,8 +76,8 @@ class Fill:
     maker: bool
     position: Decimal
     at_ms: int
-    pool: str | None = None  # None from a node of an older version
-    exchange: str | None = None  # likewise
+    pool: str = ""
+    exchange: str | None = None
 
 
 @dataclass(frozen=True)

@@ -117,8 +117,6 @@ class Session:
             sent = params | timeout if "timeout_ms" in params else dict(params)
             if "first" in params:
                 params = params | {"first": False}
-                if "early" not in self.welcome:  # a node of an older version
-                    del sent["first"]
             try:
                 async with asyncio.timeout(deadline - time.monotonic() + RESPONSE_GRACE_SECONDS):
                     return await self._try(connection, method, sent)
@@ -192,7 +190,7 @@ class Session:
             async with asyncio.timeout(LOGIN_SECONDS + (LAST_CANCEL_SECONDS if to_cancel else 0)):
                 connection = await Connection.open(url, self._tls, lambda *_: None)
                 try:
-                    welcome = await self._log_in(connection)
+                    welcome = await connection.call("login", self._signed_login())
                     cancels = [{"id": each.id, "pool": each.pool, "timeout_ms": 1000 * LAST_CANCEL_SECONDS}
                                for each in to_cancel]
                     results = await asyncio.gather(*(connection.call("order.cancel", each) for each in cancels),
@@ -248,8 +246,7 @@ class Session:
         connection = await Connection.open(url, self._tls, self.inbox.notify)
         try:
             async with patience(LOGIN_SECONDS):
-                welcome = await connection.call("login", self._signed_login() | {"api_version": API_VERSION,
-                                                                                 "standby": True})
+                welcome = await connection.call("login", self._signed_login() | {"standby": True})
             self._names[url] = welcome["node"]
         except BaseException:
             await connection.close()
@@ -291,7 +288,7 @@ class Session:
 
     async def _go_home(self) -> None:
         """Moves to the node that sends the orders of the key's first pool, if that has a home."""
-        pools = self.welcome["pools"] if self.welcome.get("early") and self.welcome["ready"] else []
+        pools = self.welcome["pools"] if self.welcome["early"] and self.welcome["ready"] else []
         home = self.inbox.homes.get(pools[0]["name"]) if pools else None
         sought, at = self._sought
         if home in (None, self.welcome["node"]) or (home == sought and time.monotonic() < at + HOME_PAUSE_SECONDS):
@@ -332,7 +329,7 @@ class Session:
         connection = await Connection.open(url, self._tls, self.inbox.notify)
         try:
             async with patience(LOGIN_SECONDS):
-                welcome = await self._log_in(connection)
+                welcome = await connection.call("login", self._signed_login())
                 self._names[url] = welcome["node"]
                 self._note_holder(url, welcome)
             if (welcome["ready"] or not only_if_ready) and only_at in (None, welcome["node"]):
@@ -351,18 +348,6 @@ class Session:
         await connection.close()
         return None
 
-    async def _log_in(self, connection: Connection) -> Fields:
-        """An older node refuses the first parameter that it does not know, by its name."""
-        login = self._signed_login() | {"api_version": API_VERSION}
-        while True:
-            try:
-                return await connection.call("login", login)
-            except Error as why:
-                refused = why.text.partition(" ")[0]
-                if refused not in login.keys() & {"api_version", "early"}:
-                    raise
-                del login[refused]
-
     async def _subscribe(self, connection: Connection, welcome: Fields) -> None:
         self.inbox.homes = {each["name"]: each.get("home") for each in welcome["pools"]}
         self.inbox.sees_all_keys = not welcome["may_trade"]
@@ -379,12 +364,12 @@ class Session:
                 self.inbox.mark_stale(Stale(*topic[:3], why.reason, why.text, topic[3]))
 
     async def _subscribe_status(self, connection: Connection) -> None:
-        with contextlib.suppress(Refused):  # a node of an older version
-            await connection.call("status.subscribe", {"budget": self.wants_budget})
-            if self.account is not None:
+        await connection.call("status.subscribe", {"budget": self.wants_budget})
+        if self.account is not None:
+            with contextlib.suppress(Refused):
                 await connection.call("account.subscribe", self.account)
 
     def _signed_login(self) -> Fields:
         now, nonce = time.time_ns() // 1_000_000, secrets.token_hex(8)
         signature = hmac.new(self._secret.encode(), f"{now}\n{nonce}\n".encode(), hashlib.sha256).hexdigest()
-        return {**self._login, "timestamp_ms": now, "nonce": nonce, "signature": signature}
+        return {**self._login, "api_version": API_VERSION, "timestamp_ms": now, "nonce": nonce, "signature": signature}

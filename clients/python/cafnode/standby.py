@@ -93,9 +93,7 @@ class Standby:
                     return
                 finally:
                     await connection.close()
-            except Error:  # an older node
-                return
-            except (Disconnected, TimeoutError):
+            except (Disconnected, Error, TimeoutError):
                 await asyncio.sleep(pause := 2 * pause)
 
     async def _watch(self, connection: Connection) -> None:
