@@ -327,8 +327,7 @@ void read(const reading& in, std::vector<std::string>* into) {
     else
       out.push_back(std::move(entry));
   }
-  // These are sets, so another order is no change. The order of a pool's regions is a part of the pool's version, which
-  // must stay equal to that of older nodes; a change of it interrupts nothing.
+  // These are sets, so another order is no change.
   if (in.of.path.ends_with("coins") || in.of.in == scope::proxy || in.of.in == scope::proxy_group)
     std::ranges::sort(out, std::greater{}); // USDT before USDC, as in the default
   *into = std::move(out);

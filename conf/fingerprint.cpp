@@ -1,10 +1,5 @@
 #include "conf/fingerprint.hpp"
 
-#include "conf/etcd_keys.hpp"
-#include "conf/hedge_keys.hpp"
-#include "conf/tuning_keys.hpp"
-#include "conf/venue_keys.hpp"
-
 namespace cafnode::conf {
 
 namespace {
@@ -19,23 +14,11 @@ void add(std::uint64_t& sum, std::string_view text) noexcept {
   sum = (sum ^ 0xffU) * prime; // no text holds this byte: "a", "bc" is not "ab", "c"
 }
 
-/// The keys for proxies and for further venues count only when they are set, so that a node without them has the
-/// numbers of a release that does not know these keys.
-bool is_unset_later_key(const key& which, const scopes& of) {
-  if (which.path != "egress" && which.path != "orders.shared_account" && which.path != hedges_path &&
-      !which.path.starts_with("rate.address.") && !is_venue_key(which.path))
-    return false;
-  exchange_config exchange;
-  connection_config connection;
-  return write_value(which.at(of)) == write_value(which.at({nullptr, &exchange, &connection}));
-}
-
 template<class Skipped>
 std::uint64_t sum_of(scope in, const scopes& of, apply_effect effect, Skipped skipped) {
   std::uint64_t sum = offset;
   for (const auto& key : schema()) {
-    if (key.in != in || key.effect != effect || skipped(key.path) || is_unset_later_key(key, of) ||
-        is_unset_tuning_key(key, of) || is_unset_etcd_key(key, of))
+    if (key.in != in || key.effect != effect || skipped(key.path))
       continue;
     add(sum, key.path);
     add(sum, write_value(key.at(of)));

@@ -97,8 +97,6 @@ private:
       return false;
     if (key.path == "orders.query_lag")
       return objects.exchange->orders.query_lag.count() != 0;
-    if (is_unset_new_key(key, objects)) // older nodes refuse it
-      return false;
     if (key.form == value_form::hedge_list)
       return !objects.connection->pool.hedges.empty();
     if (key.form == value_form::supervisor_map)

@@ -95,10 +95,6 @@ std::vector<key> with_venue_keys(std::span<const key> others) {
   return all;
 }
 
-bool is_venue_key(std::string_view path) noexcept {
-  return std::ranges::find(venue_keys, path, &key::path) != venue_keys.end();
-}
-
 std::string_view section_venue(std::string_view path) noexcept {
   const auto section = path.substr(0, path.find('.'));
   const auto& venues = words_of(venue{});
@@ -119,16 +115,6 @@ key key_at(venue which, key general) noexcept {
       general.high = range.high.count();
     }
   return general;
-}
-
-bool is_unset_new_key(const key& which, const scopes& of) {
-  constexpr std::array<std::string_view, 6> paths{"orders.shared_account", "orders.markers",     "orders.self_trade",
-                                                  "orders.by_rest",        "okx.quote_currency", "record"};
-  if (std::ranges::count(paths, which.path) == 0)
-    return false;
-  exchange_config exchange;
-  connection_config connection;
-  return write_value(which.at(of)) == write_value(which.at({nullptr, &exchange, &connection}));
 }
 
 } // namespace cafnode::conf

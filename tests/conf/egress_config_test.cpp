@@ -165,21 +165,9 @@ SCENARIO("the sections of a cluster merge proxies by id, and a document without 
   CHECK(first_for_owner(without, with));
 }
 
-SCENARIO("without proxies, fingerprints are made of the keys that earlier releases have") {
-  const auto exchange = built_in_config().exchanges[0];
-  auto connection = exchange.connections[0];
-  const auto sum_without_egress = [&connection] {
-    std::uint64_t sum = 14'695'981'039'346'656'037U; // FNV-1a
-    for (const auto& each : schema())
-      if (each.in == scope::connection && each.effect == apply_effect::live && each.path != "count" &&
-          each.path != "egress" && each.path != "pool.hedges" && each.path != "pool.predict" &&
-          each.path != "pool.spares")
-        for (const unsigned char c :
-             fmt::format("{}\xff{}\xff", each.path, write_value(each.at({.connection = &connection}))))
-          sum = (sum ^ c) * 1'099'511'628'211U;
-    return sum;
-  };
-  CHECK(fingerprint(connection, apply_effect::live) == sum_without_egress());
+SCENARIO("a connection's group of proxies is a part of its fingerprint") {
+  auto connection = built_in_config().exchanges[0].connections[0];
+  const auto without_egress = fingerprint(connection, apply_effect::live);
   connection.egress = "eu";
-  CHECK(fingerprint(connection, apply_effect::live) != sum_without_egress());
+  CHECK(fingerprint(connection, apply_effect::live) != without_egress);
 }
