@@ -73,8 +73,6 @@ set_up<api_address> find_exchange(const std::string& address, const cluster_line
 
 std::optional<setup_failure> why_not_permitted(const api_address& api, std::string_view scope, std::string_view flag) {
   const auto session = json_caller{api}.call("GET", "/api/v1/ui/session");
-  if (!session && session.fault().status == 404)
-    return std::nullopt; // an older node does not say; it refuses the first request that is not allowed
   if (!session)
     return setup_failure_of(failure_of(session.fault(), api.where));
   if (std::ranges::any_of(list_in(session.value(), "scopes"),

@@ -30,7 +30,6 @@ client client_for(options chosen, const known_node& node) {
   return client{chosen.where, chosen.timeout};
 }
 
-/// The name is resolved here, since a node of an earlier release knows only whole paths.
 actor_search search_cluster(const options& chosen, std::string name) {
   name.erase(0, name.find_first_not_of('/'));
   name.erase(name.find_last_not_of('/') + 1);

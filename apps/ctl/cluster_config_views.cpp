@@ -21,8 +21,6 @@ std::string node_remark(received<api::rollout_node> node) {
     return text_of(node.reason());
   if (state == "away")
     return "takes the latest version when it returns";
-  if (state == "too_old")
-    return "its program has no cluster configuration: upgrade it";
   if (state == "differs")
     return fmt::format("changed locally, or its file was edited: cafctl --node {} config status", node.node());
   const auto waiting = node.after_restart().get();

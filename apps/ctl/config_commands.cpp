@@ -82,7 +82,7 @@ std::optional<ctl_fault> why_no_lone_rollback(const options& chosen, const apply
     return std::nullopt;
   const client node{chosen.where, chosen.timeout};
   const response<api::node_list> nodes = node.get("/api/v1/nodes");
-  if (!nodes && nodes.fault().code != exit_code::not_found) // a release without clusters has no such route
+  if (!nodes)
     return nodes.fault();
   if (!nodes.body().clustered().get())
     return std::nullopt;
@@ -123,12 +123,6 @@ std::string egress_note_since(const options& chosen, bool cluster, std::int64_t 
   return changes ? egress_change_text(changes.value()) : "";
 }
 
-ctl_fault with_hint_on_set(ctl_fault fault) {
-  if (fault.word == "bad_request" && fault.message.find("'set'") != std::string::npos)
-    fault.hint = "this node's release has no `config set`: ask an upgraded node, or apply a file";
-  return fault;
-}
-
 exit_code send_to_cluster(const options& chosen, target where, const apply_options& how, std::string body) {
   const last_words at_interrupt{"cafctl: the change goes on: cafctl config status --cluster\n"};
   auto with = patient(chosen);
@@ -142,7 +136,7 @@ exit_code send_to_cluster(const options& chosen, target where, const apply_optio
   if (done.body().result() == "rolling")
     done = await_rollout(with, std::move(done).value());
   if (!done)
-    return fail(chosen, with_hint_on_set(done.fault()));
+    return fail(chosen, done.fault());
   put(chosen.as_json ? json_line(done.value()) : cluster_report_text(done.value()));
   if (chosen.as_json || done.body().result() == "unchanged")
     return exit_code::ok;
@@ -242,7 +236,7 @@ exit_code set_config(const options& chosen, const apply_options& how) {
     where.add("set", "1").add("who", user_name()).add("force", how.cluster && how.force ? "1" : "");
     const answer plan = client{chosen.where, patient(chosen).timeout}.change("POST", where.text(), lines);
     if (!plan)
-      return fail(chosen, with_hint_on_set(plan.fault()));
+      return fail(chosen, plan.fault());
     if (const auto refusals = cluster_refusals_text(plan.value()); !refusals.empty())
       return fail(chosen, {exit_code::failed, "unavailable", refusals, "nothing was changed on any node"});
     put(chosen.as_json ? json_line(plan.value())

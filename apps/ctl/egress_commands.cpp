@@ -89,7 +89,7 @@ public:
         at.where.relay = node.is_self ? "" : node.name;
         if (const auto before = read_egress(at))
           add(at, node.name, before.value());
-        else if (before.fault().code != exit_code::not_found) // a release without proxies
+        else
           silent.push_back(node.name);
       } else if (node.state != "left") {
         silent.push_back(node.name);

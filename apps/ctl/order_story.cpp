@@ -42,7 +42,7 @@ bool is_cancelled_by_node(received<api::order_detail> order, received<api::attem
                              [id = text_of(attempt.order_id())](auto each) { return text_of(each) == id; });
 }
 
-/// The attempt that was over when the order got this edit. Null: the exchange made the edit, or the node is older.
+/// The attempt that was over when the order got this edit. Null: the exchange made the edit.
 received<api::attempt> attempt_before(received<api::order_detail> order, received<api::order_edit> edit) {
   const auto attempts = order.attempts();
   const auto count = static_cast<std::size_t>(edit.attempts().get());

@@ -224,20 +224,6 @@ std::string waits_text(received<api::pool> pool, const look& how) {
   return has_rows ? "\n" + rows.text(how) + remark : "";
 }
 
-std::string log_format_text(received<api::pool> pool, const look& how) {
-  const auto level = text_of(pool.format().level()), newest = text_of(pool.format().newest());
-  if (level == "-") // an older node does not say
-    return {};
-  auto out = "format    level " + level + (level == newest ? ", the newest of this release" : " of " + newest);
-  if (const auto older = comma_list(pool.format().held_back_by()); !older.empty())
-    out += "; the switch waits for " + older;
-  if (const auto stalled = comma_list(pool.format().not_reading()); !stalled.empty())
-    out += "\n" + tinted("up, but not reading the pools' log: " + stalled +
-                             "; if `cafctl node show` has an older version, stop or upgrade that node",
-                         tint::bad, how);
-  return out + "\n";
-}
-
 } // namespace
 
 std::string pools_text(received<api::pool_list> pools, const look& how) {
@@ -282,13 +268,10 @@ std::string pool_text(received<api::pool> pool, const look& how) {
                      pool.cover() == "none" ? "" : " (" + text_of(pool.cover_owed()) + " held)");
   if (is_given(pool.home()))
     out += "home      " + text_of(pool.home()) + home_state_text(pool, how) + far_home_text(pool, how);
-  if (const auto bound_ms = pool.cancel_bound_ms().get(); bound_ms != 0) // an older node states none
-    out += fmt::format("cancels   an unwanted order is gone within {:.1f} s, while a node that knows of it has a\n"
-                       "          logged-in session and the exchange answers\n",
-                       static_cast<double>(bound_ms) / 1000);
-  if (is_given(pool.predict())) // an older node has no forecasts
-    out += "predict   " + text_of(pool.predict()) + ", on this node\n";
-  out += log_format_text(pool, how);
+  out += fmt::format("cancels   an unwanted order is gone within {:.1f} s, while a node that knows of it has a\n"
+                     "          logged-in session and the exchange answers\n",
+                     static_cast<double>(pool.cancel_bound_ms().get()) / 1000);
+  out += "predict   " + text_of(pool.predict()) + ", on this node\n";
   if (pool.spares_max().get() != 0)
     out += fmt::format("spares    {} live on this node, of {} at most; `conn ls` has all, `event tail` failed logins\n",
                        pool.spares_live(), pool.spares_max());

@@ -58,9 +58,6 @@ std::optional<stage_failure> remote_cluster::acquire(const std::vector<node_snap
     node.lease = std::make_unique<node_lease>(address_of(node.name), run);
     if (const auto refused = node.lease->acquire()) {
       auto why = failure_of(*refused, node.name);
-      if (refused->status == 400 ||
-          refused->status == 405) // an older node passes on no fault, and takes none that is passed on
-        why.text = fmt::format("{} or {} runs a release that cannot relay faults: upgrade it", node.name, entry_name());
       nodes_.clear();
       return why;
     }

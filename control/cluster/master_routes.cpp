@@ -4,6 +4,7 @@
 #include "control/cluster/role_event.hpp"
 #include "control/generated/cluster.hpp"
 #include "control/generated/node.hpp"
+#include "runtime/base/level.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 
 namespace cafnode::control {
@@ -118,6 +119,7 @@ void get_master(api_call& call) {
   call.answer(api::to_json(api::master_status{.node = log.owner.node,
                                               .role = word_of(log.role),
                                               .epoch = log.term,
+                                              .level = base::level,
                                               .master = api::unless_empty(log.master),
                                               .why_not = api::unless_empty(log.why_not),
                                               .trouble = api::unless_empty(log.trouble),

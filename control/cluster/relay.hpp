@@ -20,8 +20,7 @@ struct api_call;
 /// Has that node answer the call, which this one has allowed.
 void forward_to_node(const api_call& call, const std::string& node);
 
-/// The path and the query; of a relayed write also the method and the body. An older node takes that for a GET, and
-/// refuses it.
+/// The path and the query; of a relayed write also the method and the body.
 [[nodiscard]] std::string question_text(const net::http_request& request);
 [[nodiscard]] std::optional<net::http_request> read_question(std::string_view text);
 

@@ -45,7 +45,7 @@ sent_summary current_summary(const dashboard_parts& parts, listed_node node) {
   return summary.is_current && is_heard_node(node) ? sent_summary{summary.body} : sent_summary{};
 }
 
-/// A node that has never answered, being dead or of an older release, is placed by its region's name.
+/// A node that has never answered is placed by its region's name.
 api::member<api::or_null<api::place>> node_location(const dashboard_parts& parts, listed_node node) {
   if (const sent_summary summary{summary_of(parts, node).body}; summary.is_object())
     return summary.location();

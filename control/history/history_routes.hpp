@@ -6,7 +6,7 @@
 
 namespace cafnode::control {
 
-/// Asks another node for those rows. A node of a release without a history answers 404.
+/// Asks another node for those rows.
 [[nodiscard]] net::http_request history_copy_request(const history::query& wanted);
 
 [[nodiscard]] api_fault history_busy();

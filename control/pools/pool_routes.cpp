@@ -10,6 +10,7 @@
 #include "control/pools/order_wait.hpp"
 #include "control/pools/pool_summary.hpp"
 #include "control/request_reader.hpp"
+#include "runtime/base/level.hpp"
 #include "runtime/cluster/master/master_board.hpp"
 
 namespace cafnode::control {
@@ -142,25 +143,6 @@ api::list<api::pool_candidate> describe_candidates(const pool::node_selector& no
   return all;
 }
 
-/// An older node that starts after the switch cannot report its level any more: it is heard, but has no lease.
-api::pool_format describe_format(const pool::pool_tables& tables, const consensus::log_status& log) {
-  api::list<api::text> held_back_by, not_reading;
-  for (const auto& [name, node] : tables.nodes)
-    if (node.said.level < orders::newest_level)
-      held_back_by.add(name);
-  for (const auto& each : log.seats)
-    if (tables.level() < orders::newest_level && !tables.nodes.contains(each.sits.node))
-      held_back_by.add(each.sits.node);
-  for (const auto& each : log.seats)
-    if (const auto* node = pool::row_of(tables.nodes, each.sits.node);
-        each.is_heard && (node != nullptr ? node->has_lapsed && !node->is.offers.empty() : tables.agreed_level != 0))
-      not_reading.add(each.sits.node);
-  return {.level = tables.level(),
-          .newest = orders::newest_level,
-          .held_back_by = held_back_by,
-          .not_reading = not_reading};
-}
-
 api::pool describe_pool(const node_views& views, const pool_picture& picture, const pool::pool_row& row) {
   const auto& pool = row.spec;
   const auto& rules = pool.rules;
@@ -179,6 +161,7 @@ api::pool describe_pool(const node_views& views, const pool_picture& picture, co
   const auto& terms = picture.terms_of(pool.name);
   const auto* timed = pool::row_of(picture.cancels_timed, pool.name);
   const pool::node_selector nodes{picture.tables(), picture.seen, pool};
+  const api::list<api::text> no_nodes;
   return {.name = pool.name,
           .state = how.state,
           .account = pool.account,
@@ -201,7 +184,9 @@ api::pool describe_pool(const node_views& views, const pool_picture& picture, co
           .in_doubt = how.in_doubt,
           .cover_owed = std::ranges::count_if(picture.tables().covers, is_of_pool),
           .troubles = troubles,
-          .format = describe_format(picture.tables(), log),
+          .format =
+              api::pool_format{
+                  .level = base::level, .newest = base::level, .held_back_by = no_nodes, .not_reading = no_nodes},
           .connections = describe_connections(picture, pool),
           .orders_outlive_node = terms.adopts,
           .cancel_after_ms = terms.cancel_after.count(),

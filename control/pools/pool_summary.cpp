@@ -122,10 +122,8 @@ std::vector<std::string> troubles_of(const pool::pool_picture& picture, const po
     if (row.pool == pool.name && row.said.is_live && !row.is_healthy())
       all.push_back(fmt::format("{} on {} can send no order: {}", name, row.node, row.said.trouble));
   if (const auto& master = picture.seen.silent_master; !master.empty())
-    all.push_back(
-        fmt::format("the master {0} does not run the pools, so no connection fails over. If it is of an older "
-                    "release, stop or upgrade it; else `cafctl master transfer`",
-                    master));
+    all.push_back(fmt::format(
+        "the master {} does not run the pools, so no connection fails over: `cafctl master transfer`", master));
   if (picture.tables().lacks_second_region(pool))
     all.emplace_back("its durability is global, and one region is left: no order is sent");
   if (const auto* failed = pool::row_of(picture.calls_for_help, pool.name))

@@ -23,7 +23,7 @@ std::vector<member> service_context::members() const {
     const auto& about = row.about;
     const auto* seat = status.find(about.node);
     const bool is_heard = cluster::is_heard(row.state);
-    all.push_back({about.node, about.region, about.version, about.life.id,
+    all.push_back({about.node, about.region, about.life.id,
                    seat == nullptr ? consensus::node_role::standby : seat->role, is_heard,
                    row.state == cluster::member_state::left || (!is_heard && now().steady - row.since >= loss_after),
                    log_.report(about.node)});

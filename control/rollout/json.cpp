@@ -75,8 +75,6 @@ std::string obstacle_in(const exact_json::value& plan) {
 std::string_view standing_of(const member& node, const cluster_state& state) noexcept {
   if (!node.is_heard)
     return "away";
-  if (node.is_too_old())
-    return "too_old";
   const auto* head = head_of(state);
   const auto* target = target_of(state, node.name);
   const auto* report = node.current_report();

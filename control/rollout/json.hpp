@@ -12,7 +12,7 @@ struct trial_result {
   std::optional<trial_answer> answer; // none: it is away, and takes the version when it returns
 };
 
-/// Where a node stands: "synced", "pending", "applying", "nack", "differs", "away" or "too_old".
+/// Where a node stands: "synced", "pending", "applying", "nack", "differs" or "away".
 [[nodiscard]] std::string_view standing_of(const member& node, const cluster_state& state) noexcept;
 
 [[nodiscard]] std::string status_json(const cluster_state& state, std::span<const member> members);

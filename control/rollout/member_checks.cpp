@@ -42,8 +42,4 @@ member_findings check_members(const conf::cluster_document& document, std::span<
   return found;
 }
 
-bool lacks_supervisors(std::string_view program) noexcept {
-  return program.starts_with("0.1.") || program.starts_with("0.2.") || program == "0.3.0";
-}
-
 } // namespace cafnode::control::rollout

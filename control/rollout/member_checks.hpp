@@ -15,7 +15,4 @@ struct member_findings {
 [[nodiscard]] member_findings check_members(const conf::cluster_document& document, std::span<const member> members,
                                             const std::string& file);
 
-/// Whether a program of this version does not know the section `supervisors`.
-[[nodiscard]] bool lacks_supervisors(std::string_view program) noexcept;
-
 } // namespace cafnode::control::rollout

@@ -43,19 +43,6 @@ void refuse_removal_while_away(std::vector<trial_result>& all) {
                       may_be_forced)};
 }
 
-/// A node that cannot read the section `supervisors` would return to a version that it refuses, and stay unready.
-void refuse_supervisors_while_away(std::vector<trial_result>& all, const std::string& text) {
-  for (auto& [node, answer] : all) {
-    if (answer || !lacks_supervisors(node.program))
-      continue;
-    if (!conf::cluster_document{{}, text}.resolve({node.name, node.region}).config.supervisors.empty())
-      answer = {0, verdict::nack,
-                fmt::format("it is away, and its caf-node {} does not have the section `supervisors`: start it "
-                            "upgraded, or run `cafctl node forget`{}",
-                            node.program, may_be_forced)};
-  }
-}
-
 /// Nodes with the same reason are named together. Empty: all agree.
 std::string refusals_text(const std::vector<trial_result>& all) {
   std::map<std::string, std::vector<std::string>> nodes_by_reason;
@@ -227,16 +214,10 @@ std::vector<trial_result> push_request::results() const {
     auto answer = context_.log().answer(context_.given().node, node.name);
     if (answer && answer->id != id_)
       answer.reset();
-    if (node.is_heard && node.is_too_old())
-      answer = {id_, verdict::nack,
-                fmt::format("it runs caf-node {}, which has no cluster configuration: upgrade it first", node.program)};
     if (!answer && !node.is_gone && trial_age() < trial_max)
       return {};
     if (!answer && !node.is_gone)
       answer = {id_, verdict::nack, fmt::format("no answer within {} s", trial_max.count())};
-    if (answer && answer->reason.ends_with("unknown key 'supervisors'"))
-      answer->reason =
-          fmt::format("it runs caf-node {}, which has no section `supervisors`: upgrade it first", node.program);
     all.push_back({node, std::move(answer)});
   }
   if (!wanted_.limits.force)
@@ -255,7 +236,6 @@ void push_request::add_objections(std::vector<trial_result>& all) const {
       answer = {id_, verdict::nack, why + std::string{may_be_forced}};
   }
   refuse_removal_while_away(all);
-  refuse_supervisors_while_away(all, wanted_.text);
 }
 
 void push_request::collect_answers() {

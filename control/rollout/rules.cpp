@@ -45,8 +45,7 @@ const member* next_node(const cluster_state& state, std::span<const member> memb
   };
   const member* next = nullptr;
   for (const auto& each : members)
-    if (each.is_heard && !each.is_too_old() && !is_released(state, each.name) &&
-        (next == nullptr || rank(each) < rank(*next)))
+    if (each.is_heard && !is_released(state, each.name) && (next == nullptr || rank(each) < rank(*next)))
       next = &each;
   return next;
 }

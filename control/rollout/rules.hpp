@@ -12,15 +12,11 @@ namespace cafnode::control::rollout {
 struct member {
   std::string name{};
   std::string region{};
-  std::string program{}; // its version
   std::uint64_t life_id = 0;
   consensus::node_role role = consensus::node_role::standby;
   bool is_heard = true;
   bool is_gone = false; // it has left, or has not been heard for `loss_after`
   std::optional<node_report> report{};
-
-  /// Its program knows no cluster configuration.
-  [[nodiscard]] bool is_too_old() const noexcept { return program.starts_with("0.1."); }
 
   /// What it reported in this life; null: nothing yet.
   [[nodiscard]] const node_report* current_report() const noexcept {

@@ -91,8 +91,8 @@ class Setup(unittest.TestCase):
             return self.shell(". desk/operator/env; echo $CAF_ADDR $OWN").strip()
         hosts = [each["control"] for each in self.init(2)]
         self.assertEqual(addresses(), ",".join(hosts))
-        file = self.folder / "desk/operator/env"  # as release 0.2.0 wrote it, with the second host chosen by hand
-        file.write_text(f"# export CAF_ADDR={hosts[0]} # n1\nexport CAF_ADDR={hosts[1]} # n2\nOWN=kept\n")
+        file = self.folder / "desk/operator/env"  # the second host is put first by hand
+        file.write_text(f"export CAF_ADDR={hosts[1]},{hosts[0]}\nOWN=kept\n")
         self.shell(f"rm -r desk/hosts/n1; cafctl cluster add desk n3,r3,{self.network}.3")
         self.assertEqual(addresses(), f"{hosts[1]},{hosts[0]},https://{self.network}.3:7601 kept")
         file.write_text("export CAF_ADDR=$HOSTS\n")

@@ -64,7 +64,6 @@ def healthy(binaries, *changes):
 def any_node_answers(binaries, _):
     with healthy(binaries) as one:
         says(one, TOKYO, "pool show quotes", "4 healthy", "region ", "LIVE AGAIN", "predict   advise")
-        says(one, TOKYO, "pool show quotes", "format    level 10, the newest of this release\n")
         says(one, TOKYO, "pool explain", "FITNESS", FRANKFURT)
         says(one, TOKYO, f"node show {SINGAPORE} --fitness", "cpu_usage", "memory_usage", "network_latency")
         expect("first responder" in one.place(TOKYO, "a")["why_there"], "it is said why")

@@ -295,7 +295,7 @@ test("latency is weighted by the answers of all nodes, and the budget is that of
     exchanges: [{name: "x", answers: [answers, 0], answers_us: [us, 0], budget_permille: [used, 0]}],
     refusals: [{at_ms: 19_000, reason: "no_funds", count: 1}],
   });
-  assert.deepEqual(orderFlow([node(1, 9000, 100), node(3, 3000, 700), {at_ms: [9000]}], 21_000), {
+  assert.deepEqual(orderFlow([node(1, 9000, 100), node(3, 3000, 700)], 21_000), {
     seconds: [10, 20],
     latency: [{name: "x", values: [3000, null]}],
     budget: [{name: "x", values: [700, 0]}],

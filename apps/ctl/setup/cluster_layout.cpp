@@ -274,18 +274,16 @@ std::string environment_file_text(const cluster_layout& cluster, const std::stri
 }
 
 std::optional<std::string> with_all_addresses(const std::string& environment, const cluster_layout& cluster) {
-  std::string before, after, used, spare;
+  std::string before, after, used;
   std::istringstream lines{environment};
   for (std::string line; std::getline(lines, line);) {
     if (line.starts_with(address_setting))
       used += line.substr(address_setting.size()) + "\n";
-    else if (line.starts_with(fmt::format("# {}", address_setting))) // an earlier release listed the other hosts so
-      spare += line.substr(address_setting.size() + 2) + "\n";
     else
       (used.empty() ? before : after) += line + "\n";
   }
-  const auto known = ctl::split_addresses(used + spare);
-  if (used.empty() || !known || (used + spare).find_first_of("$`") != std::string::npos)
+  const auto known = ctl::split_addresses(used);
+  if (used.empty() || !known || used.find_first_of("$`") != std::string::npos)
     return std::nullopt;
   return before + address_line(known.value(), cluster) + after;
 }

@@ -193,6 +193,7 @@ MASTER_STATUS = Object(
     Field("node", TEXT, "the node that answers"),
     Field("role", ROLE, "of this node"),
     Field("epoch", INTEGER, "the latest epoch that this node knows"),
+    Field("level", INTEGER, "of this node's stored data and log; nodes link only with nodes of their own level"),
     Field("master", OrNull(TEXT), "null if no master is known"),
     Field("why_not", OrNull(TEXT), "why no master is known; otherwise null"),
     Field("trouble", OrNull(TEXT), "what an operator has to repair; null if nothing"),

@@ -129,7 +129,7 @@ CONFIG_PLAN = Object(
     Field("overridden", ListOf(OVERRIDDEN_KEY)),
     Field("children", ListOf(PLANNED_CONNECTION), "the connections that change, by path; at most 1,000"),
     Field("children_left_out", INTEGER, "the connections that `children` has no room for"),
-    optional("tunings", ListOf(PLANNED_TUNING), "absent if the node has release 0.3.0 or an earlier one"),
+    Field("tunings", ListOf(PLANNED_TUNING), "the supervisors whose settings change"),
     optional("deletion", PLANNED_DELETION, "absent if the change deletes nothing"))
 
 APPLIED_COUNTS = Object(
@@ -177,7 +177,7 @@ MEMBER = (Field("node", TEXT, "the node's name"), Field("region", TEXT),
 ROLLOUT_NODE = Object(
     "rollout_node", "How far a node is with the cluster's latest version.",
     *MEMBER,
-    Field("state", Words("synced", "pending", "applying", "nack", "differs", "away", "too_old"),
+    Field("state", Words("synced", "pending", "applying", "nack", "differs", "away"),
           "see [A rollout](../guides/cluster-config.md#a-rollout)"),
     Field("version", INTEGER, "the cluster's version that the node last reported as applied; 0 if there is none"),
     Field("reason", TEXT, "why the node cannot apply the version; empty unless `state` is `nack`"),

@@ -32,11 +32,11 @@ POOL_CONNECTION_DETAIL = Object(
     Field("to_place_again", INTEGER, "lost orders that wait to be restored"))
 
 POOL_FORMAT = Object(
-    "pool_format", "The format of the pools' log, which an [upgrade](../guides/upgrading.md#the-switch) raises.",
+    "pool_format", "The format of the pools' log. All nodes of a cluster have the same.",
     Field("level", INTEGER, "the level in which the log is written"),
-    Field("newest", INTEGER, "the newest level of this node's release"),
-    Field("held_back_by", ListOf(TEXT), "nodes that have not reported the newest level"),
-    Field("not_reading", ListOf(TEXT), "nodes that are heard, but do not read the pools' log"))
+    Field("newest", INTEGER, "the same as `level`"),
+    Field("held_back_by", ListOf(TEXT), "always empty"),
+    Field("not_reading", ListOf(TEXT), "always empty"))
 
 POOL_HEDGE = Object(
     "pool_hedge",
@@ -126,7 +126,7 @@ POOL = Object(
     Field("account", TEXT),
     Field("coordinator", TEXT, "the master; empty if no master is known"),
     Field("strategy", Words("first_responder", "distribute"), "`pool.strategy`"),
-    Field("durability", Words("local", "quorum", "global", "direct"), "`pool.durability`"),
+    Field("durability", Words("quorum", "global", "direct"), "`pool.durability`"),
     Field("home", TEXT, "the node that has a `direct` pool's [home](../concepts/direct.md); otherwise empty"),
     Field("balance", Words("regions", "nodes", "none"), "`pool.balance`"),
     Field("after_loss", Words("restore", "leave", "cancel"), "`pool.after_loss`"),

@@ -121,7 +121,8 @@ TEST_CASE_FIXTURE(poller_fixture, "costly views get a fifth of the thread") {
   CHECK(started >= 35);
 }
 
-TEST_CASE("the dashboard shows nothing old of a dead node but its place, and reads an older node's gossip") {
+TEST_CASE(
+    "the dashboard shows nothing old of a dead node but its place, and reads the gossip of a node without a summary") {
   const control::dashboard_parts parts{
       exact_json::parse_or_null(R"({"nodes":[
         {"name":"dead","region":"x","state":"down","health":{"cpu_permille":5},"sees":[{"node":"old"}]},

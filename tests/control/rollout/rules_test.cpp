@@ -97,9 +97,9 @@ TEST_CASE_FIXTURE(rollout_fixture, "a stage has a deadline") {
   check_undone("c did not finish");
 }
 
-TEST_CASE_FIXTURE(rollout_fixture, "nodes that are away or too old are skipped, and then owe the version") {
+TEST_CASE_FIXTURE(rollout_fixture, "nodes that are away are skipped, and then owe the version") {
   node("c").is_heard = false;
-  node("b").program = "0.1.0";
+  node("b").is_heard = false;
   step();
   CHECK(state.released.back().name == "a");
   finish("a");

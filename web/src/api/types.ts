@@ -383,7 +383,7 @@ export interface ConfigPlan {
   overridden: OverriddenConfigKey[];
   children: PlannedConnection[];
   children_left_out: number;
-  tunings?: PlannedTuning[];
+  tunings: PlannedTuning[];
   deletion?: PlannedDeletion;
 }
 
@@ -1098,6 +1098,7 @@ export interface MasterStatus {
   node: string;
   role: "MASTER" | "HEDGE" | "STANDBY";
   epoch: number;
+  level: number;
   master: string | null;
   why_not: string | null;
   trouble: string | null;
@@ -1470,7 +1471,7 @@ export interface Pool {
   account: string;
   coordinator: string;
   strategy: "first_responder" | "distribute";
-  durability: "local" | "quorum" | "global" | "direct";
+  durability: "quorum" | "global" | "direct";
   home: string;
   balance: "regions" | "nodes" | "none";
   after_loss: "restore" | "leave" | "cancel";
@@ -1787,7 +1788,7 @@ export interface RolloutNode {
   node: string;
   region: string;
   role: "MASTER" | "HEDGE" | "STANDBY";
-  state: "synced" | "pending" | "applying" | "nack" | "differs" | "away" | "too_old";
+  state: "synced" | "pending" | "applying" | "nack" | "differs" | "away";
   version: number;
   reason: string;
   after_restart: number;

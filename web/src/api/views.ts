@@ -5,7 +5,6 @@ import type {Cluster, ClusterNode, Dashboard} from "./types";
 
 /**
  * Follows these views for as long as the component shows them. The head of a list is its response without the list.
- * The types are this release's: during an upgrade, a node of the previous one leaves out the fields that are new.
  */
 export function useViews<Row = never, Head = unknown>(requests: ViewRequest[]): Table<Row, Head>[] {
   useLayoutEffect(() => {

@@ -14,13 +14,10 @@ export interface OrderFlow {
   refusals: Line[]; // by reason, per minute
 }
 
-/** A node of the previous release has no samples of orders. */
-type Samples = Pick<History, "at_ms"> & Partial<History>;
-
 const isInStep = (at: number, end: number): boolean => end - STEP_MS < at && at <= end;
 
-function refusalLines(nodes: Samples[], ends: number[]): Line[] {
-  const all = nodes.flatMap(({refusals = []}) => refusals);
+function refusalLines(nodes: History[], ends: number[]): Line[] {
+  const all = nodes.flatMap(({refusals}) => refusals);
   const total = (name: string): number => sum(all.filter(({reason}) => reason === name).map(({count}) => count));
   const reasons = [...new Set(all.map(({reason}) => reason))].sort((a, b) => total(b) - total(a));
   const line = (of: string[]): Line => ({
@@ -37,17 +34,17 @@ function refusalLines(nodes: Samples[], ends: number[]): Line[] {
   return reasons.length > REASONS_SHOWN ? [...named, line(reasons.slice(REASONS_SHOWN))] : named;
 }
 
-export function orderFlow(nodes: Samples[], now: number): OrderFlow {
+export function orderFlow(nodes: History[], now: number): OrderFlow {
   const first = Math.min(...nodes.map(({at_ms: [at = now]}) => at));
   const ends = Array.from(
     {length: STEPS},
     (_, step) => (Math.floor(now / STEP_MS) + 1 + step - STEPS) * STEP_MS,
   ).filter((end) => end >= first);
-  const names = [...new Set(nodes.flatMap(({exchanges = []}) => exchanges.map(({name}) => name)))].sort();
+  const names = [...new Set(nodes.flatMap(({exchanges}) => exchanges.map(({name}) => name)))].sort();
   const during = (name: string, end: number, field: Exclude<keyof ExchangeHistory, "name">): number[][] =>
     nodes.map(
       ({at_ms: times, exchanges}) =>
-        exchanges?.find((each) => each.name === name)?.[field].filter((_, at) => isInStep(times[at] ?? 0, end)) ?? [],
+        exchanges.find((each) => each.name === name)?.[field].filter((_, at) => isInStep(times[at] ?? 0, end)) ?? [],
     );
   const lines = (value: (name: string, end: number) => number | null): Line[] =>
     names.map((name) => ({name, values: ends.map((end) => value(name, end))}));

@@ -60,8 +60,6 @@ function LivePicture({node, frame, keep}: {node: string; frame: Frame; keep: str
     if (isDrawn && parameter("restart"))
       document.querySelector(`[data-path="${CSS.escape(keep)}"]`)?.scrollIntoView({block: "nearest"});
   }, [keep, isDrawn, parameter("restart")]);
-  // A node of release 0.3.0 has no outline. If it is the path that is unknown, the table says so too.
-  if (error?.code === "not_found") return <TreeTable node={node} />;
   if (error) return <Problems sources={[outline]} />;
   if (!head) return <p class="empty">Loading…</p>;
   return (
