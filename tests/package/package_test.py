@@ -5,7 +5,7 @@
 
 installed      installs the library, moves the installed tree, builds docs/examples against it from a copy elsewhere,
                and compares what it prints with its page
-headers        exactly those of cmake/installed_headers.txt are installed, and they need no other of ours
+headers        exactly those of cmake/installed_headers.txt are installed, and they are what the manual's headers reach
 library_only   the library configures with nothing there but what it needs
 subproject     another project links it, compiles against it, and keeps its own settings
 client         the C++ client configures alone; the program of its guide builds against it as installed, and trades
@@ -155,6 +155,24 @@ def installed(args):
         check_example(args, moved, folder)
 
 
+def documented_headers(source):
+    """Those in the table of the library's guide, the C++ client's, and the heartbeat's."""
+    guide = (source / "docs/guides/using-the-library.md").read_text()
+    rows = re.findall(r"^\| `([\w/]+/)` \|(.*)", guide, re.M)
+    library = {folder + name for folder, names in rows for name in re.findall(r"`(\w+\.hpp)`", names)}
+    return library | {"clients/cpp/client.hpp", "heartbeat.h"}
+
+
+def reached_headers(include, documented):
+    reached, unread = set(), list(documented)
+    while unread:
+        name = unread.pop()
+        if name not in reached and (include / name).exists():
+            unread += re.findall(r'^#include "(.+)"', (include / name).read_text(), re.M)
+        reached.add(name)
+    return reached
+
+
 def headers(args):
     for component in ("supervision", "heartbeat", "client"):
         run(args.cmake, "--install", args.build, "--component", component, "--prefix", args.work)
@@ -164,8 +182,9 @@ def headers(args):
     listed = {line for line in lines if not line.startswith("#")}
     faults = [f"{name} is installed, and is not in the list" for name in found - listed]
     faults += [f"{name} is in the list, and no installed module has it in HEADERS" for name in listed - found]
-    faults += [f"{name} includes {other}, which is not installed" for name in found
-               for other in re.findall(r'^#include "(.+)"', (include / name).read_text(), re.M) if other not in found]
+    reached = reached_headers(include, documented_headers(args.source))
+    faults += [f"{name} is reached from a documented header, and is not installed" for name in reached - found]
+    faults += [f"{name} is installed, and no documented header reaches it" for name in found - reached]
     if faults:
         fail("\n  ".join(["the headers differ from cmake/installed_headers.txt:", *sorted(faults)]))
     print(f"{len(found)} headers are installed")
