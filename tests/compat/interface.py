@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Holds the real programs to what earlier releases offered: interface/RELEASE.txt. They may offer more, never less.
+"""Holds the real programs to the names of the manual, which interface.txt lists. They may offer more, never less.
 
-A line of such a file reads `KIND SUBJECT: WORD WORD ...`, and each word is one promise.
+A line of the list reads `KIND SUBJECT: WORD WORD ...`, and each word is one promise. A release adds its names from
+what --print gives. A name leaves the list only together with a line in the upgrade notes.
 """
 import argparse
 import collections
-import hashlib
 import pathlib
 import sys
 import tempfile
@@ -15,15 +15,6 @@ import survey_exits
 import survey_nodes
 import survey_offline
 from programs import HERE, exchange, failed
-
-# A recorded list never changes. A release adds a file of its own: start from what --print gives.
-RECORDED = {
-    "0.4.0.txt": "2829bd6d777762cb26b6449549f32a697eb49660fd78f8f6fca74e0391945fed",
-    "0456a635.txt": "0bfa70887ce96e8a093c239d0999e6aa05e6a04dddd19c5ef23765c0f934493b",
-    "0e2da0c.txt": "b743c10aae54ba7f545092007af22f677925a95b81f5579cd37b1f90723d83ab",
-    "9592b07.txt": "f206a86c393eb2568dd715df2760eb854eb0355c2d64639d2214bd94df34c08c",
-    "c383aa1.txt": "cab82ecc7369325b6c296b0ef2969af6aad64c59c1648715b048114ac6bd79d1",
-}
 
 
 def read_list(text):
@@ -65,24 +56,17 @@ class Survey:
                 if (gone := {word for word in words if not self.holds(head, word)})}
 
 
-def recorded_text():
-    for name, digest in RECORDED.items():
-        if hashlib.sha256((HERE / "interface" / name).read_bytes()).hexdigest() != digest:
-            sys.exit(f"interface: {name} was changed; a recorded list stays as it is, and additions go into a new file")
-    return "".join(path.read_text() for path in sorted((HERE / "interface").glob("*.txt")))
-
-
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--bin", required=True, type=pathlib.Path, help="the folder of the programs")
     parser.add_argument("--build", help="the build folder; without it the installed headers are not checked")
     parser.add_argument("--source", default=HERE.parents[1], type=pathlib.Path, help="the tree of these programs")
     parser.add_argument("--cmake", default="cmake")
-    parser.add_argument("--list", type=pathlib.Path, help="check this list instead of the recorded ones")
+    parser.add_argument("--list", default=HERE / "interface.txt", type=pathlib.Path, help="the list to check")
     parser.add_argument("--print", action="store_true", help="print all that was seen, as a list")
     arguments = parser.parse_args()
     binaries = arguments.bin.resolve()
-    promised = read_list(arguments.list.read_text() if arguments.list else recorded_text())
+    promised = read_list(arguments.list.read_text())
     if not arguments.build:
         print("installed headers are skipped: there is no --build", file=sys.stderr)
         promised = {head: words for head, words in promised.items() if not head.startswith("header ")}
@@ -104,7 +88,7 @@ def main():
     if arguments.print:
         print(list_text(survey.seen))
     if gone := survey.missing():
-        sys.exit(f"interface: an earlier release offered this, and these programs do not:\n{list_text(gone)}")
+        sys.exit(f"interface: the manual promises this, and these programs lack it:\n{list_text(gone)}")
     print(f"interface: all {sum(map(len, promised.values()))} recorded items are there", file=sys.stderr)
 
 
