@@ -160,6 +160,11 @@ void node_agent::show() {
   if (!view.trouble.empty() && view.trouble != inputs_.board->latest()->trouble)
     log.error(view.trouble);
   std::erase_if(unreached_, [at = now().steady](const auto& each) { return at - each.second.at > dial_is_old; });
+  std::erase_if(refused_, [this](const auto& each) {
+    return now().steady - each.second.at > dial_is_old || link_to(each.second.about.node) != nullptr;
+  });
+  for (const auto& [address, other] : refused_)
+    view.unreached.emplace(address, level_refusal(other.about, other.level));
   for (const auto& [address, dial] : unreached_)
     view.unreached.emplace(address, dial.why);
   for (const auto& [number, one] : links_)
@@ -204,6 +209,22 @@ void node_agent::miss(const std::string& address, const std::string& why) {
   dial = {why, now().steady};
 }
 
+/// Both nodes dial again and again, so the log gets a line only when more is known of the refused node.
+void node_agent::refuse(const std::string& address, member about, std::uint64_t level) {
+  unreached_.erase(address);
+  if (refused_.size() >= unreached_max && !refused_.contains(address))
+    return;
+  const auto [place, is_new] = refused_.try_emplace(address);
+  auto& known = place->second;
+  known.at = now().steady;
+  if (!is_new && (about.version.empty() || level_refusal(about, level) == level_refusal(known.about, known.level)))
+    return;
+  known.about = std::move(about);
+  known.level = level;
+  log.error("a node of another level is refused",
+            {observe::kv("address", address), observe::kv("err", level_refusal(known.about, level))});
+}
+
 void node_agent::on_looked_up(const lookup_outcome& how) {
   seed_names_.looked_up(how.seed, how.addresses, now().steady);
   if (members_.is_advertised(how.seed)) // its dials say how that member is reached
@@ -217,6 +238,12 @@ void node_agent::on_looked_up(const lookup_outcome& how) {
 
 void node_agent::on_dialed(const dial_outcome& how) {
   const auto at = now().steady;
+  if (how.why.empty() && how.answer.verdict == verdict::other_level) {
+    refuse(how.address, how.answer.from, how.answer.number);
+    return how.use == line_use::side ? void() : members_.dialed(how.address, dial_end::failed, at);
+  }
+  if (how.why.empty() || how.is_refused) // the process of another level has ended
+    refused_.erase(how.address);
   if (how.why.empty())
     unreached_.erase(how.address);
   else
@@ -241,6 +268,10 @@ void node_agent::on_dialed(const dial_outcome& how) {
 
 void node_agent::on_visitor(const visitor_came& who) {
   const auto& from = who.hello.from;
+  if (who.hello.level != base::level) {
+    refuse(from.address, from, who.hello.level);
+    return inputs_.links->answer(who.visit, {verdict::other_level, base::level, members_.self()});
+  }
   if (who.hello.use == line_use::side) {
     const bool is_linked = link_to(from.node, from.life.id) != nullptr;
     return inputs_.links->answer(who.visit, {is_linked ? verdict::welcome : verdict::again, 0, members_.self()});
@@ -262,6 +293,7 @@ void node_agent::join(std::shared_ptr<new_line> made, const caf::actor& agent, b
   const auto number = ++last_link_;
   const auto& who = made->from;
   unreached_.erase(who.address);
+  refused_.erase(who.address);
   links_.try_emplace(number, number, made, agent, has_dialed, *inputs_.beats, inputs_.log);
   watch(agent, [this, number](const caf::error&) {
     lose(number, "its line has ended");

@@ -37,6 +37,13 @@ private:
     base::time_point at{};
   };
 
+  /// A node of another level that has dialed this node, or was dialed.
+  struct refused_node {
+    member about;
+    std::uint64_t level = 0;
+    base::time_point at{};
+  };
+
   // node_agent.cpp
   void turn();
   void look_at_links();
@@ -46,6 +53,7 @@ private:
   void tell_all();
   [[nodiscard]] parcel own_gossip() const;
   void miss(const std::string& address, const std::string& why);
+  void refuse(const std::string& address, member about, std::uint64_t level);
   void on_looked_up(const lookup_outcome& how);
   void on_dialed(const dial_outcome& how);
   void on_visitor(const visitor_came& who);
@@ -72,8 +80,9 @@ private:
   seed_names seed_names_;
   question_relay questions_;
   std::map<link_number, node_link> links_;
-  std::map<std::uint64_t, guest> guests_;      // by the id of their lives
-  std::map<std::string, vain_dial> unreached_; // by address
+  std::map<std::uint64_t, guest> guests_;       // by the id of their lives
+  std::map<std::string, vain_dial> unreached_;  // by address
+  std::map<std::string, refused_node> refused_; // by address
   std::vector<std::string> remembered_;
   std::string own_trouble_;
   link_number last_link_;

@@ -19,7 +19,7 @@ constexpr std::size_t word_bytes = sizeof(std::uint64_t);
 static_assert(all_words * word_bytes + beat_seal::bytes == beat_bytes);
 
 constexpr std::uint64_t is_voter = 1, leads = 2, has_quorum = 4, misses = 8, reports_loss = 16;
-constexpr unsigned datagrams_shift = 32; // in the word of the flags, where older releases do not look
+constexpr unsigned datagrams_shift = 32; // in the word of the flags
 
 std::uint64_t word_at(std::span<const unsigned char> datagram, std::size_t place) {
   std::uint64_t word = 0;

@@ -23,7 +23,7 @@ struct beat {
   beat_role role{};
   std::uint64_t least_us = 0;    // the sender's host may keep it from sending for nearly so long
   bool misses_datagrams = false; // of the receiver: it wants heartbeats over the stream, too
-  std::uint32_t datagrams = 0;   // sent to the receiver so far; 0 from releases before 0.3.0
+  std::uint32_t datagrams = 0;   // sent to the receiver so far
   bool reports_loss = false;     // a datagram of the receiver was lost lately
 };
 

@@ -20,10 +20,10 @@ public:
     if (heard_ != 0 && what.datagrams != heard_ + 1)
       reports_until_us_ = now_us + memory_us;
     heard_ = what.datagrams;
-    may_lose_ = what.reports_loss || what.datagrams == 0;
+    may_lose_ = what.reports_loss;
   }
 
-  /// The partner reports a loss, or is of a release that cannot report any.
+  /// The partner reports a loss.
   [[nodiscard]] bool may_lose() const noexcept { return may_lose_; }
 
 private:

@@ -35,6 +35,9 @@ public:
   /// Whether the other end says to be who its certificate names.
   [[nodiscard]] bool is_true(const member& said) const;
 
+  /// The name in the other end's certificate; empty without certificates.
+  [[nodiscard]] std::string certified_name() const { return peer_ ? peer_->name.node : std::string{}; }
+
   /// The line, to be read in `loop`, when both have said their text. `from` is what the other end has said of itself.
   [[nodiscard]] std::shared_ptr<new_line> take(const member& from, line_use use, boost::asio::io_context& loop);
 

@@ -44,6 +44,11 @@ struct dial {
   std::vector<tcp::endpoint> places; // that are left to try, the last one first
 };
 
+void name_by_certificate(const opening& link, member& other) {
+  if (auto name = link.certified_name(); !name.empty())
+    other.node = std::move(name);
+}
+
 class threaded_desk final : public link_desk {
 public:
   threaded_desk(tcp_desk_options options, calls wanted) : options_{std::move(options)}, calls_{std::move(wanted)} {}
@@ -210,8 +215,10 @@ private:
     dial_outcome out;
     out.address = one->address;
     out.use = one->hello.use;
-    if (!read(text, out.answer) || out.answer.verdict == verdict::not_understood)
-      out.why = "the node there runs a version that this one cannot talk to: bring the older one up to date";
+    if (!read(text, out.answer))
+      out.why = "the answer from there is not that of a node";
+    else if (out.answer.verdict == verdict::other_level)
+      name_by_certificate(link, out.answer.from);
     else if (!link.is_true(out.answer.from))
       out.why = "the node there gives another name than its certificate has";
     else if (is_blocked(out.answer.from.node))
@@ -269,11 +276,9 @@ private:
       if (at == visits_.end())
         return;
       auto& [link, hello] = at->second;
-      if (!read(text, hello)) {
-        log.warn("a node of a version that this one cannot talk to was not let in");
-        return reply(number, {verdict::not_understood, 0, {}});
-      }
-      if (!link->is_true(hello.from))
+      if (!read(text, hello))
+        log.warn("a peer whose greeting cannot be read was not let in");
+      else if (!link->is_true(hello.from))
         log.warn("a node gives another name than its certificate has", {observe::kv("says", hello.from.node)});
       else if (!is_blocked(hello.from.node))
         return calls_.on_visitor(number, hello);

@@ -66,20 +66,38 @@ bool unpack(const std::string& text, member& one) {
   return from.is_good() && is_sound(one);
 }
 
+/// Reads the part of a member that all levels write alike.
+bool unpack_names(const std::string& text, member& other) {
+  base::record_reader from{text};
+  from(other.node, other.region, other.address, other.version);
+  return from.is_good() && std::max({other.node.size(), other.address.size(), other.version.size()}) <= text_max;
+}
+
 } // namespace
+
+std::string level_refusal(const member& refused, std::uint64_t level) {
+  const bool is_later = level > base::level;
+  return (refused.node.empty() ? "the node there" : refused.node) + " runs " +
+         (refused.version.empty() ? "a release" : "caf-node " + refused.version + ", which is") +
+         (is_later ? " of a later level, and is refused: install that release here"
+                   : " of an earlier level, and is refused: install this release there") +
+         ", and run its `cafctl node roll`";
+}
 
 std::string written(const greeting& hello) {
   std::string text;
   base::record_writer to{text};
-  to(hello.edition, hello.use, packed(hello.from));
+  to(hello.level, hello.use, packed(hello.from));
   return text;
 }
 
 bool read(std::string_view text, greeting& hello) {
   base::record_reader from{text};
   std::string whole;
-  from(hello.edition, hello.use, whole);
-  return from.is_good() && hello.edition == wire_edition && hello.use <= line_use::side && unpack(whole, hello.from);
+  from(hello.level, hello.use, whole);
+  if (from.is_good() && hello.level != base::level)
+    return unpack_names(whole, hello.from) && !hello.from.node.empty();
+  return from.is_good() && hello.use <= line_use::side && unpack(whole, hello.from);
 }
 
 std::string written(const greeting_answer& answer) {
@@ -93,8 +111,8 @@ bool read(std::string_view text, greeting_answer& answer) {
   base::record_reader from{text};
   std::string whole;
   from(answer.verdict, answer.number, whole);
-  if (from.is_good() && answer.verdict == verdict::not_understood)
-    return true;
+  if (from.is_good() && answer.verdict == verdict::other_level)
+    return unpack_names(whole, answer.from);
   return from.is_good() && answer.verdict <= verdict::name_taken && unpack(whole, answer.from);
 }
 

@@ -176,7 +176,7 @@ void membership::answered(const std::string& address, const greeting_answer& sai
     trouble_.clear();
   switch (said.verdict) {
   case verdict::self:
-  case verdict::not_understood:
+  case verdict::other_level:
     return;
   case verdict::name_taken:
     there.leads_to.clear();

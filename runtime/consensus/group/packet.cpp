@@ -73,11 +73,7 @@ void fields(Archive& all, message& of) {
 template<class Archive>
 void fields(Archive& all, hello& of) {
   all(of.id, of.region, of.policy, of.view, of.has_leader, of.last, of.fit.is_draining, of.fit.is_preferred,
-      of.fit.is_cut_off, of.fit.quorum_trip_us, of.fit.lateness_us, of.fit.cpu_permille, of.fit.failed);
-  if constexpr (std::is_same_v<Archive, base::record_reader>)
-    if (all.rest().empty())
-      return;
-  all(of.lagging);
+      of.fit.is_cut_off, of.fit.quorum_trip_us, of.fit.lateness_us, of.fit.cpu_permille, of.fit.failed, of.lagging);
 }
 
 template<class Archive>

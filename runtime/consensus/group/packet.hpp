@@ -16,7 +16,7 @@ struct hello {
   bool has_leader = false;
   position last;
   fitness fit;
-  std::vector<member_id> lagging{}; // voters, as the master has found them; earlier releases do not send it
+  std::vector<member_id> lagging{}; // voters, as the master has found them
 };
 
 struct wish_passed {

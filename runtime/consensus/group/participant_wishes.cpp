@@ -75,7 +75,7 @@ void participant::serve(wish wanted, on_answer answered) {
 
 void participant::serve_seat(const wish& wanted, on_answer answered) {
   if (wanted.does > act::demote)
-    return answered({fate::refused, "the master is of an earlier version, which cannot do that"});
+    return answered({fate::refused, "a master does not do that for another node"});
   const auto* whom = members().find(wanted.node);
   if (const auto ranking = successors(); wanted.does == act::transfer && wanted.node.empty() && !ranking.empty())
     whom = members().find(ranking.front());

@@ -4,6 +4,7 @@
 #include "runtime/cluster/question_relay.hpp"
 #include "runtime/cluster/remote_name.hpp"
 #include "runtime/process/ask.hpp"
+#include "runtime/process/tell.hpp"
 
 #include <doctest/doctest.h>
 
@@ -265,4 +266,36 @@ SCENARIO("answers for other nodes have their bounds") {
   process::tell_anonymous(relay, caf::tick_atom::value); // nobody has fetched the rest of those
   answer_bytes = question_relay::answer_bytes_max + 1;
   CHECK(why_not().starts_with("the answer is too long"));
+}
+
+SCENARIO("a node of another level is refused by name, with its release and the remedy") {
+  three_nodes three;
+  member other;
+  other.node = "d";
+  other.address = "10.0.0.4:7700";
+  other.version = "9.0.0";
+  other.life = {1, 1};
+  const auto agent = three.find({"a", 0, std::string{agent_name}}).handle;
+  const auto send = [&](const auto& news) { three.as_user([&](auto& self) { process::tell(self, agent, news); }); };
+  const auto answer_dial = [&](const member& from, std::uint64_t level) {
+    auto outcome = std::make_shared<dial_outcome>();
+    outcome->address = other.address;
+    outcome->answer = {verdict::other_level, level, from};
+    send(dial_ended{outcome});
+  };
+  const auto refusal = [&] { return three.at("a").member()->view()->unreached.at(other.address); };
+  WHEN("it is of a later level, and is dialed") {
+    answer_dial(other, base::level + 1);
+    CHECK(refusal().starts_with("d runs caf-node 9.0.0, which is of a later level, and is refused: install that"));
+  }
+  WHEN("it is of an earlier level, and says its name only when it dials") {
+    answer_dial({}, 0);
+    CHECK(refusal().starts_with("the node there runs a release of an earlier level"));
+    send(visitor_came{.visit = 1'000'000, .hello = {.from = other, .level = 1}});
+    answer_dial({}, 0);
+    CHECK(refusal().starts_with("d runs caf-node 9.0.0, which is of an earlier level, and is refused: install this"));
+  }
+  CHECK(three.at("a").member()->view()->find("d") == nullptr);
+  three.pass(20s);
+  CHECK(three.at("a").member()->view()->unreached.empty());
 }

@@ -123,17 +123,6 @@ SCENARIO("whenever a stall begins, 7 ms of it raise no alarm, and 10.6 ms do") {
       }
 }
 
-SCENARIO("a partner whose heartbeats have no count, as before 0.3.0, gets a heartbeat every millisecond") {
-  for (const std::uint32_t count : {0U, 1U}) {
-    beat_table table{1, punctual};
-    table.begin(1, 2, {});
-    const beat heard{.from = 2, .to = 1, .number = 1, .echo_us = 900, .every_us = 1'000, .datagrams = count};
-    REQUIRE(table.hear(sealed(heard, {}), 1'000));
-    table.turn(1'500, 1ms, false);
-    CHECK(table.pace() == (count == 0 ? beat_table::fastest : beat_table::fast));
-  }
-}
-
 SCENARIO("after a lost heartbeat they go every millisecond for a second, so that seven more may be lost in a row") {
   paced_pair pair{1'500};
   int to_lose = 1;

@@ -1,3 +1,4 @@
+#include "runtime/base/record_codec.hpp"
 #include "runtime/cluster/members/address.hpp"
 #include "runtime/cluster/members/greeting.hpp"
 
@@ -45,6 +46,19 @@ SCENARIO("a later version may say more than this one knows") {
   REQUIRE(read(written(answer) + "and more", read_back));
   CHECK(read_back.number == 12);
   CHECK(read_back.from.node == "tokyo-1");
+}
+
+SCENARIO("of a node of another level only the names are read, whatever follows them") {
+  std::string names;
+  cafnode::base::record_writer{names}(tokyo().node, tokyo().region, tokyo().address, std::string{"9.0.0"});
+  for (const std::uint32_t level : {1U, cafnode::base::level, cafnode::base::level + 1}) {
+    std::string text;
+    cafnode::base::record_writer{text}(level, line_use::actors, names);
+    greeting hello;
+    CHECK(read(text, hello) == (level != cafnode::base::level));
+    CHECK(hello.level == level);
+    CHECK(hello.from.version == "9.0.0");
+  }
 }
 
 SCENARIO("who has no name, or one without end, is nobody") {

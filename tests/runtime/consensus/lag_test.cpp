@@ -74,13 +74,3 @@ SCENARIO("nobody lags for being away, for having just come back, or for a cut be
     REQUIRE(lagging_by_all(group) == "  ");
   }
 }
-
-SCENARIO("a hello of a release that knows no lagging voters is read") {
-  hello said;
-  said.region = "tokyo";
-  auto bytes = written(packet{{}, said});
-  bytes.pop_back(); // the empty list
-  const auto read = read_packet(bytes);
-  REQUIRE(read.has_value());
-  CHECK(std::get<hello>(read->body).region == "tokyo");
-}
