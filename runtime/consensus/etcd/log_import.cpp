@@ -31,6 +31,7 @@ void log_import::on_read(const base::result<prefix_content, failure>& found) {
     return;
   }
   auto& [top, values] = chosen.value();
+  top.format = latest_format;
   top.cluster = own_.cluster;
   top.at.term = own_.epoch - 1; // so its master still waits out the lease before
   top.checksum = checksum_of(values);

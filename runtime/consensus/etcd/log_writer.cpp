@@ -121,6 +121,7 @@ void log_writer::renew() {
 
 void log_writer::begin_batch() {
   auto next = mirror_.top();
+  next.format = latest_format;
   next.at.term = own_.epoch;
   next.ranking = ranking_;
   batch_builder builder{shared_.keys, ahead_, std::move(next), shared_.operations_max};

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "runtime/base/level.hpp"
 #include "runtime/consensus/etcd/client.hpp"
 #include "runtime/consensus/log/kept_state.hpp"
 
@@ -9,7 +10,9 @@ namespace cafnode::consensus::etcd {
 
 // What the log keeps in etcd; docs/internals/etcd.md has the reasons.
 
-inline constexpr std::uint32_t latest_format = 1;
+/// Nodes of different levels have no link, but may all reach etcd. A node stops at a head of a higher format, so the
+/// first head of a master of this level fences the nodes of lower levels for good.
+inline constexpr std::uint32_t latest_format = base::level;
 inline constexpr base::duration lease_max = std::chrono::seconds{1};
 
 /// The keys of one cluster.

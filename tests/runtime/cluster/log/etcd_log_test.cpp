@@ -67,6 +67,31 @@ TEST_CASE_FIXTURE(cluster_on_etcd, "the fence refuses the write and the renewal 
   CHECK(stored(keys.values + "user/late").empty());
 }
 
+TEST_CASE_FIXTURE(cluster_on_etcd, "a master raises the format of an earlier level, and none acts on a later one") {
+  namespace records = consensus::etcd;
+  const auto revision = write(master, {0, "user/kept", "1"});
+  const auto stored_head = [this] { return records::read_head(stored(keys.head).at(0).value).value(); };
+  const auto restart_at = [&](std::uint32_t format) {
+    for (std::size_t place = 0; place < size; ++place)
+      kill(place);
+    pass(1s); // requests that are under way arrive
+    auto top = stored_head();
+    top.format = format;
+    by_hand({{put, keys.head, {}, records::encoded(top)}});
+    for (std::size_t place = 0; place < size; ++place)
+      start(place);
+  };
+  restart_at(1);
+  CHECK(values(await_master(), revision).size() == 1);
+  CHECK(stored_head().format == base::level);
+
+  restart_at(base::level + 1);
+  const auto before = stored(keys.begin, keys.end);
+  await_trouble(master, "written by a later version");
+  expect_no_master_for(5s);
+  CHECK(stored(keys.begin, keys.end) == before);
+}
+
 TEST_CASE_FIXTURE(cluster_on_etcd, "a write whose answer is lost is sent again, and counts once") {
   path(master).drops_events = true;
   path(master).answers_to_lose = 2;
