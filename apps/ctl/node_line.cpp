@@ -4,6 +4,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include <memory>
+
 namespace cafnode::ctl {
 
 namespace {
@@ -18,10 +20,14 @@ void add_drains(CLI::App& nodes, line& said) {
   CLI::App* drain =
       add(nodes, "drain", "Move a node's pool connections and the master's role to other nodes", drain_node, said);
   drain->add_option("NAME", said.name, "The node")->required()->check(check_text);
+  const auto request = std::make_shared<roll_request>();
   CLI::App* roll = add(
-      nodes, "roll", "Restart all nodes in turn, without losing a pool's orders",
-      [](const line& with) {
-        return roll_nodes(with.chosen, with.with, with.sure, parse_span(with.step_timeout).value());
+      nodes, "roll", "Restart all nodes in turn; for an upgrade to a later level, all together with a pause",
+      [request](const line& with) {
+        request->command = with.with;
+        request->by_force = with.sure;
+        request->step_max = parse_span(with.step_timeout).value();
+        return roll_nodes(with.chosen, *request);
       },
       said);
   roll->add_option("--with", said.with, "The command that restarts a node: 'ssh {node} systemctl restart caf-node'")
@@ -32,6 +38,12 @@ void add_drains(CLI::App& nodes, line& said) {
   roll->add_option("--step-timeout", said.step_timeout, "How long a drain, the command or a node's return may take")
       ->check(check_span)
       ->capture_default_str();
+  CLI::Option* backup = roll->add_option("--backup", request->backup_file,
+                                         "The backup to save before an upgrade; by default before-upgrade-TIME.backup")
+                            ->type_name("FILE")
+                            ->check(check_text);
+  roll->add_flag("--no-backup", request->omits_backup, "Upgrade without a backup")->excludes(backup);
+  roll->add_flag("--yes", request->is_confirmed, "Upgrade without a question at the terminal");
   for (auto* each : {drain, roll})
     each->add_flag("--force", said.sure, by_force);
 }

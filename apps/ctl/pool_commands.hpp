@@ -1,6 +1,7 @@
 #pragma once
 
 #include "apps/ctl/commands.hpp"
+#include "apps/ctl/restart_steps.hpp"
 
 namespace cafnode::ctl {
 
@@ -15,9 +16,7 @@ namespace cafnode::ctl {
                                         bool by_force);
 /// Without a name, the key of each pool.
 [[nodiscard]] exit_code rotate_keys(const options& chosen, const std::string& name, bool by_force);
-/// Drains each node in turn, has the shell run `command` with its name for {node}, and waits until it is back.
-/// Each of these steps may take `step_max`.
-[[nodiscard]] exit_code roll_nodes(const options& chosen, const std::string& command, bool by_force,
-                                   std::chrono::milliseconds step_max);
+/// Drains and restarts each node in turn. A cluster of an earlier level is upgraded instead, all nodes together.
+[[nodiscard]] exit_code roll_nodes(const options& chosen, const roll_request& request);
 
 } // namespace cafnode::ctl

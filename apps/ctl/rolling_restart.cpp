@@ -1,55 +1,22 @@
 // `cafctl node roll`.
+#include "apps/ctl/cluster_upgrade.hpp"
 #include "apps/ctl/last_words.hpp"
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/pool_commands.hpp"
 #include "apps/ctl/show.hpp"
 #include "control/generated/received.hpp"
+#include "runtime/base/level.hpp"
 #include "runtime/base/standard_output.hpp"
 
 #include <fmt/format.h>
 
-#include <array>
-#include <csignal>
+#include <algorithm>
 #include <set>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <thread>
-#include <unistd.h>
 
 namespace cafnode::ctl {
 
 namespace {
-
-/// Gives why the command has not succeeded; empty: it has. It stays in the terminal's process group, so that it can
-/// ask for a password and gets Ctrl-C.
-std::string run_shell(std::string command, std::chrono::milliseconds time_max) {
-  std::string shell = "sh", flag = "-c";
-  const std::array<char*, 4> words{shell.data(), flag.data(), command.data(), nullptr};
-  pid_t child = 0;
-  if (::posix_spawn(&child, "/bin/sh", nullptr, nullptr, words.data(), environ) != 0)
-    return "`" + command + "` could not be started";
-  for (const auto end = std::chrono::steady_clock::now() + time_max; std::chrono::steady_clock::now() < end;
-       std::this_thread::sleep_for(std::chrono::milliseconds{10})) {
-    int status = 0;
-    if (const auto ended = ::waitpid(child, &status, WNOHANG); ended != 0)
-      return ended == child && status == 0 ? "" : "`" + command + "` failed";
-  }
-  ::kill(child, SIGKILL);
-  ::waitpid(child, nullptr, 0);
-  return fmt::format("`{}` has not ended in time, and what it started may still run; --step-timeout gives it longer",
-                     command);
-}
-
-/// A node's own connections place orders only while it is master. True where the node cannot be asked.
-bool may_have_own_connections(const options& chosen, received<api::master_status> log) {
-  auto there = chosen.where;
-  if (text_of(log.master()) != text_of(log.node()))
-    there.relay = text_of(log.master());
-  const response<api::connection_page> all = client{there, chosen.timeout}.get("/api/v1/connections");
-  return !all || std::ranges::any_of(all.body().connections(), [](auto each) {
-    return !text_of(each.path()).starts_with("cluster/") && !text_of(each.name()).ends_with("-probe");
-  });
-}
 
 class roller {
 public:
@@ -57,7 +24,7 @@ public:
       : node_{chosen.where, chosen.timeout}, by_force_{by_force}, is_quiet_{chosen.as_json}, step_max_{step_max} {}
 
   /// Each gives why it has not gone on; empty: it has.
-  [[nodiscard]] std::string roll(const std::string& name, std::string command) {
+  [[nodiscard]] std::string roll(const std::string& name, const std::string& command) {
     if (auto why = until([&] { return why_unwell({}); }); !why.empty())
       return why;
     const auto before = incarnation_of(name);
@@ -65,8 +32,6 @@ public:
     if (const auto drained = node_.change("POST", "/api/v1/nodes/" + name + (by_force_ ? "/drain?force" : "/drain"));
         !drained)
       return drained.fault().message + (drained.fault().hint.empty() ? "" : "; " + drained.fault().hint);
-    for (auto at = command.find("{node}"); at != std::string::npos; at = command.find("{node}"))
-      command.replace(at, 6, name);
     auto why = until([&] { return why_unwell(name); });
     if (why.empty()) {
       announce(name, "running `" + command + "`");
@@ -87,28 +52,18 @@ public:
 
   [[nodiscard]] std::string make_master(const std::string& name) const {
     announce(name, "making it master again, for its own connections");
-    return until([&]() -> std::string {
-      if (const response<api::master_status> log = node_.get("/api/v1/master");
-          log && text_of(log.body().master()) == name)
-        return {};
-      const auto done = node_.change("POST", "/api/v1/master/transfer?to=" + name);
-      return done ? "" : done.fault().message;
-    });
+    return until([&] { return transfer_master(node_, name); });
   }
 
   /// What would stop it half way; each drain looks again for orders that it would cancel.
   [[nodiscard]] std::string why_not_begun(received<api::master_status> log) const {
     if (std::ranges::count_if(log.seats(), [](auto each) { return each.suffrage() == "voter"; }) < 2)
       return "the only voter has nobody to hand over to: `cafctl node promote` two others first";
-    std::int64_t bound = 0;
-    if (const response<api::pool_list> pools = node_.get("/api/v1/pools"); pools && !by_force_)
-      for (const auto pool : pools.body().pools())
-        for (const auto each : pool.connections())
-          bound += each.ends_with_session().get();
-    return bound == 0 ? why_unwell({})
-                      : fmt::format("that would cancel the orders that are to end with their sessions (after_loss: "
-                                    "cancel), {} now; --force does it",
-                                    bound);
+    for (const auto seat : log.seats())
+      if (!seat.heard().get())
+        return text_of(seat.node()) + " is not heard";
+    const auto why = by_force_ ? "" : why_orders_would_end(node_);
+    return why.empty() ? why_unwell({}) : why;
   }
 
   /// Every node is heard and can take connections, and all of these are live, on others than `emptied`.
@@ -158,6 +113,9 @@ private:
 
   /// What the restarted nodes have now does not work, such as a secret: the others are not to get it.
   [[nodiscard]] std::string why_in_vain() const {
+    const response<api::node_list> nodes = node_.get("/api/v1/nodes");
+    if (const auto refused = refused_nodes(nodes.body()); !refused.empty())
+      return refused.front().why;
     if (const response<api::pool_list> pools = node_.get("/api/v1/pools"))
       for (const auto pool : pools.body().pools())
         for (const auto each : pool.nodes())
@@ -187,38 +145,44 @@ private:
 
 } // namespace
 
-exit_code roll_nodes(const options& chosen, const std::string& command, bool by_force,
-                     std::chrono::milliseconds step_max) {
-  const auto stop = [&chosen](const std::string& text) {
-    return fail(chosen, {exit_code::conflict, "stopped", text, "see `cafctl node ls` and `cafctl pool show`"});
-  };
-  const response<api::master_status> log = client{chosen.where, chosen.timeout}.get("/api/v1/master");
+exit_code roll_nodes(const options& chosen, const roll_request& request) {
+  const auto stop = [&chosen](const std::string& text) { return stop_roll(chosen, text); };
+  const client node{chosen.where, chosen.timeout};
+  const response<api::master_status> log = node.get("/api/v1/master");
   if (!log)
     return fail(chosen, log.fault());
+  const response<api::node_list> members = node.get("/api/v1/nodes");
+  if (!members)
+    return fail(chosen, members.fault());
+  const auto refused = refused_nodes(members.body());
+  const auto level = log.body().level().get();
+  if (level > base::level || std::ranges::any_of(refused, &refused_node::is_later))
+    return stop("nothing was restarted: the cluster has nodes of a later level than this cafctl; use the cafctl of "
+                "their release");
+  if (level < base::level || !refused.empty())
+    return upgrade_cluster(chosen, request, log.body(), members.body());
   const last_words at_interrupt{"cafctl: a node may still be marked as drained: cafctl node ls\n"};
-  roller nodes{chosen, by_force, step_max};
+  roller nodes{chosen, request.by_force, request.step_max};
   if (const auto why = nodes.why_not_begun(log.value()); !why.empty())
     return stop("nothing was restarted: " + why);
   const auto master = text_of(log.body().master());
   const bool hands_back = may_have_own_connections(chosen, log.value());
-  const auto own_orders_wait =
-      fmt::format("the orders of {0}'s own connections wait until it is master: `cafctl master transfer {0}`", master);
   std::vector<std::string> names;
   for (const auto each : log.body().seats()) // the master last: it hands over once
     names.insert(each.role() == "MASTER" ? names.end() : names.begin(), text_of(each.node()));
   for (const auto& name : names) {
-    if (name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
+    if (!is_safe_in_shell(name))
       return stop("a node's name has characters that are not safe in a shell command");
     const auto begun = std::chrono::steady_clock::now();
-    if (const auto why = nodes.roll(name, command); !why.empty())
-      return stop(
-          fmt::format("stopped at {}: {}{}", name, why, hands_back && name == master ? "; " + own_orders_wait : ""));
+    if (const auto why = nodes.roll(name, command_for(name, request.command)); !why.empty())
+      return stop(fmt::format("stopped at {}: {}{}", name, why,
+                              hands_back && name == master ? "; " + own_orders_wait(master) : ""));
     const auto ms = (std::chrono::steady_clock::now() - begun) / std::chrono::milliseconds{1};
     put(chosen.as_json ? json_line(boost::json::object{{"node", name}, {"took_ms", ms}})
                        : fmt::format("{} is drained, restarted and back after {} ms\n", name, ms));
   }
   if (const auto why = hands_back ? nodes.make_master(master) : ""; !why.empty())
-    return stop(fmt::format("all nodes are restarted, but {} ({})", own_orders_wait, why));
+    return stop(fmt::format("all nodes are restarted, but {} ({})", own_orders_wait(master), why));
   return exit_code::ok;
 }
 

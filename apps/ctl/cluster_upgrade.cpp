@@ -1,0 +1,279 @@
+#include "apps/ctl/cluster_upgrade.hpp"
+
+#include "apps/ctl/backup_commands.hpp"
+#include "apps/ctl/last_words.hpp"
+#include "apps/ctl/output.hpp"
+#include "apps/ctl/show.hpp"
+#include "control/generated/received.hpp"
+#include "runtime/base/level.hpp"
+#include "runtime/base/standard_output.hpp"
+
+#include <fmt/chrono.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <ctime>
+#include <future>
+#include <set>
+#include <thread>
+#include <unistd.h>
+
+namespace cafnode::ctl {
+
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+using name_set = std::set<std::string>;
+
+constexpr milliseconds poll_interval{50};
+
+struct upgrade_plan {
+  name_set restarted;
+  name_set unheard;        // of the restarted nodes: down, or of another level than the asked node
+  name_set dead_pools;     // they have no live connection before the upgrade, so it does not wait for them
+  std::string old_run;     // the incarnation of the asked node; empty: it is upgraded already
+  std::string next_master; // for its own connections; empty: any node
+};
+
+struct command_result {
+  std::string failure;
+  milliseconds took{};
+};
+
+milliseconds time_since(steady_clock::time_point start) {
+  return std::chrono::duration_cast<milliseconds>(steady_clock::now() - start);
+}
+
+void announce(const options& chosen, const std::string& text) {
+  if (!chosen.as_json)
+    base::write_error(text + "\n");
+}
+
+bool is_linked(received<api::cluster_member> member) {
+  return member.state() == "up" || member.state() == "draining";
+}
+
+bool is_live(received<api::pool> pool) {
+  return std::ranges::all_of(pool.connections(), [](auto connection) { return connection.state() == "live"; });
+}
+
+std::string own_incarnation(received<api::node_list> nodes) {
+  for (const auto member : nodes.nodes())
+    if (member.self().get())
+      return text_of(member.incarnation());
+  return {};
+}
+
+/// A log on etcd has no seats for absent nodes, and a restarted node lists only the nodes that it has met.
+upgrade_plan make_plan(const options& chosen, received<api::master_status> log, received<api::node_list> nodes) {
+  upgrade_plan plan;
+  for (const auto seat : log.seats())
+    plan.restarted.insert(text_of(seat.node()));
+  for (const auto member : nodes.nodes())
+    plan.restarted.insert(text_of(member.name()));
+  plan.unheard = plan.restarted;
+  const bool is_upgraded = log.level().get() == base::level;
+  for (const auto member : nodes.nodes()) {
+    if (is_linked(member))
+      plan.unheard.erase(text_of(member.name()));
+    if (is_linked(member) && is_upgraded)
+      plan.restarted.erase(text_of(member.name()));
+  }
+  for (const auto& refused : refused_nodes(nodes))
+    if (!refused.name.empty()) {
+      plan.restarted.insert(refused.name);
+      plan.unheard.erase(refused.name);
+    }
+  if (!is_upgraded)
+    plan.old_run = own_incarnation(nodes);
+  if (!is_given(log.master()))
+    return plan;
+  if (may_have_own_connections(chosen, log))
+    plan.next_master = text_of(log.master());
+  const response<api::pool_list> pools = client{chosen.where, chosen.timeout}.get("/api/v1/pools");
+  for (const auto pool : pools.body().pools())
+    if (!is_live(pool) && !is_given(pool.next_node()))
+      plan.dead_pools.insert(text_of(pool.name()));
+  return plan;
+}
+
+bool ask_user(const std::string& question, bool by_default) {
+  base::write_error(question + (by_default ? " [Y/n] " : " [y/N] "));
+  std::string said;
+  for (int letter = std::getchar(); letter != EOF && letter != '\n'; letter = std::getchar())
+    said += static_cast<char>(letter);
+  return said.empty() ? by_default : said.front() == 'y' || said.front() == 'Y';
+}
+
+/// Says what will happen, asks at a terminal, and saves the backup. Anything but `ok` ends the command.
+exit_code prepare(const options& chosen, const roll_request& request, const upgrade_plan& plan) {
+  announce(chosen, fmt::format("This is an upgrade to a later level, so trading will pause. Protective stops stay at "
+                               "the exchange.\nThese nodes restart together: {}",
+                               fmt::join(plan.restarted, ", ")));
+  for (const auto& name : plan.unheard)
+    announce(chosen, name + " is not heard: it may be down. The command runs for it too");
+  const bool asks = !request.is_confirmed && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1;
+  if (asks && !ask_user("Go on?", false))
+    return fail(chosen, {exit_code::failed, "not_confirmed", "nothing was restarted", {}});
+  if (request.omits_backup)
+    return exit_code::ok;
+  backup_request backup;
+  backup.file = request.backup_file;
+  if (backup.file.empty() && plan.old_run.empty()) {
+    announce(chosen, "No backup is saved: the asked node is upgraded already, so its backup would be no way back");
+    return exit_code::ok;
+  }
+  if (backup.file.empty()) {
+    backup.file = fmt::format("before-upgrade-{:%Y%m%dT%H%M%S}Z.backup", fmt::gmtime(std::time(nullptr)));
+    if (asks && !ask_user("A backup is the only way back. Save it as " + backup.file + "?", true))
+      return exit_code::ok;
+  }
+  const auto saved = save_backup(chosen, backup);
+  announce(chosen, saved == exit_code::ok
+                       ? "The backup is " + backup.file
+                       : "Nothing was restarted. --backup names another file, and --no-backup goes without");
+  return saved;
+}
+
+/// Watches the cluster through the asked node, which may restart meanwhile.
+class upgrade_watch {
+public:
+  upgrade_watch(const options& chosen, const upgrade_plan& plan) : node_{chosen.where, chosen.timeout}, plan_{plan} {}
+
+  /// Empty: the upgraded cluster trades.
+  [[nodiscard]] std::string why_paused() const {
+    const response<api::master_status> log = node_.get("/api/v1/master");
+    if (!log)
+      return log.fault().message;
+    if (log.body().level().get() != base::level)
+      return text_of(log.body().node()) + " does not run the release of this cafctl";
+    if (!is_given(log.body().master()))
+      return "there is no master: " + text_of(log.body().why_not());
+    const response<api::pool_list> pools = node_.get("/api/v1/pools");
+    if (!pools || is_given(pools.body().behind()))
+      return pools ? text_of(pools.body().behind()) : pools.fault().message;
+    for (const auto pool : pools.body().pools())
+      for (const auto connection : pool.connections())
+        if (connection.state() != "live" && !plan_.dead_pools.contains(text_of(pool.name())))
+          return fmt::format("{} is {}: {}", connection.name(), connection.state(), connection.trouble());
+    return {};
+  }
+
+  /// Empty: all nodes are linked at this level.
+  [[nodiscard]] std::string why_incomplete() const {
+    const response<api::node_list> nodes = node_.get("/api/v1/nodes");
+    if (!nodes)
+      return nodes.fault().message;
+    if (const auto refused = refused_nodes(nodes.body()); !refused.empty())
+      return refused.front().why;
+    auto missing = plan_.restarted;
+    for (const auto member : nodes.body().nodes())
+      if (is_linked(member))
+        missing.erase(text_of(member.name()));
+    return missing.empty() ? "" : fmt::format("not back: {}", fmt::join(missing, ", "));
+  }
+
+  /// Whether the asked node has restarted with its old program, so that waiting is of no use.
+  [[nodiscard]] bool is_in_vain() const {
+    const response<api::node_list> nodes = node_.get("/api/v1/nodes");
+    if (!nodes || own_incarnation(nodes.body()) == plan_.old_run)
+      return false;
+    const response<api::master_status> log = node_.get("/api/v1/master");
+    return log && log.body().level().get() != base::level;
+  }
+
+  /// Asks `why_not` until it gives an empty text, or until `end`.
+  template<class Check>
+  [[nodiscard]] std::string await(steady_clock::time_point end, const Check& why_not) const {
+    for (;; std::this_thread::sleep_for(poll_interval))
+      if (auto why = why_not(); why.empty() || steady_clock::now() > end || is_in_vain())
+        return why;
+  }
+
+private:
+  client node_;
+  const upgrade_plan& plan_;
+};
+
+std::vector<std::future<command_result>> start_commands(const options& chosen, const roll_request& request,
+                                                        const name_set& nodes) {
+  std::vector<std::future<command_result>> commands;
+  for (const auto& name : nodes) {
+    const auto command = command_for(name, request.command);
+    announce(chosen, fmt::format("{}: running `{}`", name, command));
+    commands.push_back(std::async(std::launch::async, [command, time_max = request.step_max] {
+      const auto start = steady_clock::now();
+      auto failure = run_shell(command, time_max);
+      return command_result{std::move(failure), time_since(start)};
+    }));
+  }
+  return commands;
+}
+
+/// `pause` is zero if the upgraded nodes were trading before the restart.
+void print_result(const options& chosen, milliseconds pause, milliseconds slowest_command) {
+  if (chosen.as_json)
+    put(json_line(boost::json::object{{"paused_ms", pause.count()}, {"command_ms", slowest_command.count()}}));
+  else if (pause.count() == 0)
+    put("the upgraded nodes were trading already\n");
+  else
+    put(fmt::format("trading paused for {} ms; the slowest restart command took {} ms\n", pause.count(),
+                    slowest_command.count()));
+}
+
+exit_code restart_together(const options& chosen, const roll_request& request, const upgrade_plan& plan) {
+  const last_words at_interrupt{"cafctl: the upgrade may be half done: run the command again\n"};
+  const upgrade_watch watch{chosen, plan};
+  const bool was_trading = watch.why_paused().empty();
+  const auto start = steady_clock::now();
+  auto commands = start_commands(chosen, request, plan.restarted);
+  // The pause is measured while the commands run, since the command for a machine that is down may hang.
+  const auto why_paused = watch.await(start + 2 * request.step_max, [&watch] { return watch.why_paused(); });
+  const auto pause = was_trading ? milliseconds{0} : time_since(start);
+  std::vector<std::string> failures;
+  milliseconds slowest_command{0};
+  for (auto& command : commands) {
+    const auto result = command.get();
+    slowest_command = std::max(slowest_command, result.took);
+    if (!result.failure.empty())
+      failures.push_back(result.failure);
+  }
+  if (why_paused.empty())
+    print_result(chosen, pause, slowest_command);
+  const auto end = steady_clock::now() + (why_paused.empty() && failures.empty() ? request.step_max : milliseconds{0});
+  if (auto why = watch.await(end, [&watch] { return watch.why_incomplete(); }); !why.empty() && why != why_paused)
+    failures.push_back(std::move(why));
+  if (!why_paused.empty())
+    failures.push_back(why_paused);
+  if (why_paused.empty() && !plan.next_master.empty()) {
+    const client node{chosen.where, chosen.timeout};
+    if (!watch.await(end, [&] { return transfer_master(node, plan.next_master); }).empty())
+      failures.push_back(own_orders_wait(plan.next_master));
+  }
+  if (!failures.empty())
+    return stop_roll(chosen, fmt::format("the upgrade is not finished: {}. Repair that, and run the command again",
+                                         fmt::join(failures, "; ")));
+  announce(chosen, "All nodes are upgraded");
+  return exit_code::ok;
+}
+
+} // namespace
+
+exit_code upgrade_cluster(const options& chosen, const roll_request& request, received<api::master_status> log,
+                          received<api::node_list> nodes) {
+  const auto plan = make_plan(chosen, log, nodes);
+  if (plan.restarted.empty())
+    return stop_roll(chosen, "nothing was restarted: a node of an earlier level has not said its name yet; try again");
+  if (!std::ranges::all_of(plan.restarted, is_safe_in_shell))
+    return stop_roll(chosen, "a node's name has characters that are not safe in a shell command");
+  if (!request.by_force && !plan.old_run.empty())
+    if (const auto why = why_orders_would_end(client{chosen.where, chosen.timeout}); !why.empty())
+      return stop_roll(chosen, "nothing was restarted: " + why);
+  const auto prepared = prepare(chosen, request, plan);
+  return prepared == exit_code::ok ? restart_together(chosen, request, plan) : prepared;
+}
+
+} // namespace cafnode::ctl
