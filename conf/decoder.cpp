@@ -159,6 +159,10 @@ private:
       sink_->mark_broken(path);
     where_[path] = member.value.at;
     into_->origins[path] = origin::file;
+    if (key.path == "pool.durability" && base::equal_ignoring_case(member.value.text, "local"))
+      return sink_->add(
+          fault_code::bad_value, member.value.at, path, path + " cannot be `local`",
+          "write `direct` to send the orders of strategies without waiting for the log, or else `quorum`");
     const auto ranged = to.in == scope::exchange ? key_at(to.objects.exchange->venue, key) : key;
     read_field(ranged, key.at(to.objects), member.value, path, *sink_);
     if (const auto tls = key.form == value_form::endpoint ? scheme_has_tls(member.value.text) : std::nullopt)

@@ -111,7 +111,7 @@ const std::vector<std::string_view>& words_of(pool_strategy) noexcept {
 }
 
 const std::vector<std::string_view>& words_of(pool_durability) noexcept {
-  static const std::vector<std::string_view> words{"local", "quorum", "global", "direct"};
+  static const std::vector<std::string_view> words{"quorum", "global", "direct"};
   return words;
 }
 

@@ -19,6 +19,6 @@ exchanges:
           regions: [tokyo, singapore, frankfurt]
           balance: regions            # or nodes; none: by fitness alone
           strategy: first_responder   # or distribute
-          durability: quorum          # or direct, local, global
+          durability: quorum          # or direct, global
           after_loss: restore         # or leave, cancel
           cover: none                 # or on_loss, each_fill

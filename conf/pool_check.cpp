@@ -54,9 +54,6 @@ void check_pool(const listed_entry& pool, const std::vector<listed_entry>& all, 
     if (!is_name(region))
       add("pool.regions", fmt::format("names '{}', which is not a valid name for a region", region),
           "see `node.region`");
-  if (entry.pool.durability == pool_durability::local && entry.pool.strategy == pool_strategy::distribute)
-    add("pool.durability", "distributes orders, whose parts have to be committed before they are sent",
-        "take `quorum`");
   if (!entry.pool.cover_instrument.empty() && entry.pool.cover != pool_cover::each_fill)
     add("pool.cover_instrument", "does not use its cover_instrument", "it goes with `cover: each_fill`");
   if (entry.pool.cover == pool_cover::on_loss && entry.count < 2)

@@ -11,7 +11,7 @@ namespace cafnode::conf {
 
 enum class pool_balance : std::uint8_t { regions = 0, nodes = 1, none = 2 };
 enum class pool_strategy : std::uint8_t { first_responder = 0, distribute = 1 };
-enum class pool_durability : std::uint8_t { local = 0, quorum = 1, global = 2, direct = 3 };
+enum class pool_durability : std::uint8_t { quorum = 0, global = 1, direct = 2 };
 enum class pool_loss : std::uint8_t { restore = 0, leave = 1, cancel = 2 };
 enum class pool_cover : std::uint8_t { none = 0, on_loss = 1, each_fill = 2 };
 enum class pool_wait : std::uint8_t { hold = 0, refuse = 1 };

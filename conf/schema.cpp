@@ -274,7 +274,7 @@ constexpr std::array keys{
       [](in o) -> field { return &o.exchange->orders.durability; },
       "For connections outside pools. `local`: an order is sent only after it is synced to this node's disk. "
       "`none`: it is sent at once; after a power loss the exchange may have orders that the node does not know. "
-      "Pools use `pool.durability`, where `local` means something else."},
+      "Pools use `pool.durability`."},
   key{venue_, "orders.restore_within", form::duration, 0, 24 * 60 * minute, live, operate, false,
       [](in o) -> field { return &o.exchange->orders.restore_within; },
       "An order cancelled by a disconnect is placed again if that is possible within this time; after it, the order "
@@ -360,8 +360,7 @@ constexpr std::array keys{
       [](in o) -> field { return &o.connection->pool.durability; },
       "When a pool's order is sent. `quorum`: after a majority of voters has stored it. `global`: after another "
       "region has too. `direct`: a strategy's orders and edits are sent at once, from the node nearest to the "
-      "exchange, and the log follows. `local`: an operator's orders are sent at once, unless the pool has limits; "
-      "unlike `orders.durability: local`, it waits for no disk. Pools ignore `orders.durability`."},
+      "exchange, and the log follows. Pools ignore `orders.durability`."},
   key{conn, "pool.after_loss", form::choice, 0, 0, live, operate, false,
       [](in o) -> field { return &o.connection->pool.after_loss; },
       "What happens to a resting order when its connection is lost, unless the order says otherwise. `restore`: "

@@ -10,4 +10,4 @@ cafnode_module(trading
     request_counts.cpp strategy_service.cpp account_service.cpp profit_notes.cpp position_guard.cpp dispatch_queue.cpp
     state_audit.cpp target_runner.cpp alert_monitor.cpp holdings_reader.cpp own_cancel_relay.cpp flatten_request.cpp
   DEPS cafnode::agent cafnode::observe cafnode::pool cafnode::session
-  PRIVATE_DEPS cafnode::api_structs fmt::fmt)
+  PRIVATE_DEPS cafnode::api_structs cafnode::migrate fmt::fmt)

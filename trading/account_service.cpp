@@ -249,7 +249,7 @@ void account_service::keep_books(const risk::holdings& held, const risk::heard_m
   }
   if (const auto all = reader_.records(); !all || all->accounts().empty())
     return;
-  if (held.is_current && held.is_counted) {
+  if (held.is_current) {
     mark_retired(*reader_.records(), held);
     if (!confirmed_ms)
       return;
@@ -263,9 +263,8 @@ void account_service::keep_books(const risk::holdings& held, const risk::heard_m
       const auto now_ms = base::to_unix_ms(now.wall);
       board.set_valuation({now_ms, risk::value_holdings(held, {}, *rates_of(held), reader_.marks_at_hand(), now_ms)});
     }
-    if (held.stores_values)
-      for (auto& replaced : risk::find_replaced_pools(held, base::to_unix_ms(now.wall)))
-        inputs_.strategies->change(std::move(replaced), books_every, [](const session::order_outcome&) {});
+    for (auto& replaced : risk::find_replaced_pools(held, base::to_unix_ms(now.wall)))
+      inputs_.strategies->change(std::move(replaced), books_every, [](const session::order_outcome&) {});
   }
 }
 
@@ -274,7 +273,7 @@ void account_service::book_operator_closes(const risk::holdings& held, base::mom
   constexpr std::size_t fills_searched = 1'000;
   const auto since_ms = base::to_unix_ms(now.wall - std::chrono::minutes{10});
   for (const auto& pool : held.pools) {
-    if (!held.stores_values || !pool.is_here || !risk::may_have_closed_outside(pool))
+    if (!pool.is_here || !risk::may_have_closed_outside(pool))
       continue;
     const auto all = reader_.records();
     for (auto& close : risk::find_operator_closes(held, pool, latest_fills(fills_searched), since_ms,

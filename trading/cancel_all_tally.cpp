@@ -29,7 +29,6 @@ void cancel_all_tally::missed(const std::string& node, const std::string& why) {
 void cancel_all_tally::read_log(const pool::pool_picture& picture, base::time_point now) {
   const auto& tables = picture.tables();
   has_master_ = now < picture.lease_until || (picture.offered.empty() && tables.connections.empty());
-  has_entry_ = tables.level() >= 2;
   is_behind_ = !has_master_ && !picture.has_caught_up;
   for (const auto& [name, connection] : tables.connections) {
     if ((!wanted_.pool.empty() && connection.pool != wanted_.pool) ||
@@ -111,9 +110,8 @@ std::string cancel_all_tally::why_not_durable() const {
   if (is_behind_)
     return "this node has not caught up with the cluster's log, so orders of pools may not be cancelled: ask again, or "
            "ask another node";
-  return std::string{"this node does not reach a master: each node that it reaches has cancelled what it holds, and "} +
-         (has_entry_ ? "the log takes the cancel when a master is back; ask again then"
-                     : "nothing is kept for the others until all nodes are upgraded: ask again when a master is back");
+  return "this node does not reach a master: each node that it reaches has cancelled what it holds, and "
+         "the log takes the cancel when a master is back; ask again then";
 }
 
 /// Of those that have orders left. Without a master, no node that answers will get one.

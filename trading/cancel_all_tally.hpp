@@ -69,7 +69,6 @@ private:
   bool is_held_in_pool_ = false;             // as a holder says; this node's log may not have the connection yet
   bool is_current_ = false;
   bool has_master_ = true;
-  bool has_entry_ = true;  // every node reads the entry that cancels many orders
   bool is_behind_ = false; // this node has pools, and has not read the log yet
 };
 

@@ -1,6 +1,5 @@
 #include "trading/held_orders.hpp"
 
-#include "actors/old_formats/orders.hpp"
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/pool/pool_inputs.hpp"
 #include "actors/session/cancel_while_down.hpp"
@@ -14,9 +13,8 @@ namespace cafnode::trading {
 
 template<class Archive>
 void fields(Archive& all, cancel_all_request& of) {
-  all(of.pool, of.connection);
-  old_formats::old_fields(all, of.filter); // nodes of every level read this parcel
-  all(of.only_waits);
+  auto& filter = of.filter;
+  all(of.pool, of.connection, filter.instrument, filter.side, filter.key, filter.with_protective, of.only_waits);
 }
 
 template<class Archive>
@@ -33,8 +31,6 @@ namespace {
 
 constexpr std::uint16_t cancel_request_kind = 1;
 constexpr std::uint16_t held_orders_kind = 2;
-/// A cancel request that includes protective stops. A node that knows no stops refuses it.
-constexpr std::uint16_t protective_request_kind = 3;
 /// A gate that is stuck, or whose disk is, must not hold up the answer for the others.
 constexpr std::chrono::seconds gate_patience{2};
 constexpr std::chrono::milliseconds disk_patience{500};
@@ -182,8 +178,7 @@ void cancel_held_orders(process::process_base& self, const session::board& board
 }
 
 cluster::parcel parcel_of(const cancel_all_request& what) {
-  return {cluster::parcel_schema::orders, what.filter.with_protective ? protective_request_kind : cancel_request_kind,
-          1, consensus::bytes_of(what)};
+  return {cluster::parcel_schema::orders, cancel_request_kind, 1, consensus::bytes_of(what)};
 }
 
 cluster::parcel parcel_of(const held_orders& what) {
@@ -191,12 +186,9 @@ cluster::parcel parcel_of(const held_orders& what) {
 }
 
 std::optional<cancel_all_request> cancel_request_in(const cluster::parcel& what) {
-  const bool is_one = what.schema == cluster::parcel_schema::orders &&
-                      (what.kind == cancel_request_kind || what.kind == protective_request_kind) && what.version == 1;
-  auto wanted = is_one ? consensus::read_as<cancel_all_request>(what.bytes) : std::nullopt;
-  if (wanted)
-    wanted->filter.with_protective = what.kind == protective_request_kind;
-  return wanted;
+  const bool is_one =
+      what.schema == cluster::parcel_schema::orders && what.kind == cancel_request_kind && what.version == 1;
+  return is_one ? consensus::read_as<cancel_all_request>(what.bytes) : std::nullopt;
 }
 
 std::optional<held_orders> held_orders_in(const cluster::parcel& what) {

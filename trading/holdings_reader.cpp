@@ -1,12 +1,12 @@
 #include "trading/holdings_reader.hpp"
 
-#include "actors/old_formats/forced_shares.hpp"
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/retired_pools.hpp"
 #include "actors/session/depot.hpp"
+#include "migrate/forced_shares.hpp"
 #include "runtime/base/mirror_map.hpp"
 
 namespace cafnode::trading {
@@ -20,21 +20,10 @@ void add_tables(risk::instrument_tables& to, const Books& books) {
       to.emplace(exchange, std::move(table));
 }
 
-/// Only a node with a connection of an account compares its positions. Any other node's comparison grows old.
-bool compares(const pool::pool_board& pools, const std::string& node, const std::string& account) {
-  return pools.read([&](const pool::pool_picture& picture) {
-    const auto& tables = picture.tables();
-    return std::ranges::any_of(tables.connections, [&](const auto& each) {
-      return each.second.node == node && tables.spec_of(each.second).account == account;
-    });
-  });
-}
-
 /// A retired pool counts for as long as it has an order or a position, or something to hand over.
 bool is_forgotten(const risk::holdings& held, const risk::pool_holdings& pool) {
-  const bool has_successor = held.stores_values && std::ranges::any_of(held.pools, [&pool](const auto& other) {
-                               return other.account == pool.account && !other.is_retired;
-                             });
+  const bool has_successor = std::ranges::any_of(
+      held.pools, [&pool](const auto& other) { return other.account == pool.account && !other.is_retired; });
   return pool.is_retired && pool.orders.empty() &&
          (has_successor ? pool.sizes.empty() && !risk::has_rules_to_hand_over(held, pool)
                         : std::ranges::all_of(pool.sizes, [](const auto& each) { return each.second.is_zero(); }));
@@ -214,7 +203,7 @@ holdings_reader::~holdings_reader() = default;
 std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders which) {
   const auto kept = copies_.lend();
   auto& held = kept->held;
-  const auto before = std::pair{held.rules, held.stores_values};
+  const auto rules_before = held.rules;
   const auto now = inputs_.risk->accounts().dated(inputs_.clock->now());
   kept->begin(base::to_unix_ms((now + (started_ - now.steady)).wall));
   orders::on_trading_thread([&] {
@@ -242,13 +231,12 @@ std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders w
       mirror_holders(pool, kept->sources.at(pool.name).sizes);
       add_contracts(pool, table_of(pool).get());
     }
-    old_formats::apply_forced_shares(held);
+    migrate::apply_forced_shares(held);
   }
-  if (has_changed || !held.stores_values || before != std::pair{held.rules, held.stores_values}) {
+  if (has_changed || rules_before != held.rules) {
     for (auto& pool : held.pools)
       pool.outside.clear();
-    risk::add_outside(held,
-                      held.stores_values ? std::map<risk::account_instrument, base::numeric>{} : compared_positions());
+    risk::add_outside(held);
   }
   std::set<std::string> forgotten;
   for (const auto& pool : held.pools)
@@ -262,16 +250,6 @@ std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders w
   return {kept, &held};
 }
 
-std::map<risk::account_instrument, base::numeric> holdings_reader::compared_positions() const {
-  std::map<risk::account_instrument, base::numeric> beside;
-  const auto all = records();
-  for (const auto* account : all->accounts())
-    for (const auto& row : account->rows())
-      if (!row.beside.is_zero() && compares(*inputs_.pools, inputs_.node, account->name()))
-        beside[{account->name(), row.instrument}] = row.beside;
-  return beside;
-}
-
 std::shared_ptr<const orders::order_records> holdings_reader::records() const {
   return inputs_.pools ? inputs_.pools->read([](const pool::pool_picture& picture) { return picture.state.records(); })
                        : inputs_.records;
@@ -282,8 +260,6 @@ void holdings_reader::read_pools(copy& into, risk::which_orders which) const {
   inputs_.pools->read([&](const pool::pool_picture& picture) {
     const auto& tables = picture.tables();
     to.is_current = picture.has_caught_up && inputs_.clock->now().steady < picture.lease_until;
-    to.is_counted = tables.pools.empty() || tables.agreed_level >= orders::features::profits.level;
-    to.stores_values = tables.agreed_level >= orders::features::market_values.level;
     to.entry = tables.applied;
     add_tables(to.tables, picture.instruments);
     for (const auto& [name, row] : tables.pools) {

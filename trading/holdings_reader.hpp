@@ -50,7 +50,6 @@ private:
   void read_pools(copy& to, risk::which_orders which) const;
   void read_own(copy& to, risk::which_orders which) const;
   void add_contracts(risk::pool_holdings& pool, const orders::instrument_table* table);
-  [[nodiscard]] std::map<risk::account_instrument, base::numeric> compared_positions() const;
 
   const account_inputs& inputs_;
   base::time_point started_;

@@ -218,7 +218,7 @@ private:
       limits_.insert(before.extract(scope));
       const risk::loss_watch first{now().steady, is_first_check};
       auto& watched = limits_.try_emplace(scope, watched_limit{first}).first->second;
-      if (auto gap = check_limit(lost, scope, *limits.loss, watched, held.stores_values))
+      if (auto gap = check_limit(lost, scope, *limits.loss, watched))
         gaps[scope] = std::move(*gap);
     }
     for (auto& [scope, gap] : gaps)
@@ -240,7 +240,7 @@ private:
   }
 
   std::optional<risk::loss_gap> check_limit(const risk::day_loss& lost, const std::string& scope,
-                                            const risk::loss_limit& limit, watched_limit& watched, bool admits_exits) {
+                                            const risk::loss_limit& limit, watched_limit& watched) {
     const auto at = now();
     auto verdict = watched.decisions.check(lost, limit.amount, at.steady);
     if (verdict.raises_alert && inputs_.tell)
@@ -255,7 +255,7 @@ private:
                     {}});
     if (verdict.is_reached && at.steady >= watched.rests_until) {
       watched.rests_until = at.steady + 2 * loss_check_every;
-      write(risk::command::loss_reached{scope, limit, lost.loss, base::to_unix_ms(at.wall), admits_exits});
+      write(risk::command::loss_reached{scope, limit, lost.loss, base::to_unix_ms(at.wall), true});
     }
     return std::move(verdict.gap);
   }

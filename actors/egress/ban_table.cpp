@@ -32,9 +32,9 @@ struct stored_drain {
   bool is_drained = false;
 };
 
-/// Later formats append. Each is written only where it has something to add.
+/// Later formats append.
 struct stored_bans {
-  std::uint32_t format = 1;
+  std::uint32_t format = 3;
   std::vector<stored_ban> bans{};
   std::vector<stored_drain> drains{};
   std::string by_rule{};  // format 2
@@ -211,7 +211,6 @@ std::string ban_table::written(base::moment now) const {
       made.bans.push_back(std::move(each));
   }
   made.by_rule = by_rule.empty() ? std::string{} : consensus::bytes_of(by_rule);
-  made.format = !made.refusals.empty() ? 3 : made.by_rule.empty() ? 1 : 2;
   return consensus::bytes_of(made);
 }
 

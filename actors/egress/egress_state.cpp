@@ -139,10 +139,9 @@ void egress_state::add_banned_pools(node_claims& claims, base::time_point now) c
       if (group.empty() ? !addresses.is_closed(direct_address(exchange, *wanted, node), now)
                         : set == nullptr || std::ranges::none_of(set->routes(), is_closed))
         continue;
-      if (group.empty()) // no way out is ready, as a master of any release understands it
+      if (group.empty()) // no way out is ready
         claims.standings.push_back({entry.name});
       claims.banned.push_back(entry.name);
-      claims.format = 2;
     }
 }
 

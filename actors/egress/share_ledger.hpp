@@ -28,9 +28,9 @@ struct entry_standing {
   friend bool operator==(const entry_standing&, const entry_standing&) = default;
 };
 
-/// What one node has in the log. Later formats append; 2 is written only where it has something to add.
+/// What one node has in the log. Later formats append.
 struct node_claims {
-  std::uint32_t format = 1;
+  std::uint32_t format = 2;
   std::uint64_t run = 0;       // of the process that wrote it
   std::vector<claim> claims{}; // by budget
   std::vector<entry_standing> standings{};

@@ -43,7 +43,6 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
       journal_{std::make_shared<tenure_journal>(std::move(wake))},
       block_{context, name, *tenure_, session::venue_of(*offer.each.exchange).orders.wide_lists} {
   const auto& row = at_.tables().connections.at(name);
-  had_other_ids_ = row.has_other_ids;
   auto archive = std::make_unique<orders::ledger_archive>();
   archive->ledgers().emplace(name, orders::ledger_archive::kept{row.traits, at_.picture.state.ledger(name)->book()});
   archive->fills() = orders::fill_feed{1}; // the log tells them
@@ -66,26 +65,22 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
       !tenure_->is_state_checked && notes && !notes->note(orders::unconfirmed_log_note).empty())
     tenure_->unconfirmed = row.planned;
   tenure_->is_swept = row.unswept.instruments.empty();
-  tenure_->records->use_level(at_.tables().level());
   for (const auto& [intent, edit] : at_.tables().extension.edits.of(name))
     tenure_->edits.push_back({intent, edit.amount, edit.price});
   said_ = {std::move(name), row.epoch};
 }
 
-/// When an order may leave, and which IDs are at home here, is the same throughout an epoch.
+/// When an order may leave is the same throughout an epoch.
 void berth::follow_rules() {
   const auto& row = at_.tables().connections.at(said_.connection);
   const auto& logged = at_.tables().spec_of(row);
-  const bool had_other_ids = std::exchange(had_other_ids_, row.has_other_ids);
-  needs_renewal |= needs_new_epoch(pool_.rules.durability, logged.rules.durability) ||
-                   (row.has_other_ids && !had_other_ids) || (goes_ahead(pool_, {}) && logged.count != pool_.count);
-  if (!needs_renewal && (logged.version != pool_.version || lacks_direct(pool_, logged)))
+  needs_renewal |= needs_new_epoch(pool_.rules.durability, logged.rules.durability);
+  if (!needs_renewal && logged.version != pool_.version)
     pool_ = logged;
 }
 
 bool berth::is_home() const {
-  return is_direct(pool_) && at_.tables().agreed_level >= orders::features::direct_pools.level &&
-         at_.tables().connections.at(said_.connection).number == home_number;
+  return is_direct(pool_) && at_.tables().connections.at(said_.connection).number == home_number;
 }
 
 /// A live session goes on with a key of the pool's account, although its file holds another one by now.
@@ -100,7 +95,6 @@ void berth::exchange_records() {
   const bool holds = is_current();
   if (holds)
     tenure_->given_up = std::max(tenure_->given_up.load(), at_.tables().connections.at(said_.connection).given_up);
-  tenure_->records->use_level(at_.tables().level());
   // Once the pool has another account, no next owner would find an order of this session.
   const bool may_send =
       holds && at_.tables().is_one_account(at_.tables().pools.at(pool_.name).spec.identity, offer_.spec.identity);
@@ -199,11 +193,9 @@ void berth::note_cancel(const std::string& name) {
   });
 }
 
-void berth::answered(const std::string& instrument, base::duration round_trip) {
+void berth::answered(base::duration round_trip) {
   if (round_trip > base::duration{})
     latency_.add(round_trip, at_.now());
-  if (goes_ahead(pool_, {}))
-    block_.want({}, instrument);
 }
 
 void berth::unanswered(base::duration since) {

@@ -73,7 +73,7 @@ public:
   /// Tells the log what has changed; `is_due`: its figures, too.
   void report(bool is_due);
   /// `round_trip` is from the order's leaving to the exchange's answer; zero: nothing was sent.
-  void answered(const std::string& instrument, base::duration round_trip);
+  void answered(base::duration round_trip);
   /// A request has left so long ago and has no answer: a session that gives none must not look fast.
   void unanswered(base::duration since);
 
@@ -96,7 +96,6 @@ private:
   keeper_context& at_;
   pool_offer offer_;
   pool_spec pool_; // as the log has it, but for what takes a new epoch
-  bool had_other_ids_ = false;
   std::shared_ptr<base::lease_cell> lease_;
   std::shared_ptr<tenure_journal> journal_;
   std::shared_ptr<session::tenure> tenure_ = std::make_shared<session::tenure>();

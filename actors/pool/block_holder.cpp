@@ -49,9 +49,8 @@ block_holder::~block_holder() {
 }
 
 void block_holder::want(const std::string& key, const std::string& instrument) {
-  const bool has_rules = at_.tables().agreed_level >= orders::features::block_rules.level;
   is_cramped_ = is_cramped_ || (row().said.block.instruments.empty() && CAFNODE_MAYBE("block.covers_by_rules"));
-  uses_.use_bounds(has_rules && is_cramped_ ? block_uses::bounds{true, 0, 0} : block_uses::bounds{has_rules});
+  uses_.use_bounds(is_cramped_ ? block_uses::bounds{0, 0} : block_uses::bounds{});
   has_new_use_ = uses_.add(key, instrument, at_.tables().rules, at_.now()) || has_new_use_;
 }
 
@@ -80,8 +79,7 @@ const session::label_block& block_holder::next(bool is_due, bool is_usable) {
   has_new_use_ = false;
   uses_.forget_idle(at_.tables().rules, at_.now());
   asked_ = uses_.block();
-  // A block without keys is for the orders that have none.
-  if (!is_usable || uses_.empty() || (asked_.keys.empty() && tenure_.permit.is_home()))
+  if (!is_usable || uses_.empty() || !has_keys())
     return asked_ = {};
   if (is_cramped_)
     name_expired_instruments(asked_);
@@ -89,7 +87,7 @@ const session::label_block& block_holder::next(bool is_due, bool is_usable) {
   until_ms_ = std::max(until_ms_, exchange_ms + block_ahead_ms);
   asked_.from_ms = exchange_ms - block_slack_ms;
   asked_.until_ms = until_ms_;
-  asked_.at_ms = has_keys() ? exchange_ms : 0;
+  asked_.at_ms = exchange_ms;
   ask_for_reserves();
   return asked_;
 }

@@ -20,7 +20,7 @@ public:
   block_holder& operator=(const block_holder&) = delete;
   ~block_holder() override;
 
-  /// The exchange has taken a request that might have gone ahead. `key` is empty with `durability: local`.
+  /// The exchange has taken a request that might have gone ahead.
   void want(const std::string& key, const std::string& instrument);
 
   /// For a key's order whose ID the log lacks now. False: a report takes its block back, so it has to wait for the log.

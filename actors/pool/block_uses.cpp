@@ -23,12 +23,12 @@ bool is_limited_by_name(const risk::rule_book& rules, const std::string& key, co
 
 bool block_uses::add(const std::string& key, const std::string& instrument, const risk::rule_book& rules,
                      base::time_point now) {
-  const bool is_new_key = !key.empty() && add_key(key, rules, now);
-  if (!key.empty() && !keys_.contains(key))
+  const bool is_new_key = add_key(key, rules, now);
+  if (!keys_.contains(key))
     return false;
   const bool is_new_instrument = add_instrument(instrument, now);
   const bool is_covered = instruments_.contains(instrument) || families_.contains(lists_.family_of(instrument));
-  const bool is_new_pair = !key.empty() && is_covered && add_pair({key, instrument}, rules, now);
+  const bool is_new_pair = is_covered && add_pair({key, instrument}, rules, now);
   return is_new_key || is_new_instrument || is_new_pair;
 }
 
@@ -40,7 +40,7 @@ bool block_uses::add_key(const std::string& key, const risk::rule_book& rules, b
   auto bytes = key.size();
   for (const auto& [name, use] : keys_)
     bytes += name.size();
-  const bool has_room = keys_.size() < (bounds_.has_rules ? keys_max : older_keys_max) && bytes <= key_bytes_max;
+  const bool has_room = keys_.size() < keys_max && bytes <= key_bytes_max;
   const auto code = has_room ? free_code(key, rules) : std::nullopt;
   if (code)
     keys_.emplace(key, key_use{now, *code});
@@ -59,7 +59,7 @@ std::optional<std::uint32_t> block_uses::free_code(const std::string& key, const
   for (const auto& [name, known] : rules.keys())
     is_taken[orders::usual_code_of(name)] = true;
   const auto spare = std::find(is_taken.begin(), is_taken.end(), false);
-  if (!bounds_.has_rules || spare == is_taken.end())
+  if (spare == is_taken.end())
     return std::nullopt;
   return static_cast<std::uint32_t>(spare - is_taken.begin());
 }
@@ -89,8 +89,6 @@ bool block_uses::add_instrument(const std::string& instrument, base::time_point 
 
 /// Replaces the names of one family by that family, to make room for this instrument. False: that makes none.
 bool block_uses::merge_largest_family(const std::string& instrument) {
-  if (!bounds_.has_rules)
-    return false;
   std::map<std::string_view, std::size_t> members{{lists_.family_of(instrument), 1}};
   for (const auto& [name, last] : instruments_)
     ++members[lists_.family_of(name)];
@@ -115,7 +113,7 @@ bool block_uses::add_pair(key_instrument pair, const risk::rule_book& rules, bas
     return false;
   }
   const bool had_all = !unpaired_at_;
-  if (had_all && pairs_.size() >= pairs_max && bounds_.has_rules) {
+  if (had_all && pairs_.size() >= pairs_max) {
     unpaired_at_ = now;
     std::erase_if(pairs_, [&rules](const auto& known) {
       return !is_limited_by_name(rules, known.first.first, known.first.second);
@@ -164,8 +162,7 @@ risk::reserves block_uses::limits(const risk::rule_book& rules, std::string_view
     for (auto& scope : std::array{risk::pool_scope(pool), risk::key_scope(pair.first)})
       if (risk::limit_of(rules, {scope, pair.second, risk::reserve_kind::buy}))
         limited.emplace(std::move(scope), pair.second);
-  const bool stands =
-      bounds_.has_rules && (unpaired_at_ || !families_.empty() || 2 * limited.size() > bounds_.reserves);
+  const bool stands = unpaired_at_ || !families_.empty() || 2 * limited.size() > bounds_.reserves;
   risk::reserves all;
   const auto add_scope = [&](const std::string& scope) {
     all.push_back({scope, {}, risk::reserve_kind::requests});

@@ -17,13 +17,11 @@ public:
   static constexpr std::size_t instruments_max = 64; // names and families; each costs a successor some questions
   static constexpr std::size_t reserves_max = 128;   // for single instruments
   static constexpr std::size_t keys_max = 512;
-  static constexpr std::size_t older_keys_max = 32;
   static constexpr std::size_t key_bytes_max = 8'000; // of all names: a report has to fit into an entry of the log
   static constexpr std::size_t pairs_max = 256;       // of a key and an instrument, that may get reserves of their own
 
   /// Beyond these it uses rules.
   struct bounds {
-    bool has_rules = true; // false: not every node knows features::block_rules
     std::size_t names = instruments_max;
     std::size_t reserves = reserves_max;
   };
@@ -32,7 +30,7 @@ public:
 
   void use_bounds(bounds now) noexcept { bounds_ = now; }
 
-  /// True: the last block does not cover it, and the next can. `key` is empty with `durability: local`.
+  /// True: the last block does not cover it, and the next can.
   [[nodiscard]] bool add(const std::string& key, const std::string& instrument, const risk::rule_book& rules,
                          base::time_point now);
 

@@ -1,6 +1,5 @@
 #include "actors/pool/cancel_quota.hpp"
 
-#include "actors/orders/features.hpp"
 #include "actors/pool/plan/shares.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/cluster/master/master_board.hpp"
@@ -19,7 +18,7 @@ constexpr std::int64_t scarce_cancels_of_node = 4;
 std::int64_t dealt_cancels(const keeper_context& at, const pool_offer& offer) {
   const auto& rules = offer.spec.limits.rules;
   const auto rule = std::ranges::find(rules, venues::endpoint_cancel, &venues::rate_rule::endpoints);
-  if (rule == rules.end() || rule->per_instrument || at.tables().level() < orders::features::cancel_shares.level)
+  if (rule == rules.end() || rule->per_instrument)
     return 0;
   const auto nodes = std::ssize(at.tables().nodes);
   const auto of_account = offer.each.exchange->rate.matching_per_second * rule->window.count() / 1000;

@@ -21,8 +21,6 @@ struct keeper_view {
   std::function<std::uint64_t(command::any)> write;
   /// The pool logs in with this offer's client ID from now on. With `done`, its connections here log in again.
   std::function<void(pool_offer, on_key_used done)> use_key;
-  /// The node hands its connections over and offers its pools anew.
-  std::function<void(std::string why)> begin_anew;
   /// The log has refused a write. A copy can be called from any thread.
   std::function<void()> note_full_queue;
 };

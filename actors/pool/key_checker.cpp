@@ -73,7 +73,7 @@ void key_checker::judge(check& one, const session::login_outcome& outcome) {
   if (!refusal.empty())
     return std::exchange(one.done, nullptr)(answer_of(request_end::answered, std::move(refusal)));
   const auto* known = row_of(at_.tables().accounts, pool.identity);
-  if (!outcome.account.empty() && (known == nullptr || *known != outcome.account) && at_.why_no_live_change().empty())
+  if (!outcome.account.empty() && (known == nullptr || *known != outcome.account) && at_.picture.has_caught_up)
     one.proof = controller_.keeper.write(command::key_proof{pool.identity, outcome.account});
   one.proven_by = at_.now() + proof_within;
   if (!one.left.empty())
@@ -109,10 +109,10 @@ void key_checker::tick() {
     const auto identity = one.offer().spec.identity;
     const auto& query = session::venue_of(one.exchange()).account;
     if (at_.tables().accounts.contains(identity) || !at_.tables().connections.at(name).said.is_proven ||
-        query.method.empty() || !at_.why_no_live_change().empty() || !asked.insert(identity).second)
+        query.method.empty() || !at_.picture.has_caught_up || !asked.insert(identity).second)
       continue;
     const auto note = [this, identity, market = conf::market_of(one.exchange())](const std::string& account) {
-      if (!at_.tables().accounts.contains(identity) && at_.why_no_live_change().empty())
+      if (!at_.tables().accounts.contains(identity) && at_.picture.has_caught_up)
         controller_.keeper.write(command::key_proof{identity, in_market(account, market)});
     };
     process::tell_anonymous(one.record->client(),

@@ -31,7 +31,7 @@ std::optional<order_outcome> key_rotation::why_not(const rotate_request& wanted)
     return answer_of(request_end::unavailable, "this node does not reach a master");
   if (pool == nullptr || pool->spec.count == 0)
     return answer_of(request_end::not_found, "there is no pool " + wanted.pool);
-  if (auto why = at_.why_no_live_change(); !why.empty())
+  if (auto why = why_no_live_change(at_.picture); !why.empty())
     return answer_of(request_end::unavailable, std::move(why));
   if (requests_.size() >= requests_max)
     return answer_of(request_end::unavailable, "too many rotations wait at this node");

@@ -2,16 +2,6 @@
 
 namespace cafnode::pool {
 
-std::string key_watch::pool_to_renew(const pool_state& state, base::time_point now) {
-  if (now < due_)
-    return {};
-  // A new offer makes the node hand over the connections of all its pools.
-  for (const auto& [name, row] : state.tables().connections)
-    if (row.node == node_ && state.ledger(name)->live_count() != 0)
-      return {};
-  return pool_with_new_id(state, now);
-}
-
 std::string key_watch::pool_with_new_id(const pool_state& state, base::time_point now) {
   if (now < due_)
     return {};

@@ -17,8 +17,6 @@ public:
 
   /// A pool that this node should offer anew now; empty: none. Reads a client id only while a connection of its pool
   /// is not live here, or the log has another id.
-  [[nodiscard]] std::string pool_to_renew(const pool_state& state, base::time_point now);
-  /// The same where offers change live, so that the node keeps the connections of its other pools.
   [[nodiscard]] std::string pool_with_new_id(const pool_state& state, base::time_point now);
 
 private:

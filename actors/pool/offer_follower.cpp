@@ -1,5 +1,7 @@
 #include "actors/pool/offer_follower.hpp"
 
+#include "actors/pool/pool_progress.hpp"
+
 #include <fmt/format.h>
 
 namespace cafnode::pool {
@@ -36,7 +38,7 @@ bool offer_follower::use_client_id(const pool_offer& offer) {
 }
 
 std::string offer_follower::hindrance() const {
-  return is_enrolled_ ? at_.why_no_live_change() : "";
+  return is_enrolled_ ? why_no_live_change(at_.picture) : "";
 }
 
 void offer_follower::take_wanted() {
@@ -101,14 +103,6 @@ void offer_follower::tick() {
     is_shown_ = false;
   }
   sessions_.review_soon();
-  const auto* own = row_of(at_.tables().nodes, at_.inputs.node);
-  const auto is_outdated = [own](const pool_offer& each) {
-    const auto* logged = own->offer(each.spec.name);
-    return logged != nullptr && lacks_direct(*logged, each.spec);
-  };
-  if (own != nullptr && at_.picture.has_caught_up && at_.out.committed() >= announced_ &&
-      at_.tables().agreed_level >= orders::features::direct_pools.level && std::ranges::any_of(at_.offers, is_outdated))
-    announced_ = at_.out.push(command::offer{specs()});
 }
 
 } // namespace cafnode::pool

@@ -50,8 +50,7 @@ std::optional<session::order_share> order_quota_of(const keeper_context& at, con
   const auto offer = std::ranges::find_if(at.offers, [&](const auto& each) { return each.spec.account == account; });
   const auto share = own->share_of(orders_of(account));
   // Where the exchange counts requests in windows, there is nothing to save.
-  const bool sizes_bucket =
-      lends_credits(at.tables(), account) || (offer != at.offers.end() && !offer->spec.limits.rules.empty());
+  const bool sizes_bucket = offer != at.offers.end() && !offer->spec.limits.rules.empty();
   if (offer == at.offers.end() || !has_spare_slots(at, *offer))
     return session::order_share{share, false, sizes_bucket};
   const auto kept =
@@ -62,8 +61,6 @@ std::optional<session::order_share> order_quota_of(const keeper_context& at, con
 std::vector<command::grant> order_grants(const keeper_context& at) {
   std::set<std::string_view> accounts;
   std::vector<command::grant> grants;
-  if (at.tables().agreed_level < orders::features::order_shares.level)
-    return grants;
   for (const auto& [name, pool] : at.tables().pools) {
     // A master that does not offer the pool does not know the exchange's limits, and takes nothing from any node.
     const auto* offer = find_offer(at.offers, name);

@@ -27,8 +27,7 @@ struct pool_picture {
   by_name<std::shared_ptr<const orders::instrument_book>> instruments{}; // by exchange
   by_name<std::shared_ptr<session::rate_budget>> budgets{};              // this node's quotas, by account
   by_name<venue_terms> venues{};                                         // of the pools that this node offers
-  by_name<std::string> hedges_held_back{}; // by pool: why the log cannot have the hedge rules of this node
-  by_name<cancel_times> cancels_timed{};   // by pool
+  by_name<cancel_times> cancels_timed{};                                 // by pool
   /// By connection and intent: since when this node knows the order as unwanted, until it knows that it is gone.
   std::map<std::pair<std::string, std::uint64_t>, base::time_point> unwanted{};
   std::shared_ptr<orders::order_records> notes{}; // of the node's own journal; null: no call outlives the keeper

@@ -28,14 +28,10 @@ namespace {
 /// A file with a client ID may have changed.
 void follow_key_files(const keeper_view& keeper, key_watch& files) {
   const auto& at = keeper.at;
-  if (keeper.sessions.is_leaving())
+  if (keeper.sessions.is_leaving() || !keeper.offers.can_change())
     return;
-  if (keeper.offers.can_change()) {
-    if (const auto* offer = find_offer(at.offers, files.pool_with_new_id(at.picture.state, at.now())))
-      keeper.use_key(with_current_id(*offer), {});
-  } else if (const auto pool = files.pool_to_renew(at.picture.state, at.now()); !pool.empty()) {
-    keeper.begin_anew("the client id of " + pool + " has changed, and this node offers the pool anew");
-  }
+  if (const auto* offer = find_offer(at.offers, files.pool_with_new_id(at.picture.state, at.now())))
+    keeper.use_key(with_current_id(*offer), {});
 }
 
 } // namespace

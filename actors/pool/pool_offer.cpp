@@ -1,6 +1,6 @@
 #include "actors/pool/pool_offer.hpp"
 
-#include "actors/old_formats/pool.hpp"
+#include "actors/pool/state/pool_fields.hpp"
 #include "actors/session/depot.hpp"
 #include "actors/session/from_config.hpp"
 #include "conf/fingerprint.hpp"
@@ -18,8 +18,7 @@ pool_offer with_id(pool_offer offer, std::string client_id) {
   offer.spec.identity = sum_of(fmt::format("{}{} {}", conf::word_of(offer.each.exchange->venue),
                                            conf::market_of(*offer.each.exchange), client_id));
   offer.spec.version = 0;
-  // Those bytes are the same for `quorum` and `direct`.
-  offer.spec.version = sum_of(old_formats::version_bytes(offer.spec) + (is_direct(offer.spec) ? "direct" : ""));
+  offer.spec.version = sum_of(orders::record_of(offer.spec));
   offer.client_id = std::move(client_id);
   return offer;
 }

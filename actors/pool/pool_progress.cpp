@@ -41,11 +41,8 @@ std::string why_not_removed(const pool_tables& tables) {
 
 } // namespace
 
-std::string older_node(const pool_tables& tables) {
-  for (const auto& [name, node] : tables.nodes)
-    if (node.said.level < orders::features::live_changes.level)
-      return name;
-  return {};
+std::string why_no_live_change(const pool_picture& picture) {
+  return picture.has_caught_up ? "" : "this node has not caught up with the cluster's log";
 }
 
 std::string why_unsettled(const pool_state& state, const pool_spec& offer) {

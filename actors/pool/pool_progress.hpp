@@ -6,8 +6,8 @@
 
 namespace cafnode::pool {
 
-/// A node with which pools cannot change live; empty: none is known.
-[[nodiscard]] std::string older_node(const pool_tables& tables);
+/// Why a pool cannot change on this node now; empty: it can.
+[[nodiscard]] std::string why_no_live_change(const pool_picture& picture);
 
 /// Why the pool is not yet as `offer` has it, with all connections live and none moving; empty: it is, or the nodes
 /// that are up have outvoted that version. Pure.

@@ -249,8 +249,6 @@ session_records tenancy::records() const {
 std::vector<rate_demand> tenancy::demands() const {
   constexpr std::uint32_t step = 50; // each change costs a report and a decree
   std::vector<rate_demand> all;
-  if (at_.tables().agreed_level < orders::features::order_shares.level)
-    return all;
   for (const auto& [account, budget] : at_.picture.budgets) {
     const bool has_home = std::ranges::any_of(berths_, [&name = account](const auto& each) {
       return each.second.pool().account == name && each.second.block().has_keys();

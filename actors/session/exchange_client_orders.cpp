@@ -337,12 +337,9 @@ std::function<bool()> exchange_client::permit_for(const venues::http_request& re
 
 /// Written here, since the gate may be away.
 void exchange_client::handle(const venues::cancel_timer_set& timer) {
-  if (context_->config.traits.tells_cancel_cause || !is_current() ||
-      !context_->can_write(orders::features::loss_windows) || CAFNODE_MUTANT(timer_not_journaled))
+  if (context_->config.traits.tells_cancel_cause || !is_current() || CAFNODE_MUTANT(timer_not_journaled))
     return;
   const bool is_taken_back = timer.latest_ms == 0;
-  if (is_taken_back && !context_->can_write(orders::features::failed_renewals))
-    return;
   const auto set_ms = timer.set_ms != 0 ? timer.set_ms : context_->exchange.ms(now());
   context_->orders->apply(orders::command::timer_set{timer.instrument, timer.earliest_ms, timer.latest_ms,
                                                      timer.is_confirmed ? set_ms : 0});

@@ -19,7 +19,7 @@ struct label_block {
   std::int64_t until_ms = 0;            // none of them is valid for longer
   std::vector<std::string> instruments; // empty: there is no block
 
-  std::vector<std::string> keys{}; // whose orders and edits it is for; empty: it is for orders without a key
+  std::vector<std::string> keys{}; // whose orders and edits it is for
   risk::reserves asked{};          // the most that its home wants reserved, and will use
   std::int64_t at_ms = 0;          // when it was made, by the exchange's clock
   std::uint64_t last_logged = 0;   // of a lost home's: the orders that the log lacks have higher numbers
@@ -29,9 +29,11 @@ struct label_block {
 
   [[nodiscard]] bool names(std::string_view key) const noexcept { return std::ranges::count(keys, key) != 0; }
 
+  /// No node asks for such a block, but a stored one still has to be swept. It was for orders without a key.
+  [[nodiscard]] bool lacks_keys() const noexcept { return keys.empty() && !instruments.empty(); }
+
   [[nodiscard]] bool covers(std::string_view key, std::string_view instrument) const noexcept {
-    return (key.empty() ? keys.empty() : names(key)) &&
-           (is_in_family(instrument) || std::ranges::count(instruments, instrument) != 0);
+    return names(key) && (is_in_family(instrument) || std::ranges::count(instruments, instrument) != 0);
   }
 
   [[nodiscard]] bool is_in_family(std::string_view instrument) const noexcept {

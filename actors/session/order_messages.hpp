@@ -65,7 +65,7 @@ struct place_order {
   std::string partner{};         // the `id` of an open order, with which this one forms a pair of exits
   bool follows_position = false; // see orders::order_terms
 
-  /// It needs features::stops, is never split, and never goes ahead of the log.
+  /// It is never split, and never goes ahead of the log.
   [[nodiscard]] bool is_conditional() const noexcept { return trigger || !partner.empty(); }
 };
 

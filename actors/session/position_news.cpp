@@ -50,8 +50,7 @@ void add_holder(position_moved& what, std::string scope, const std::string& pool
 
 bool has_outside_rows(const session_context& context) {
   const auto& board = context.outside.risk;
-  return board && context.positions != nullptr && (context.outside.tenure || !board->is_clustered()) &&
-         context.can_write(orders::features::outside_positions);
+  return board && context.positions != nullptr && (context.outside.tenure || !board->is_clustered());
 }
 
 /// The step of an instrument whose positions the rules keep for the whole account; none: they do not.
@@ -166,7 +165,7 @@ bool is_before_ledgers(const session_context& context, const venues::fill_report
 
 } // namespace
 
-/// A label without a mark is an operator's or a hedge's, unless an older release has written it.
+/// A label without a mark is an operator's or a hedge's, unless it is from a journal that had no marks.
 void report_keyless_fill(const session_context& context, const venues::fill_report& fill) {
   const auto& book = context.orders->book();
   const auto rules = context.outside.risk ? context.outside.risk->rules() : nullptr;

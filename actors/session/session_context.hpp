@@ -159,11 +159,6 @@ struct session_context {
 
   bool awaits_positions = false; // new orders wait until it is known what the account held before them
 
-  /// Whether ledger commands may use this feature. In a pool every node has to know it.
-  [[nodiscard]] bool can_write(const orders::feature& feature) const noexcept {
-    return orders->records().level() >= feature.level;
-  }
-
   /// Takes over what the configuration says now; gives what the machine has to know of it. Only on the connection's
   /// own thread.
   venues::live_settings take_settings();

@@ -40,7 +40,7 @@ struct version_entry {
 
 struct config_version {
   version_entry entry;
-  std::string text; // YAML, byte for byte as it was given
+  std::string text; // YAML, as it was given, but see migrate::converted_config
 
   friend bool operator==(const config_version&, const config_version&) = default;
 };

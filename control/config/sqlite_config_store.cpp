@@ -3,6 +3,7 @@
 #include "control/config/sqlite_file.hpp"
 #include "control/config/store_folder.hpp"
 #include "control/config/version_rules.hpp"
+#include "migrate/stored_config.hpp"
 
 #include <fmt/format.h>
 
@@ -144,6 +145,7 @@ public:
     config_version out{std::move(entry).value(), rows.bytes(9)};
     if (digest_of(out.entry, out.text) != rows.bytes(8))
       return base::failure{damaged_fault(file_.path(), fmt::format("version {} is not as it was written", number))};
+    out.text = migrate::converted_config(std::move(out.text));
     return out;
   }
 

@@ -204,7 +204,7 @@ std::string config_keeper::drift() {
 std::vector<conf::change> config_keeper::waits_for_restart() const {
   auto changes = conf::diff(begun_, running_.config);
   for (auto& each : changes)
-    if (each.concerns_pool && pools_.waits_for_restart())
+    if (each.concerns_pool && !pools_.runs_pools())
       each.effect = conf::apply_effect::restart_node;
   std::erase_if(changes, [](const conf::change& each) { return each.effect != conf::apply_effect::restart_node; });
   return changes;

@@ -31,12 +31,6 @@ std::vector<std::string> reasons_for(const std::vector<conf::change>& changes, c
   return lines;
 }
 
-/// Whether every connection of the pool needs a new epoch once the log has the new version.
-bool renews_everywhere(const pool::pool_spec& before, const pool::pool_spec& after) {
-  return pool::needs_new_epoch(before.rules.durability, after.rules.durability) ||
-         (pool::goes_ahead(before, {}) && before.count != after.count);
-}
-
 bool abandons_cancel_timer(const conf::exchange_config& before, const conf::exchange_config& after) {
   return conf::profile_of(before.venue).has_cancel_timer && before.cancel_on_disconnect && !after.cancel_on_disconnect;
 }
@@ -44,7 +38,8 @@ bool abandons_cancel_timer(const conf::exchange_config& before, const conf::exch
 pool_effect effect_of(const pool_offer* before, const pool_offer* after) {
   if (before == nullptr || after == nullptr)
     return before == nullptr ? pool_effect::add : pool_effect::remove;
-  return before->each.revision != after->each.revision || renews_everywhere(before->spec, after->spec)
+  return before->each.revision != after->each.revision ||
+                 pool::needs_new_epoch(before->spec.rules.durability, after->spec.rules.durability)
              ? pool_effect::renew
              : pool_effect::change;
 }

@@ -2,7 +2,6 @@
 
 #include "actors/pool/offer_board.hpp"
 #include "actors/pool/offer_messages.hpp"
-#include "actors/pool/pool_progress.hpp"
 #include "conf/pool_check.hpp"
 #include "control/push/pool_planner.hpp"
 #include "runtime/process/ask.hpp"
@@ -21,18 +20,10 @@ caf::actor find_named(const process::process_base& self, std::string_view name) 
   return found ? found->holder : caf::actor{};
 }
 
-bool has_older_node(const pool::pool_board& board) {
-  return board.read([](const pool::pool_picture& picture) { return !pool::older_node(picture.tables()).empty(); });
-}
-
 void leave_for_restart(config_plan& plan) {
   for (auto each : plan.pool_changes) {
     each.effect = conf::apply_effect::restart_node;
     plan.after_restart.push_back(std::move(each));
-  }
-  for (auto& each : plan.pools) {
-    each.checks_login = false;
-    each.obstacle.clear();
   }
 }
 
@@ -72,22 +63,14 @@ base::result<pool_updater::offers, std::string> pool_updater::plan(config_plan& 
   const auto hindrance = board_->offers().progress().hindrance;
   for (auto& each : plan.pools)
     each.waits = hindrance;
-  const bool waits = has_older_node(*board_);
-  if (waits)
-    leave_for_restart(plan);
   const auto lingers = [](const planned_pool& each) {
     return each.effect == pool_effect::remove && each.orders_live != 0;
   };
-  if (waits || std::ranges::any_of(plan.pools, lingers))
+  if (std::ranges::any_of(plan.pools, lingers))
     if (const auto faults = conf::check_beside_pools(running, wanted); !faults.empty())
-      return base::failure{(waits ? "until this node is restarted "
-                                  : "a pool that this removes has live orders, and until they are over ") +
+      return base::failure{"a pool that this removes has live orders, and until they are over " +
                            faults.front().message};
   return after;
-}
-
-bool pool_updater::waits_for_restart() const {
-  return !board_ || (!board_->offers().progress().is_taken && has_older_node(*board_));
 }
 
 /// Whether the log knows that this key is of the account that has the pool's orders.

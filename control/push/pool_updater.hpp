@@ -31,8 +31,9 @@ public:
   /// Adds what happens to each pool to `plan`, and gives the offers of `wanted`. The fault is a sentence.
   [[nodiscard]] base::result<offers, std::string> plan(config_plan& plan, const conf::node_config& running,
                                                        const conf::node_config& wanted) const;
-  /// Whether changes of pools wait for a restart of this node, or for the upgrade of another.
-  [[nodiscard]] bool waits_for_restart() const;
+
+  /// If not, changes of pools wait for a restart of this node.
+  [[nodiscard]] bool runs_pools() const noexcept { return board_ != nullptr; }
 
   /// Calls `done` once, later or at once, with the reason to refuse the change; empty: there is none. An exchange that
   /// cannot be reached is none if `limits` force the change or catch up, and no live order depends on its answer. A

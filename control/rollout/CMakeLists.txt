@@ -3,7 +3,7 @@ cafnode_module(rollout_records COLD
   HEADERS document_file.hpp log_copy.hpp records.hpp
   SOURCES document_file.cpp log_copy.cpp
   DEPS cafnode::base cafnode::conf cafnode::consensus
-  PRIVATE_DEPS fmt::fmt)
+  PRIVATE_DEPS cafnode::stored_config fmt::fmt)
 
 # The configuration that all nodes of a cluster share, and its rollout.
 cafnode_module(rollout

@@ -1,5 +1,6 @@
 #include "control/rollout/document_file.hpp"
 
+#include "migrate/stored_config.hpp"
 #include "runtime/base/descriptor.hpp"
 
 #include <cerrno>
@@ -24,7 +25,9 @@ applied_document load_document(const std::string& state_folder, std::string& not
     return {};
   const auto bytes = conf::read_text_file(path);
   auto read = bytes ? decode<applied_document>(bytes.value()) : std::nullopt;
-  if (!read)
+  if (read)
+    read->text = migrate::converted_config(std::move(read->text));
+  else
     note = path + " cannot be read: the node takes the cluster's configuration from the log";
   return std::move(read).value_or(applied_document{});
 }

@@ -1,5 +1,7 @@
 #include "control/rollout/log_copy.hpp"
 
+#include "migrate/stored_config.hpp"
+
 #include <fmt/format.h>
 
 #include <set>
@@ -76,7 +78,7 @@ std::optional<std::string> log_copy::text(const text_reference& which) const {
       return std::nullopt;
     whole += *part;
   }
-  return whole;
+  return migrate::converted_config(std::move(whole));
 }
 
 std::map<std::string, trial> log_copy::trials() const {

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Orders that a node without a ledger left at the exchange, labelled CONNECTION.BIRTH.SEQUENCE."""
+"""Orders that a node without a ledger left at the exchange, labelled CONNECTION.BIRTH.SEQUENCE, are foreign."""
 import contextlib
 import pathlib
 import tempfile
@@ -25,11 +25,6 @@ def resting(market):
     return {each["order_id"] for each in market.ask("/orders")}
 
 
-def others_do(market, action, order_id, **more):
-    status, answer = request(market.control, "POST", "/market", {"action": action, "order_id": order_id, **more})
-    expect(status == 200, answer)
-
-
 def succeeds(node, *words):
     done = node.ctl(*words)
     expect(done.returncode == 0, f"cafctl {' '.join(words)} ended with {done.returncode}: {done.stderr}")
@@ -40,61 +35,15 @@ def reconciled(node):
     return fields["adopted"], fields["foreign"]
 
 
-def known(node):
-    return {each["order_id"]: each for each in node.get("orders")["orders"]}
-
-
 @contextlib.contextmanager
 def account(binaries):
     with exchange(binaries) as market, tempfile.TemporaryDirectory(prefix="legacy-") as folder:
         yield market, pathlib.Path(folder)
 
 
-def adopted_and_never_doubled(binaries, _):
+def not_adopted_by_a_connection(binaries, _):
     with account(binaries) as (market, home):
         (home / "node.yaml").write_text(config_text(market.port, more=KEEPS_ORDERS))
-        edited, lost = place(market, HEAD + "1"), place(market, HEAD + "2")
-        others_do(market, "fill", edited, amount=10)
-        with Node(binaries, home, "tokyo-1") as node:
-            node.wait_until_live()
-            expect(reconciled(node) == (2, 0), f"adopted and foreign are {reconciled(node)}")
-            succeeds(node, "order", "edit", "alpha", HEAD + "1", "--amount", "40", "--price", "20001")
-            wait_for("the earlier fill is known", lambda: node.get("fills")["fills"])
-        others_do(market, "cancel", lost, reason="cancel_on_disconnect")
-        with Node(binaries, home, "tokyo-1") as node:
-            node.wait_until_live()
-            wait_for("the lost order is settled", lambda: len(node.get("orders?state=live")["orders"]) == 1)
-            orders = known(node)
-            expect([orders[edited][name] for name in ("amount", "price", "filled")] == ["40", "20001", "10"], orders)
-            expect(orders[lost]["state"] == "cancelled" and resting(market) == {edited}, orders)
-            expect([fill["amount"] for fill in node.get("fills")["fills"]] == ["10"], node.get("fills"))
-            succeeds(node, "order", "cancel", "alpha", HEAD + "1")
-            expect(not resting(market), f"{resting(market)} rest")
-
-
-def others_orders_are_left_alone(binaries, _):
-    with account(binaries) as (market, home):
-        (home / "node.yaml").write_text(config_text(market.port, more=KEEPS_ORDERS))
-        ours = place(market, HEAD + "1")
-        others = {place(market, label) for label in ("bravo.1k00000aa.1", "alpha.mm", HEAD + "1.0")}
-        with Node(binaries, home, "tokyo-1") as node:
-            node.wait_until_live()
-            expect(reconciled(node) == (1, 3), f"adopted and foreign are {reconciled(node)}")
-            later = [place(market, HEAD + sequence) for sequence in "12"]  # of a node that still runs
-            for order_id in [*later, ours]:
-                others_do(market, "fill", order_id, amount=10)
-            wait_for("our fill is known", lambda: node.get("fills")["fills"])
-            expect([fill["order_id"] for fill in node.get("fills")["fills"]] == [ours], node.get("fills"))
-        with Node(binaries, home, "tokyo-1") as node:
-            node.wait_until_live()
-            expect(known(node).keys() == {ours}, known(node))
-            succeeds(node, "order", "cancel", "--all")
-            expect(resting(market) == others | set(later), f"{resting(market)} rest")
-
-
-def not_adopted_with_cancel_on_disconnect(binaries, _):
-    with account(binaries) as (market, home):
-        (home / "node.yaml").write_text(config_text(market.port))
         order_id = place(market, HEAD + "1")
         with Node(binaries, home, "tokyo-1") as node:
             node.wait_until_live()
@@ -120,5 +69,4 @@ def not_adopted_by_a_pool(binaries, _):
 
 
 if __name__ == "__main__":
-    check("legacy_orders", [adopted_and_never_doubled, others_orders_are_left_alone,
-                            not_adopted_with_cancel_on_disconnect, not_adopted_by_a_pool])
+    check("legacy_orders", [not_adopted_by_a_connection, not_adopted_by_a_pool])

@@ -135,12 +135,12 @@ def renewed_connections_keep_their_orders(binaries, _):
         apply(one, SLOW_HEARTBEAT)
         expect([each["heartbeat"]["interval_s"] for each in sessions(one).values()] == [20] * 4, "all have it")
         expect(one.where(TOKYO) == places, "and none has moved")
-        for count in (4, 5):
-            before = sessions(one).keys()
-            apply(one, SLOW_HEARTBEAT, ("durability: quorum", "durability: local"), ("count: 4", f"count: {count}"))
-            wait_for("all have a new epoch", lambda: len(now := sessions(one).keys()) == count and not now & before)
-            one.place(TOKYO, f"ahead-{count}")
-            ends_with(one, TOKYO, f"order cancel ahead-{count} --timeout 30s", 0)
+        before = sessions(one).keys()
+        apply(one, SLOW_HEARTBEAT, ("durability: quorum", "durability: global"))
+        wait_for("all have a new epoch", lambda: len(now := sessions(one).keys()) == 4 and not now & before)
+        one.place(TOKYO, "global")
+        ends_with(one, TOKYO, "order cancel global --timeout 30s", 0)
+        refused(one, TOKYO, f"config apply {changed(one, ('durability: quorum', 'durability: local'))}", "`direct`")
 
 
 def quotas_follow_the_limits_of_most_nodes(binaries, _):

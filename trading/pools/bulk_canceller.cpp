@@ -17,22 +17,10 @@ void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
                         post({});
                     });
   };
-  const bool has_entry = at_.tables().level() >= 2;
   command::cancel_matching entry{wanted.filter, {}};
-  for (const auto& name : wanted.connections) {
-    const auto* row = row_of(at_.tables().connections, name);
-    if (row == nullptr)
-      continue;
-    entry.ranges.push_back({name, row->planned});
-    const auto before = *singles;
-    for (const auto& [number, one] : at_.picture.state.ledger(name)->book().live()) {
-      if (has_entry || *singles - before == singles_max)
-        break;
-      if (!one.is_wanted || !wanted.filter.matches(one))
-        continue;
-      cancel_one(name, one.latest().report.label);
-    }
-  }
+  for (const auto& name : wanted.connections)
+    if (const auto* row = row_of(at_.tables().connections, name))
+      entry.ranges.push_back({name, row->planned});
   for (const auto& [pool, id] : router_.overtaken_by(wanted))
     cancel_one(pool, id);
   const auto is_meant = [&wanted](const std::string&, const orders::intent& one) {
@@ -41,7 +29,7 @@ void bulk_canceller::ask(const bulk_cancel_request& wanted, on_answer done) {
   if (!wanted.connections.empty())
     relay_.withdraw_where(is_meant, wanted.connections, wanted.filter.key);
   // Whoever reads its own entry knows every order that was acknowledged before.
-  const auto command = has_entry ? at_.out.push(std::move(entry)) : at_.out.push(command::sign{});
+  const auto command = at_.out.push(std::move(entry));
   if (job one{std::move(done), wanted.until, singles}; !give_answer(command, one))
     jobs_.emplace(command, std::move(one));
 }

@@ -7,14 +7,10 @@
 namespace cafnode::pool {
 
 /// Puts a cancel of many orders into the log, as one entry, so that it holds whichever node has them now or later.
-/// While a node of the cluster cannot read such an entry, it cancels them one by one instead. The orders that
-/// this node knows are withdrawn at once, so their cancels wait for no master. Strategies' orders that are
-/// still on their way from this node are cancelled by their IDs.
+/// The orders that this node knows are withdrawn at once, so their cancels wait for no master. Strategies' orders that
+/// are still on their way from this node are cancelled by their IDs.
 class bulk_canceller {
 public:
-  /// One by one, so many of a connection are cancelled for one request; whoever wants more asks again.
-  static constexpr std::size_t singles_max = 16;
-
   bulk_canceller(keeper_context& context, order_router& router, cancel_relay& relay)
       : at_{context}, router_{router}, relay_{relay} {}
 

@@ -45,8 +45,7 @@ void hedge_placer::prepare(const hedge_row& row, rule_progress& so_far) {
   so_far.next_preparation = at_.now() + 4 * pool_tick;
   const auto read = read_market(at_, row.pool, row.rule.to_pool, row.rule.to_instrument, row.rule.instrument);
   const auto* listed = read.from && !row.source ? read.from->find(row.rule.instrument) : nullptr;
-  if (listed != nullptr && so_far.command <= at_.out.committed() && at_.has_lease() &&
-      at_.tables().level() >= orders::features::complete_checks.level)
+  if (listed != nullptr && so_far.command <= at_.out.committed() && at_.has_lease())
     so_far.command = at_.out.push(
         command::hedge{hedge_command::describe{row.number, {listed->kind, listed->is_inverse, listed->unit_size}}});
 }
@@ -81,11 +80,7 @@ void hedge_placer::step(const hedge_row& row, rule_progress& so_far) {
   for (const auto& each : row.open) // no ledger counts these yet
     if (at_.tables().claim_of(row.rule.to_pool, each.id()) == nullptr)
       (each.amount > base::numeric{} ? market.held.buying : market.held.selling) += each.amount.magnitude();
-  auto plan = plan_hedge(at_.tables(), row, market);
-  if (auto why_not = at_.why_not(command::hedge{hedge_command::cut{row.number, plan.amount}}); !why_not.empty()) {
-    plan.amount = {};
-    plan.waits_for = std::move(why_not);
-  }
+  const auto plan = plan_hedge(at_.tables(), row, market);
   const auto why = why_stuck(row, so_far, plan);
   const bool is_over = so_far.retired_since && at_.now() - *so_far.retired_since >= retired_for;
   const bool is_done = plan.amount.is_zero() && plan.waits_for.empty();

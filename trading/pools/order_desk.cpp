@@ -1,6 +1,5 @@
 #include "trading/pools/order_desk.hpp"
 
-#include "actors/old_formats/codec.hpp"
 #include "actors/orders/order_view.hpp"
 #include "actors/orders/rollback_mark.hpp"
 #include "actors/risk/closing_rules.hpp"
@@ -32,7 +31,6 @@ std::optional<order_outcome> over_position(const pool_state& state, const berth&
     held += {-logged.position, -logged.buying, -logged.selling, -logged.stops_buying, -logged.stops_selling};
     return held += here.record->orders()->read([&](const auto& book) { return book.exposure_of(key, instrument); });
   };
-  request.frees_exits = tables.level() >= orders::features::standing_targets.level;
   request.reserved = [&](const risk::reserve& limit) {
     return tables.reserved(request.pool, limit, &tables.connections.at(connection));
   };
@@ -41,24 +39,6 @@ std::optional<order_outcome> over_position(const pool_state& state, const berth&
   return why && !risk::check_rules(rules, request)
              ? std::optional{answer_of(request_end::answered, why->reason, why->text + ": nothing was sent")}
              : std::nullopt;
-}
-
-/// An older node aborts at a position that its numbers cannot hold. None: none can come of so much more on this side.
-std::optional<order_outcome> beyond_older_nodes(const keeper_context& at, const std::string& account,
-                                                const orders::order_terms& terms, base::numeric more) {
-  const auto& tables = at.tables();
-  if (tables.level() >= orders::features::wide_numbers.level || terms.reduce_only || more <= base::numeric{})
-    return std::nullopt;
-  for (const auto& [name, row] : tables.connections)
-    if (tables.spec_of(row).account == account) {
-      const auto held = at.picture.state.ledger(name)->book().exposure_of({}, terms.instrument);
-      more += std::max(base::numeric{}, held.at_worst(terms.side));
-    }
-  if (old_formats::is_in_decimal_range(more))
-    return std::nullopt;
-  return answer_of(request_end::answered, session::refusal_reason::bad_amount,
-                   "the position in " + terms.instrument + " could reach " + more.to_string() + ", and " +
-                       at.why_not(orders::features::wide_numbers) + "; nothing was sent");
 }
 
 /// The flatten may be of a copy of the log, and any connection's search at the exchange may be the one that shows it.
@@ -133,8 +113,6 @@ std::optional<order_outcome> order_desk::why_not_now(const routed_wish& wanted, 
   if (cancel != nullptr && (((here->tenure()->is_swept || CAFNODE_MUTANT(bar_before_sweep)) && here->record->gate()) ||
                             here->record->orders()->find(cancel->name)))
     return std::nullopt;
-  if (const auto missing = missing_feature(wanted.wish, at_.tables().level())) // its sender is ahead
-    return not_now(refusal_reason::not_live, at_.why_not(*missing));
   if (!at_.has_lease())
     return not_now(refusal_reason::not_master, at_.inputs.node + " does not reach the master");
   if (at_.stamp_ms() - wanted.stamp_ms > node_lease.count())
@@ -230,9 +208,6 @@ bool order_desk::may_go_ahead(const berth& here, const routed_wish& wanted, cons
   if (!row.said.block.covers(order.origin.key, order.instrument) || barring_.contains(order.id) ||
       order.is_conditional() || order.purpose == orders::purpose::flatten)
     return false;
-  if (order.origin.key.empty()) // `local` has no reserves, so the log has to check what has limits
-    return goes_ahead(pool, order.id) && home_of(pool, order.id) == wanted.connection &&
-           !tables.rules.limits().contains(risk::pool_scope(pool.name));
   // The first try may have gone to any connection.
   return here.is_home() && order.is_early && tables.other_pool_of(pool.name, order.id).empty() &&
          (order.id_use != session::id_use::repeat || CAFNODE_MUTANT(repeat_goes_ahead)) &&
@@ -255,14 +230,12 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
                                  why + ": nothing was sent; cancel some first"));
   const auto request = risk::placing(pool.name, {{}, session::terms_of(order), 0, 0, order.origin});
   // Whether it is held to reducing, its gate knows.
-  const bool may_reduce = order.reduce_only && at_.tables().level() >= orders::features::reducing_orders.level;
-  if (const auto why =
-          is_new && !may_reduce ? over_position(at_.picture.state, here, one.wanted.connection, request) : std::nullopt)
-    return answer(one, *why);
-  if (const auto why = is_new ? beyond_older_nodes(at_, pool.account, request.terms, order.amount) : std::nullopt)
+  if (const auto why = is_new && !order.reduce_only
+                           ? over_position(at_.picture.state, here, one.wanted.connection, request)
+                           : std::nullopt)
     return answer(one, *why);
   order.may_go_ahead = claim == nullptr && may_go_ahead(here, one.wanted, order);
-  if (order.may_go_ahead && !order.origin.key.empty() && !CAFNODE_MUTANT(ahead_under_later_block))
+  if (order.may_go_ahead && !CAFNODE_MUTANT(ahead_under_later_block))
     order.may_go_ahead = one.holds_block = here.block().enter(order.origin.key, order.instrument);
   if (const auto waited_ms = one.wanted.edit.age_ms; waited_ms > 0) // at the node that routed it
     order.asked_ms = base::to_unix_ms(at_.self.now().wall) - waited_ms;
@@ -270,10 +243,6 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
 }
 
 void order_desk::begin(open_wish& one, berth& here, const session::edit_order& order) {
-  const bool is_mixed = at_.tables().level() < orders::features::wide_numbers.level;
-  if (const auto known = is_mixed && order.amount ? here.record->orders()->find(order.name) : std::nullopt)
-    if (const auto why = beyond_older_nodes(at_, here.pool().account, known->asked, *order.amount - known->amount))
-      return answer(one, *why);
   ask_gate(one, here, order);
 }
 
@@ -339,7 +308,7 @@ void order_desk::answer(open_wish& one, order_outcome with) {
     else if (is_turned_away && is_waiting_edit)
       with.end = request_end::unavailable;
     if (order != nullptr && is_done && with.text.empty())
-      here->answered(order->instrument, with.round_trip);
+      here->answered(with.round_trip);
     if (const auto& view = with.view; view && here->is_home() && !view->is_cancelling)
       here->block().want(view->key, view->terms.instrument);
     await_log(one, *here, with);
@@ -355,8 +324,7 @@ void order_desk::await_log(open_wish& one, berth& here, const session::order_out
   const auto* cancel = std::get_if<session::cancel_order>(&wanted.wish);
   const bool is_done = said.outcome == session::outcome::done;
   // What the exchange has done of a committed plan, a successor finds there.
-  const bool is_planned = order == nullptr || (!goes_ahead(here.pool(), order->id) &&
-                                               at_.tables().claim_of(here.pool().name, order->id) != nullptr);
+  const bool is_planned = order == nullptr || at_.tables().claim_of(here.pool().name, order->id) != nullptr;
   const bool stands = (is_done && cancel == nullptr && is_planned) || said.needs_no_log ||
                       is_refused_unwritten(here, wanted.wish, said);
   one.record = stands || CAFNODE_MUTANT(answered_uncommitted) ? 0 : here.journal().appended();

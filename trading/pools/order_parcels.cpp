@@ -1,9 +1,8 @@
 #include "trading/pools/order_parcels.hpp"
 
-#include "actors/old_formats/requests.hpp"
 #include "actors/orders/written.hpp"
 
-// The fields of requests between nodes in format 7. Append only: see envelope.hpp.
+// The fields of requests between nodes. Append only: see envelope.hpp.
 
 namespace cafnode::session {
 
@@ -26,7 +25,7 @@ void fields(Archive& all, cancel_order& of) {
 
 template<class Archive>
 void fields(Archive& all, order_outcome& of) {
-  auto reason = static_cast<std::uint8_t>(of.reason); // one that is not known reads as "other", so it needs no level
+  auto reason = static_cast<std::uint8_t>(of.reason);
   auto view = of.view ? std::optional{*of.view} : std::nullopt;
   all(of.outcome, of.order, of.code, of.text, of.id, reason, of.sent, view);
   if constexpr (Archive::is_reading) {
@@ -90,86 +89,54 @@ void fields(Archive& all, unanswered_exit& of) {
 namespace {
 
 constexpr std::uint16_t wish_kind = 1, answer_kind = 2, fill_kind = 3, testimony_kind = 4, exit_kind = 5;
-constexpr std::uint16_t old_version = 1, format_7_version = 2;
+constexpr std::uint16_t parcel_version = 2;
 
 template<class Content>
-cluster::parcel packed(const Content& what, std::uint16_t kind, std::uint16_t version) {
-  return {cluster::parcel_schema::pool, kind, version,
-          version == format_7_version ? orders::record_of(what) : old_formats::written(what)};
+cluster::parcel packed(const Content& what, std::uint16_t kind) {
+  return {cluster::parcel_schema::pool, kind, parcel_version, orders::record_of(what)};
 }
 
 template<class Content>
 std::optional<Content> opened(const cluster::parcel& what, std::uint16_t kind) {
-  if (what.schema != cluster::parcel_schema::pool || what.kind != kind || what.version > format_7_version)
-    return std::nullopt;
-  Content content;
-  const bool is_read = what.version == format_7_version ? orders::read_record(what.bytes, content)
-                                                        : old_formats::read(what.bytes, content);
-  return is_read ? std::optional{std::move(content)} : std::nullopt;
-}
-
-/// Of a kind that no earlier format had.
-template<class Content>
-std::optional<Content> opened_in_format_7(const cluster::parcel& what, std::uint16_t kind) {
   Content content;
   const bool is_read = what.schema == cluster::parcel_schema::pool && what.kind == kind &&
-                       what.version == format_7_version && orders::read_record(what.bytes, content);
+                       what.version == parcel_version && orders::read_record(what.bytes, content);
   return is_read ? std::optional{std::move(content)} : std::nullopt;
 }
 
 } // namespace
 
-std::optional<orders::feature> missing_feature(const order_wish& what, std::uint32_t level) {
-  namespace features = orders::features;
-  const auto* order = std::get_if<session::place_order>(&what);
-  const auto* edit = std::get_if<session::edit_order>(&what);
-  if (level < features::stops.level && ((order != nullptr && (order->is_conditional() || order->is_protective)) ||
-                                        (edit != nullptr && edit->trigger_price)))
-    return features::stops;
-  if (level < features::profits.level && order != nullptr &&
-      (order->purpose == orders::purpose::flatten || order->origin.is_by_operator))
-    return features::profits;
-  if (level < features::standing_targets.level && order != nullptr && order->follows_position)
-    return features::standing_targets;
-  if (level >= features::wide_numbers.level)
-    return std::nullopt;
-  std::string bytes;
-  base::envelope_writer to{bytes};
-  to.put(what);
-  return to.fits_decimal() ? std::nullopt : std::optional{features::wide_numbers};
+cluster::parcel parcel_of(const routed_wish& what) {
+  return packed(what, wish_kind);
 }
 
-cluster::parcel parcel_of(const routed_wish& what, std::uint32_t level) {
-  return packed(what, wish_kind, level >= orders::features::format_7.level ? format_7_version : old_version);
-}
-
-cluster::parcel parcel_of(const routed_answer& what, std::uint16_t version) {
-  return packed(what, answer_kind, version);
+cluster::parcel parcel_of(const routed_answer& what) {
+  return packed(what, answer_kind);
 }
 
 cluster::parcel parcel_of(const orders::order_event& fill) {
-  return {cluster::parcel_schema::pool, fill_kind, format_7_version, orders::record_of(fill)};
+  return packed(fill, fill_kind);
 }
 
 std::optional<orders::order_event> early_fill_in(const cluster::parcel& what) {
-  auto event = opened_in_format_7<orders::order_event>(what, fill_kind);
+  auto event = opened<orders::order_event>(what, fill_kind);
   return event && event->fill && event->number == 0 ? std::move(event) : std::nullopt;
 }
 
 cluster::parcel parcel_of(const testimony& what) {
-  return {cluster::parcel_schema::pool, testimony_kind, format_7_version, orders::record_of(what)};
+  return packed(what, testimony_kind);
 }
 
 cluster::parcel parcel_of(const unanswered_exit& what) {
-  return {cluster::parcel_schema::pool, exit_kind, format_7_version, orders::record_of(what)};
+  return packed(what, exit_kind);
 }
 
 std::optional<testimony> testimony_in(const cluster::parcel& what) {
-  return opened_in_format_7<testimony>(what, testimony_kind);
+  return opened<testimony>(what, testimony_kind);
 }
 
 std::optional<unanswered_exit> unanswered_exit_in(const cluster::parcel& what) {
-  return opened_in_format_7<unanswered_exit>(what, exit_kind);
+  return opened<unanswered_exit>(what, exit_kind);
 }
 
 std::optional<routed_wish> wish_in(const cluster::parcel& what) {

@@ -40,20 +40,14 @@ struct unanswered_exit {
   std::int64_t valid_until_ms = 0;
 };
 
-/// What a node of this level lacks to carry the request out; none: nothing. It would take a stop for a plain order.
-[[nodiscard]] std::optional<orders::feature> missing_feature(const order_wish& what, std::uint32_t level);
-
-/// In the format that all nodes of a cluster of this level read.
-[[nodiscard]] cluster::parcel parcel_of(const routed_wish& what, std::uint32_t level);
-/// `version` is that of the request's parcel.
-[[nodiscard]] cluster::parcel parcel_of(const routed_answer& what, std::uint16_t version);
-/// An early fill, which gets no answer. Needs features::early_events.
+[[nodiscard]] cluster::parcel parcel_of(const routed_wish& what);
+[[nodiscard]] cluster::parcel parcel_of(const routed_answer& what);
+// These get no answer.
 [[nodiscard]] cluster::parcel parcel_of(const orders::order_event& fill);
-/// These get no answer either. An older node drops them.
 [[nodiscard]] cluster::parcel parcel_of(const testimony& what);
 [[nodiscard]] cluster::parcel parcel_of(const unanswered_exit& what);
 
-// None: it is something else, or of a later version.
+// None: it is something else.
 [[nodiscard]] std::optional<routed_wish> wish_in(const cluster::parcel& what);
 [[nodiscard]] std::optional<routed_answer> answer_in(const cluster::parcel& what);
 [[nodiscard]] std::optional<orders::order_event> early_fill_in(const cluster::parcel& what);

@@ -230,12 +230,6 @@ void order_router::step(job& one) {
     one.pool = pool->name;
   else if (!target.empty())
     return wait(one, "the master has not taken up " + target);
-  if (const auto missing = missing_feature(one.wanted.wish, at_.tables().level())) {
-    const auto who = at_.tables().who_lacks(*missing, at_.members());
-    return who.empty()
-               ? wait(one, at_.why_not(*missing))
-               : finish(one, answer_of(request_end::answered, refusal_reason::bad_request, who + "; nothing was sent"));
-  }
   if (auto* order = std::get_if<session::place_order>(&one.wanted.wish))
     place(one, *order);
   else if (const auto& name = name_in(one.wanted.wish); !name.empty())
@@ -268,8 +262,6 @@ void order_router::send(job& one, const std::string& connection) {
         one, row.node.empty()
                  ? fmt::format("{} is on no node ({})", connection, row.hindrance.empty() ? row.why : row.hindrance)
                  : fmt::format("{} is on {}, which this node does not hear (another one may)", connection, row.node));
-  if (is_edit && one.is_doubtful && node->said.level < 2) // it would not keep it from undoing a later one
-    return give_up(one);
   routed_wish wanted{connection, row.epoch, node->said.stamp_ms, one.wanted.wish};
   wanted.edit = {at_.run, one.number, (at_.now() - one.asked) / std::chrono::milliseconds{1},
                  one.ticket_epoch == row.epoch ? one.ticket : 0};
@@ -359,7 +351,7 @@ void order_router::log_for_new_owner(job& one) {
   const auto& tables = at_.tables();
   const auto& row = tables.connections.at(one.connection);
   const auto* sight = row_of(at_.picture.seen.nodes, row.node);
-  if ((sight != nullptr && sight->link.is_heard) || !at_.has_lease() || tables.level() < 2 ||
+  if ((sight != nullptr && sight->link.is_heard) || !at_.has_lease() ||
       tables.spec_of(row).rules.when_unavailable == conf::pool_wait::refuse || !may_repeat_edit(one))
     return;
   const auto intent = at_.picture.state.ledger(one.connection)->book().number_of(edit->name);
@@ -382,10 +374,10 @@ void order_router::send_to(const std::string& node, routed_wish wanted, order_de
     return desk_.serve(std::move(wanted), std::move(done), true);
   if (const auto* keeper = keepers_.find(node))
     return process::ask(
-        at_.self, *keeper, owner_patience, parcel_of(wanted, at_.tables().level()),
+        at_.self, *keeper, owner_patience, parcel_of(wanted),
         [done, node](const cluster::parcel& said) {
-          done(
-              answer_in(said).value_or(routed_answer{answer_of(request_end::unknown, node + " runs another version")}));
+          done(answer_in(said).value_or(
+              routed_answer{answer_of(request_end::unknown, "the answer of " + node + " cannot be read")}));
         },
         [done, node](const caf::error&) { done({answer_of(request_end::unknown, node + " did not answer")}); });
   keepers_.look_up(node, [this, node, wanted, done](bool is_found) {
@@ -493,7 +485,7 @@ void order_router::tell_if_over(const job& one, const std::string& name, session
   refusal.order = known->latest().report;
   session::speak_of_whole(refusal.order, *known);
   const bool is_filled = refusal.order.state == venues::order_state::filled;
-  if (refusal.reason == refusal_reason::none) // a node of format 1 gives none
+  if (refusal.reason == refusal_reason::none)
     refusal.reason = is_filled ? refusal_reason::filled : refusal_reason::cancelled;
   if (!is_filled && std::holds_alternative<session::cancel_order>(one.wanted.wish)) // by whomever
     refusal = session::cancel_taken(*known, {});

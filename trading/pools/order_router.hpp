@@ -110,7 +110,7 @@ private:
 
   // order_router_choice.cpp
   void place(job& one, session::place_order& order);
-  [[nodiscard]] bool has_doubt_ended(const job& one, const pool_spec& pool, const std::string& id) const;
+  [[nodiscard]] bool has_doubt_ended(const job& one) const;
   [[nodiscard]] bool goes_home(job& one, const pool_spec& pool, session::place_order& order);
   [[nodiscard]] bool asks_home(job& one, const std::string& name);
   [[nodiscard]] bool goes_to_stray(job& one, const std::string& id);

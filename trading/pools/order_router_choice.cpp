@@ -20,16 +20,6 @@ namespace {
 
 constexpr const char* no_master = "this node does not reach a master (see `cafctl master show`)";
 
-/// A node of format 1 rejects an ID without a lower-case letter: a client that repeats its request there would be told
-/// that nothing was placed. Empty: no node would.
-std::string node_that_rejects(const pool_tables& tables, const std::string& id) {
-  if (orders::looks_like_exchange_id(id) && id.find(own_id_sign) == std::string::npos)
-    for (const auto& [name, node] : tables.nodes)
-      if (node.said.level < 2)
-        return name;
-  return {};
-}
-
 /// Whether a risk rule refuses the order as a whole, although each of its parts might pass.
 bool is_over_limit(const keeper_context& at, const pool_spec& pool, const session::place_order& order,
                    const venues::instrument_rules& listed) {
@@ -103,8 +93,7 @@ void order_router::place(job& one, session::place_order& order) {
     return wait(one, no_master, session::refusal_reason::not_master);
   if (one.is_doubtful && order.id_use == session::id_use::first && one.connection == pool.connection(home_number))
     order.id_use = session::id_use::repeat; // it may have gone ahead
-  if (one.is_doubtful && !is_for_home(at_.tables(), pool.name, one.wanted.wish) &&
-      !has_doubt_ended(one, pool, order.id))
+  if (one.is_doubtful && !is_for_home(at_.tables(), pool.name, one.wanted.wish) && !has_doubt_ended(one))
     return send(one, one.connection); // only that one can know
   if (!order.id.empty() && goes_to_stray(one, order.id))
     return;
@@ -116,9 +105,8 @@ void order_router::place(job& one, session::place_order& order) {
 }
 
 /// The log takes no record of an earlier epoch, and the order is not there.
-bool order_router::has_doubt_ended(const job& one, const pool_spec& pool, const std::string& id) const {
-  return one.doubted && at_.tables().connections.at(one.doubted->first).epoch != one.doubted->second &&
-         !goes_ahead(pool, id);
+bool order_router::has_doubt_ended(const job& one) const {
+  return one.doubted && at_.tables().connections.at(one.doubted->first).epoch != one.doubted->second;
 }
 
 /// A strategy's order goes to the home of a direct pool. False: it need not, and the home cannot take it now.
@@ -159,8 +147,8 @@ bool order_router::goes_to_stray(job& one, const std::string& id) {
     if (unnamed.empty() || !orders::is_keyed_id(id))
       unnamed = book.unnamed_id_of(id);
     const auto stray = book.peek(book.number_of_id(unnamed));
-    if (row.has_other_ids)
-      wait(one, name + " has to account for its orders from before the pool was changed");
+    if (!orders::is_keyed_id(id) && (row.said.block.lacks_keys() || row.unswept.lacks_keys()))
+      wait(one, name + " looks for orders that its last node has left no record of");
     else if (stray && row.cause == move_cause::retired)
       finish(one, answer_of(request_end::unknown,
                             fmt::format("{} was placed before the pool was changed: it is {}", id, stray->id)));
@@ -174,23 +162,7 @@ bool order_router::goes_to_stray(job& one, const std::string& id) {
 }
 
 void order_router::place_anew(job& one, const pool_spec& pool, session::place_order& order) {
-  if (const auto old = node_that_rejects(at_.tables(), order.id); !old.empty())
-    return finish(one, answer_of(request_end::answered, session::refusal_reason::bad_request,
-                                 fmt::format("{} runs an older version, which takes no id without a lower-case letter: "
-                                             "nothing was sent; use one as in hedge-7 until all nodes are upgraded",
-                                             old)));
   const bool is_named = one.wanted.target != pool.name;
-  if (!order.id.empty() && goes_ahead(pool, order.id)) {
-    const auto home = home_of(pool, order.id);
-    if (is_named && home != one.wanted.target)
-      return finish(
-          one,
-          answer_of(request_end::answered, session::refusal_reason::bad_request,
-                    fmt::format("with durability local the id {} belongs to {}: name the pool, or leave the id out",
-                                order.id, home)));
-    one.why_there = "where its id belongs (durability local)";
-    return send(one, home);
-  }
   auto ranked = responders(at_.tables(), at_.picture.seen, pool, in_flight_, incumbents_[pool.name]);
   if (ranked.empty() && order.reduce_only)
     ranked = exit_responder(at_, pool, one.tries);
@@ -201,7 +173,7 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
                       : is_preferred ? one.connection
                                      : incumbents_[pool.name] = ranked.front().connection;
   one.why_there = is_named || is_preferred ? "" : why_first(ranked);
-  while (order.id.empty() || (goes_ahead(pool, order.id) && home_of(pool, order.id) != chosen))
+  if (order.id.empty())
     order.id = fmt::format("o-{:016x}", ids_.next());
   if (is_named || pool.rules.strategy != conf::pool_strategy::distribute ||
       order.id.find(own_id_sign) != std::string::npos || order.tif == venues::time_in_force::fill_or_kill ||
@@ -214,8 +186,6 @@ void order_router::place_anew(job& one, const pool_spec& pool, session::place_or
                     (order.kind != venues::order_kind::limit || !orders::wrong_price(*rules, order.price)) &&
                     !is_over_limit(at_, pool, order, *rules);
   auto parts = fits ? valid_parts(at_, pool, order, *rules, ranked) : std::vector<order_part>{};
-  if (!parts.empty() && !at_.why_not(command::split{{}, {}, {}, parts}).empty()) // lots that an older node cannot hold
-    parts.clear();
   if (parts.empty()) {
     one.why_there += rules == nullptr ? "; whole, as this node does not know its lots" : "";
     return send(one, chosen);
@@ -318,7 +288,7 @@ void order_router::change(job& one, const std::string& name) {
   if (holders.empty() && goes_to_stray(one, name))
     return;
   if (holders.empty())
-    return send(one, home_of(at_.tables().pools.at(one.pool).spec, name));
+    return send(one, home_of(at_.tables().pools.at(one.pool).spec));
   const auto& [pool, connection] = holders.front();
   one.pool = pool;
   if (is_cancel && !connection.empty()) {

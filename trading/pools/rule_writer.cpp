@@ -26,13 +26,6 @@ bool is_halt(const risk::command::any& what) {
   return std::holds_alternative<risk::command::halt>(what);
 }
 
-/// Whether it can undo nothing, whenever the log takes it.
-bool is_always_safe(const risk::command::any& what) {
-  const auto* halt = std::get_if<risk::command::halt>(&what);
-  return halt != nullptr ? halt->rule.mode == risk::halt_mode::halted && !halt->rule.keeps_orders
-                         : risk::scope_of(what).empty() || std::holds_alternative<risk::command::revoke_key>(what);
-}
-
 /// That must not happen long after it was asked for.
 bool may_close_positions(const risk::command::any& what) {
   return std::holds_alternative<risk::command::flatten>(what) ||
@@ -74,39 +67,21 @@ void rule_writer::ask(const rule_request& wanted, on_answer done) {
   ready_.insert(last_ticket_);
 }
 
-std::string rule_writer::hindrance(const risk::command::any& what) const {
-  const auto& tables = at_.tables();
-  if (!at_.picture.has_caught_up)
-    return lacks_master;
-  if (auto why = tables.rules.version() == 0 ? at_.why_not(orders::features::risk_rules) : ""; !why.empty())
-    return why;
-  const auto missing = risk::missing_feature(what, std::max(tables.level(), orders::features::risk_rules.level));
-  return missing ? at_.why_not(*missing) : "";
-}
-
-bool rule_writer::is_unguarded(const risk::command::any& what) const {
-  return at_.tables().level() < orders::features::conditional_rules.level && !is_always_safe(what);
-}
-
 void rule_writer::review() {
   if (at_.inputs.depot.risk)
     write_position_reports();
   publish();
-  for_commit_.clear();
   for (const auto& [ticket, one] : jobs_)
     ready_.insert(ticket);
 }
 
 void rule_writer::settle() {
-  for_commit_.release(at_.out.committed(), ready_);
   for (const auto ticket : std::exchange(ready_, {})) {
     auto* one = row_of(jobs_, ticket);
     if (one == nullptr)
       continue;
     if (auto answer = advance(ticket, *one))
       jobs_.extract(ticket).mapped().done(std::move(*answer));
-    else if (one->read_at > at_.out.committed())
-      for_commit_.add(one->read_at, ticket);
   }
 }
 
@@ -121,15 +96,8 @@ std::optional<order_outcome> rule_writer::advance(std::uint64_t ticket, job& one
     return give_up(one);
   // Only a halt is worth writing whenever a master is back: all else might come when nobody wants it any more.
   const auto& what = one.wanted.what;
-  if (one.sent_at != 0 || !hindrance(what).empty() || (!at_.has_lease() && !is_halt(what)))
+  if (one.sent_at != 0 || !at_.picture.has_caught_up || (!at_.has_lease() && !is_halt(what)))
     return std::nullopt;
-  // While an older node is a member, the log takes every command. So the node reads it to its end, and checks itself.
-  if (is_unguarded(what)) {
-    if (one.read_at == 0)
-      one.read_at = at_.out.push(command::sign{});
-    if (at_.out.committed() < one.read_at)
-      return std::nullopt;
-  }
   return send(ticket, one);
 }
 
@@ -170,10 +138,9 @@ std::optional<order_outcome> rule_writer::confirm(const job& one) const {
 }
 
 order_outcome rule_writer::give_up(const job& one) {
-  if (is_unguarded(one.wanted.what) || may_close_positions(one.wanted.what))
+  if (may_close_positions(one.wanted.what))
     at_.out.withdraw(one.sent_at);
-  const auto hindered = one.sent_at != 0 ? "" : hindrance(one.wanted.what);
-  const auto why = hindered.empty() ? lacks_master : hindered;
+  const std::string why{lacks_master};
   if (is_halt(one.wanted.what))
     return answer_of(request_end::unknown, refusal_reason::not_master,
                      fmt::format("{} has halted and cancels what it can reach, but other nodes may still trade: {}. It "
@@ -282,7 +249,7 @@ void rule_writer::write_position_reports() {
   if (at_.out.committed() < reports_sent_)
     return;
   board.drop_position_reports(std::exchange(reports_out_, 0));
-  if (!at_.picture.has_caught_up || at_.tables().agreed_level < orders::features::pool_positions.level)
+  if (!at_.picture.has_caught_up)
     return;
   for (const auto& each : board.position_reports()) {
     reports_sent_ = at_.out.push(command::rule{0, risk::written(each)});

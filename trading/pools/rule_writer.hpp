@@ -46,8 +46,7 @@ private:
     std::string scope{};                          // empty: it is about a lease
     std::optional<std::int64_t> stored_halt_ms{}; // of the halt to resume, as a node that has not read the log knew it
     bool is_crossed = false;                      // its scope has changed since it was asked
-    std::uint64_t read_at = 0;                    // the place in the outbox of the sign that it waits for
-    std::uint64_t sent_at = 0;                    // likewise of its command
+    std::uint64_t sent_at = 0;                    // the place of its command in the outbox
     std::uint64_t entry = 0;                      // that has it
     std::set<std::string> unread{};               // nodes that may still act by the rules before that entry
     base::time_point asked{};
@@ -66,10 +65,6 @@ private:
   [[nodiscard]] order_outcome give_up(const job& one);
   void on_change(const batch& entry, const risk::command::any& what, std::uint64_t ticket, const std::string& refusal);
   void publish();
-  /// Whether the log would take it even if it undid a later change.
-  [[nodiscard]] bool is_unguarded(const risk::command::any& what) const;
-  /// Why it cannot be written now; empty: it can.
-  [[nodiscard]] std::string hindrance(const risk::command::any& what) const;
   /// True: one of them has waited for the log too long.
   [[nodiscard]] bool write_local_halts();
   void cancel_unwritten(bool has_halts);
@@ -80,7 +75,6 @@ private:
   cancel_relay& relay_;
   std::map<std::uint64_t, job> jobs_; // by ticket
   ready_set ready_;
-  wait_list<std::uint64_t> for_commit_;
   std::set<std::uint64_t> unconfirmed_; // tickets of jobs with `unread` nodes
   by_name<local_halt> local_halts_;     // by scope
   std::uint64_t last_ticket_ = 0;

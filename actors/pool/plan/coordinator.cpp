@@ -20,11 +20,10 @@ constexpr auto query_lag_max = 30s;  // the highest `orders.query_lag`: the log 
 
 /// Whether a node that is heard does not offer the pool or reach its exchange: a push may be on its way there.
 bool is_spreading(const pool_tables& tables, const lookout& seen, const pool_spec& pool) {
-  return tables.level() >= orders::features::live_changes.level &&
-         std::ranges::any_of(tables.nodes, [&](const auto& each) {
-           return seen.nodes.at(each.first).link.is_heard &&
-                  (each.second.offer(pool.name) == nullptr || each.second.reach_of(pool.exchange) == nullptr);
-         });
+  return std::ranges::any_of(tables.nodes, [&](const auto& each) {
+    return seen.nodes.at(each.first).link.is_heard &&
+           (each.second.offer(pool.name) == nullptr || each.second.reach_of(pool.exchange) == nullptr);
+  });
 }
 
 /// A pool that no node has takes no new orders. Its connections stay until their orders are over.
@@ -32,7 +31,7 @@ bool is_removed(const pool_state& state, const pool_spec& pool) {
   const auto& tables = state.tables();
   const auto has_it = [&pool](const auto& each) { return each.second.offer(pool.name) != nullptr; };
   return (tables.votes_for(pool) == 0 && state.live_orders(pool.name) == 0) ||
-         (tables.level() >= orders::features::live_changes.level && std::ranges::none_of(tables.nodes, has_it));
+         std::ranges::none_of(tables.nodes, has_it);
 }
 
 /// A ban is waited out where it is: a move would take the connection to another address.
@@ -183,7 +182,7 @@ void coordinator::define_pools(round& now, std::int64_t unix_ms) {
     for (const auto& offer : node.is.offers) {
       const auto* known = row_of(now.tables.pools, offer.name);
       const bool wins =
-          known == nullptr || lacks_direct(known->spec, offer) ||
+          known == nullptr ||
           (known->spec.version != offer.version && now.tables.votes_for(offer) > now.tables.votes_for(known->spec) &&
            (now.tables.is_one_account(known->spec.identity, offer.identity) || now.state.live_orders(offer.name) == 0));
       if (wins && fits(offer, node))

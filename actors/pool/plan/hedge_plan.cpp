@@ -261,8 +261,8 @@ valuation value_rule(const pool_tables& tables, const hedge_row& row, const venu
   if (market.from == nullptr && CAFNODE_MUTANT(hedge_source_guessed))
     return {};
   const auto from = source_of(row, market);
-  // Older nodes tell the log of no contract size. An instrument that has expired is in no list any more.
-  if (!from && market.from == nullptr && tables.level() >= orders::features::complete_checks.level)
+  // An instrument that has expired is in no list any more.
+  if (!from && market.from == nullptr)
     return {false, fmt::format("no node has read the contract size of {} yet", rule.instrument)};
   if (!from)
     return {};

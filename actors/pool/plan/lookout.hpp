@@ -92,8 +92,8 @@ struct lookout {
   base::time_point now{};
   base::time_point lease_now{};
   evacuation_policy evacuations;
-  /// A master that has written nothing to the pools' log for longer than a lease, as one of an older release that
-  /// cannot read it. No connection fails over meanwhile. Empty: there is none.
+  /// A master that has written nothing to the pools' log for longer than a lease, as when its pools are stuck.
+  /// No connection fails over meanwhile. Empty: there is none.
   std::string silent_master;
 
 private:

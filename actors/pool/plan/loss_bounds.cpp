@@ -159,13 +159,13 @@ std::optional<loss_bounds> plain_bounds(const pool_state& state, const lookout& 
   const std::chrono::milliseconds lag{terms.lag_max_ms};
   const auto unheard = node_lease + conf::cluster_config{}.order_way + terms.list_gap +
                        (terms.needs_marker ? marker_shown_within : std::chrono::seconds{}) +
-                       lag * (goes_ahead(pool, {}) || is_direct(pool) ? 2 : 1);
+                       lag * (is_direct(pool) ? 2 : 1);
   const auto more_pages = more_open_pages(state, pool, terms.costs.open_orders_per_page);
   for (auto& [name, gets] : heirs) {
     const auto& node = tables.nodes.at(name);
     const auto& way = *node.reach_of(pool.exchange);
     const session::order_share of_orders{tables.order_share_of(node, pool.account), false,
-                                         lends_credits(tables, pool.account) || terms.places_per_kilosecond != 0};
+                                         terms.places_per_kilosecond != 0};
     const microseconds trip{way.round_trip_us + way.jitter_us}, voters{node.said.voter_trip_us},
         lease{node.said.master_lease_us};
     const auto commit = std::max(2 * voters, microseconds{node.said.commit_us}) + lease / 5;

@@ -124,14 +124,6 @@ std::vector<command::grant> next_order_grants(const pool_tables& tables, const l
   return grants;
 }
 
-bool lends_credits(const pool_tables& tables, std::string_view account) {
-  return tables.agreed_level < orders::features::kept_credits.level &&
-         std::ranges::any_of(tables.pools, [account](const auto& each) {
-           const auto& pool = each.second.spec;
-           return pool.account == account && pool.count != 0 && is_direct(pool);
-         });
-}
-
 std::string cancels_of(std::string_view account) {
   return std::string{account} + " cancels";
 }

@@ -20,10 +20,6 @@ namespace cafnode::pool {
 [[nodiscard]] std::vector<command::grant> next_order_grants(const pool_tables& tables, const lookout& seen,
                                                             const std::string& account, std::uint32_t least);
 
-/// Whether a node that lends its rate for orders also gives up its saved credits. It keeps them for a takeover. Only
-/// the home of a direct pool on an older node counts on them.
-[[nodiscard]] bool lends_credits(const pool_tables& tables, std::string_view account);
-
 /// The name under which an account's limits for cancels are dealt out, where they follow the orders.
 [[nodiscard]] std::string cancels_of(std::string_view account);
 

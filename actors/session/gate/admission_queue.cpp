@@ -441,8 +441,7 @@ void admission_queue::serve() {
 /// The edit of a lost order is not refused: whenever the order is placed again, it must be with the newest terms.
 void admission_queue::expire_edit(std::uint64_t intent) {
   const auto* one = core_.find_live(intent);
-  const bool is_lost =
-      one != nullptr && orders::wants_again(*one) && core_.context.can_write(orders::features::amendments);
+  const bool is_lost = one != nullptr && orders::wants_again(*one);
   auto edit = *edits_.take(intent);
   if (!is_lost && edit.replaces_order)
     return edit.answer(refusal_of_replacement(refusal_reason::order_in_doubt));
@@ -526,7 +525,7 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
   auto& promise = order.promise;
   orders::command::place what{wanted.id, terms_of(wanted), orders::checked_ms(context.exchange, order.asked),
                               core_.valid_until_ms(order.asked), wanted.origin};
-  what.origin.is_in_label = !what.origin.key.empty() && context.can_write(orders::features::keys_in_labels);
+  what.origin.is_in_label = !what.origin.key.empty();
   what.is_first = wanted.id_use == id_use::first;
   const auto refuse = [&](refusal_reason reason, std::string why) {
     core_.policy.unsent(core_.now().steady);
@@ -551,7 +550,7 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
   what.valid_until_ms = deadline_within(what.valid_until_ms, cleared.ahead_until_ms);
   what.evidence = cleared.evidence;
   what.block = cleared.block;
-  if (leaves_ahead && what.block)
+  if (leaves_ahead)
     what.block->shows_label = wanted.needs_label;
   orders::applied taken;
   if (auto why = context.orders->place(std::move(what), taken, leaves_ahead); !why.empty()) {

@@ -44,8 +44,8 @@ bool has_terms(const venues::order_report& found, const place_order& wanted) {
          (found.price == wanted.price || found.kind != venues::order_kind::limit);
 }
 
-bool reads_closed(const label_block& block) {
-  return block.keys.empty() ? !CAFNODE_MUTANT(closed_orders_unswept) : !CAFNODE_MUTANT(sweep_skips_closed);
+bool reads_closed() {
+  return !CAFNODE_MUTANT(sweep_skips_closed);
 }
 
 bool reads_families(const label_block& block) {
@@ -111,7 +111,7 @@ void block_sweeper::sweep() {
   if (names_.empty())
     choose_lists(block);
   const bool lacks_trades = trades_.instruments < names_.size();
-  const bool lacks_closed = closed_.instruments < names_.size() && reads_closed(block);
+  const bool lacks_closed = closed_.instruments < names_.size() && reads_closed();
   if (!lacks_trades && !lacks_closed && waits_ < terms_waits_max && lacks_terms(core_.book())) {
     ++waits_;
     timer_ = core_.self.after(terms_wait, [this] { sweep(); });
@@ -181,7 +181,7 @@ std::int64_t block_sweeper::second_reading_ms() {
 }
 
 void block_sweeper::read_lists(const label_block& block, std::int64_t due_ms) {
-  const bool lacks_closed = closed_.instruments < names_.size() && reads_closed(block);
+  const bool lacks_closed = closed_.instruments < names_.size() && reads_closed();
   if (trades_.instruments < names_.size()) {
     orders::question next;
     next.kind = orders::question_kind::fills_since;

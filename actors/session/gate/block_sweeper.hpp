@@ -5,8 +5,8 @@
 
 namespace cafnode::session::gate {
 
-/// Finds the orders that an earlier owner in a pool sent ahead of their records (durability `local` or `direct`) and
-/// never committed: those that rest, those that have traded, and those that have ended without a trade.
+/// Finds the orders that an earlier home of a direct pool sent ahead of their records and never committed: those that
+/// rest, those that have traded, and those that have ended without a trade.
 class block_sweeper {
 public:
   block_sweeper(gate_core& core, ledger_writer& writer, marker_sender& markers)

@@ -332,10 +332,6 @@ void cancel_queue::note_committed(const std::vector<std::uint64_t>& intents) {
 
 void cancel_queue::send(orders::errand task, bool by_user) {
   const bool by_label = !by_user && orders::cancels_label(task.what);
-  if (by_label && !core_.context.can_write(orders::features::loss_windows)) {
-    core_.policy.unsent(core_.now().steady); // a new owner would take this cancel for a person's
-    return core_.care.answered(task, {}, core_.book(), core_.now());
-  }
   if (by_label) {
     const auto now_ms = core_.context.exchange.ms(core_.now());
     core_.apply(orders::command::label_cancelled{task.what.label, now_ms - label_cancel_early_ms,
@@ -372,7 +368,7 @@ bool cancel_queue::replace(std::uint64_t intent, std::function<void()> answered)
   const auto& one = *core_.find_live(intent);
   const auto order = one.latest().report;
   if (one.asked.after_loss != orders::after_loss::restore || one.attempts.size() >= orders::label_shape::attempts_max ||
-      !core_.tends_exits() || !has_room() || !core_.context.can_write(orders::features::loss_windows) ||
+      !core_.tends_exits() || !has_room() ||
       core_.policy.admit_cancel(true, core_.now().steady, core_.charge_of(venues::endpoint_cancel, intent)) !=
           gate_verdict::pass)
     return false;

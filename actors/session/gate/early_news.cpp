@@ -10,8 +10,7 @@ namespace {
 
 /// An order that this node has only found may be its successor's.
 bool can_be_told(const gate_core& core, const orders::intent& one) {
-  return core.context.outside.tenure && core.context.can_write(orders::features::early_events) &&
-         !one.origin.key.empty() && one.attempts.front().planned_ms != 0;
+  return core.context.outside.tenure && !one.origin.key.empty() && one.attempts.front().planned_ms != 0;
 }
 
 orders::order_view view_now(const gate_core& core, const orders::intent& one) {

@@ -73,19 +73,15 @@ void gate_core::raise_as_owner(fact::order_alarm alarm, std::string cause) const
     return context.notify(std::move(alarm), now(), std::move(cause));
   auto& records = context.orders->records();
   const auto& ledger = context.orders->name();
-  const bool is_logged = context.can_write(orders::features::logged_alarms);
   const auto record =
-      is_logged
-          ? records.write(ledger, orders::command::alarm_found{alarm.label, alarm.order_id, context.config.path, cause})
-          : context.orders->latest_record();
+      records.write(ledger, orders::command::alarm_found{alarm.label, alarm.order_id, context.config.path, cause});
   const orders::command::alarm_raised raised{alarm.label};
   const auto found = context.make_notice(std::move(alarm), now(), std::move(cause));
-  records.when_synced(
-      record, [sink = context.outside.notices, found, raised, ledger, is_logged, log = records.weak_from_this()] {
-        sink->publish(found);
-        if (const auto open = is_logged ? log.lock() : nullptr)
-          open->write(ledger, raised);
-      });
+  records.when_synced(record, [sink = context.outside.notices, found, raised, ledger, log = records.weak_from_this()] {
+    sink->publish(found);
+    if (const auto open = log.lock())
+      open->write(ledger, raised);
+  });
 }
 
 /// Cancel-on-disconnect ends only the orders that this socket placed: not those that were adopted, or found unplanned.

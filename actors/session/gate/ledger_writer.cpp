@@ -69,11 +69,9 @@ bool is_repriced_unasked(const gate_core& core, const orders::attempt* known, co
          !is_found_from_home(core, *known);
 }
 
-/// Whether this is an order with a legacy label that no earlier run of this connection can have left:
-/// cancel-on-disconnect leaves none, and pools never wrote such labels.
+/// A journal can hold a label of this shape. Any other order that has one is somebody else's.
 bool is_foreign_legacy(const gate_core& core, const std::string& label) {
-  const bool leaves_orders = !core.context.config.cancel_on_disconnect && !core.context.outside.tenure;
-  return !leaves_orders && core.book().labels().read_legacy(label) && core.book().find_attempt(label) == nullptr;
+  return core.book().labels().read_legacy(label) && core.book().find_attempt(label) == nullptr;
 }
 
 /// Whether a report of an open order is older than its known end, whatever their dates say. Trades are never taken
@@ -187,8 +185,7 @@ std::string key_of_stray(const gate_core& core, const std::string& label, bool f
                                                                               ? orders::usual_code_of(each)
                                                                               : tenure->unswept.code_of(each)))
         return each;
-  if (!parts || (parts->epoch != 0 && parts->direct_mark == 0 && !follows_rollback) || book.number_of(label) != 0 ||
-      !core.context.can_write(orders::features::keys_in_labels))
+  if (!parts || (parts->epoch != 0 && parts->direct_mark == 0 && !follows_rollback) || book.number_of(label) != 0)
     return {};
   const auto has_marked = [&](const auto& each) { return book.labels().is_of_key(label, each.first); };
   const auto& keys = rules->keys();
@@ -324,8 +321,7 @@ void ledger_writer::learn_streamed(const venues::fill_report& fill) {
 void ledger_writer::learn(const venues::fill_report& fill) {
   report_forced_trade(core_.context, fill, core_.now());
   if (orders::is_leg(core_.book(), fill)) {
-    if (core_.context.can_write(orders::features::amendments)) // else the position check finds it later
-      core_.apply(orders::command::leg_traded{fill, fill.combination_trade_id});
+    core_.apply(orders::command::leg_traded{fill, fill.combination_trade_id});
     return;
   }
   const auto& book = core_.book();
@@ -341,7 +337,6 @@ void ledger_writer::learn(const venues::fill_report& fill) {
   if (!order)
     traded.key = key_of_stray(core_, fill.label, is_adopted);
   core_.book().legs().add_fees(traded.fill);
-  traded.fill.is_fee_in_base = fill.is_fee_in_base && core_.context.can_write(orders::features::pool_positions);
   const auto taken = core_.apply(std::move(traded));
   // Without that fill its remainder is not known, so it must neither trade on nor be placed again.
   if (const auto* one = taken.refusal.empty() ? nullptr : core_.find_live(book.number_of(fill.label));
@@ -399,9 +394,14 @@ void ledger_writer::raise_alarm(const orders::applied& taken, const std::string&
   if (const auto& tenure = core_.context.outside.tenure; tenure && taken.alarm == orders::alarm_kind::stray) {
     if (tenure->is_swept) // it may be a successor's
       tenure->stranger = core_.context.orders->latest_record();
-    // With `durability: local` or `direct`, every takeover finds orders that left ahead of their records.
-    if (const auto parts = core_.book().labels().read(taken.label); tenure->is_sweeping() && parts && parts->epoch != 0)
+    // Every takeover of a home finds orders that were sent ahead of their records.
+    if (const auto parts = core_.book().labels().read(taken.label);
+        tenure->is_sweeping() && parts && parts->epoch != 0) {
+      // The log cancels only those that have a key.
+      if (tenure->unswept.lacks_keys() && core_.find_live(taken.intent) != nullptr)
+        give_up(taken.intent, "its node was lost before the log had it");
       return;
+    }
   }
   core_.raise_as_owner({taken.label, order_id}, std::string{words_of(taken.alarm)});
 }
@@ -421,7 +421,7 @@ void ledger_writer::look_up_after_edit(const std::string& label, const std::stri
 void ledger_writer::note_error(const std::string& label, const venues::request_failed& failed) {
   const bool is_duplicate = failed.disposition == venues::disposition::duplicate;
   const auto text = std::string{is_duplicate ? orders::label_taken_note : ""} + failed.text.substr(0, 200);
-  if (failed.code != 0 && core_.context.can_write(orders::features::amendments))
+  if (failed.code != 0)
     core_.apply(orders::command::errored{label, text});
   if (is_duplicate)
     core_.context.notify(fact::order_alarm{label, {}}, core_.now(),
@@ -511,10 +511,10 @@ bool ledger_writer::notice_rollback(const std::string& label, const std::string&
   if (is_news || number > std::max(skipped_, tenure ? tenure->given_up.load() : 0)) {
     skipped_ = std::max(number, core_.book().last_number()) + orders::numbers_after_rollback;
     core_.apply(orders::skip_past(core_.book(), skipped_));
-    if (tenure)
+    if (tenure) {
       tenure->given_up = skipped_;
-    if (tenure && context.can_write(orders::features::amendments))
       tenure->records->write(tenure->ledger, orders::command::unwanted{skipped_, std::string{orders::rollback_note}});
+    }
   }
   if (is_news && !tenure)
     mark_copy(context, core_.now());

@@ -24,7 +24,7 @@ constexpr std::chrono::milliseconds live_retry_after{100};
 bool keeps_label(const gate_core& core, const orders::intent* lost) {
   return lost != nullptr && lost->latest().ending == orders::ending::absent &&
          (core.context.config.care.proof.remembers_labels || CAFNODE_MUTANT(label_sent_again)) &&
-         core.context.can_write(orders::features::same_label) && !CAFNODE_MUTANT(absent_gets_new_label);
+         !CAFNODE_MUTANT(absent_gets_new_label);
 }
 
 /// An exchange forgets an order that was cancelled unfilled, so that it cannot be told from one that never arrived.
@@ -44,7 +44,7 @@ bool is_past_its_day(const gate_core& core, const orders::intent& one, const bas
 /// A protective stop that was cancelled for an edit is placed again within the node's lease, even if the log is lost
 /// just then. So whoever finds the record of that cancel must reckon with a next attempt that the log lacks.
 bool may_leave_unlogged(const gate_core& core, const orders::intent* stop) {
-  if (stop == nullptr || !core.context.outside.tenure || !core.context.can_write(orders::features::standing_targets))
+  if (stop == nullptr || !core.context.outside.tenure)
     return false;
   const auto& cancelled = stop->latest();
   return cancelled.ending == orders::ending::told &&
@@ -176,10 +176,10 @@ void order_restorer::doubt_next_attempt(const orders::errand& task, const base::
 }
 
 /// Gives a lost order the terms of the edit that waits for it, so that the old ones are never placed. None: no edit
-/// waits, or it goes on waiting until the order is placed, since a node of the cluster could not read the record.
+/// waits.
 std::optional<waiting_edit> order_restorer::amend(std::uint64_t intent) {
   const auto* one = core_.find_live(intent);
-  if (one == nullptr || !orders::wants_again(*one) || !core_.context.can_write(orders::features::amendments))
+  if (one == nullptr || !orders::wants_again(*one))
     return std::nullopt;
   auto edit = edits_.take(intent);
   if (const auto wrong = edit ? why_outdated(*one, *edit) : std::nullopt)

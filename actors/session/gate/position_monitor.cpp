@@ -73,7 +73,7 @@ void position_monitor::read_baseline() {
 }
 
 void position_monitor::drop_expired() {
-  if (core_.context.positions != nullptr && core_.context.can_write(orders::features::amendments))
+  if (core_.context.positions != nullptr)
     for (const auto& instrument : core_.context.positions->expired()) {
       report_expiry(core_.context, instrument, core_.context.exchange.ms(core_.now()));
       core_.apply(orders::command::expired{instrument});

@@ -61,8 +61,6 @@ std::optional<order_outcome> check_stop_edit(const session_context& context, con
 } // namespace
 
 std::optional<order_outcome> check_conditions(const session_context& context, const place_order& wanted) {
-  if (!context.can_write(orders::features::stops))
-    return bad_request("a node of the cluster runs an older version, which knows no stops");
   if (wanted.is_protective && (!wanted.trigger || !wanted.reduce_only))
     return bad_request("a protective order is a reduce-only stop, and needs a trigger price");
   if (wanted.trigger && (wanted.post_only || wanted.tif != venues::time_in_force::good_til_cancelled))
@@ -86,8 +84,6 @@ std::optional<order_outcome> check_request(const session_context& context, const
                                            base::moment now) {
   if (wanted.tif == venues::time_in_force::good_til_day && !context.config.traits.has_day_orders)
     return refusal_of(refusal_reason::bad_request, "this exchange has no good-til-day orders: nothing was sent");
-  if (wanted.origin.is_by_operator && !context.can_write(orders::features::profits))
-    return bad_request("a node of the cluster runs an older version, which knows no operator's order for a key");
   if (auto refused = wanted.is_conditional() || wanted.is_protective ? check_conditions(context, wanted) : std::nullopt)
     return refused;
   const auto wrong = why_not(context, wanted, now);

@@ -25,11 +25,7 @@ bool is_position_in_question(const session_context& context, const risk::checked
 /// `has_passed`: they have not.
 bool may_skip_log(const session_context& context, const risk::rule_book& rules, const risk::checked_request& request,
                   bool is_at_home, bool has_passed) {
-  if (is_position_in_question(context, request))
-    return false;
-  if (request.origin.key.empty())
-    return true;
-  if (!is_at_home)
+  if (!is_at_home || is_position_in_question(context, request))
     return false;
   return has_passed || (!risk::check_rules(rules, request) && !risk::check_prices(rules, request));
 }
@@ -90,8 +86,7 @@ bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_reques
   const auto* listed = table ? table->find(request.terms.instrument) : nullptr;
   auto& evidence = request.evidence.emplace(risk::evidence_of(listed));
   evidence.at_ms = context.exchange.ms(now);
-  evidence.is_reducing = reduces(request.terms.reduce_only, request.terms.instrument) &&
-                         context.can_write(orders::features::reducing_orders);
+  evidence.is_reducing = reduces(request.terms.reduce_only, request.terms.instrument);
   if (!risk::needs_mark(rules, request))
     return false;
   const auto read = context.outside.risk->marks().ask({context.config.exchange, request.terms.instrument}, now.steady);
@@ -104,7 +99,6 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
   if (!outside.risk)
     return {.request = std::move(request)};
   auto rules = outside.risk->rules();
-  request.frees_exits = core_.context.can_write(orders::features::standing_targets);
   if (!rules->limits().empty())
     request.resolved = limits_.of(rules, request);
   if (auto refused = risk::check_rules(*rules, request)) {
@@ -145,13 +139,11 @@ risk_check::clearance risk_check::clear_in_pool(preview& seen, bool may_go_ahead
   const bool has_passed = rules == seen.passed;
   if (!has_passed)
     add_evidence(*rules, request);
-  if (request.evidence && !context.can_write(orders::features::loss_windows))
-    request.evidence->unit_size = {};
   made.evidence = request.evidence;
   const auto& key = request.origin.key;
   if (request.kind == risk::request_kind::edit && CAFNODE_MUTANT(edit_growth_free))
     request.growth = {};
-  if (may_go_ahead || counts)
+  if (counts)
     made.draws = risk::draws_of(request, request.growth);
   auto way = request_way::kind;
   if (may_go_ahead && may_skip_log(context, *rules, request, counts, has_passed)) {

@@ -21,7 +21,6 @@ struct uses_fixture {
   uses_fixture() { add_key("maker"); }
 
   void add_key(const std::string& name) {
-    rules.use_large_room(true);
     REQUIRE(rules.apply(risk::command::create_key{{.name = name, .secret = base::secret{"0123456789abcdef"}}}, "a")
                 .refusal.empty());
     limit(name, {});
@@ -80,19 +79,6 @@ TEST_CASE_FIXTURE(uses_fixture, "an instrument with a limit of its own keeps a r
   CHECK(use("BTC-PERPETUAL"));
   const auto limits = uses.limits(rules, "q");
   CHECK(risk::find_reserve(limits, {"key:maker", "BTC-PERPETUAL", risk::reserve_kind::sell}));
-}
-
-TEST_CASE_FIXTURE(uses_fixture, "until all nodes know the rules, a full block takes a new name only for an idle one") {
-  uses.use_bounds({.has_rules = false});
-  use_options(block_uses::instruments_max);
-  CHECK_FALSE(use(option_of(999)));
-  CHECK(count_of(risk::reserve_kind::standing) == 0);
-  now += 11s;
-  use(option_of(0));
-  uses.forget_idle(rules, now);
-  CHECK(use(option_of(999)));
-  CHECK(uses.block().instruments == std::vector{option_of(0), option_of(999)});
-  CHECK(uses.block().families.empty());
 }
 
 TEST_CASE_FIXTURE(uses_fixture, "each of many keys gets a code that no other key of the block has") {

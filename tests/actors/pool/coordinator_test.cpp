@@ -160,7 +160,6 @@ SCENARIO("a second pool with the key of the first is taken up under the same acc
 
 SCENARIO("a connection whose block was lost is swept before it is retired") {
   pool_rig rig;
-  rig.spec.rules.durability = conf::pool_durability::local;
   rig.join({"a1"});
   rig.pass(1s);
   rig.say("a1", command::connection_report{.connection = "q-4", .epoch = 1, .block = {1, 2, {"BTC"}}});
@@ -168,10 +167,10 @@ SCENARIO("a connection whose block was lost is swept before it is retired") {
   rig.starts = false;
   rig.join({"a1"});
   rig.pass(1s);
-  CHECK((rig.row("q-4").node == "a1" && rig.row("q-4").has_other_ids));
+  CHECK((rig.row("q-4").node == "a1" && rig.row("q-4").unswept.lacks_keys()));
   rig.starts = true;
   rig.pass(1s);
-  CHECK((rig.row("q-4").node.empty() && !rig.row("q-4").has_other_ids));
+  CHECK((rig.row("q-4").node.empty() && rig.row("q-4").unswept.instruments.empty()));
 }
 
 SCENARIO("where orders outlive their node, the stated time is that of adopting them") {

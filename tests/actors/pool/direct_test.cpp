@@ -12,7 +12,6 @@ const risk::reserve makers_buys{"key:maker", "BTC", risk::reserve_kind::buy};
 /// The key may hold 1,000, and the home has a block for it.
 struct home_rig : strategy_rig {
   home_rig() {
-    upgrade();
     rule(risk::command::set_limits{"key:maker", {}, {.position = whole(1'000)}});
     report_block();
   }
@@ -64,7 +63,6 @@ struct demand_rig : pool_rig {
   demand_rig() {
     spec.count = 3;
     join({"a1", "b1", "c1"});
-    upgrade();
     deal();
   }
 
@@ -139,13 +137,14 @@ TEST_CASE_FIXTURE(home_rig, "a lost home's families, codes and standing reserve 
   CHECK(intent_of("old").latest().has_unknown_edit());
 }
 
-TEST_CASE_FIXTURE(home_rig, "a cluster has room for more keys than older nodes have") {
-  for (std::size_t number = 0; number < 2 * risk::rule_book::keys_max; ++number) {
-    if (number == risk::rule_book::keys_max)
+TEST_CASE_FIXTURE(home_rig, "a cluster keeps hundreds of keys over a checkpoint") {
+  constexpr std::size_t keys = 512;
+  for (std::size_t number = 0; number < keys; ++number) {
+    if (number == keys / 2)
       restart_from_checkpoint();
     rule(risk::command::create_key{{.name = "k" + std::to_string(number), .secret = base::secret{"0123456789abcdef"}}});
   }
-  CHECK(state.tables().rules.keys().size() >= 2 * risk::rule_book::keys_max);
+  CHECK(state.tables().rules.keys().size() >= keys);
 }
 
 TEST_CASE_FIXTURE(home_rig, "while a block names a key, another connection takes only an ID that is vouched for") {
@@ -187,7 +186,6 @@ TEST_CASE_FIXTURE(home_rig, "a position is not set while the orders of a lost ho
 TEST_CASE_FIXTURE(pool_rig, "the home of a direct pool goes to the node that is clearly nearer to the exchange") {
   spec.rules.durability = conf::pool_durability::direct;
   join({"a1", "b1", "c1"});
-  upgrade();
   for (const auto& [node, report] : up)
     say(node, command::offer{{spec}});
   for (auto& [node, report] : up)

@@ -63,8 +63,6 @@ SCENARIO("entries in any order keep the promises, and a checkpoint at any moment
     rig.spec.rules.cover = static_cast<conf::pool_cover>(seed % 3);
     rig.join({"a1", "b1", "c1"});
     rig.pass(1s);
-    if (seed % 2 == 0)
-      rig.upgrade();
     auto twin = pool_state::recall(rig.state.checkpoint());
     for (int step = 0; step < 300; ++step) {
       const auto name = rig.spec.connection(static_cast<std::uint64_t>(chance.between(1, 4)));
@@ -85,8 +83,6 @@ SCENARIO("an entry that is cut short is refused, and a spoiled one does no harm 
   rig.pass(1s);
   base::rng chance{1};
   for (int step = 0; step < 5'000; ++step) {
-    if (step == 2'500)
-      rig.upgrade();
     auto bytes =
         written(rig.next_of("a1", step % 9 == 0 ? command::define{rig.spec} : draw_command(rig, "q-1", chance)));
     const auto place = static_cast<std::size_t>(chance.between(0, std::ssize(bytes) - 1));
@@ -109,8 +105,6 @@ SCENARIO("no spoiled entry or checkpoint aborts a node, and all nodes make the s
     rig.spec.rules.cover = static_cast<conf::pool_cover>(seed % 3);
     rig.join({"a1", "b1", "c1"});
     rig.pass(1s);
-    if (seed % 2 == 0)
-      rig.upgrade();
     auto twin = pool_state::recall(rig.state.checkpoint()).value();
     for (int step = 0;
          step < 300 &&

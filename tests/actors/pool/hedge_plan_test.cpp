@@ -36,7 +36,6 @@ struct planning : hedge_rig {
 /// The rule hedges BTC, which has traded at 99, in the linear ETHUSDT, whose mark price is 10.
 struct valuing : planning {
   valuing() {
-    upgrade();
     fill("q-1", "x", 10);
     list_ether({});
     owing.rule = rule_of("amount / price * 9.9");

@@ -11,11 +11,9 @@ namespace cafnode::pool {
 
 namespace {
 
-/// A healthy pool on three nodes that read `format`.
+/// A healthy pool on three nodes.
 struct changing_rig : pool_rig {
-  explicit changing_rig(std::uint32_t format = orders::features::live_changes.level) {
-    for (const auto* node : {"a1", "b1", "c1"})
-      up[node].level = format;
+  changing_rig() {
     join({"a1", "b1", "c1"});
     pass(3s);
   }
@@ -54,15 +52,6 @@ SCENARIO("nodes with different versions of a pool keep their connections") {
   rig.offer({"b1", "a1"}, {rig.spec});
   CHECK((rig.logged().count == 4 && rig.on("") == 4));
   CHECK(rig.epochs() == epochs);
-}
-
-SCENARIO("beside a node of an older format another version gets no connections") {
-  changing_rig rig{3};
-  CHECK(older_node(rig.state.tables()) == "a1");
-  rig.spec.version = 2;
-  rig.join({"a1"});
-  rig.pass(20s);
-  CHECK(rig.on("a1") == 0);
 }
 
 SCENARIO("a version that absent nodes hold back is not settled") {

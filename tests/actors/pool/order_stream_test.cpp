@@ -46,7 +46,6 @@ TEST_CASE_FIXTURE(strategy_rig,
   fill("q-1", "of a user", 30);
   rule(risk::command::create_key{{.name = "copy", .may_trade = false}});
   CHECK(state.stream()->snapshot({}).orders.empty());
-  upgrade();
   CHECK(state.stream()->snapshot({}).orders.at(0).id == "of a user");
   restart_from_checkpoint();
   rest("q-1", "bid");
@@ -76,10 +75,10 @@ TEST_CASE("a reader of some pools gets their events only, numbered without gaps,
     CHECK_FALSE(each->after(scope, 4, 9));
   }
   CHECK((read.id(scope) == stream.id(scope) && stream.id(scope) != stream.id()));
-  auto of_older_node = stream.saved();
-  of_older_node.counts.reset();
+  auto without_counts = stream.saved();
+  without_counts.counts.reset();
   order_stream apart{std::make_shared<orders::position_table>(true)};
-  apart.restore(of_older_node);
+  apart.restore(without_counts);
   CHECK((apart.id(scope) != stream.id(scope) && apart.last(scope) == 0));
 }
 

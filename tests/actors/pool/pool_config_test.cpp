@@ -28,11 +28,18 @@ SCENARIO("a pool that cannot work is refused with the reason") {
                            {"{name: q-1, pool: {}}, {name: q, count: 2, auth: {method: none}}", "could be taken for"},
                            {"{name: q, auth: {method: none}, pool: {}}", "no login"},
                            {"{name: q, pool: {cover: on_loss}}", "no second connection"},
-                           {"{name: q, pool: {regions: [tokyo_1]}}", "not a valid name for a region"},
-                           {"{name: q, pool: {durability: local, strategy: distribute}}", "committed before"}}) {
+                           {"{name: q, pool: {regions: [tokyo_1]}}", "not a valid name for a region"}}) {
     CAPTURE(each.first);
     CHECK(with(each.first).faults.at(0).message.find(each.second) != std::string::npos);
   }
+}
+
+SCENARIO("the durability `local` is refused with its remedy") {
+  const auto faults = with("{name: q, pool: {durability: local}}").faults;
+  REQUIRE(faults.size() == 1);
+  CHECK(faults.front().message.ends_with("pool.durability cannot be `local`"));
+  CHECK(faults.front().hint.find("`direct`") != std::string::npos);
+  CHECK(faults.front().hint.find("`quorum`") != std::string::npos);
 }
 
 SCENARIO("spares are refused where orders outlive their connection") {

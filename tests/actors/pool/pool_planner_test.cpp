@@ -56,7 +56,7 @@ SCENARIO("only what a session cannot take over renews the connections of a pool"
                            row{"count: 4, pool: {}", "rate: {use_percent: 50}, ", pool_effect::change, true},
                            row{"count: 4, pool: {}", "orders: {valid_for: 2s}, ", pool_effect::change, false},
                            row{"count: 4, pool: {}", "heartbeat: {interval: 20s}, ", pool_effect::renew, false},
-                           row{"count: 4, pool: {durability: local}", "", pool_effect::renew, true}}) {
+                           row{"count: 4, pool: {durability: global}", "", pool_effect::renew, true}}) {
     CAPTURE(std::string{each.entry} + each.exchange);
     const auto planned = rig.plan(std::string{"{name: q, "} + each.entry + "}", each.exchange).at(0);
     CHECK(planned.effect == each.effect);

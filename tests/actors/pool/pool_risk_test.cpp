@@ -85,22 +85,16 @@ TEST_CASE_FIXTURE(strategy_rig, "a checkpoint keeps a key's position, open order
   CHECK(verdict_in(write("q-2", keyed("fast", 1))) == "limit_rate");
 }
 
-TEST_CASE_FIXTURE(strategy_rig, "the log refuses a late resume once every node can compute that, and not before") {
-  const auto is_late_resume_taken = [this] {
-    rule(risk::command::halt{"all"});
-    const risk::command::resume late{"all", state.tables().rules.version()};
-    rule(risk::command::halt{"all"});
-    restart_from_checkpoint();
-    rule(late);
-    return state.tables().rules.halts().empty();
-  };
-  CHECK(is_late_resume_taken());
-  upgrade();
-  CHECK_FALSE(is_late_resume_taken());
+TEST_CASE_FIXTURE(strategy_rig, "the log refuses a late resume") {
+  rule(risk::command::halt{"all"});
+  const risk::command::resume late{"all", state.tables().rules.version()};
+  rule(risk::command::halt{"all"});
+  restart_from_checkpoint();
+  rule(late);
+  CHECK_FALSE(state.tables().rules.halts().empty());
 }
 
 TEST_CASE_FIXTURE(strategy_rig, "an order that left ahead of the log before a halt is cancelled when it is found") {
-  upgrade();
   const auto owner = row("q-1").node;
   const auto report_block = [&](std::int64_t from_ms) {
     say(owner, command::connection_report{
@@ -151,11 +145,10 @@ TEST_CASE_FIXTURE(strategy_rig, "the sender of a rule learns why it was refused"
 }
 
 TEST_CASE_FIXTURE(strategy_rig, "the log lets a reduce-only order pass a limit only by the evidence in its record") {
-  upgrade();
   rule(position_150);
   auto closing = keyed("plain", 200);
   closing.terms.reduce_only = true;
-  CHECK(verdict_in(write("q-1", closing)) == "limit_position"); // as an older node judges it
+  CHECK(verdict_in(write("q-1", closing)) == "limit_position");
   closing.id = orders::keyed_id("reducing", "maker");
   closing.evidence->is_reducing = true;
   CHECK(verdict_in(write("q-1", closing)) == "passes");

@@ -174,7 +174,6 @@ SCENARIO("cover stays owed until it has filled, and what is too little for an or
   rig.spec.rules.cover = conf::pool_cover::each_fill;
   rig.spec.rules.cover_instrument = "ETH";
   rig.join({"a1", "b1"});
-  rig.upgrade();
   rig.pass(1s);
   rig.write("q-1", rig.order("x"));
   rig.fill("q-1", "x", 30);

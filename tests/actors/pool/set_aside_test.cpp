@@ -9,7 +9,6 @@ SCENARIO("what the log cannot apply is set aside with an alarm on every node, an
   pool_rig rig;
   rig.join({"a1", "b1", "c1"});
   rig.pass(1s);
-  rig.upgrade();
   rig.write("q-1", pool_rig::order("x"));
   const auto owner = rig.row("q-1").node;
   const auto epoch = rig.row("q-1").epoch;

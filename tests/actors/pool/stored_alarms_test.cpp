@@ -8,7 +8,6 @@ namespace cafnode::pool {
 SCENARIO("the log raises an alarm only if the owner that found it is lost before it has done so") {
   pool_rig rig;
   rig.join({"a1"});
-  rig.upgrade();
   rig.pass(1s);
   rig.write("q-1", orders::command::alarm_found{"told", "1", "/q-1", "a stop has ended"});
   rig.write("q-1", orders::command::alarm_found{"untold", "2", "/q-1", "a second order"});
@@ -26,7 +25,6 @@ SCENARIO("the log raises an alarm only if the owner that found it is lost before
 SCENARIO("the alarms that wait in the log have a bound") {
   pool_rig rig;
   rig.join({"a1"});
-  rig.upgrade();
   rig.pass(1s);
   for (std::size_t count = 0; count <= pool_state::alarms_max; ++count)
     rig.write("q-1", orders::command::alarm_found{std::to_string(count), {}, "/q-1", "a stray"});

@@ -1,0 +1,13 @@
+#pragma once
+
+#include <string>
+
+namespace cafnode::migrate {
+
+/// The text of a stored configuration, of a node or of a cluster, as today's schema takes it: `pool.durability: local`
+/// of the releases up to 0.4.0 becomes `quorum`. Any other text comes back unchanged. Pure.
+///
+/// It is applied where a stored text is read, so the stored bytes and their hashes stay as they were written.
+[[nodiscard]] std::string converted_config(std::string text);
+
+} // namespace cafnode::migrate
