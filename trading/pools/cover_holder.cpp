@@ -30,10 +30,6 @@ std::string left_to_a_person(const cover_row& cover, base::numeric filled, const
 
 } // namespace
 
-bool cover_holder::keeps_rests() const {
-  return at_.tables().level() >= orders::features::complete_checks.level;
-}
-
 void cover_holder::settle() {
   const auto& covers = at_.tables().covers;
   std::erase_if(*courses_, [&covers](const auto& each) { return !covers.contains(each.first); });
@@ -97,9 +93,7 @@ void cover_holder::place(std::uint64_t number, const cover_row& cover, course& s
   if (!cover.alarm.empty() && !is_still_configured(at_.tables(), cover))
     return end_unplaced(left_to_a_person(cover, {}, "`pool.cover` was changed while it waited: " + cover.alarm));
   const auto read = read_market(at_, cover.pool, cover.pool, cover.terms.instrument);
-  auto plan = plan_cover(at_.tables(), cover, read.market);
-  if (plan.waits_for.empty() && plan.amount != cover.terms.amount && !keeps_rests())
-    plan.waits_for = "it does not fit into one order, and " + at_.why_not(orders::features::complete_checks);
+  const auto plan = plan_cover(at_.tables(), cover, read.market);
   if (!plan.waits_for.empty())
     return wait(number, cover, plan.waits_for, so_far);
   if (plan.amount.is_zero())
@@ -148,8 +142,6 @@ void cover_holder::on_settled(std::uint64_t number, const cover_row& cover, cons
 /// Ends the attempt, and the cover if nothing of it is wanted any more.
 void cover_holder::try_again(std::uint64_t number, const cover_row& cover, base::numeric filled, course& so_far) {
   const bool is_missing = cover.is_wanted && filled < cover.terms.amount;
-  if (is_missing && !filled.is_zero() && !keeps_rests())
-    return wait(number, cover, "a part has filled, and " + at_.why_not(orders::features::complete_checks), so_far);
   so_far.failures = filled.is_zero() ? so_far.failures + 1 : 0;
   so_far.not_before = at_.now() + cover_pause(so_far.failures);
   if (!filled.is_zero())
@@ -164,18 +156,8 @@ void cover_holder::wait(std::uint64_t number, const cover_row& cover, const std:
   so_far.stuck_since = so_far.stuck_since.value_or(at_.now());
   if (!cover.alarm.empty() || at_.now() - *so_far.stuck_since < hedge_placer::alarm_after)
     return;
-  if (keeps_rests())
-    so_far.command = at_.out.push(
-        command::cover_ended{.number = number, .attempt = cover.attempt, .failure = why, .only_waits = true});
-  else if (!std::exchange(so_far.has_alarmed, true)) // the log cannot tell it yet
-    at_.inputs.tell({0,
-                     at_.self.now(),
-                     std::string{happened::cover_failed},
-                     cover.pool,
-                     fmt::format("the cover in {} waits: {}", cover.terms.instrument, why),
-                     {},
-                     {}},
-                    true);
+  so_far.command = at_.out.push(
+      command::cover_ended{.number = number, .attempt = cover.attempt, .failure = why, .only_waits = true});
 }
 
 void cover_holder::ask(std::uint64_t number, const cover_row& cover, order_wish wish) {

@@ -24,11 +24,8 @@ private:
     std::string failure;   // why the last of them failed
     std::optional<base::time_point> exposed_since;
     std::optional<base::time_point> stuck_since;
-    bool has_alarmed = false;
   };
 
-  /// Whether the log can hold what an attempt leaves, and an alarm.
-  [[nodiscard]] bool keeps_rests() const;
   [[nodiscard]] bool leaves_exposed(const cover_row& cover) const;
   void keep_marks_wanted();
   void step(std::uint64_t number, const cover_row& cover, course& so_far);

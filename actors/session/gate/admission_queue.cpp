@@ -618,7 +618,7 @@ void admission_queue::send(std::uint64_t intent, risk_check::preview& seen) {
   const bool waits = core_.context.outside.tenure ? cleared.ahead_until_ms == 0 : core_.may_outlive_crash(one.latest());
   const auto until_ms = change.valid_until_ms + core_.overdue_ms(change.trigger.has_value());
   core_.apply(orders::command::edit{
-      label, {change.amount, change.price, until_ms, {}, price_of(change.trigger)}, cleared.evidence, cleared.block});
+      label, {change.amount, change.price, until_ms, price_of(change.trigger)}, cleared.evidence, cleared.block});
   risk_.written(std::move(cleared));
   auto done = [this, intent, edit = std::move(edit)](order_outcome&& answer) mutable {
     const bool takes_no_more = answer.code != 0 && answer.code == core_.context.config.traits.edits_spent_code;
