@@ -25,7 +25,7 @@ set(cafnode_folders
   runtime/net
   runtime/host
   runtime/consensus runtime/cluster
-  actors/egress actors/session actors/pool trading history
+  actors/egress actors/session actors/pool migrate trading history
   control gateway web
   apps sim chaos bench
   tests)

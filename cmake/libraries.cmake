@@ -5,7 +5,7 @@
 
 # Without actors, so that cafctl can link them.
 cafnode_library(replication MODULES consensus etcd_log members beats)
-cafnode_library(core MODULES observe egress_core machine_runner stream orders risk pool_state)
+cafnode_library(core MODULES observe egress_core machine_runner stream orders risk pool_state migrate)
 
 cafnode_library(hosting PRECOMPILED caf MODULES host tcp_links faults links master)
 cafnode_library(actors PRECOMPILED node

@@ -1,29 +1,22 @@
 #pragma once
 
-#include "actors/old_formats/codec.hpp"
 #include "actors/orders/written.hpp"
+#include "migrate/flat_reader.hpp"
 
-// Orders in formats 1 to 6: see codec.hpp.
-namespace cafnode::old_formats {
+// Orders in formats 1 to 6: see flat_reader.hpp.
+namespace cafnode::migrate {
 
-// Readers give false where the bytes are not whole. Writers give none where these formats cannot hold the value.
-[[nodiscard]] bool read(std::string_view bytes, orders::command::any& command);
-[[nodiscard]] bool read(std::string_view bytes, orders::ledger_item& item);
+// False: the bytes are not whole.
 [[nodiscard]] bool read(std::string_view bytes, orders::ledger_traits& traits);
 [[nodiscard]] bool read(std::string_view bytes, orders::told_fill& fill);
 [[nodiscard]] bool read(std::string_view bytes, orders::saved_stream& stream);
-[[nodiscard]] std::optional<std::string> written(const orders::command::any& command);
-[[nodiscard]] std::optional<std::string> written(const orders::saved_stream& stream);
-/// Of the items that ledger::write gives.
-[[nodiscard]] std::optional<std::vector<std::string>> written_snapshot(const std::vector<std::string>& items);
+
+/// Each writes a flat record as today's. Other bytes stay as they are, so that their reader sets them aside.
+void convert_command(std::string& bytes);
+void convert_ledger_item(std::string& bytes);
 
 /// These formats have no purpose: a hedge order is known by its ID.
 [[nodiscard]] orders::purpose purpose_of(std::string_view id);
-
-/// Makes of a command what a node without wide numbers would have made of the exchange's words, so that all nodes apply
-/// the same. Fees, averages, marks and the price of a fill are rounded; an order's price or amount that does not fit is
-/// marked as lacking. Gives why a fill cannot be counted; empty: it can, or this is none.
-[[nodiscard]] std::string fit_to_decimals(orders::command::any& what, const orders::ledger& book);
 
 template<class Archive>
 void old_fields(Archive& all, venues::order_report& of) {
@@ -50,8 +43,7 @@ void old_fields(Archive& all, orders::fill& of) {
 template<class Archive>
 void old_fields(Archive& all, orders::told_fill& of) {
   all(of.number, of.ledger, of.intent, of.id, of.label, of.instrument, of.side, of.what);
-  if constexpr (Archive::is_reading)
-    of.purpose = purpose_of(of.id);
+  of.purpose = purpose_of(of.id);
 }
 
 template<class Archive>
@@ -59,16 +51,14 @@ void old_fields(Archive& all, orders::ledger_traits& of) {
   all(of.connection, of.system, of.label_bytes_max, of.label_signs, of.birth_ms);
 }
 
-/// Format 2 has no field for the key, so it follows the instrument. To an older node that matches nothing.
+/// Format 2 has no field for the key, so it follows the instrument.
 template<class Archive>
 void old_fields(Archive& all, orders::order_filter& of) {
-  auto both = of.key.empty() ? of.instrument : orders::keyed_id(of.instrument, of.key);
+  std::string both;
   all(both, of.side);
-  if constexpr (requires { all.at_end(); }) {
-    const auto sign = both.find(orders::key_sign);
-    of.instrument = both.substr(0, sign);
-    of.key = sign == std::string::npos ? std::string{} : both.substr(sign + 1);
-  }
+  const auto sign = both.find(orders::key_sign);
+  of.instrument = both.substr(0, sign);
+  of.key = sign == std::string::npos ? std::string{} : both.substr(sign + 1);
 }
 
-} // namespace cafnode::old_formats
+} // namespace cafnode::migrate

@@ -1,9 +1,8 @@
-#include "actors/old_formats/pool.hpp"
+#include "migrate/flat_pool.hpp"
 
-#include "actors/old_formats/orders.hpp"
-#include "actors/old_formats/risk.hpp"
 #include "actors/pool/state/pool_fields.hpp"
-#include "actors/risk/rule_codec.hpp"
+#include "migrate/flat_orders.hpp"
+#include "migrate/flat_risk.hpp"
 
 namespace cafnode::pool {
 
@@ -14,7 +13,7 @@ void old_fields(Archive& all, takeover_edits& of) {
 
 } // namespace cafnode::pool
 
-namespace cafnode::old_formats {
+namespace cafnode::migrate {
 
 // -- entries ----------------------------------------------------------------------------------------------------------
 
@@ -22,14 +21,14 @@ template<class Archive>
 void old_fields(Archive& all, pool::pool_spec& of) {
   auto& rules = of.rules;
   auto& limits = of.limits;
-  auto durability = pool::is_direct(of) ? conf::pool_durability::quorum : rules.durability; // see pool::lacks_direct
+  std::uint8_t durability = 0;
   all(of.name, of.exchange, of.account, of.count, of.identity, of.query_credits, of.setup.other, of.setup.subscribe,
       of.label_bytes_max, of.label_signs, of.version, rules.regions, rules.balance, rules.node_max, rules.rebalance,
       rules.lost_after, rules.strategy, rules.part_lots, durability, rules.after_loss, rules.when_unavailable,
       rules.cover, rules.cover_instrument, limits.matching.pool, limits.matching.per_second, limits.other.pool,
       limits.other.per_second, limits.subscribe.pool, limits.subscribe.per_second);
-  if constexpr (Archive::is_reading)
-    rules.durability = durability;
+  if (!pool::read_durability(durability, rules.durability))
+    all.refuse();
 }
 
 template<class Archive>
@@ -49,10 +48,9 @@ void old_fields(Archive& all, pool::order_part& of) {
 
 template<class Archive>
 void old_fields(Archive& all, pool::forecast& of) {
-  auto kind = static_cast<std::uint8_t>(of.kind); // one that is not known is dropped with its forecast
+  std::uint8_t kind = 0; // one that is not known is dropped with its forecast
   all(kind, of.exchange, of.value, of.seconds_left, of.is_due);
-  if constexpr (Archive::is_reading)
-    of.kind = static_cast<pool::trend_kind>(kind);
+  of.kind = static_cast<pool::trend_kind>(kind);
 }
 
 template<class Archive>
@@ -117,28 +115,15 @@ void old_fields(Archive& all, pool::hedge_command::any& of) {
 }
 
 // The outlook, the waits and the level travel as further reaches, under names that no exchange can have: format 1 has
-// no fields for them, and its nodes keep the reaches in their checkpoints without using them.
+// no fields for them.
 constexpr std::string_view level_reach = "#format";
 constexpr std::string_view wait_reach = "#wait ";
 constexpr std::string_view outlook_reach = "#outlook ";
 
-static std::vector<pool::reach> packed_reaches(const pool::command::node_report& of) {
-  auto reaches = of.reaches;
-  if (!of.outlook.forecasts.empty())
-    reaches.push_back({std::string{outlook_reach} + bytes_of(of.outlook).value_or("")});
-  for (const auto& each : of.waits)
-    reaches.push_back({std::string{wait_reach} + each.connection, each.us});
-  if (of.level > 1)
-    reaches.push_back({std::string{level_reach}, of.level});
-  return reaches;
-}
-
 static void unpack_reaches(pool::command::node_report& of) {
   auto& reaches = of.reaches;
-  if (!reaches.empty() && reaches.back().exchange == level_reach) {
-    of.level = reaches.back().round_trip_us;
+  if (!reaches.empty() && reaches.back().exchange == level_reach)
     reaches.pop_back();
-  }
   for (; !reaches.empty() && reaches.back().exchange.starts_with(wait_reach); reaches.pop_back())
     of.waits.insert(of.waits.begin(),
                     {reaches.back().exchange.substr(wait_reach.size()), reaches.back().round_trip_us});
@@ -155,42 +140,20 @@ template<class Archive>
 void old_fields(Archive& all, pool::command::node_report& of) {
   all(of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us, of.commit_us,
       of.voter_trip_us, of.master_lease_us);
-  if constexpr (Archive::is_reading) {
-    all(of.reaches);
-    unpack_reaches(of);
-  } else {
-    all(packed_reaches(of));
-  }
-}
-
-/// The bytes of a command within a command: they come in format 7, and leave in the format of their entry.
-template<class Command, class Archive>
-void inner_command(Archive& all, std::string& bytes, const std::optional<Command>& command) {
-  const auto old = command ? old_formats::written(*command) : std::nullopt;
-  if (orders::has_record_mark(bytes) && !old)
-    all.refuse();
-  all(old.value_or(bytes));
+  all(of.reaches);
+  unpack_reaches(of);
 }
 
 template<class Archive>
 void old_fields(Archive& all, pool::command::record& of) {
-  all(of.connection, of.epoch, of.number);
-  if constexpr (Archive::is_reading) {
-    all(of.bytes);
-  } else {
-    orders::command::any command;
-    const bool is_read = orders::command::read_from(of.bytes, command);
-    inner_command(all, of.bytes, is_read ? std::optional{std::move(command)} : std::nullopt);
-  }
+  all(of.connection, of.epoch, of.number, of.bytes);
+  convert_command(of.bytes);
 }
 
 template<class Archive>
 void old_fields(Archive& all, pool::command::rule& of) {
-  all(of.ticket);
-  if constexpr (Archive::is_reading)
-    all(of.bytes);
-  else
-    inner_command(all, of.bytes, risk::read_command(of.bytes));
+  all(of.ticket, of.bytes);
+  convert_change(of.bytes);
 }
 
 template<class Archive>
@@ -309,25 +272,9 @@ void old_fields(Archive& all, pool::command::any& of) {
 
 bool read(std::string_view bytes, pool::batch& entry) {
   reader from{bytes};
+  entry.level = 0;
   from(entry.node, entry.run, entry.number, entry.seen, entry.wants_witness, entry.commands);
   return from.is_good();
-}
-
-std::string written(const pool::batch& entry) {
-  std::string commands;
-  std::size_t count = 0;
-  for (const auto& each : entry.commands)
-    if (const auto one = bytes_of(each)) {
-      commands += *one;
-      ++count;
-    }
-  std::string bytes;
-  writer{bytes}(entry.node, entry.run, entry.number, entry.seen, entry.wants_witness, count);
-  return bytes + commands;
-}
-
-std::string version_bytes(const pool::pool_spec& pool) {
-  return bytes_of(pool::command::any{pool::command::define{pool}}).value_or("");
 }
 
 // -- checkpoints ------------------------------------------------------------------------------------------------------
@@ -354,8 +301,9 @@ void old_fields(Archive& all, pool::attempt_name& of) {
 
 template<class Archive>
 void old_fields(Archive& all, pool::connection_row& of) {
+  bool has_other_ids = false;
   all(of.pool, of.number, of.traits, of.remembered, of.epoch, of.node, of.heir, of.before, of.cause, of.why,
-      of.hindrance, of.was_released, of.is_starting, of.said, of.unswept, of.has_other_ids, of.inherited, of.planned,
+      of.hindrance, of.was_released, of.is_starting, of.said, of.unswept, has_other_ids, of.inherited, of.planned,
       of.given_up);
 }
 
@@ -367,8 +315,7 @@ void old_fields(Archive& all, pool::claim_row& of) {
 template<class Archive>
 void old_fields(Archive& all, pool::cover_row& of) {
   all(of.pool, of.terms, of.until_proven, of.attempt, of.is_wanted);
-  if constexpr (Archive::is_reading)
-    of.terms.purpose = orders::purpose::hedge;
+  of.terms.purpose = orders::purpose::hedge;
 }
 
 template<class Archive>
@@ -382,42 +329,16 @@ void old_fields(Archive& all, pool::pool_tables& of) {
 }
 
 /// Each part stands at the end only once the log has had a command of its format, or of a later one.
-std::optional<std::string> written(const pool::saved_pools& checkpoint) {
-  const auto& tables = checkpoint.tables;
-  std::string bytes;
-  writer to{bytes};
-  to(tables, checkpoint.fills, checkpoint.last_fill, pool::claims_of(tables));
-  for (const auto& [name, items] : checkpoint.ledgers) {
-    const auto old = written_snapshot(items);
-    if (!old)
-      return std::nullopt;
-    to(*old);
-  }
-  const bool has_accounts = tables.hedges.is_used || !tables.accounts.empty(); // format 4
-  const bool has_rules = has_accounts || tables.rules.version() != 0;          // format 3
-  if (has_rules || !tables.extension.is_empty())                               // format 2
-    to(tables.extension.edits);
-  if (has_rules)
-    for (const auto& part : {old_formats::written(tables.rules), old_formats::written(tables.rates),
-                             old_formats::written(checkpoint.stream)}) {
-      if (!part)
-        return std::nullopt;
-      to(*part);
-    }
-  if (has_accounts)
-    to(tables.accounts);
-  if (tables.hedges.is_used) // format 6
-    to(tables.hedges);
-  return to.is_good() ? std::optional{std::move(bytes)} : std::nullopt;
-}
-
 bool read(std::string_view bytes, pool::saved_pools& checkpoint) {
   auto& tables = checkpoint.tables;
   reader from{bytes};
+  tables.level = 0;
   from(tables, checkpoint.fills, checkpoint.last_fill);
   pool::add_claims(tables, from.taken<pool::aged_claims>());
-  for (const auto& [name, row] : tables.connections)
+  for (const auto& [name, row] : tables.connections) {
     from(checkpoint.ledgers[name]);
+    std::ranges::for_each(checkpoint.ledgers[name], convert_ledger_item);
+  }
   if (from.has_tail())
     from(tables.extension.edits);
   if (from.has_tail() &&
@@ -431,4 +352,4 @@ bool read(std::string_view bytes, pool::saved_pools& checkpoint) {
   return from.at_end();
 }
 
-} // namespace cafnode::old_formats
+} // namespace cafnode::migrate

@@ -1,16 +1,16 @@
-#include "actors/old_formats/risk.hpp"
+#include "migrate/flat_risk.hpp"
 
-#include "actors/old_formats/codec.hpp"
+#include "actors/risk/rule_codec.hpp"
+#include "migrate/flat_orders.hpp"
 
 namespace cafnode::risk {
 
 template<class Archive>
 void old_fields(Archive& all, strategy_key& of) {
-  std::string secret{of.secret.reveal()};
+  std::string secret;
   all(of.name, secret, of.pools, of.may_trade, of.lease_ms, of.restore_within_ms, of.label_is_id, of.created_ms,
       of.is_revoked);
-  if constexpr (Archive::is_reading)
-    of.secret = base::secret{std::move(secret)};
+  of.secret = base::secret{std::move(secret)};
 }
 
 template<class Archive>
@@ -94,10 +94,11 @@ void old_fields(Archive& all, any& of) {
 
 } // namespace cafnode::risk
 
-namespace cafnode::old_formats {
+namespace cafnode::migrate {
 
-bool read(std::string_view bytes, risk::command::any& command) {
-  return read_whole(bytes, command);
+void convert_change(std::string& bytes) {
+  if (risk::command::any change; !orders::has_record_mark(bytes) && read_whole(bytes, change))
+    bytes = risk::written(change);
 }
 
 bool read(std::string_view bytes, risk::rule_book& rules) {
@@ -108,16 +109,4 @@ bool read(std::string_view bytes, risk::rate_meters& rates) {
   return read_whole(bytes, rates);
 }
 
-std::optional<std::string> written(const risk::command::any& command) {
-  return bytes_of(command);
-}
-
-std::optional<std::string> written(const risk::rule_book& rules) {
-  return bytes_of(rules);
-}
-
-std::optional<std::string> written(const risk::rate_meters& rates) {
-  return bytes_of(rates);
-}
-
-} // namespace cafnode::old_formats
+} // namespace cafnode::migrate

@@ -1,8 +1,8 @@
-#include "actors/old_formats/forced_shares.hpp"
+#include "migrate/forced_shares.hpp"
 
 #include <array>
 
-namespace cafnode::old_formats {
+namespace cafnode::migrate {
 
 void apply_forced_shares(risk::holdings& held) {
   constexpr int places_without_step = 10;
@@ -26,4 +26,4 @@ void apply_forced_shares(risk::holdings& held) {
     }
 }
 
-} // namespace cafnode::old_formats
+} // namespace cafnode::migrate

@@ -43,9 +43,6 @@ bool needs_storing(const risk::command::any& what, const risk::rule_book& rules)
 
 /// For rules that cannot be read. No order may pass limits that nobody knows, but the node has to run for its cancels.
 risk::rule_book halted_without_rules(const own_rules_inputs& inputs, const std::string& unreadable) {
-  const auto level = inputs.records->note(orders::ledger_archive::level_note);
-  if (!level.empty() && level != std::to_string(orders::newest_level))
-    throw std::runtime_error{"the state folder has risk rules that a later version wrote: run that version here"};
   inputs.records->write_note("set aside " + risk::rules_note(inputs.is_clustered), unreadable);
   const std::string why = "the stored keys, limits and halts could not be read: set them again, then resume";
   own_rules_log.error("trading is halted, since " + why);
@@ -107,7 +104,6 @@ own_rules::own_rules(own_rules_inputs inputs)
     auto read = risk::read_rules(stored_);
     rules_ = read ? std::move(*read) : halted_without_rules(inputs_, stored_);
   }
-  rules_.use_large_room(true);
   if (!inputs_.is_clustered && records)
     open_positions();
   // The restart would turn the copy's leases into flattens. The first tick clears the note.

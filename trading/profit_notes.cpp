@@ -5,6 +5,7 @@
 #include "actors/orders/written.hpp"
 #include "actors/risk/rule_fields.hpp"
 #include "actors/risk/trading_state.hpp"
+#include "migrate/old_journal.hpp"
 
 #include <algorithm>
 
@@ -14,7 +15,6 @@ namespace {
 
 using fills_by_ledger = std::map<std::string, std::uint64_t>;
 
-/// Release 0.3.0 has a note for each ledger instead, under the ledger's name.
 std::string profits_note(std::string_view name) {
   return "profits " + std::string{name};
 }
@@ -67,10 +67,10 @@ profit_notes::profit_notes(orders::order_records& records) : records_{records} {
     if (orders::read_record(records.note(profits_note(connection)), stored)) {
       booked[ledger] = book.stored_fill = stored.last_fill;
       book.profits = std::move(stored);
-    } else if (risk::profit_book of_ledger; orders::read_record(records.note(profits_note(ledger)), of_ledger)) {
-      booked[ledger] = of_ledger.last_fill;
-      book.profits.last_fill = std::max(book.profits.last_fill, of_ledger.last_fill);
-      risk::move_profits(of_ledger, book.profits);
+    } else if (auto of_ledger = migrate::profits_of_ledger(records, ledger)) {
+      booked[ledger] = of_ledger->last_fill;
+      book.profits.last_fill = std::max(book.profits.last_fill, of_ledger->last_fill);
+      risk::move_profits(*of_ledger, book.profits);
     }
     if (orders::pool_of_ledger(records, ledger) != connection) // its fills are not in the connection's sizes
       booked[ledger] = UINT64_MAX;

@@ -133,7 +133,7 @@ bool pool_log::waits_for_more() {
 void pool_log::send() {
   if (waits_for_more())
     return;
-  while (auto bytes = at_.out.next(at_.tables().applied, at_.lease_now(), at_.tables().agreed_level))
+  while (auto bytes = at_.out.next(at_.tables().applied, at_.lease_now()))
     at_.inputs.log->ask({consensus::act::write, {}, {0, std::string{pool_queue}, std::move(bytes)}},
                         [this, post = at_.post](const consensus::wish_answer& answer) {
                           if (answer.was == consensus::fate::unavailable) {
@@ -169,7 +169,7 @@ void pool_log::read(std::shared_ptr<const consensus::changes> page, std::size_t 
       return at_.self.stop(
           process::make_reason(process::reason_code::peer_unavailable,
                                "this node was away for so long that it reloads the state of the pools"));
-    if (at_.tables().agreed_level > orders::newest_level)
+    if (levels_.has_later())
       throw std::runtime_error{"the log has entries on pools that a later version wrote: run that version here"};
   }
   cursor_ = page->resume;
@@ -183,7 +183,11 @@ bool pool_log::is_enrolled() const {
 
 bool pool_log::take_entry(const consensus::value& one) {
   at_.is_queue_full = false;
-  return take(consensus::number_in(pool_queue, one.key), entry_in(one));
+  const auto number = consensus::number_in(pool_queue, one.key);
+  if (levels_.passes(number, one))
+    return take(number, entry_in(one));
+  at_.last_earlier_entry = levels_.last_earlier();
+  return !at_.picture.has_caught_up || levels_.has_later();
 }
 
 /// A copy stands for the entries that were trimmed after it was written. False: as with `take`.
@@ -191,31 +195,46 @@ bool pool_log::take_copy(const consensus::value& piece) {
   const auto whole = at_.copies.take(piece);
   if (!whole || whole->base <= at_.tables().applied)
     return true;
+  if (at_.awaits_conversion())
+    return take_converted(*whole);
   if (auto state = reader_.take(*whole))
     at_.picture.state = std::move(*state);
   return !at_.picture.has_caught_up && !is_enrolled();
 }
 
 /// False: this run cannot know any more what has become of its own batches.
+/// The entries after it are applied as any others, since the first of them may tell of a restore.
+bool pool_log::take_converted(const command::checkpoint& whole) {
+  auto state = whole.base >= at_.last_earlier_entry ? pool_state::recall(whole.bytes) : std::nullopt;
+  const auto later = state ? reader_.take_after(whole.base) : std::nullopt;
+  if (!state || !later)
+    return true;
+  at_.picture.state = std::move(*state);
+  at_.out.send_again();
+  at_.needs_review = true;
+  return std::ranges::all_of(*later, [this](const batch& entry) { return apply(entry); });
+}
+
 bool pool_log::take(std::uint64_t number, batch entry) {
-  auto& picture = at_.picture;
   const auto epoch = at_.queue.epoch();
-  const auto level = at_.tables().agreed_level;
   at_.queue.take(number, entry);
-  if (number != at_.tables().applied + 1) {
-    if (auto state = reader_.take(number, std::move(entry)))
-      picture.state = std::move(*state);
-    return !picture.has_caught_up && !is_enrolled();
-  }
+  if (at_.queue.epoch() != epoch) // what went to the master before may be lost
+    at_.out.send_again();
+  if (number == at_.tables().applied + 1)
+    return apply(entry);
+  if (auto state = reader_.take(number, std::move(entry)))
+    at_.picture.state = std::move(*state);
+  return !at_.picture.has_caught_up && !is_enrolled();
+}
+
+bool pool_log::apply(const batch& entry) {
+  auto& picture = at_.picture;
   auto news = picture.state.apply(entry);
   if (entry.number != 0 && entry.run == at_.run && news.is_taken) {
     at_.lease_end = at_.out.taken(entry.number, at_.lease_now()) + node_lease;
     picture.has_caught_up = true;
     at_.show_lease();
   }
-  // What went to the master before may be lost, and an enrolment below the agreed level is not taken.
-  if (at_.queue.epoch() != epoch || (at_.tables().agreed_level != level && !picture.has_caught_up))
-    at_.out.send_again();
   if (!picture.has_caught_up && entry.node == at_.inputs.node)
     raise_missed_alarm(at_, std::move(news.events));
   if (!picture.has_caught_up || !is_enrolled())

@@ -27,6 +27,8 @@ private:
   void watch();
   void read(std::shared_ptr<const consensus::changes> page, std::size_t next);
   [[nodiscard]] bool take(std::uint64_t number, batch entry);
+  [[nodiscard]] bool apply(const batch& entry);
+  [[nodiscard]] bool take_converted(const command::checkpoint& whole);
   [[nodiscard]] bool take_copy(const consensus::value& piece);
   [[nodiscard]] bool take_entry(const consensus::value& one);
   [[nodiscard]] bool is_enrolled() const;
@@ -37,6 +39,7 @@ private:
   keeper_context& at_;
   std::function<void(const batch&, pool_news)> applied_;
   queue_reader reader_;
+  level_filter levels_;
   consensus::log_index cursor_ = 0;
   bool is_watching_ = false;
   enum class batching : std::uint8_t { none, waits, is_due };

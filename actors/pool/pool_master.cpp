@@ -32,7 +32,10 @@ void pool_master::act(bool is_second) {
     rescue_.emplace(epoch, at_.inputs.piece_bytes);
     checkpoint_ = {};
     emptied_ = 0;
+    built_by_ = at_.awaits_conversion() ? base::time_point{} : built_by_;
   }
+  if (at_.awaits_conversion())
+    return convert_queue();
   rescue_queue(); // also before this node has caught up: a full queue keeps it from that
   if (!at_.picture.has_caught_up || at_.is_queue_full)
     return;
@@ -51,13 +54,8 @@ void pool_master::act(bool is_second) {
   }
   const bool is_announced = at_.queue.epoch() == epoch_; // by a decree all see that there is another master
   const bool has_decided = !commands.empty();
-  const auto agreed = at_.tables().agreed_level;
   if (has_decided || !is_announced)
     decree(std::move(commands));
-  if (const auto level = agreed < orders::newest_level ? at_.tables().level_to_agree(at_.members()) : agreed;
-      level > agreed)
-    write({epoch_, std::string{pool_queue},
-           written(batch{.node = at_.inputs.node, .run = epoch_, .level = std::min(level, orders::newest_level)})});
   // Decisions go first, but not until the queue is full.
   if (is_announced && (!has_decided || at_.tables().applied - base_ >= 2 * at_.inputs.checkpoint_entries))
     go_on_with_checkpoint();
@@ -65,11 +63,40 @@ void pool_master::act(bool is_second) {
 
 void pool_master::rescue_queue() {
   const bool is_full = at_.is_queue_full || (at_.tables().applied % 32 == 0 && CAFNODE_MAYBE("pool.queue_seems_full"));
-  const auto commands = rescue_->next({at_.picture.state, at_.copies, at_.queue.base(), is_full}, at_.now());
+  write_beside_queue(rescue_->next({at_.picture.state, at_.copies, at_.queue.base(), is_full}, at_.now()));
+}
+
+/// Every master makes the same bytes, so the next one goes on with the pieces that the log has.
+void pool_master::convert_queue() {
+  if (rescue_->has_copy())
+    return write_beside_queue(rescue_->next_pieces(at_.copies, at_.now()));
+  if (at_.now() < built_by_)
+    return;
+  built_by_ = at_.now() + build_patience;
+  build_checkpoint(at_.self.system(), *at_.inputs.log, true,
+                   [this, post = controller_.post](std::optional<command::checkpoint> made) {
+                     post([this, built = std::make_shared<decltype(made)>(std::move(made))] {
+                       if (!at_.awaits_conversion()) { // an earlier master has done it
+                         built_by_ = {};
+                       } else if (*built) {
+                         rescue_log.info(
+                             "the log of an earlier release is converted",
+                             {observe::kv("entry", (*built)->base), observe::kv("bytes", (*built)->bytes.size())});
+                         built_by_ = {};
+                         rescue_->begin_copy(std::move(**built));
+                       } else {
+                         rescue_log.error("the log of an earlier release cannot be converted, and is left as it is: "
+                                          "restore a backup");
+                       }
+                     });
+                   });
+}
+
+void pool_master::write_beside_queue(const std::vector<consensus::command>& commands) {
   for (const auto& each : commands)
     at_.inputs.log->ask({consensus::act::write, {}, each}, [](const consensus::wish_answer& answer) {
       if (answer.was == consensus::fate::refused)
-        rescue_log.error("the queue of the pools is full, and no checkpoint could be written beside it",
+        rescue_log.error("no checkpoint could be written beside the queue of the pools",
                          {observe::kv("err", answer.text)});
     });
 }
@@ -77,7 +104,6 @@ void pool_master::rescue_queue() {
 /// What does not fit is decided anew.
 void pool_master::decree(std::vector<command::any> commands) {
   batch what{at_.inputs.node, epoch_, 0, 0, false, std::move(commands)};
-  what.level = at_.tables().agreed_level;
   while (written(what).size() > consensus::value_table::value_bytes_max)
     what.commands.resize(what.commands.size() / 2);
   if (!what.commands.empty()) {
@@ -152,7 +178,7 @@ void pool_master::begin_checkpoint() {
   if (at_.now() < built_by_)
     return;
   built_by_ = at_.now() + build_patience;
-  build_checkpoint(at_.self.system(), *at_.inputs.log,
+  build_checkpoint(at_.self.system(), *at_.inputs.log, false,
                    [this, post = controller_.post, epoch = epoch_](std::optional<command::checkpoint> made) {
                      post([this, epoch, built = std::make_shared<decltype(made)>(std::move(made))] {
                        built_by_ = {};

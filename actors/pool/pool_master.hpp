@@ -18,6 +18,8 @@ public:
 
 private:
   void rescue_queue();
+  void convert_queue();
+  void write_beside_queue(const std::vector<consensus::command>& commands);
   void decree(std::vector<command::any> commands);
   void write(consensus::command what);
   [[nodiscard]] bool make_room(bool is_due);

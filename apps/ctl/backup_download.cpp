@@ -53,7 +53,8 @@ base::result<std::string, ctl_fault> download_backup(const options& chosen, int 
         "run this on the node's machine, as its user or root, without --node; --addr takes the socket's path"}};
   const client node{where, std::max(chosen.timeout, taking_max)};
   response<api::backup_taken> taken = node.change("POST", with_history ? "/api/v1/backup?history=1" : "/api/v1/backup");
-  if (!taken && with_history && taken.fault().word == "bad_request") // a release without a history
+  if (!taken && with_history &&
+      taken.fault().word == "bad_request") // `node roll` saves backups of releases without one
     taken = node.change("POST", "/api/v1/backup");
   if (!taken)
     return base::failure{taken.fault()};

@@ -18,8 +18,7 @@ void add_backup(CLI::App& app, line& said) {
   };
   CLI::App* save = add_command("save", "Save a backup while the node trades; only over its unix socket", save_backup);
   save->add_flag("--force", request->overwrites, "Replace the file if it exists");
-  save->add_flag("--no-history", request->omits_history,
-                 "Leave out the history: the file is small, and older releases read it");
+  save->add_flag("--no-history", request->omits_history, "Leave out the history: the file is small");
   add_offline(*add_command("inspect", "Check a backup, and say what it holds; works offline", inspect_backup), said);
   CLI::App* restore = add_command("restore", "Make a node's state folder from a backup; works offline", restore_backup);
   add_offline(*restore, said);

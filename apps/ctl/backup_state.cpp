@@ -5,6 +5,7 @@
 #include "actors/risk/rule_codec.hpp"
 #include "apps/ctl/backup_config.hpp"
 #include "apps/ctl/backup_history.hpp"
+#include "migrate/old_journal.hpp"
 #include "runtime/consensus/log/bytes.hpp"
 #include "runtime/consensus/log/restored_log.hpp"
 #include "runtime/store/disk_folder.hpp"
@@ -99,10 +100,11 @@ store::result<backup_state> load_backup(const std::string& path, const std::stri
     return base::failure{store::fault{"cannot open " + name + ": " + std::generic_category().message(errno), {}}};
   backup_state saved;
   saved.path = path;
+  migrate::journal_converter journal{*saved.orders};
   bool is_readable = true;
   auto header = store::read_backup(file, name, [&](store::backup_frame kind, std::string_view item) {
     if (kind == store::backup_frame::orders_item)
-      saved.orders->recall(item);
+      journal.recall(item);
     else if (kind == store::backup_frame::history_rows)
       is_readable = count_history(item, saved.history) && is_readable;
     else if (auto value = consensus::read_as<consensus::value>(item))
@@ -112,7 +114,7 @@ store::result<backup_state> load_backup(const std::string& path, const std::stri
   });
   if (!header)
     return base::failure{header.fault()};
-  if (!is_readable || saved.orders->unreadable() != 0)
+  if (!is_readable || journal.is_of_later_release())
     return base::failure{store::fault{name + " has records of a newer format than this version reads",
                                       "use the cafctl of the release that saved it, or a newer one"}};
   saved.header = std::move(header).value();

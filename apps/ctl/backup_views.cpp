@@ -1,7 +1,7 @@
 #include "apps/ctl/backup_views.hpp"
 
-#include "actors/pool/state/queue_replay.hpp"
 #include "apps/ctl/views.hpp"
+#include "migrate/old_queue.hpp"
 #include "runtime/identity/certificate.hpp"
 
 #include <boost/json/serialize.hpp>
@@ -21,7 +21,7 @@ boost::json::object count_values(const std::vector<consensus::shared_value>& val
 }
 
 boost::json::value count_pools(const std::vector<consensus::shared_value>& values) {
-  const auto replayed = pool::replay_queue(values);
+  const auto replayed = migrate::replay_any_queue(values);
   if (!replayed || replayed->has_unreadable_entry)
     return nullptr;
   const auto& tables = replayed->state.tables();

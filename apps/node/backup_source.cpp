@@ -1,6 +1,7 @@
 #include "apps/node/backup_source.hpp"
 
 #include "control/config/saved_config.hpp"
+#include "migrate/old_journal.hpp"
 #include "runtime/cluster/master/cluster_log.hpp"
 #include "runtime/store/open_journal.hpp"
 
@@ -60,7 +61,8 @@ std::optional<std::string> copy_log(cluster::cluster_log& log, backup_content& i
 
 std::optional<std::string> copy_orders(store::journal& journal, std::string config, backup_content& into) {
   orders::ledger_archive archive;
-  if (const auto wrong = store::replay_journal(journal, archive))
+  migrate::journal_converter converter{archive}; // the snapshot after an upgrade may not be made yet
+  if (const auto wrong = store::replay_journal(journal, converter))
     return "the order journal cannot be read: " + wrong->message;
   if (!config.empty())
     archive.notes().insert_or_assign(std::string{control::saved_config_note}, std::move(config));

@@ -1,7 +1,7 @@
 #include "apps/node/order_archive.hpp"
 
-#include "actors/orders/open_records.hpp"
 #include "apps/node/counter_folder.hpp"
+#include "migrate/old_journal.hpp"
 #include "runtime/net/local_folders.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/store/disk_file.hpp"
@@ -39,7 +39,7 @@ store::result<std::shared_ptr<orders::order_records>> open_orders(const node_opt
     log.warn(std::string{text});
     alarm(text);
   };
-  auto opened = orders::open_records(state_folder + "/orders", journal, tell, {},
+  auto opened = orders::open_records(migrate::converting_opener(state_folder + "/orders", journal, tell), {}, tell,
                                      orders::counter_check{journal.counter.get(), now_ms});
   if (opened && !counter)
     log.warn("no counter is kept, so orders that a restart loses are not placed again: " + counter.fault().message +

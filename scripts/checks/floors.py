@@ -32,6 +32,8 @@ HOST = "runtime/host"
 EGRESS = "actors/egress"
 SESSION = "actors/session"
 POOL = "actors/pool"
+POOL_STATE = "actors/pool/state"
+MIGRATE = "migrate"
 TRADING = "trading"
 HISTORY = "history"
 CONTROL = "control"
@@ -62,7 +64,7 @@ EDGES = {
     TERMINAL: {BASE},
     OBSERVE: {BASE},
     CONF: {BASE},
-    CONFIG_STORE: {BASE},
+    CONFIG_STORE: {BASE, MIGRATE},
     STORE: {BASE},
     VENUES: {BASE, JSON},
     ORDERS: {BASE, STORE, VENUES},
@@ -78,13 +80,15 @@ EDGES = {
     HOST: {BASE, OBSERVE, CONF, PROCESS, SUPERVISORS, NET},
     EGRESS: {BASE, OBSERVE, CONF, VENUES, PROCESS, SUPERVISORS, NET, CONSENSUS},
     SESSION: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, PROCESS, SUPERVISORS, NET, HOST, EGRESS},
+    POOL_STATE: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, CONSENSUS, EGRESS},
+    MIGRATE: {BASE, CONF, ORDERS, RISK, STORE, CONSENSUS, POOL_STATE},
     POOL: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, STORE, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION,
-           EGRESS},
+           EGRESS, POOL_STATE, MIGRATE},
     TRADING: {BASE, OBSERVE, CONF, VENUES, ORDERS, RISK, PROCESS, SUPERVISORS, CONSENSUS, CLUSTER, SESSION, POOL,
-              EGRESS},
+              EGRESS, MIGRATE},
     HISTORY: {BASE, CONFIG_STORE, ORDERS, RISK},
     CONTROL: {BASE, JSON, OBSERVE, CONF, VENUES, ORDERS, PROCESS, SUPERVISORS, FAULTS, NET, HOST, SESSION, CONFIG_STORE,
-              CONSENSUS, CLUSTER, POOL, RISK, EGRESS, TRADING, HISTORY},
+              CONSENSUS, CLUSTER, POOL, RISK, EGRESS, TRADING, HISTORY, MIGRATE},
     GATEWAY: {BASE, JSON, OBSERVE, CONF, VENUES, ORDERS, RISK, NET, SESSION, POOL, CLUSTER, CONTROL, EGRESS, TRADING,
               PROCESS, SUPERVISORS, HISTORY},
     WEB: {CONTROL},
@@ -93,7 +97,7 @@ EDGES = {
                GATEWAY},
     "apps": {BASE, JSON, TERMINAL, OBSERVE, CONF, VENUES, ORDERS, STORE, PROCESS, VIRTUAL, SUPERVISORS, FAULTS,
              IDENTITY, NET, CONSENSUS, CLUSTER, HOST, SESSION, POOL, CONFIG_STORE, CONTROL, WEB, RISK, GATEWAY,
-             EGRESS, ASSEMBLY, TRADING, HISTORY},
+             EGRESS, ASSEMBLY, TRADING, HISTORY, MIGRATE},
     # What a user of the installed library has.
     EXAMPLES: {BASE, PROCESS, VIRTUAL, SUPERVISORS},
     # The simulator writes its own encoders: it would prove nothing if it shared the node's. What an exchange does and
@@ -119,10 +123,9 @@ EDGES = {
               IDENTITY, CONSENSUS, SESSION, POOL, CONTROL, "apps", "sim", "chaos", WAYS, RISK, GATEWAY, EGRESS,
               WIRE, CLIENT, SHIM},
 }
-# The old formats share one folder, and each of its files is a part of the module whose records it reads.
-PARTS = {"actors/old_formats/codec.": ORDERS, "actors/old_formats/orders.": ORDERS, "actors/old_formats/risk.": RISK,
-         "actors/old_formats/pool.": POOL, "actors/old_formats/requests.": TRADING,
-         "actors/old_formats/forced_shares.": RISK}
+for allowed in EDGES.values():
+    if POOL in allowed:
+        allowed.add(POOL_STATE)
 # In the build folder, and for sources only: a header has to compile without a build.
 GENERATED = ("control/generated/", "runtime/observe/generated/")
 ANYTHING = "tests"
@@ -162,7 +165,7 @@ def folder_of(path):
     for folder in sorted([*EDGES, ANYTHING], key=len, reverse=True):
         if text.startswith(folder + "/"):
             return folder
-    return next((folder for start, folder in PARTS.items() if text.startswith(start)), None)
+    return None
 
 
 class includes:

@@ -175,7 +175,7 @@ async def gaps_are_filled_and_backups_have_the_rows(binaries: pathlib.Path) -> N
         await eventually("the gap is filled", lambda: listed(nodes, "fills --from yesterday", away) == fills)
         await rows_add_up(nodes, {"fill"})
 
-        expect(nodes.ctl(f"backup save {folder}/small --no-history")["format"] == 1, "older releases read it")
+        expect(nodes.ctl(f"backup save {folder}/small --no-history")["format"] == 1, "it has a history")
         saved = nodes.ctl(f"backup save {folder}/saved")["history"]
         expect(saved["fills"] == 3 and saved["is_whole"], f"the backup has the history: {saved}")
         ends_with(nodes, TOKYO, f"backup restore {folder}/saved --state {folder}/restored", 0, "with the history")

@@ -80,13 +80,6 @@ struct pool_keeper::parts {
                 [this](pool_offer offer, keeper_view::on_key_used done) {
                   at.post([this, offer = std::move(offer), done = std::move(done)] { use_key(offer, done); });
                 },
-            .begin_anew =
-                [this, &self](std::string why) {
-                  at.post([&self, why = std::move(why)] {
-                    if (!self.stopping_)
-                      self.begin_to_leave(process::make_reason(process::reason_code::peer_unavailable, why));
-                  });
-                },
             .note_full_queue = [this, post = at.post] { post([this] { at.is_queue_full = true; }); }};
   }
 
@@ -161,9 +154,7 @@ caf::behavior pool_keeper::behave() {
         auto promise = make_response_promise();
         if (auto wanted = wish_in(what))
           parts_->desk.serve(std::move(*wanted),
-                             [promise, version = what.version](const routed_answer& answer) mutable {
-                               promise.deliver(parcel_of(answer, version));
-                             });
+                             [promise](const routed_answer& answer) mutable { promise.deliver(parcel_of(answer)); });
         else if (!parts_->news.receive(what))
           promise.deliver(cluster::not_known(what));
         return promise;
@@ -172,7 +163,8 @@ caf::behavior pool_keeper::behave() {
 }
 
 bool pool_keeper::has_pools() const {
-  return !parts_->at.offers.empty() || !parts_->at.tables().nodes.empty() || parts_->rules.has_work();
+  return !parts_->at.offers.empty() || !parts_->at.tables().nodes.empty() || parts_->rules.has_work() ||
+         parts_->at.awaits_conversion();
 }
 
 /// The first pool of a cluster does not wait for the slow tick of a node that has none.
@@ -261,7 +253,7 @@ void pool_keeper::report() {
   auto& at = parts_->at;
   if (reported_ == 0) {
     at.out.push(parts_->offers.enrol());
-    reported_ = at.out.push(command::node_report{.level = at.own_level()}); // or the common level would drop meanwhile
+    reported_ = at.out.push(command::node_report{});
   }
   auto reaches = parts_->sessions.reaches();
   parts_->health.tick(reaches);
@@ -282,7 +274,6 @@ void pool_keeper::report() {
   if (!is_due)
     return;
   auto made = report_of(*inputs_->nodes->latest(), log, inputs_->cores);
-  made.level = at.own_level();
   made.stamp_ms = at.stamp_ms();
   made.is_draining |= stopping_.has_value();
   made.commit_us = static_cast<std::uint32_t>(at.out.commit_time() / std::chrono::microseconds{1});
