@@ -15,10 +15,5 @@ if(CAFNODE_SANITIZE) # it asks caf-bench too, which is not built there
 endif()
 cafnode_compat_test(stored)
 cafnode_compat_test(legacy_orders)
-cafnode_compat_test(roll)
-cafnode_compat_test(levels)
-cafnode_compat_test(cancel_all)
-cafnode_compat_test(takeover)
-cafnode_compat_test(supervisors)
-set_tests_properties(compat_roll compat_levels compat_cancel_all compat_supervisors
-  compat_takeover PROPERTIES LABELS "e2e;full" TIMEOUT 600 SKIP_RETURN_CODE 77)
+cafnode_compat_test(upgrade)
+set_tests_properties(compat_upgrade PROPERTIES LABELS "e2e;full" TIMEOUT 1200 SKIP_RETURN_CODE 77)
