@@ -15,5 +15,6 @@ if(CAFNODE_SANITIZE) # it asks caf-bench too, which is not built there
 endif()
 cafnode_compat_test(stored)
 cafnode_compat_test(legacy_orders)
+cafnode_compat_test(local_pool)
 cafnode_compat_test(upgrade)
 set_tests_properties(compat_upgrade PROPERTIES LABELS "e2e;full" TIMEOUT 1200 SKIP_RETURN_CODE 77)

@@ -245,6 +245,30 @@ async def a_retry_at_three_nodes_is_one_order(binaries):
             expect(len({each["order_id"] for each in told}) == 1 and len(placed) == 1, f"told {told}, placed {placed}")
 
 
+async def a_sweep_does_not_tell_forgotten_fills_again(binaries):
+    fast = ("    connections:", "    rate: {matching: {per_second: 5000, burst: 5000},"
+                                " other: {credits: 5000000, per_second: 1000000}}\n    connections:")
+    with trading_nodes(binaries, changes=[*DIRECT, fast, ("count: 4", "count: 8")]) as nodes:
+        nodes.tell_exchange("/settings", credits=False, matching_per_second=10_000, matching_burst=10_000)
+        home = home_of(nodes)
+        other = next(name for name in ALL if name != home)
+
+        def buy(by, **more):
+            order = {"connection": "quotes-1", "side": "buy", "amount": "10", "instrument": BTC, **more}
+            return nodes.call(by, "POST", "/api/v1/orders", order)[0] == 200
+
+        def times_told():
+            return nodes.ask(other, "fills")[1].count("bought 10")
+        for _ in range(1_300):  # more than a connection remembers, and all end with it
+            buy(home, price="20000", after_loss="leave")
+        await warm_socket(nodes, home, "bot", nodes.key("bot"))
+        expect(buy(home, type="market"), "one trades")
+        await eventually("the fill is told", times_told)
+        nodes.kill(home)
+        await eventually("the new home has swept", lambda: buy(other, price="20000"), 60)
+        expect(times_told() == 1, "the fill is told once")
+
+
 async def a_client_that_lies_about_first_harms_only_its_own_orders(binaries):
     with nodes_behind_shim(binaries) as (nodes, shim):
         home, secret = home_of(nodes), nodes.key("liar", f"--max-position {POSITION_MAX}")
@@ -464,7 +488,7 @@ if __name__ == "__main__":
                                 the_home_is_lost_with_orders_that_the_log_lacks, a_halt_recalls_the_home,
                                 a_quoter_outlives_its_homes, a_retry_at_three_nodes_is_one_order,
                                 a_client_that_lies_about_first_harms_only_its_own_orders,
-                                a_filled_order_is_repeated_without_a_wait,
+                                a_filled_order_is_repeated_without_a_wait, a_sweep_does_not_tell_forgotten_fills_again,
                                 a_client_that_has_gone_to_the_home_leaves_no_order_behind,
                                 a_client_that_closes_at_a_dead_node_leaves_no_order_behind,
                                 a_home_that_thaws_cancels_nothing, a_stop_follows_a_fill_that_the_log_lacks,

@@ -7,7 +7,6 @@ import os
 import pathlib
 import signal
 import subprocess
-import time
 
 import real_processes
 from master import end, ends_with, says
@@ -178,44 +177,6 @@ def names_and_clocks_that_mislead(binaries, _):
         says(one, TOKYO, "pool show quotes", "cover_failed")
 
 
-def an_order_that_left_ahead(binaries, _):
-    with healthy(binaries, FAST, ("quorum ", "local "), ("count: 4", "count: 1")) as one:
-        lift_limits(one)
-        owner = one.where(TOKYO)["quotes-1"]
-        others = [name for name in ALL if name != owner]
-        one.place(owner, "first")
-        trouble(one, "clock_offset", params={"ms": -4_000})
-        time.sleep(6)  # the block moves on, by the clock as it was
-        for name in others:
-            end(one, name)
-        one.ask(owner, *"order place --id x quotes buy 70 BTC-PERPETUAL --market --timeout 500ms".split())
-        end(one, owner)
-        for name in others:
-            one.start(name)
-        one.place(others[0], "swept")
-        wait_for("all is proven", lambda: one.json(others[0], "pool show quotes")["in_doubt"] == 0)
-        if "unnamed::" in one.ask(others[0], "fills")[1]:  # else its block had run out on a slow machine
-            ends_with(one, others[0], "order place --id x quotes buy 20 BTC-PERPETUAL --market", 1, "another order")
-        one.place(others[0], "x", amount=70, more="--market")
-        trades = [line for line in one.market.audit.read_text().splitlines() if '"order_placed"' in line]
-        expect(sum('"market"' in line for line in trades) == 1, f"it is placed once: {trades}")
-
-
-def forgotten_fills_are_not_told_again(binaries, _):
-    with healthy(binaries, FAST, ("quorum ", "local "), ("count: 4", "count: 8"),
-                 ("5000}}", "5000}, other: {credits: 5000000, per_second: 1000000}}")) as one:
-        lift_limits(one)
-        owner = one.where(TOKYO)["quotes-1"]
-        other = next(name for name in ALL if name != owner)
-        for _ in range(1_300):  # more than a connection remembers, and all end with it
-            buy(one, owner, price="20000", after_loss="leave")
-        expect(buy(one, owner, type="market")[0] == 200, "one trades")
-        says(one, other, "fills", "bought 10")
-        end(one, owner)
-        wait_for("the heir has swept", lambda: buy(one, other, price="20000")[0] == 200)
-        expect(one.ask(other, "fills")[1].count("bought 10") == 1, "the fill is told once")
-
-
 def rest_an_order_in_the_last_region(one):
     here = next(name for name, owner in one.where(TOKYO).items() if owner == TOKYO)
     one.place(TOKYO, "a", here)
@@ -260,6 +221,5 @@ def move_names_its_obstacle(binaries, _):
 if __name__ == "__main__":
     check("pools_in_trouble", [stuck_keeper_of_the_master, stuck_gate, roll_of_a_wrong_secret, recovered_log,
                                files_that_do_not_fit, more_than_a_list_holds, names_and_clocks_that_mislead,
-                               an_order_that_left_ahead, forgotten_fills_are_not_told_again,
                                waits_for_credits_are_no_latency, halt_with_one_region_left, halt_outlasts_its_gate,
                                move_names_its_obstacle, orders_pass_a_stuck_controller])

@@ -18,7 +18,7 @@ struct home_rig : strategy_rig {
 
   void report_block() {
     command::connection_report report{"q-1", row("q-1").epoch, true, true, true};
-    report.block = {0, 3'000, {"BTC"}, {}, {"maker"}, {makers_buys}, 1'000};
+    report.block = {0, 3'000, {"BTC"}, {"maker"}, {makers_buys}, 1'000};
     report.block.asked.front().amount = whole(1'000);
     say(row("q-1").node, report);
   }
@@ -26,7 +26,7 @@ struct home_rig : strategy_rig {
   void report_standing_reserve() {
     command::connection_report report{"q-1", row("q-1").epoch, true, true, true};
     const risk::reserve standing{"key:maker", {}, risk::reserve_kind::standing, whole(1'000)};
-    report.block = {0, 3'000, {"B-1"}, {}, {"maker"}, {standing}, 1'000, 0, {"B"}, {{"maker", 7}}};
+    report.block = {0, 3'000, {"B-1"}, {"maker"}, {standing}, 1'000, 0, {"B"}, {{"maker", 7}}};
     say(row("q-1").node, report);
   }
 

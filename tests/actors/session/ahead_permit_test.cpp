@@ -30,7 +30,7 @@ struct permit_fixture : ahead_grants {
     permit.follow(logged, true);
   }
 
-  label_block block{0, 2'000, {"BTC"}, {}, {"maker"}};
+  label_block block{0, 2'000, {"BTC"}, {"maker"}};
   risk::reserves reserves;
   ahead_permit permit;
 };
