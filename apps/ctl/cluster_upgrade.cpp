@@ -141,9 +141,10 @@ exit_code prepare(const options& chosen, const roll_request& request, const upgr
 /// Watches the cluster through the asked node, which may restart meanwhile.
 class upgrade_watch {
 public:
-  upgrade_watch(const options& chosen, const upgrade_plan& plan) : node_{chosen.where, chosen.timeout}, plan_{plan} {}
+  upgrade_watch(const options& chosen, const upgrade_plan& plan)
+      : chosen_{chosen}, node_{chosen.where, chosen.timeout}, plan_{plan} {}
 
-  /// Empty: the upgraded cluster trades.
+  /// Empty: the upgraded cluster trades, on at least one connection of each pool.
   [[nodiscard]] std::string why_paused() const {
     const response<api::master_status> log = node_.get("/api/v1/master");
     if (!log)
@@ -155,14 +156,18 @@ public:
     const response<api::pool_list> pools = node_.get("/api/v1/pools");
     if (!pools || is_given(pools.body().behind()))
       return pools ? text_of(pools.body().behind()) : pools.fault().message;
-    for (const auto pool : pools.body().pools())
+    for (const auto pool : pools.body().pools()) {
+      std::string why;
       for (const auto connection : pool.connections())
-        if (connection.state() != "live" && !plan_.dead_pools.contains(text_of(pool.name())))
-          return fmt::format("{} is {}: {}", connection.name(), connection.state(), connection.trouble());
+        if (why = why_not_live(pool, connection); why.empty())
+          break;
+      if (!why.empty())
+        return why;
+    }
     return {};
   }
 
-  /// Empty: all nodes are linked at this level.
+  /// Empty: all nodes are linked at this level, and all connections are live.
   [[nodiscard]] std::string why_incomplete() const {
     const response<api::node_list> nodes = node_.get("/api/v1/nodes");
     if (!nodes)
@@ -173,7 +178,14 @@ public:
     for (const auto member : nodes.body().nodes())
       if (is_linked(member))
         missing.erase(text_of(member.name()));
-    return missing.empty() ? "" : fmt::format("not back: {}", fmt::join(missing, ", "));
+    if (!missing.empty())
+      return fmt::format("not back: {}", fmt::join(missing, ", "));
+    const response<api::pool_list> pools = node_.get("/api/v1/pools");
+    for (const auto pool : pools.body().pools())
+      for (const auto connection : pool.connections())
+        if (auto why = why_not_live(pool, connection); !why.empty())
+          return why;
+    return pools ? "" : pools.fault().message;
   }
 
   /// Whether the asked node has restarted with its old program, so that waiting is of no use.
@@ -194,6 +206,22 @@ public:
   }
 
 private:
+  /// The owner is asked too, since the log shows a connection as live until it has heard of the owner's restart.
+  [[nodiscard]] std::string why_not_live(received<api::pool> pool,
+                                         received<api::pool_connection_detail> connection) const {
+    const auto name = text_of(connection.name());
+    if (plan_.dead_pools.contains(text_of(pool.name())))
+      return {};
+    if (connection.state() != "live")
+      return fmt::format("{} is {}: {}", name, connection.state(), connection.trouble());
+    auto owner = chosen_.where;
+    owner.relay = text_of(connection.node());
+    const response<api::connection> session =
+        client{owner, chosen_.timeout}.get("/api/v1/connections/" + percent_encoded(name));
+    return session.body().phase() == "live" ? "" : fmt::format("{} is not live on {}", name, owner.relay);
+  }
+
+  const options& chosen_;
   client node_;
   const upgrade_plan& plan_;
 };
