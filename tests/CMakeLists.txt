@@ -32,8 +32,8 @@ foreach(folder IN ITEMS
     runtime/base runtime/exact_json runtime/terminal runtime/observe runtime/store conf actors/venues actors/orders
     runtime/process runtime/virtual supervisors runtime/faults runtime/identity runtime/cluster runtime/net runtime/host
     actors/session
-    runtime/consensus actors/egress actors/risk actors/pool trading history control control/config control/rollout
-    apps sim chaos bench e2e package
+    runtime/consensus actors/egress actors/risk actors/pool migrate trading history control control/config
+    control/rollout apps sim chaos bench e2e package
     compat gateway api)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
     add_subdirectory(${folder})

@@ -6,7 +6,7 @@ cafnode_test_program(runtime_tests
   TESTS base_tests terminal_tests observe_tests identity_tests cluster_tests log_tests config_store_tests rollout_tests
     gateway_tests exact_json_tests)
 cafnode_test_program(reader_tests TESTS store_tests conf_tests venues_tests venue_stops_tests)
-cafnode_test_program(state_tests TESTS orders_tests risk_tests pool_tests egress_tests)
+cafnode_test_program(state_tests TESTS orders_tests risk_tests pool_tests migrate_tests egress_tests)
 cafnode_test_program(actor_tests PRECOMPILED node
   TESTS process_tests virtual_tests faults_tests host_tests supervision_tests)
 cafnode_test_program(connection_tests PRECOMPILED node TESTS session_tests toy_venue_tests service_tests)

@@ -23,10 +23,8 @@ EDIT_ROUNDS = 2  # They leave thousands of entries behind the last checkpoint.
 PAUSE_MS_MAX = 15_000
 LIMITS = ("--max-amount 100 --max-value 100 --collar 50 --max-position 1000 --max-rate 100000 --max-loss 1000 "
           "--loss-currency BTC")
-EXCHANGE_FLAGS = ("--set", f"extra_instruments={OPTIONS}", "--set", "chain_tick_ms=1000",
-                  "--set", f"matching_per_second={RATE}", "--set", f"matching_burst={RATE}")
-CHANGES = [("durability: quorum", "durability: direct"), ("count: 4", "count: 3"),
-           ("    connections:", f"    rate: {{matching_per_second: {RATE}, matching_burst: {RATE}}}\n    connections:")]
+SETTINGS = (f"extra_instruments={OPTIONS}", "chain_tick_ms=1000")
+CHANGES = [("durability: quorum", "durability: direct"), ("count: 4", "count: 3")]
 
 
 def fund_account(cluster: Cluster) -> None:
@@ -90,7 +88,7 @@ async def measure(cluster: Cluster) -> None:
 
 
 def a_large_desk(binaries: Path, _: object) -> None:
-    with old_cluster(binaries, CHANGES, fund_account, EXCHANGE_FLAGS) as cluster:
+    with old_cluster(binaries, CHANGES, fund_account, RATE, SETTINGS) as cluster:
         asyncio.run(measure(cluster))
 
 

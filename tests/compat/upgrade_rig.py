@@ -23,7 +23,7 @@ class Roll(NamedTuple):
     restarted: list[str]
 
 
-class Cluster(Nodes):  # type: ignore[misc]
+class Cluster(Nodes):
     def __init__(self, binaries: Path, market: Any, changes: list[tuple[str, str]]) -> None:
         super().__init__(binaries, market, False)
         self.changes = changes
@@ -74,9 +74,15 @@ class Cluster(Nodes):  # type: ignore[misc]
 @contextlib.contextmanager
 def old_cluster(binaries: Path, changes: list[tuple[str, str]] | None = None,
                 prepare: Callable[[Cluster], object] = lambda _: None,
-                exchange_flags: tuple[str, ...] = ()) -> Iterator[Cluster]:
-    """`changes` are pairs of old and new text of conf/pool.yaml. `prepare` runs before any node starts."""
-    with exchange(binaries, *exchange_flags) as market, Cluster(binaries, market, changes or []) as cluster:
+                rate: int = 200, settings: tuple[str, ...] = ()) -> Iterator[Cluster]:
+    """`changes` are pairs of old and new text of conf/pool.yaml. `prepare` runs before any node starts.
+
+    The account may send `rate` orders a second. `settings` are those of the simulator.
+    """
+    settings += (f"matching_per_second={rate}", f"matching_burst={rate}")
+    limit = ("    connections:", f"    rate: {{matching_per_second: {rate}, matching_burst: {rate}}}\n    connections:")
+    with (exchange(binaries, *(word for setting in settings for word in ("--set", setting))) as market,
+          Cluster(binaries, market, [limit, *(changes or [])]) as cluster):
         prepare(cluster)
         for name in ALL:
             cluster.start_old(name)

@@ -98,7 +98,7 @@ class Strategy:
                 began = time.monotonic()
                 await self.quote(self.placed)
                 self.longest_wait = max(self.longest_wait, time.monotonic() - began)
-                await asyncio.sleep(0.02)
+                await asyncio.sleep(0.05)
             self.is_idle.set()
             await asyncio.to_thread(self.is_over.wait)
             reader.cancel()
@@ -124,8 +124,8 @@ class Strategy:
 
     def fill(self, number: int) -> None:
         """The order may be between two owners; the exchange's log says whether it traded."""
-        for order in self.cluster.book():
-            if order["label"] and str(order.get("price")).startswith(str(FIRST_PRICE + number)):
+        for order in resting_quotes(self.cluster):
+            if number_of(order) == number:
                 request(self.cluster.market.control, "POST", "/market",
                         {"action": "fill", "order_id": order["order_id"], "amount": 10})
 
@@ -181,7 +181,8 @@ def check_quotes(cluster: Cluster, strategy: Strategy) -> None:
         elif line["kind"] == "order_filled":
             filled[number] += Decimal(line["fill_amount"])
     expect(sorted(placements) == list(range(strategy.placed)), f"the exchange saw other orders: {placements}")
-    expect(filled and not cluster.market.ask("/labels_used_twice"), "no quote traded, or a label was used twice")
+    expect(any(filled.values()), "no quote has traded")
+    expect(not cluster.market.ask("/labels_used_twice"), "a label was used twice")
     print(f"{strategy.placed} orders, {len(wanted)} rest, {placements.total() - strategy.placed} placed again")
 
 

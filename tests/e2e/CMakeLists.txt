@@ -35,7 +35,7 @@ endforeach()
 cafnode_script_test(cluster ${Python3_EXECUTABLE} EXTENDED across_the_end_of_a_certificate behind_the_shim)
 cafnode_script_test(master ${Python3_EXECUTABLE}
   EXTENDED nothing_acknowledged_is_lost folders_that_are_wrong formed_twice)
-cafnode_script_test(quoting ${Python3_EXECUTABLE} EXTENDED without_a_master beside_the_last_release)
+cafnode_script_test(quoting ${Python3_EXECUTABLE} EXTENDED without_a_master)
 cafnode_script_test(spares ${Python3_EXECUTABLE}
   EXTENDED a_dead_spare_is_given_up a_push_ends_the_spares a_spare_makes_room_for_a_connection)
 cafnode_script_test(strategy_api ${CAFNODE_CLIENT_PYTHON}

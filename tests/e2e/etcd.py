@@ -188,19 +188,22 @@ def change_of_backend(binaries, _):
             expect((folder / TOKYO / "log").exists() != bool(backend), "only an embedded log stays in the folder")
 
 
-def stored_format_1(binaries, _):
-    """The keys of a cluster with a value, a halted key, a filled order and a cancelled one; in base64."""
-    with Etcd() as etcd, nodes_on(binaries, etcd) as cluster:
-        for each in json.loads((ROOT / "tests/e2e/etcd-format-1.json").read_text()):
-            node.answer_of(http.client.HTTPConnection("127.0.0.1", etcd.plan.client_ports[0]), "POST", "/v3/kv/put",
-                           each)
-        for name in ALL:
-            cluster.start(name)
-        says(cluster, TOKYO, "log get user/note", "kept")
-        says(cluster, SINGAPORE, "key ls", "maker", "halted")
-        says(cluster, FRANKFURT, "order show a", "50000", "cancelled")
-        says(cluster, FRANKFURT, "fills", "bought 10", "taker")
-        ends_with(cluster, TOKYO, "log put user/later yes", 0)
+def stored_formats(binaries, _):
+    """Each file has the keys of a cluster with a value, a halted key, a filled order and a cancelled one; in base64."""
+    for stored in sorted((ROOT / "tests/e2e").glob("etcd-format-*.json")):
+        with Etcd() as etcd, nodes_on(binaries, etcd) as cluster:
+            for each in json.loads(stored.read_text()):
+                node.answer_of(http.client.HTTPConnection("127.0.0.1", etcd.plan.client_ports[0]), "POST",
+                               "/v3/kv/put", each)
+            for name in ALL:
+                cluster.start(name)
+            says(cluster, TOKYO, "log get user/note", "kept")
+            says(cluster, SINGAPORE, "key ls", "maker", "halted")
+            says(cluster, FRANKFURT, "order show a", "50000", "cancelled")
+            says(cluster, FRANKFURT, "fills", "bought 10", "taker")
+            ends_with(cluster, TOKYO, "log put user/later yes", 0)
+            level = cluster.json(TOKYO, "master show")["level"]
+    expect(stored.with_name(f"etcd-format-{level}.json").exists(), f"no file has the format {level}")
 
 
 def cancel_at_a_node_without_the_log(binaries, _):
@@ -416,5 +419,5 @@ def chaos_scripts(binaries, _):
 if __name__ == "__main__":
     need_etcd()
     check("etcd", [contract, operator, outage, quota, restore_of_etcd, restore_with_login, change_of_backend,
-                   stored_format_1, cancel_at_a_node_without_the_log, tls_and_login, logins_change, a_node_far_behind,
+                   stored_formats, cancel_at_a_node_without_the_log, tls_and_login, logins_change, a_node_far_behind,
                    short_transactions, chaos_scripts])

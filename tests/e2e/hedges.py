@@ -3,15 +3,14 @@
 import contextlib
 import json
 import re
-import signal
 import time
 import urllib.request
 from decimal import Decimal
 
 from conformance_rig import FAR, Rig, Simulator, exchange_entry, prepared
 from conformance_venues import VENUES
-from master import end, ends_with, says
-from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, ground, released_node
+from master import ends_with, says
+from real_cluster import ALL, TOKYO
 from real_processes import check, expect, wait_for
 
 # The nodes dial from one address here, which a cluster's never do.
@@ -200,33 +199,6 @@ def a_spot_fill_is_hedged_after_its_fee(binaries, _):
         expect_sold(other, "0.999")
 
 
-def rules_wait_for_0_1_0(binaries, _):
-    """Both pools are on Deribit, which is all that release knows."""
-    if not (released := released_node("0.1.0")):
-        print("rules_wait_for_0_1_0: skipped, CAFNODE_RELEASE_BIN does not name the programs of 0.1.0")
-        return
-    with hedged(binaries, "deribit") as (rig, market, other):
-        rig.config["exchanges"][1]["auth"] = {"client_id": "sim-key-1", "client_secret": {
-            "from": "file", "path": rig.write("secret", "sim-secret-1")}}
-        rules = [{**rig.rules.pop("hedges")[0], "size": "amount"}]
-        text = re.sub(r'"(\ds)"', r"\1", json.dumps(rig.config))  # it takes no duration in quotes
-        ground.start(rig, FRANKFURT, program=released,
-                     config=rig.write("old.yaml", text), cluster_preferred=None)
-        rig.rules["hedges"] = rules
-        rig.start(TOKYO)
-        rig.start(SINGAPORE)
-        says(rig, TOKYO, "status", f"not hedged by `pool.hedges` yet, as {FRANKFURT} runs an older version")
-        says(rig, FRANKFURT, "pool show orders", "3 healthy")
-        rig.place("bid", lots=1000)
-        wait_for("a person is told", lambda: rig.events("cover_failed"))
-        expect(end(rig, FRANKFURT, signal.SIGTERM) == 0, "the old node has met nothing that it cannot read")
-        rig.start(FRANKFURT)
-        wait_for("the log has the rule", lambda: balances(rig))
-        fill(market, 20)
-        wait_for_balance(rig, hedged="-20")
-        expect_sold(other, "20")
-
-
 def a_limit_needs_the_name_at_its_own_exchange(binaries, _):
     with hedged(binaries) as (rig, _market, _other):
         start_trading(rig)
@@ -241,6 +213,6 @@ def a_limit_needs_the_name_at_its_own_exchange(binaries, _):
 if __name__ == "__main__":
     check("hedges", [a_killed_executor_hedges_once, also_in_contracts_at_okx, also_at_binance, nothing_owed_is_lost,
                      a_wrong_size_is_never_placed, a_hedge_is_cut_to_the_exchange_and_waits_at_a_limit,
-                     a_spot_fill_is_hedged_after_its_fee, rules_wait_for_0_1_0,
+                     a_spot_fill_is_hedged_after_its_fee,
                      an_option_is_compared_with_its_inverse_hedge,
                      a_limit_needs_the_name_at_its_own_exchange])

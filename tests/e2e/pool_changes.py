@@ -7,7 +7,6 @@ import itertools
 import os
 import re
 import shutil
-import signal
 import threading
 
 import real_processes
@@ -15,7 +14,7 @@ from gateway_rig import Socket, eventually, trading_nodes
 from master import end, ends_with, says
 from pool_keys import keyed
 from pools import healthy, pooled
-from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, ground, released_node
+from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
 from real_processes import check, exchange, expect, node, wait_for
 
 real_processes.PATIENCE_SECONDS = 60
@@ -219,29 +218,6 @@ def a_pool_takes_over_from_own_connections(binaries, _):
         expect(len(sessions(one)) == 4, "only the pool is left")
 
 
-def changes_wait_for_0_1_0(binaries, _):
-    if not (released := released_node("0.1.0")):
-        print("changes_wait_for_0_1_0: skipped, CAFNODE_RELEASE_BIN does not name the programs of 0.1.0")
-        return
-    with exchange(binaries) as market, pooled(binaries, market) as one:
-        one.write("pool.yaml", ("balance: regions", "lost_after: 1s\n          balance: regions"))
-        one.start(TOKYO)
-        one.start(SINGAPORE)
-        ground.start(one, FRANKFURT, program=released,
-                     config=one.plan.folder / "pool.yaml", cluster_preferred=None)
-        says(one, TOKYO, "pool show quotes", "4 healthy")
-        one.place(TOKYO, "a")
-        resting = one.book()
-        apply(one, ("count: 4", "count: 5"), names=[TOKYO, SINGAPORE])
-        says(one, TOKYO, "config status", "waits for a restart", "count: 4 -> 5")
-        refused(one, TOKYO, "pool rotate", f"{FRANKFURT} runs an older version")
-        says(one, FRANKFURT, "pool show quotes", "4 connections, 4 healthy")
-        expect(end(one, FRANKFURT, signal.SIGTERM) == 0, "the old node has met nothing that it cannot read")
-        one.start(FRANKFURT)
-        says(one, TOKYO, "pool show quotes", "5 connections, 5 healthy")
-        expect(one.book() == resting, "the order has kept its place")
-
-
 def a_push_changes_the_key(binaries, _):
     with healthy(binaries) as one, order_flow(one):
         tell_simulator(one, "POST", "/keys", account="sim-key", client_id="second", client_secret="second-secret")
@@ -313,6 +289,6 @@ if __name__ == "__main__":
     check("pool_changes", [
         live_keys_keep_sockets, renewed_connections_keep_their_orders, quotas_follow_the_limits_of_most_nodes,
         regions_move_only_who_has_to, a_change_that_fails_is_undone, pools_come_and_go,
-        a_pool_takes_over_from_own_connections, changes_wait_for_0_1_0, a_push_changes_the_key,
+        a_pool_takes_over_from_own_connections, a_push_changes_the_key,
         rotate_reads_the_files, rotate_follows_a_revoked_key, strategies_follow_a_change,
         a_pool_becomes_direct_and_goes_back])

@@ -1,15 +1,12 @@
 #!/usr/bin/env python3
-"""Cancels and edits on three real nodes, also while one is lost and while there is no master.
-
-With CAFNODE_RELEASE_BIN, the folder of the programs of the last release, also a roll from that to this build.
-"""
+"""Cancels and edits on three real nodes, also while one is lost and while there is no master."""
 import json
 import os
 import signal
 
 from master import end, ends_with, says
 from pools import healthy, pooled
-from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO, ground, released_node
+from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
 from real_processes import check, exchange, expect, wait_for
 
 OWN = """      - name: own
@@ -105,33 +102,5 @@ def without_a_master(binaries, _):
         expect(not one.book(), "an order has come back")
 
 
-def beside_the_last_release(binaries, _):
-    if not (released := released_node()):
-        print("beside_the_last_release: skipped, CAFNODE_RELEASE_BIN is not set")
-        return
-    with exchange(binaries) as market, pooled(binaries, market) as one:
-        one.write("pool.yaml", ("balance: regions", "lost_after: 1s\n          balance: regions"))
-        for name in ALL:
-            ground.start(one, name, program=released, config=one.plan.folder / "pool.yaml", cluster_preferred=None)
-        for turn, name in enumerate(ALL):
-            for each in ALL:
-                says(one, each, "pool show quotes", "4 healthy")
-            one.place(name, f"kept{turn}")
-            end(one, name, signal.SIGTERM)
-            one.start(name)
-            for each in ALL:
-                says(one, each, "pool show quotes", "4 healthy")
-            if name != ALL[-1] and released_node("0.1.0"):  # it cannot store such an ID
-                ends_with(one, name, "order place --id HEDGE-7 quotes buy 10 BTC-PERPETUAL --price 50000", 1,
-                          "until all nodes are upgraded")
-            for number in range(1, 5):
-                one.place(name, f"r{turn}-{number}", f"quotes-{number}")
-                for step, by in enumerate(ALL):
-                    says(one, by, f"order edit r{turn}-{number} --price {49000 + step}", f"{49000 + step}  ")
-            ends_with(one, name, "order cancel --all --pool quotes --timeout 20s", 0, "5 orders cancelled")
-            expect(not one.book(), f"nothing rests after {name} was upgraded")
-        one.place(TOKYO, "HEDGE-7")
-
-
 if __name__ == "__main__":
-    check("quoting", [filters_and_refusals, during_a_takeover, without_a_master, beside_the_last_release])
+    check("quoting", [filters_and_refusals, during_a_takeover, without_a_master])

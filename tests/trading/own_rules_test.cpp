@@ -15,21 +15,14 @@ struct stopped_clock final : base::clock_source {
 
 } // namespace
 
-SCENARIO("a node whose stored rules cannot be read starts halted, unless a later version may have written them") {
+SCENARIO("a node whose stored rules cannot be read starts halted") {
   const stopped_clock clock;
   const own_rules_inputs inputs{"a", &clock, std::make_shared<session::board>(), std::make_shared<risk::risk_board>(),
                                 std::make_shared<orders::order_records>(std::make_unique<orders::ledger_archive>())};
   inputs.records->write_note("risk rules", "?");
-  GIVEN("a journal of this level") {
-    const own_rules rules{inputs};
-    CHECK(inputs.risk->rules()->halts().at("all").keeps_orders);
-    CHECK(inputs.records->note("set aside risk rules") == "?");
-  }
-  GIVEN("a journal of a later level") {
-    inputs.records->write_note("level", std::to_string(orders::newest_level + 1));
-    CHECK_THROWS(own_rules{inputs});
-    CHECK(inputs.records->note("risk rules") == "?");
-  }
+  const own_rules rules{inputs};
+  CHECK(inputs.risk->rules()->halts().at("all").keeps_orders);
+  CHECK(inputs.records->note("set aside risk rules") == "?");
 }
 
 SCENARIO("a single node keeps every position of a chain that expires at once, to notify its strategies") {

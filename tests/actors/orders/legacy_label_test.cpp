@@ -43,7 +43,7 @@ SCENARIO("a legacy label is read by its exact shape, and only by its connection"
   CHECK(label_shape{longest, "test"}.read_legacy(longest + ".1m81j12nv.2"));
 }
 
-SCENARIO("an order that was left resting under a legacy label is adopted, and its fills count once") {
+SCENARIO("a journal's order under a legacy label is read, and its fills count once") {
   upgraded_ledger node;
   CHECK_FALSE(has_own_label(node.book, legacy_label));
   CHECK(node.find_open("7").alarm == alarm_kind::stray);
@@ -75,16 +75,6 @@ SCENARIO("a second order under an adopted legacy label is left alone, with its f
   CHECK_FALSE(node.trade("t1", legacy_label, 4, "8").changed);
   CHECK(node.at(legacy_label).attempts.size() == 1);
   CHECK(node.book.sums().all().empty());
-}
-
-SCENARIO("a legacy order that is newer than the ledger, of unknown age, or over is not adopted") {
-  upgraded_ledger node;
-  CHECK_FALSE(node.find_open("7", upgrade_ms + 1).changed);
-  CHECK_FALSE(node.find_open("7", 0).changed);
-  CHECK_FALSE(node.find_open("7", upgrade_ms - 1, "alpha.1n81j12nv.2").changed);
-  CHECK_FALSE(node.find_open("7", upgrade_ms - 1, legacy_label, venues::order_state::filled).changed);
-  CHECK_FALSE(node.trade("t1", legacy_label, 4, "7").changed);
-  CHECK(node.book.number_of(legacy_label) == 0);
 }
 
 } // namespace cafnode::test

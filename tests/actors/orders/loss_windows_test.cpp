@@ -1,8 +1,7 @@
-// When a cancel is a loss although the exchange does not say so, and what format 6 stores of that.
+// When a cancel is a loss although the exchange does not say so.
 #include "actors/orders/instrument_table.hpp"
 #include "actors/orders/number_rules.hpp"
 #include "tests/actors/orders/care_fixture.hpp"
-#include "tests/actors/pool/stored_records.hpp"
 
 #include <doctest/doctest.h>
 
@@ -57,27 +56,6 @@ SCENARIO("the oldest timers and labels are dropped") {
   CHECK_FALSE(windows.was_cancelling("768", 5));
   CHECK(windows.was_cancelling("769", 5));
   CHECK_FALSE(windows.was_cancelling("769", 7));
-}
-
-// The files are as the first build with format 6 wrote them, and are never written again.
-SCENARIO("the deadlines and contract sizes that were stored in format 6 are read") {
-  ledger book{{"q-1", "pool"}, 1};
-  GIVEN("the records") {
-    for (const auto& record : pool::stored_records("format-6/timer-records.hex")) {
-      command::any what;
-      REQUIRE(command::read_from(record, what));
-      REQUIRE(book.apply(what).changed);
-      if (const auto* placed = std::get_if<command::place>(&what))
-        CHECK(placed->evidence.value().unit_size.to_string() == "0.01");
-    }
-  }
-  GIVEN("the snapshot after them") {
-    for (const auto& item : pool::stored_records("format-6/timer-snapshot.hex"))
-      REQUIRE(book.recall(item));
-  }
-  CHECK(book.losses().fired_from("BTC", 31'050) == 31'000);
-  CHECK(book.losses().was_held("BTC", 2000, 30'000));
-  CHECK(book.losses().was_cancelling(book.find(1).value().latest().report.label, 7000));
 }
 
 SCENARIO("the size of a contract is written only where there is one") {

@@ -2,6 +2,7 @@
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/open_records.hpp"
 #include "actors/orders/written.hpp"
+#include "runtime/base/level.hpp"
 #include "tests/actors/orders/ledger_desk.hpp"
 
 #include <doctest/doctest.h>
@@ -341,69 +342,10 @@ SCENARIO("only so many records are kept when they are set aside") {
   CHECK(read_snapshot(found)->notes().size() == ledger_archive::set_aside_kept);
 }
 
-SCENARIO("a journal of a later level is opened unless it has a command that this version does not know") {
-  std::vector records{ledger_archive::note(ledger_archive::level_note, std::to_string(newest_level + 1)),
-                      ledger_archive::opening("a", alpha), ledger_archive::record("a", command::lost{})};
-  std::vector<std::string> alarms;
-  CHECK(start_with(records, alarms));
-  auto& last = records.back();
-  last[last.find(record_mark) + record_mark.size()] = 99;
-  const auto opened = start_with(records, alarms);
-  REQUIRE_FALSE(opened);
-  CHECK(opened.fault().message.find("a later version wrote") != std::string::npos);
-  CHECK(alarms.empty());
-}
-
-SCENARIO("a kind of command is refused by its name until every node knows it") {
-  const auto journal = std::make_shared<notebook>();
-  const auto records = std::make_shared<order_records>(std::make_unique<ledger_archive>(), journal);
-  const auto book = records->open("a", alpha);
-  records->use_level(5);
-  CHECK(book->apply(command::timer_set{"BTC", 1, 2, 0}).refusal.ends_with("knows no timer_set"));
-  CHECK(book->book().losses().is_empty());
-  CHECK(journal->records.size() == 1);
-  records->use_level(6);
-  CHECK(book->apply(command::timer_set{"BTC", 1, 2, 0}).changed);
-}
-
-SCENARIO("beside a node without wide numbers a ledger takes only what that node can hold") {
-  const auto records = std::make_shared<order_records>(std::make_unique<ledger_archive>());
-  const auto book = records->open("a", alpha);
-  records->use_level(6);
-  const auto fine = numeric::scaled(12'345'678'951, 15);
-  const auto label = place(*book, "x");
-  venues::fill_report fill;
-  fill.trade_id = fill.order_id = "1";
-  fill.label = label;
-  fill.instrument = ledger_desk::terms().instrument;
-  fill.amount = whole(1);
-  WHEN("an order has a finer price") {
-    command::place wanted{"y", ledger_desk::terms()};
-    wanted.terms.price = fine;
-    applied done;
-    CHECK(book->place(wanted, done).find(features::wide_numbers.name) != std::string::npos);
-    CHECK_FALSE(book->find("y"));
-  }
-  WHEN("a fill has a finer price and fee") {
-    fill.price = fill.fee = fine;
-    const auto told = book->apply(command::traded{fill}).fill.value().what;
-    CHECK(told.price.to_string() == "0.00001235");
-    CHECK(told.fee == told.price);
-  }
-  WHEN("a report has a finer price") {
-    auto report = ledger_desk::report(label, order_state::open);
-    report.price = fine;
-    REQUIRE(book->apply(command::reported{report}).changed);
-    CHECK(book->find("x")->price == ledger_desk::terms().price);
-  }
-  WHEN("a fill would take the position out of that node's range") {
-    fill.amount = whole(50'000'000'000);
-    REQUIRE(book->apply(command::traded{fill}).fill);
-    CHECK(book->apply(command::traded{fill}).refusal.empty()); // the same again
-    fill.trade_id = "2";
-    CHECK_FALSE(book->apply(command::traded{fill}).refusal.empty());
-    records->use_level(7);
-    CHECK(book->apply(command::traded{fill}).fill);
-    CHECK(book->find("x")->filled.to_string() == "100000000000");
-  }
+SCENARIO("a journal of a later level is known by its note") {
+  ledger_archive archive;
+  archive.apply(1, ledger_archive::note(ledger_archive::level_note, std::to_string(base::level)));
+  CHECK_FALSE(archive.is_of_later_release());
+  archive.apply(2, ledger_archive::note(ledger_archive::level_note, std::to_string(base::level + 1)));
+  CHECK(archive.is_of_later_release());
 }

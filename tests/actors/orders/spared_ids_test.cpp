@@ -26,7 +26,6 @@ std::size_t items_in(const ledger& book) {
 
 SCENARIO("a busy key displaces no finished order of a quiet key, or of the operator") {
   ledger_desk desk{small_shelf};
-  desk.book.use_level(newest_level);
   finish_orders(desk.book, "quiet", 0, 20);
   finish_orders(desk.book, "", 0, 1);
   finish_orders(desk.book, "busy", 0, 1'000);
@@ -34,7 +33,6 @@ SCENARIO("a busy key displaces no finished order of a quiet key, or of the opera
     ledger_desk read{small_shelf};
     desk.book.write([&read](std::string_view item) { REQUIRE(read.book.recall(item)); });
     desk = read;
-    desk.book.use_level(newest_level);
   }
   WHEN("a late command changes such an order") {
     CHECK(desk.book.apply(command::unwanted{desk.book.number_of_id("19@quiet"), "late"}).changed);
@@ -50,7 +48,6 @@ SCENARIO("a busy key displaces no finished order of a quiet key, or of the opera
 
 SCENARIO("the orders that are spared for many keys have a bound, and the smallest key loses none") {
   ledger_desk desk{small_shelf};
-  desk.book.use_level(newest_level);
   const auto empty = items_in(desk.book);
   finish_orders(desk.book, "quiet", 0, 2);
   for (int key = 0; key < 30; ++key)
@@ -60,24 +57,15 @@ SCENARIO("the orders that are spared for many keys have a bound, and the smalles
   CHECK(desk.book.number_of_id("49@busy0") != 0);
 }
 
-SCENARIO("a journal spares orders from the record on that raises its level") {
+SCENARIO("an ID that a journal's writer had forgotten and used again names the later order") {
   ledger_archive archive{small_shelf};
   archive.ledgers().emplace("alpha", ledger_archive::kept{{}, ledger_desk{small_shelf}.book});
-  const auto& book = archive.ledgers().at("alpha").book;
-  const auto replay = [&](const std::string& quiet_id) {
-    for (int number = 0; number <= 200; ++number) {
-      const auto id = number == 0 ? quiet_id : std::to_string(book.last_number()) + "@busy";
-      archive.apply(0, ledger_archive::record("alpha", command::place{id, ledger_desk::terms(), 0, fence_ms}));
-      const auto label = book.live().begin()->second.latest().report.label;
-      archive.apply(0, ledger_archive::record("alpha", command::unsent{label}));
-    }
-  };
-  archive.apply(0, ledger_archive::note(ledger_archive::level_note, "9"));
-  replay("old@quiet");
-  archive.apply(0, ledger_archive::note(ledger_archive::level_note, "10"));
-  replay("new@quiet");
-  CHECK(book.number_of_id("old@quiet") == 0);
-  CHECK(book.number_of_id("new@quiet") != 0);
+  auto& book = archive.ledgers().at("alpha").book;
+  finish_orders(book, "quiet", 0, 1);
+  finish_orders(book, "busy", 0, 200);
+  archive.apply(0, ledger_archive::record("alpha", command::place{"0@quiet", ledger_desk::terms(), 0, fence_ms}));
+  CHECK(archive.set_aside() == 0);
+  CHECK(book.live().contains(book.number_of_id("0@quiet")));
 }
 
 } // namespace cafnode::test

@@ -175,10 +175,6 @@ TEST_CASE_FIXTURE(stop_fixture, "cancel-all takes a protective stop only if it s
   CHECK(order_filter{.with_protective = true}.matches(at("s")));
 }
 
-TEST_CASE("no stop goes into a log that an older node reads") {
-  CHECK(command::missing_feature(command::place{"s", stop_fixture::stop_terms()}, features::stops.level - 1));
-}
-
 TEST_CASE_FIXTURE(stop_fixture, "a stop is meant to close its edited amount, and not what the exchange has cut it to") {
   const auto edit_to = [this](std::int64_t amount) {
     book.apply(command::edit{label, {whole(amount), at("s").price, fence_ms, {}, whole(90)}});

@@ -8,12 +8,10 @@ namespace {
 
 constexpr std::size_t part_count = 8;
 
-pool_rig& with_format(pool_rig& rig, std::uint32_t format) {
-  rig.up["a1"].level = format;
+const pool_tables& start(pool_rig& rig) {
   rig.join({"a1"});
   rig.pass(1s);
-  REQUIRE(rig.state.tables().level() == format);
-  return rig;
+  return rig.state.tables();
 }
 
 /// Orders in parts that are over. A bar takes the id of a part as its order does.
@@ -26,14 +24,6 @@ batch split_orders(const pool_rig& rig, std::size_t from, std::size_t to) {
       many.commands.emplace_back(command::bar{"q-1", rig.row("q-1").epoch, part_id(id, part)});
   }
   return many;
-}
-
-void agree_on(pool_rig& rig, std::uint32_t level) {
-  rig.up["a1"].level = level;
-  rig.join({"a1"});
-  rig.apply({.node = "master", .run = 1, .level = level});
-  rig.pass(1s);
-  REQUIRE(rig.state.tables().level() == level);
 }
 
 void bar_ids(pool_rig& rig, const std::string& key, std::size_t count) {
@@ -55,26 +45,22 @@ void finish_orders(pool_rig& rig, const std::string& key, std::size_t count) {
 
 } // namespace
 
-SCENARIO("a busy key frees only its own ids and finished orders, once the log has that level") {
-  for (const auto level : {orders::features::large_books.level, orders::features::ids_by_key.level}) {
-    CAPTURE(level);
-    pool_rig rig;
-    agree_on(rig, level);
-    finish_orders(rig, "quiet", 1);
-    finish_orders(rig, "maker", rig.row("q-1").remembered + 1);
-    bar_ids(rig, "busy", pool_state::claims_max + 1);
-    rig.state = pool_state::recall(rig.state.checkpoint()).value();
-    const bool is_kept = level >= orders::features::ids_by_key.level;
-    CHECK((rig.state.tables().claim_of("q", "0@quiet") != nullptr) == is_kept);
-    CHECK(rig.state.ledger("q-1")->has_id("0@quiet") == is_kept);
-    CHECK(rig.state.tables().claim_of("q", "0@busy") == nullptr);
-    CHECK(rig.state.tables().claim_of("q", "1@busy") != nullptr);
-  }
+SCENARIO("a busy key frees only its own ids and finished orders") {
+  pool_rig rig;
+  start(rig);
+  finish_orders(rig, "quiet", 1);
+  finish_orders(rig, "maker", rig.row("q-1").remembered + 1);
+  bar_ids(rig, "busy", pool_state::claims_max + 1);
+  rig.state = pool_state::recall(rig.state.checkpoint()).value();
+  CHECK(rig.state.tables().claim_of("q", "0@quiet") != nullptr);
+  CHECK(rig.state.ledger("q-1")->has_id("0@quiet"));
+  CHECK(rig.state.tables().claim_of("q", "0@busy") == nullptr);
+  CHECK(rig.state.tables().claim_of("q", "1@busy") != nullptr);
 }
 
 SCENARIO("the ids of many busy keys have a bound, and a checkpoint changes nothing of what is forgotten") {
   pool_rig rig;
-  agree_on(rig, orders::newest_level);
+  start(rig);
   bar_ids(rig, "quiet", 1'000);
   for (const auto* key : {"a", "b", "c"})
     bar_ids(rig, key, pool_state::claims_max);
@@ -89,7 +75,7 @@ SCENARIO("the ids of many busy keys have a bound, and a checkpoint changes nothi
 
 SCENARIO("an order in parts takes one of the ids that are remembered") {
   pool_rig rig;
-  const auto& tables = with_format(rig, 2).state.tables();
+  const auto& tables = start(rig);
   rig.say("a1", command::split{"q", "resting", {}, {2, {"q-1", whole(100)}}});
   rig.write("q-1", rig.order("resting::2"));
   rig.state.apply(split_orders(rig, 0, pool_state::claims_max));
@@ -112,7 +98,7 @@ SCENARIO("an order in parts takes one of the ids that are remembered") {
 
 SCENARIO("orders that live take none of the ids that are remembered, and an id is forgotten with its parts") {
   pool_rig rig;
-  const auto& tables = with_format(rig, 2).state.tables();
+  const auto& tables = start(rig);
   for (int each = 0; each < 100; ++each)
     rig.write("q-1", rig.order("resting" + std::to_string(each)));
   rig.state.apply(split_orders(rig, 0, 1));
@@ -125,14 +111,6 @@ SCENARIO("orders that live take none of the ids that are remembered, and an id i
   CHECK(rig.state.order("q", "resting0"));
   CHECK(tables.claims.size() <= pool_state::claims_max + 200);
   CHECK(pool_state::recall(rig.state.checkpoint()));
-}
-
-SCENARIO("beside a node of format 1, ids are forgotten as that node forgets them") {
-  pool_rig rig;
-  const auto& tables = with_format(rig, 1).state.tables();
-  rig.state.apply(split_orders(rig, 0, 6'500));
-  CHECK(tables.claims.size() == pool_state::claims_max);
-  CHECK((tables.claim_of("q", "0")->parts.size() == part_count && tables.claim_of("q", "0::1") == nullptr));
 }
 
 } // namespace cafnode::pool

@@ -9,11 +9,9 @@ namespace cafnode::pool {
 
 namespace {
 
-/// Three nodes that read format 2, and the order "x" on q-1.
+/// Three nodes, and the order "x" on q-1.
 struct current_rig : pool_rig {
   current_rig() {
-    for (const auto* node : {"a1", "b1", "c1"})
-      up[node].level = orders::newest_level;
     join({"a1", "b1", "c1"});
     pass(1s);
     write("q-1", order("x"));
@@ -38,15 +36,6 @@ struct current_rig : pool_rig {
 
 } // namespace
 
-SCENARIO("format 6 is written only while every node reads it") {
-  current_rig rig;
-  CHECK(rig.state.tables().level() == 6);
-  CHECK(rig.state.tables().nodes.at("a1").said.reaches.size() == 1);
-  CHECK(pool_state::recall(rig.state.checkpoint())->tables().level() == 6);
-  rig.join({"d1"});
-  CHECK(rig.state.tables().level() == 1);
-}
-
 SCENARIO("one entry cancels the matching orders, but none that was placed after it was made") {
   current_rig rig;
   auto sell = rig.order("s");
@@ -61,11 +50,8 @@ SCENARIO("one entry cancels the matching orders, but none that was placed after 
   CHECK(rig.state.order("q", "later")->is_wanted);
 }
 
-SCENARIO("any node logs the cancel of an order that another node owns, once all nodes know that") {
+SCENARIO("any node logs the cancel of an order that another node owns") {
   current_rig rig;
-  CHECK(rig.say(rig.others[0], command::unwanted{"q-1", 1}).cancelled.empty());
-  CHECK(rig.state.order("q", "x")->is_wanted);
-  rig.upgrade();
   CHECK(rig.say(rig.others[0], command::unwanted{"q-1", 1}).cancelled.at(0).intents == std::vector<std::uint64_t>{1});
   CHECK_FALSE(rig.state.order("q", "x")->is_wanted);
   CHECK(rig.say(rig.others[1], command::unwanted{"q-1", 1}).cancelled.empty());
@@ -73,7 +59,6 @@ SCENARIO("any node logs the cancel of an order that another node owns, once all 
 
 SCENARIO("a cancel that is logged past the owner keeps the reason of the first who asked") {
   current_rig rig;
-  rig.upgrade();
   rig.say(rig.others[0], command::unwanted{"q-1", 1, "halted: drill"});
   CHECK(rig.state.order("q", "x")->note == "halted: drill");
   rig.say(rig.others[1], command::unwanted{"q-1", 1, "its lease ran out"});

@@ -2,7 +2,6 @@
 #include "actors/pool/state/hedge_amount.hpp"
 #include "runtime/consensus/log/restore_leap.hpp"
 #include "tests/actors/pool/hedge_rig.hpp"
-#include "tests/actors/pool/stored_records.hpp"
 
 #include <doctest/doctest.h>
 
@@ -48,7 +47,6 @@ SCENARIO("a size that has no value, or none that a balance holds, is told and no
 
 SCENARIO("what a fee takes of the base coin is not hedged, and is hedged again if a hedge order pays it") {
   hedge_rig rig;
-  rig.apply({.node = "master", .run = 1, .level = orders::newest_level});
   rig.use({rule_of("amount")});
   const auto fill = [&rig](const std::string& connection, const orders::intent& order, std::int64_t amount,
                            std::string_view fee, bool is_in_base) {
@@ -198,27 +196,6 @@ SCENARIO("a log that has lost entries places nothing that it owes, and names the
   REQUIRE(alarm != rig.events.end());
   CHECK(alarm->cause.find("sell 10 BTCUSDT in h") != std::string::npos);
   CHECK(rig.state.tables().claim_of("h", "cover::1.1") != nullptr);
-}
-
-// As the first build with format 6 wrote them. These files are never written again: each later build has to read them.
-SCENARIO("the hedges that were stored in format 6 are read, whole") {
-  const auto checkpoints = stored_records("format-6/hedge-checkpoints.hex");
-  pool_state state;
-  GIVEN("their entries") {
-    state = pool_state::recall(checkpoints.at(0)).value();
-    REQUIRE_FALSE(state.tables().hedges.is_used);
-    for (const auto& each : stored_records("format-6/hedge-entries.hex"))
-      REQUIRE(state.apply(read_batch(each).value()).is_taken);
-  }
-  GIVEN("the checkpoint after them") {
-    state = pool_state::recall(checkpoints.at(1)).value();
-  }
-  const auto& row = state.tables().hedges.rows.at(0);
-  CHECK(conf::write_hedge_size(row.rule.size) == "amount * 100 / price / 2");
-  CHECK((row.pool == "q" && row.rule.to_pool == "h" && row.rule.order_max == whole(9)));
-  CHECK((row.owed == number("-2.05050505") && row.dust == -5'050'505 && row.open.at(0).amount == whole(-3)));
-  CHECK((row.fills == 1 && row.orders == 2 && row.failures == 1 && row.failure == "refused" && row.alarm == "stuck"));
-  CHECK(state.tables().hedges.offers.size() == 2);
 }
 
 } // namespace cafnode::pool

@@ -22,8 +22,6 @@ struct hedge_rig : pool_rig {
     target.account = "deribit/other";
     target.count = 1;
     target.identity = 2;
-    for (const auto* node : {"a1", "b1", "c1"})
-      up[node].level = orders::newest_level;
     join({"a1", "b1", "c1"});
     for (const auto& [node, report] : up)
       say(node, command::offer{{spec, target}});

@@ -13,18 +13,15 @@ using risk::position_cause;
 
 /// The key "maker" may hold 150 in the pool "q", and as much in the pool "h" of another account.
 struct two_pool_rig : strategy_rig {
-  explicit two_pool_rig(bool is_upgraded = true) {
+  two_pool_rig() {
     auto other = spec;
     other.name = "h";
     other.account = "deribit/other";
     other.count = 1;
     other.identity = 2;
-    for (auto& [node, report] : up)
-      report.level = is_upgraded ? orders::newest_level : orders::features::format_7.level;
     for (const auto& [node, report] : up)
       say(node, command::offer{{spec, other}});
     pass(3s);
-    apply({.node = "master", .run = 1, .level = up.at("a1").level});
     rule(risk::command::set_limits{"key:maker", {}, {.position = whole(150)}});
   }
 
@@ -117,15 +114,6 @@ TEST_CASE_FIXTURE(two_pool_rig, "a pool takes over another's positions once, wit
   CHECK(state.tables().pools.at("h").profits.rows.at({"BTC", "maker"}).total.size == whole(100));
   CHECK(place("h-1", "more", 100) == (is_liquidated ? "halted" : "limit_position"));
   CHECK_FALSE(is_restricted());
-}
-
-TEST_CASE("while an older node is a member, the log nets a key's pools and knows its ids by pool, as that node does") {
-  two_pool_rig rig{false};
-  rig.trade("q-1", "long", 100);
-  CHECK(rig.place("h-1", "more", 100) == "limit_position");
-  CHECK(rig.place("h-1", "long", 10) == "passes");
-  rig.rule(two_pool_rig::moved("t1"));
-  CHECK_FALSE(rig.is_restricted());
 }
 
 TEST_CASE_FIXTURE(two_pool_rig, "the id of a key is one order over all pools") {

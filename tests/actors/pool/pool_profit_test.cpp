@@ -8,13 +8,6 @@ namespace cafnode::pool {
 
 namespace {
 
-void agree_on_newest_level(pool_rig& rig) {
-  for (auto& [node, report] : rig.up)
-    report.level = orders::newest_level;
-  rig.pass(3s);
-  rig.apply({.node = "master", .run = 1, .level = orders::newest_level});
-}
-
 orders::command::place as_closing(orders::command::place made, std::int64_t amount) {
   made.terms.amount = whole(amount);
   made.terms.side = venues::side::sell;
@@ -25,29 +18,20 @@ orders::command::place as_closing(orders::command::place made, std::int64_t amou
 
 } // namespace
 
-TEST_CASE_FIXTURE(strategy_rig, "profit is counted over a pool's connections and checkpoints, once all nodes can") {
+TEST_CASE_FIXTURE(strategy_rig, "profit is counted over a pool's connections and checkpoints") {
   const auto rows = [this] { return state.tables().pools.at("q").profits.rows; };
   rest("q-1", "x");
   rest("q-2", "y");
-  bool is_older = false;
-  SUBCASE("a new position") {}
-  SUBCASE("a position from before") {
-    is_older = true;
-    fill("q-1", "x@maker", 5);
-    CHECK(rows().empty());
-  }
-  agree_on_newest_level(*this);
   fill("q-1", "x@maker", 10);
   restart_from_checkpoint();
   fill("q-2", "y@maker", 20);
   for (const auto* key : {"", "maker"}) {
-    CHECK(rows().at({"BTC", key}).total.cost.linear == whole(is_older ? 3'465 : 2'970));
-    CHECK(rows().at({"BTC", key}).is_cost_known == !is_older);
+    CHECK(rows().at({"BTC", key}).total.cost.linear == whole(2'970));
+    CHECK(rows().at({"BTC", key}).is_cost_known);
   }
 }
 
 TEST_CASE_FIXTURE(strategy_rig, "the log takes closing orders only during a flatten, and up to the key's position") {
-  agree_on_newest_level(*this);
   rest("q-1", "x");
   fill("q-1", "x@maker", 30);
   write("q-1", order("of another"));
@@ -63,7 +47,6 @@ TEST_CASE_FIXTURE(strategy_rig, "the log takes closing orders only during a flat
 }
 
 TEST_CASE_FIXTURE(hedge_rig, "a flatten unwinds the hedge, unless the hedge is flattened too") {
-  agree_on_newest_level(*this);
   use({rule_of("amount")});
   fill("q-1", "x", 30);
   end(sell(20), 20);

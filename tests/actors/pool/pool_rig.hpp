@@ -39,7 +39,6 @@ struct pool_rig {
   std::set<std::string> closed; // nodes that are not up, and whose links have ended
 
   pool_news apply(batch what) {
-    what.level = std::max(what.level, state.tables().agreed_level);
     auto news = state.apply(read_batch(written(what)).value());
     events.insert(events.end(), news.events.begin(), news.events.end());
     return news;
@@ -47,28 +46,12 @@ struct pool_rig {
 
   [[nodiscard]] batch next_of(const std::string& node, command::any what) const {
     const auto& row = state.tables().nodes.at(node);
-    return {node,
-            row.run,
-            row.batches + 1,
-            state.tables().applied,
-            false,
-            {std::move(what)},
-            0,
-            state.tables().agreed_level};
+    return {node, row.run, row.batches + 1, state.tables().applied, false, {std::move(what)}};
   }
 
   pool_news say(const std::string& node, command::any what) { return apply(next_of(node, std::move(what))); }
 
   void decree(command::any what) { apply({"master", 1, 0, 0, false, {std::move(what)}}); }
-
-  /// Every node reports this build's level, and the master raises the log to it.
-  void upgrade() {
-    for (auto& [node, report] : up) {
-      report.level = orders::newest_level;
-      say(node, report);
-    }
-    apply({.node = "master", .run = 1, .level = orders::newest_level});
-  }
 
   void join(std::initializer_list<std::string> nodes) {
     for (const auto& node : nodes) {

@@ -149,14 +149,13 @@ SCENARIO("a connection that waits for credits is passed over, and its latency st
     return responders(rig.state.tables(), rig.seen, rig.spec, {}, "q-1").front().connection;
   };
   CHECK(first() == "q-1");
-  rig.up["a1"].level = orders::newest_level;
   rig.up["a1"].waits = {{"q-1", 300'000}, {"q-2", 7}};
   rig.pass(100ms);
   CHECK(first() == "q-2");
   CHECK(rig.row("q-1").said.latency_us == 1'000);
   const auto said = pool_state::recall(rig.state.checkpoint())->tables().nodes.at("a1").said;
   CHECK((said.wait_of("q-1") == 300'000 && said.wait_of("q-2") == 7));
-  CHECK((said.reaches.size() == 1 && said.level == orders::newest_level));
+  CHECK(said.reaches.size() == 1);
 }
 
 } // namespace cafnode::pool

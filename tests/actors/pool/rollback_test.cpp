@@ -9,8 +9,7 @@ namespace cafnode::pool {
 
 namespace {
 
-void start_with_order(pool_rig& rig, std::uint32_t format) {
-  rig.up["a1"].level = format;
+void start_with_order(pool_rig& rig) {
   rig.join({"a1"});
   rig.pass(1s);
   rig.write("q-1", rig.order("x"));
@@ -18,20 +17,19 @@ void start_with_order(pool_rig& rig, std::uint32_t format) {
 
 } // namespace
 
-SCENARIO("after a restore a pool's orders stay wanted, unless it covers them or a node would read it as a recovery") {
-  for (const auto cover : {conf::pool_cover::none, conf::pool_cover::each_fill})
-    for (const auto format : {1U, orders::newest_level}) {
-      pool_rig rig;
-      rig.spec.rules.cover = cover;
-      start_with_order(rig, format);
-      auto first = rig.next_of("a1", command::sign{});
-      first.revision = consensus::restore_leap;
-      CHECK(rig.state.apply(first).events.at(0).kind == happened::orders_given_up);
-      const auto order = rig.state.order("q", "x").value();
-      CHECK(order.is_wanted == (cover == conf::pool_cover::none && format != 1));
-      CHECK(rig.row("q-1").given_up >= order.number);
-      CHECK(rig.state.ledger("q-1")->book().last_number() >= rig.row("q-1").given_up);
-    }
+SCENARIO("after a restore a pool's orders stay wanted, unless it covers them") {
+  for (const auto cover : {conf::pool_cover::none, conf::pool_cover::each_fill}) {
+    pool_rig rig;
+    rig.spec.rules.cover = cover;
+    start_with_order(rig);
+    auto first = rig.next_of("a1", command::sign{});
+    first.revision = consensus::restore_leap;
+    CHECK(rig.state.apply(first).events.at(0).kind == happened::orders_given_up);
+    const auto order = rig.state.order("q", "x").value();
+    CHECK(order.is_wanted == (cover == conf::pool_cover::none));
+    CHECK(rig.row("q-1").given_up >= order.number);
+    CHECK(rig.state.ledger("q-1")->book().last_number() >= rig.row("q-1").given_up);
+  }
 }
 
 SCENARIO("after a rollback, a connection has time to wait for the longest query lag before it is moved") {
@@ -68,7 +66,7 @@ SCENARIO("a connection that waits for its marker is not moved until its owner ha
 SCENARIO("a rollback that one connection reports holds for all, and nothing from before is covered") {
   pool_rig rig;
   rig.spec.rules.cover = conf::pool_cover::each_fill;
-  start_with_order(rig, orders::newest_level);
+  start_with_order(rig);
   rig.fill("q-1", "x", 10);
   rig.write("q-2", orders::command::unwanted{77, std::string{orders::rollback_note}});
   rig.fill("q-1", "x", 10);
@@ -78,21 +76,18 @@ SCENARIO("a rollback that one connection reports holds for all, and nothing from
   CHECK_FALSE(rig.state.tables().covers.begin()->second.is_wanted);
 }
 
-SCENARIO("a log that is recovered or put back halts all trading, but an older log replays as it was judged") {
-  for (const bool is_recovered : {true, false})
-    for (const auto level : {orders::features::past_states.level - 1, orders::newest_level}) {
-      pool_rig rig;
-      start_with_order(rig, level);
-      rig.apply({.node = "master", .run = 1, .level = level});
-      REQUIRE(rig.state.tables().agreed_level == level);
-      auto first = rig.next_of("a1", command::sign{});
-      first.revision = 2 * consensus::revision_leap;
-      if (is_recovered)
-        static_cast<void>(rig.state.apply(first));
-      else
-        rig.write("q-1", orders::command::unwanted{77, std::string{orders::rollback_note}});
-      CHECK((rig.state.tables().rules.unconfirmed_past() != nullptr) == (level == orders::newest_level));
-    }
+SCENARIO("a log that is recovered or put back halts all trading") {
+  for (const bool is_recovered : {true, false}) {
+    pool_rig rig;
+    start_with_order(rig);
+    auto first = rig.next_of("a1", command::sign{});
+    first.revision = 2 * consensus::revision_leap;
+    if (is_recovered)
+      static_cast<void>(rig.state.apply(first));
+    else
+      rig.write("q-1", orders::command::unwanted{77, std::string{orders::rollback_note}});
+    CHECK(rig.state.tables().rules.unconfirmed_past() != nullptr);
+  }
 }
 
 } // namespace cafnode::pool

@@ -123,8 +123,6 @@ TEST_CASE_FIXTURE(flatten_rig, "an overdue flatten goes on, with a pause that ha
   CHECK(sent > 1h / target_run::pause_max - 10);
   CHECK(sent < 1h / target_run::pause_max + 10);
   CHECK((step().is_overdue && !step().is_over));
-  held.stores_values = false; // the log of an older node takes no order after the alert
-  CHECK(step().is_over);
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "a flatten that has waited for an order in doubt still tries the market") {

@@ -219,9 +219,6 @@ TEST_CASE_FIXTURE(booking_rig, "a new contract size changes no profit that was r
 TEST_CASE_FIXTURE(booking_rig, "prices are stored once a period, by the pool's first node or else by another") {
   prices["LINEAR"] = "100";
   trade("LINEAR", "1", "100");
-  held.stores_values = false;
-  CHECK(due().values.empty());
-  held.stores_values = true;
   keep_books();
   now_ms += 57'000;
   CHECK(due().values.empty());
@@ -279,16 +276,12 @@ TEST_CASE_FIXTURE(booking_rig, "stored values have their bounds") {
   CHECK(pool().profits.values.rates.size() == stored_rates_max);
 }
 
-TEST_CASE_FIXTURE(booking_rig, "the fee of a liquidation is a fee, once all nodes know that") {
+TEST_CASE_FIXTURE(booking_rig, "the fee of a liquidation is a fee") {
   prices["LINEAR"] = "100";
   trade("LINEAR", "1", "100");
-  SUBCASE("all do") {}
-  SUBCASE("one does not") {
-    held.stores_values = false;
-  }
   for (const auto& each : funding_shares(held, "x/main", {"1", "LINEAR", "USDT", dec("-7"), now_ms + 1, true}, {}))
     book_command(pool().profits, pool().sizes, each);
-  CHECK(view().profit.fees == dec(held.stores_values ? "7" : "0"));
+  CHECK(view().profit.fees == dec("7"));
   CHECK(loss("USDT").loss == dec("7"));
 }
 

@@ -116,8 +116,6 @@ TEST_CASE_FIXTURE(check_fixture, "a hedge order is held to halts and to its pool
   limit({dec("5")}, "pool:q");
   auto request = placing("q", hedge);
   CHECK(check(request) == "limit_amount");
-  request.has_older_readers = true;
-  CHECK(check(request) == "passes");
   accept(rules, command::halt{"all"});
   CHECK(check(request) == "halted");
 }
@@ -134,8 +132,6 @@ TEST_CASE_FIXTURE(check_fixture, "without its contract size an order has no valu
   CHECK(check(request) == "passes");
   request.evidence.reset();
   CHECK(check(request) == "no_instrument_data");
-  request.has_older_readers = true;
-  CHECK(check(request) == "limit_value");
 }
 
 TEST_CASE("only a spread has a mark price of zero or below") {

@@ -38,7 +38,7 @@ struct outside_rig : holdings_rig {
     book_position({{"p", &pool().profits, pool().sizes}}, what, result.changes);
     held.rules = std::make_shared<rule_book>(rules);
     pool().outside.clear();
-    add_outside(held, {});
+    add_outside(held);
     orders::order_records records{std::make_unique<orders::ledger_archive>()};
     REQUIRE(verify(rules, records).empty() ==
             (correction_of("").is_zero() && correction_of("a").is_zero() && correction_of("b").is_zero()));
@@ -298,7 +298,7 @@ TEST_CASE_FIXTURE(outside_rig, "the pools and outside add up to the account afte
   CHECK(written(read_rules(written(rules)).value()) == written(rules));
 }
 
-TEST_CASE_FIXTURE(outside_rig, "doubts and outside are stored with the rules, and need level 9") {
+TEST_CASE_FIXTURE(outside_rig, "doubts and outside are stored with the rules") {
   trade("LINEAR", "10", "100");
   by_hand("-4");
   rules = read_rules(written(rules)).value();

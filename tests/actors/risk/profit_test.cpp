@@ -208,15 +208,6 @@ TEST_CASE_FIXTURE(holdings_rig, "a stop protects no more than its account holds 
   CHECK(view().keys.at(0).positions.at(0).protected_size == dec("5"));
 }
 
-TEST_CASE_FIXTURE(holdings_rig, "an older holding that one pool has taken over is not beside another pool") {
-  held.pools.push_back({"q", "x", "x/main"});
-  rule_book rules;
-  accept(rules, command::set_position{"pool:q", "q", "LINEAR", dec("5")});
-  held.rules = std::make_shared<rule_book>(rules);
-  add_outside(held, {{{"x/main", "LINEAR"}, dec("7")}});
-  CHECK(pool().outside_size("LINEAR") == dec("2"));
-}
-
 TEST_CASE_FIXTURE(holdings_rig, "a rate comes from another exchange only while the position's own has no price") {
   held.tables["w"] = held.tables["x"];
   std::map<std::string, figure> at{{"w", dec("101")}, {"x", dec("100")}};

@@ -46,12 +46,6 @@ TEST_CASE("each rule command is read as it was written, whole or not at all") {
   CHECK_FALSE(read_command("\x07"));
 }
 
-TEST_CASE("a node of level 8 is sent no values, no fees of liquidations, no trades of others, renames or targets") {
-  const auto all = every_command();
-  CHECK(std::ranges::count_if(all, [](const auto& each) { return missing_feature(each, 8).has_value(); }) == 5);
-  CHECK_FALSE(missing_feature(command::book_profit{"r", "BTC"}, 8));
-}
-
 TEST_CASE("a rule book is read as it was written, whole or not at all") {
   rule_book rules;
   for (const auto& each : every_command())

@@ -1,7 +1,6 @@
-// Entries and a checkpoint as the first build with format 4 wrote them, with every command and field that it added. The
-// files in format-4 are never written again: each later build has to read them.
+#include "migrate/flat_pool.hpp"
 #include "tests/actors/pool/pool_rig.hpp"
-#include "tests/actors/pool/stored_records.hpp"
+#include "tests/migrate/stored_log.hpp"
 
 #include <doctest/doctest.h>
 
@@ -11,19 +10,18 @@ SCENARIO("what was stored in format 4 is read, whole") {
   pool_state state;
   GIVEN("its entries") {
     const auto entries = stored_records("format-4/entries.hex");
-    REQUIRE_FALSE(entries.empty());
-    for (const auto& each : entries)
-      REQUIRE(state.apply(read_batch(each).value()).is_taken);
-    const auto last = read_batch(entries.back()).value().commands;
+    state = stored_log{}.append(entries).converted();
+    batch last_entry;
+    REQUIRE(migrate::read(entries.back(), last_entry));
+    const auto& last = last_entry.commands;
     CHECK(std::get<command::rotate>(last.at(0)).pool == "q");
     const auto& result = std::get<command::rotated>(last.at(1));
     CHECK((result.ticket == 9 && result.renewed == 2 && result.failure == "sample"));
   }
   GIVEN("its checkpoint") {
-    state = pool_state::recall(stored_records("format-4/checkpoint.hex").at(0)).value();
+    state = stored_log{}.begin_with(stored_records("format-4/checkpoint.hex").at(0)).converted();
   }
   const auto& tables = state.tables();
-  CHECK(tables.level() == 4);
   CHECK(tables.accounts.at(2) == "1001");
   CHECK(tables.nodes.at("a1").offer("q")->count == 5);
   CHECK(tables.pools.at("q").spec.identity == 2);

@@ -1,7 +1,5 @@
-// Entries and a checkpoint as the first build with format 2 wrote them, with every command that it added. The files in
-// format-2 are never written again: each later build has to read them.
 #include "tests/actors/pool/pool_rig.hpp"
-#include "tests/actors/pool/stored_records.hpp"
+#include "tests/migrate/stored_log.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,13 +8,11 @@ namespace cafnode::pool {
 SCENARIO("what was stored in format 2 is read, whole") {
   pool_state state;
   GIVEN("its entries") {
-    for (const auto& each : stored_records("format-2/entries.hex"))
-      REQUIRE(state.apply(read_batch(each).value()).is_taken);
+    state = stored_log{}.append(stored_records("format-2/entries.hex")).converted();
   }
   GIVEN("its checkpoint") {
-    state = pool_state::recall(stored_records("format-2/checkpoint.hex").at(0)).value();
+    state = stored_log{}.begin_with(stored_records("format-2/checkpoint.hex").at(0)).converted();
   }
-  CHECK(state.tables().level() == 2);
   CHECK(state.order("q", "amended").value().amount == whole(70));
   CHECK(state.order("q", "amended").value().price == whole(98));
   CHECK(state.order("q", "errored").value().latest().refusal == "19999 new_error");

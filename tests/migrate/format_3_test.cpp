@@ -1,7 +1,5 @@
-// Entries and a checkpoint as the first build with format 3 wrote them, with every command and field that it added. The
-// files in format-3 are never written again: each later build has to read them.
-#include "tests/actors/pool/stored_records.hpp"
 #include "tests/actors/pool/strategy_rig.hpp"
+#include "tests/migrate/stored_log.hpp"
 
 #include <doctest/doctest.h>
 
@@ -36,13 +34,11 @@ void check_stored_stream(const orders::order_stream& stream) {
 SCENARIO("what was stored in format 3 is read, whole") {
   pool_state state;
   GIVEN("its entries") {
-    for (const auto& each : stored_records("format-3/entries.hex"))
-      REQUIRE(state.apply(read_batch(each).value()).is_taken);
+    state = stored_log{}.append(stored_records("format-3/entries.hex")).converted();
   }
   GIVEN("its checkpoint") {
-    state = pool_state::recall(stored_records("format-3/checkpoint.hex").at(0)).value();
+    state = stored_log{}.begin_with(stored_records("format-3/checkpoint.hex").at(0)).converted();
   }
-  CHECK(state.tables().level() == 3);
   check_stored_rules(state.tables().rules);
   check_stored_stream(*state.stream());
   CHECK(state.tables().rates.left("key:maker", 10, 1'000) == 5);
