@@ -71,8 +71,6 @@ api::list<api::pool_hedge> describe_hedges(const pool::pool_picture& picture, co
 std::vector<std::string> hedge_troubles(const pool::pool_picture& picture, const pool::pool_spec& pool) {
   std::vector<std::string> all;
   const auto& tables = picture.tables();
-  if (const auto* held = pool::row_of(picture.hedges_held_back, pool.name))
-    all.push_back(*held);
   for (const auto& row : tables.hedges.rows)
     if (row.pool == pool.name && !row.alarm.empty())
       all.push_back(fmt::format("the hedge of {} waits{}: {}", row.rule.instrument,

@@ -306,7 +306,7 @@ class Client:
     async def _history(self, name: str, kind: type[Row], **params: Any) -> HistoryPage[Row]:
         page = await self.call(f"history.{name}", **params)
         return HistoryPage(tuple(read(kind, row) for row in page[name]), tuple(read(Gap, gap) for gap in page["gaps"]),
-                           page["next"], page.get("begins_ms", 0))
+                           page["next"], page["begins_ms"])
 
     async def instruments(self, kind: str | None = None, exchange: str | None = None) -> list[Instrument]:
         listed = await self.call("instruments", kind=kind, exchange=exchange)
