@@ -99,8 +99,7 @@ bool is_halted_stray(const connection_row& row, const orders::intent* one) {
 }
 
 /// An order that the sweep has found only after a loss took it. A repeated request would place it again.
-std::optional<orders::intent> lost_stray(const pool_tables& tables, const connection_row& row,
-                                         const orders::ledger& book, std::uint64_t number) {
+std::optional<orders::intent> lost_stray(const connection_row& row, const orders::ledger& book, std::uint64_t number) {
   if (row.unswept.instruments.empty() || row.halted_until_ms == 0 || book.live().contains(number))
     return std::nullopt;
   auto order = book.find(number);
@@ -138,7 +137,8 @@ void drop_owed_hedges(pool_tables& tables) {
 }
 
 /// The lost entries may have revoked a key, lowered a limit or ended a flatten.
-risk::rule_result halt_old_log(pool_tables& tables, const verdicts& rules, const std::string& sender, std::string reason) {
+risk::rule_result halt_old_log(pool_tables& tables, const verdicts& rules, const std::string& sender,
+                               std::string reason) {
   if (!rules.halts_old_log())
     return {};
   return tables.rules.apply(risk::halt_for_past(std::move(reason), tables.revision, 0), sender);
@@ -277,7 +277,7 @@ void pool_state::take_request(connection_row& row, const command::record& from, 
 void pool_state::end_if_unwanted(const connection_row& row, const std::string& connection, const orders::applied& done,
                                  bool was_ahead) {
   const auto& book = shelf_->ledgers.at(connection).book();
-  const auto lost = lost_stray(is_, row, book, done.intent);
+  const auto lost = lost_stray(row, book, done.intent);
   const auto* one = lost ? &*lost : row_of(book.live(), done.intent);
   if (one == nullptr || !one->is_wanted)
     return;
@@ -376,8 +376,7 @@ void pool_state::take(const command::rule& what) {
            risk::has_own_position_limit(is_.rules, limits->scope, limits->instrument);
   };
   const bool had_own_limit = has_own_limit();
-  const auto result =
-      risk::trading_state{is_.rules, *shelf_->records, profits_of}.apply(*wanted, sender_);
+  const auto result = risk::trading_state{is_.rules, *shelf_->records, profits_of}.apply(*wanted, sender_);
   if (!had_own_limit && has_own_limit())
     for (auto& [name, row] : is_.connections)
       reserve_book{*this, row}.keep_standing_in(limits->scope, limits->instrument);
