@@ -223,7 +223,7 @@ void write_deribit_order(json_writer& out, const orders::order_view& order, nume
 }
 
 void write_deribit_trade(json_writer& out, const orders::order_event& event) {
-  const auto& [fill, trade_seq, market, position, unknown] = *event.fill;
+  const auto& [fill, trade_seq, market, position] = *event.fill;
   write_order_head(out, event.order, event.order.terms.kind == venues::order_kind::limit ? "limit" : "market");
   out.field("trade_id", fill.trade_id)
       .field("trade_seq", trade_seq)
