@@ -65,9 +65,9 @@ struct pool_keeper::parts {
                    sessions.report(false);
                    at.needs_review = true;
                  }},
-        lent{std::make_shared<const keeper_view>(lend(self))} {}
+        lent{std::make_shared<const keeper_view>(lend())} {}
 
-  keeper_view lend(pool_keeper& self) {
+  keeper_view lend() {
     return {.at = at,
             .sessions = sessions,
             .offers = offers,
