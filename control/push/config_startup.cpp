@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -15,6 +16,20 @@ using fault = base::failure<std::string>;
 
 std::string said(const store_fault& of) {
   return of.hint.empty() ? of.message : of.message + ": " + of.hint;
+}
+
+/// Whether `text` is the stored version with that hash as this program prints it. A node of a cluster starts from a
+/// printed text, and so does one without a file. Another release prints the same configuration with other keys.
+bool is_reprint(const config_store& store, std::string_view hash, const std::string& text) {
+  const auto versions = store.history();
+  if (!versions)
+    return false;
+  const auto found = std::ranges::find(versions.value(), hash, &version_entry::hash);
+  if (found == versions.value().end())
+    return false;
+  const auto version = store.get(found->number);
+  const auto read = version ? conf::load_text({}, version.value().text) : conf::loaded{};
+  return version && read.usable() && conf::print_config(read, false) == text;
 }
 
 class chooser {
@@ -73,7 +88,9 @@ choose_start(config_store& store, const conf::loaded& file, const std::string& f
   const auto seen = store.file_hash();
   if (!running || !seen)
     return fault{said(running ? seen.fault() : running.fault())};
-  const bool edited = !seen.value() || *seen.value() != hash;
+  const auto seen_hash = seen.value().value_or("");
+  const bool was_pushed_since = running.value() && running.value()->hash != seen_hash;
+  const bool edited = seen_hash != hash && !(was_pushed_since && is_reprint(store, seen_hash, text));
   if (running.value() && (!edited || running.value()->hash == text_hash)) {
     auto kept = store.get(running.value()->number);
     if (!kept)

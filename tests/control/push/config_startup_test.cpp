@@ -69,6 +69,23 @@ SCENARIO("what was pushed holds until the file is edited") {
   CHECK(node.begin().start.version.number == 3);
 }
 
+SCENARIO("a push outlives a release that prints the same configuration otherwise") {
+  starts node;
+  const auto reprinted = node.file;
+  node.file = "# printed otherwise\n" + reprinted;
+  node.begin();
+  node.push(node.text("debug"));
+  GIVEN("no edit") {
+    node.file = reprinted;
+    CHECK(node.begin().start.version.number == 2);
+    CHECK(node.store->file_hash().value() == config_hash(reprinted));
+  }
+  GIVEN("an edit") {
+    node.file = node.text("warn");
+    CHECK(node.begin().start.read.config.log_level == conf::log_level::warn);
+  }
+}
+
 SCENARIO("the file that was pushed itself is no edit") {
   starts node;
   node.begin();
