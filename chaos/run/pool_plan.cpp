@@ -422,6 +422,19 @@ void add_quotes(run_plan& plan, std::chrono::milliseconds from, std::size_t coun
         {from + 100ms * each, user_act::place, each % plan.world.pool->count, 0, true, 100, amount});
 }
 
+/// The first strategy does so at the home, and does nothing else.
+void add_quotes_at_home(run_plan& plan, std::chrono::milliseconds from, std::size_t count) {
+  auto& trading = plan.trading;
+  auto& quoter = trading.strategies.front();
+  quoter.is_early = quoter.seeks_home = true;
+  quoter.timeout = 5s;
+  std::erase_if(trading.steps, [](const strategy_step& each) { return each.strategy == 0; });
+  const auto amount = market_of(plan.world).amount_of(base::numeric::whole(10));
+  trading.steps.push_back({300ms, 0, strategy_act::place, 0, true, amount}); // its first order begins the key's block
+  for (std::size_t each = 0; each < count; ++each)
+    trading.steps.push_back({from + 100ms * each, 0, strategy_act::place, 0, true, amount});
+}
+
 /// Storms meet these moments too seldom, or hide them behind other faults.
 void make_halt_run(run_plan& plan) {
   auto chance = stream(plan.seed, "halt");
@@ -442,12 +455,12 @@ void make_halt_run(run_plan& plan) {
     if (plan.seed % 8 == 1) // leases run out
       return plan.trading.changes.clear();
     return halt_pool(plan, at + 1ms * chance.between(1'200, 4'000), node);
-  case 2: // a node that has not read the halt sends orders ahead of the log
-    world.pool->rules.durability = conf::pool_durability::direct;
+  case 2: // a home that has not read the halt sends orders ahead of the log
+    make_direct(plan);
     world.pool->rules.strategy = conf::pool_config{}.strategy;
-    add_fault(plan, at, {"net_cut", names[node], {}, 4s});
-    add_quotes(plan, at + 200ms, 24);
-    return halt_pool(plan, at + 50ms, (node + 1) % names.size());
+    add_fault(plan, at + 1s, {"net_cut", std::string{old_home_target}, {}, 4s});
+    add_quotes_at_home(plan, at + 1'200ms, 24);
+    return halt_pool(plan, at + 1'050ms, node);
   default:
     break;
   }
