@@ -64,7 +64,7 @@ void strategy_session::start() {
   client_.emplace(world_,
                   client_login{key(), secret_of_key(key()), session(), traits_.timeout, first_node,
                                stream(world_.plan().exchange_seed, name_, sessions_).next(), traits_.is_early,
-                               traits_.seeks_home, traits_.is_early},
+                               traits_.seeks_home},
                   static_cast<client_listener&>(*this));
 }
 
