@@ -80,7 +80,7 @@ def old_cluster(binaries: Path, changes: list[tuple[str, str]] | None = None,
     The account may send `rate` orders a second. `settings` are those of the simulator.
     """
     settings += (f"matching_per_second={rate}", f"matching_burst={rate}")
-    limit = ("    connections:", f"    rate: {{matching_per_second: {rate}, matching_burst: {rate}}}\n    connections:")
+    limit = ("    connections:", f"    rate: {{matching: {{per_second: {rate}, burst: {rate}}}}}\n    connections:")
     with (exchange(binaries, *(word for setting in settings for word in ("--set", setting))) as market,
           Cluster(binaries, market, [limit, *(changes or [])]) as cluster):
         prepare(cluster)
