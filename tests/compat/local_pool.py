@@ -17,6 +17,7 @@ from real_processes import check  # programs has put its folder on the path
 
 ARCHIVE = HERE / "local_pool.tar.xz"
 HOST, EXCHANGE_PORT, CLUSTER_PORTS = "127.77.0.2", 19443, (17700, 17701, 17702)  # as the stored cluster knows them
+OWN_SETTING = "log.level=debug"  # pushed to the first node alone
 UNLOGGED = {"resting": ("30", "--price", "49000"), "traded": ("70", "--market")}
 
 
@@ -48,12 +49,13 @@ def placed_orders(folder: pathlib.Path) -> list[dict[str, object]]:
     return [event for event in events if "order_placed" in event.values()]
 
 
-def start_nodes(binaries: pathlib.Path, folder: pathlib.Path, stack: contextlib.ExitStack) -> list[Node]:
+def start_nodes(binaries: pathlib.Path, folder: pathlib.Path, stack: contextlib.ExitStack,
+                without: str = "") -> list[Node]:
     cluster_flags(binaries, folder)
     seeds = ",".join(f"{HOST}:{port}" for port in CLUSTER_PORTS)
     nodes = [stack.enter_context(Node(binaries, folder / name, name, "--cluster-identity", "node.pem",
                                       "--cluster-address", HOST, "--cluster-port", port, "--seed", seeds))
-             for name, port in zip(NODES, CLUSTER_PORTS)]
+             for name, port in zip(NODES, CLUSTER_PORTS) if name != without]
     for node in nodes:
         node.wait_until_up()
     return nodes
@@ -80,21 +82,24 @@ def expect_quorum(node: Node) -> None:
     wait_for(f"the pool of {node.name} is `quorum`",
              lambda: [pool["durability"] for pool in node.get("pools").get("pools", [])] == ["quorum"])
     for scope in ((), ("--cluster",)):
-        shown = wait_for("the configuration is shown", lambda: node.ctl("config", "show", *scope).stdout)
-        expect("durability: quorum" in shown, f"{node.name} shows {shown}")
+        wait_for(f"the configuration of {node.name} has `quorum`",
+                 lambda: "durability: quorum" in node.ctl("config", "show", *scope).stdout)
     expect("cannot" not in node.log(), f"{node.name} has refused what it had stored")
 
 
 def unlogged_orders_are_ended_and_not_doubled(binaries: pathlib.Path, _: exchange) -> None:
     with stored_cluster() as folder, stored_exchange(binaries, folder) as control, contextlib.ExitStack() as stack:
-        unlogged = json.loads((folder / "unlogged.json").read_text())
+        lost = json.loads((folder / "unlogged.json").read_text())
+        unlogged = lost["orders"]
         for kind, order in unlogged.items():
             send_as_lost_owner(kind, order["label"])
-        nodes = start_nodes(binaries, folder, stack)
+        nodes = start_nodes(binaries, folder, stack, without=lost["owner"])  # its own log may have the records
         traded = place_words(unlogged["traded"]["id"], "traded")
         wait_for("a repeat finds its order", lambda: nodes[0].ctl("--timeout", "20s", *traded).returncode == 0)
         wait_for("the resting order is cancelled",
                  lambda: unlogged["resting"]["label"] not in str(request(control, "GET", "/orders")[1]))
+        found = {order["label"]: order["id"] for order in nodes[0].get("orders")["orders"]}
+        expect(found[unlogged["resting"]["label"]].startswith("unnamed::"), f"the log had all of {found}")
         nodes[1].ctl(*place_words(unlogged["resting"]["id"], "resting"))
         for amount in (30, 70):
             copies = [order for order in placed_orders(folder) if float(str(order["amount"])) == amount]
@@ -102,7 +107,16 @@ def unlogged_orders_are_ended_and_not_doubled(binaries: pathlib.Path, _: exchang
         expect([fill["amount"] for fill in nodes[0].get("fills")["fills"]] == ["70"], nodes[0].get("fills"))
         for node in nodes:
             expect_quorum(node)
-        for words in (("set", "log.level=debug"), ("rollback", "1")):
+
+
+def a_push_to_one_node_outlives_the_upgrade(binaries: pathlib.Path, _: exchange) -> None:
+    with stored_cluster() as folder, stored_exchange(binaries, folder), contextlib.ExitStack() as stack:
+        nodes = start_nodes(binaries, folder, stack)
+        for node in nodes:
+            expect_quorum(node)
+        has_setting = ["level: debug" in node.ctl("config", "show").stdout for node in nodes]
+        expect(has_setting == [True, False, False], f"which nodes have {OWN_SETTING}: {has_setting}")
+        for words in (("set", OWN_SETTING), ("rollback", "1")):
             done = nodes[0].ctl("--timeout", "30s", "config", *words, "--cluster")
             expect(done.returncode == 0, f"cafctl config {words[0]}: {done.stderr}")
 
@@ -117,4 +131,5 @@ def a_backup_is_restored_as_quorum(binaries: pathlib.Path, _: exchange) -> None:
 
 
 if __name__ == "__main__":
-    check("local_pool", [unlogged_orders_are_ended_and_not_doubled, a_backup_is_restored_as_quorum])
+    check("local_pool", [unlogged_orders_are_ended_and_not_doubled, a_push_to_one_node_outlives_the_upgrade,
+                         a_backup_is_restored_as_quorum])

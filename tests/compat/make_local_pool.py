@@ -7,8 +7,8 @@ import json
 import pathlib
 import tempfile
 
-from local_pool import (ARCHIVE, EXCHANGE_PORT, HOST, UNLOGGED, place_words, placed_orders, start_nodes,
-                        stored_exchange)
+from local_pool import (ARCHIVE, EXCHANGE_PORT, HOST, OWN_SETTING, UNLOGGED, place_words, placed_orders,
+                        start_nodes, stored_exchange)
 from make_stored import insist, pack, write_config
 from programs import NODES, Node, config_text, expect, wait_for
 
@@ -35,13 +35,15 @@ def write_cluster(binaries: pathlib.Path, folder: pathlib.Path) -> None:
     (folder / "cluster.yaml").write_text(text.replace("127.0.0.1", HOST).replace("kind: Node", "kind: Cluster"))
     with stored_exchange(binaries, folder), contextlib.ExitStack() as stack:
         nodes = start_nodes(binaries, folder, stack)
-        wait_for("the nodes have met", lambda: nodes[0].ctl("node", "ls").stdout.count(" up ") == len(NODES))
+        wait_for("all nodes vote",
+                 lambda: [seat["suffrage"] for seat in nodes[0].get("master")["seats"]] == ["voter"] * len(NODES))
         insist(nodes[0], "config", "apply", str(folder / "cluster.yaml"), "--cluster")
         wait_for("the pool is healthy", lambda: "healthy" in nodes[0].ctl("pool", "ls").stdout)
         first, *ids = ids_of_last_connection(nodes[0], 1 + len(UNLOGGED))
         insist(nodes[0], "order", "place", "--id", first, "quotes", *FAR_BID)
         insist(nodes[0], "order", "cancel", "--all")
         insist(nodes[0], "backup", "save", str(folder / "saved.backup"))
+        insist(nodes[0], "config", "set", OWN_SETTING)
         shown = json.loads(insist(nodes[0], "pool", "show", "quotes", "-o", "json"))
         owner_name = next(row["node"] for row in shown["connections"] if row["name"] == "quotes-3")
         owner = nodes[NODES.index(owner_name)]
@@ -54,7 +56,7 @@ def write_cluster(binaries: pathlib.Path, folder: pathlib.Path) -> None:
         sent = placed_orders(folder)[before:]
         expect(len(sent) == len(UNLOGGED), f"ahead of the log, the owner has sent {sent}")
     unlogged = {kind: {"id": order_id, "label": order["label"]} for kind, order_id, order in zip(UNLOGGED, ids, sent)}
-    (folder / "unlogged.json").write_text(json.dumps(unlogged))
+    (folder / "unlogged.json").write_text(json.dumps({"owner": owner_name, "orders": unlogged}))
 
 
 def main() -> None:
