@@ -40,6 +40,12 @@ SCENARIO("an old log's last entries keep the verdicts of its nodes, which today'
     check_verdicts(stored_log{}.append(stored_records("verdicts/" + name + ".hex")), name);
 }
 
+SCENARIO("a log of level 11 keeps the verdicts of its nodes") {
+  const auto log = stored_log{}.append(stored_records("verdicts/level-11-limits-and-ids.hex"));
+  CHECK(orders_and_halts(migrate::replay_any_queue(log.values).value().state) ==
+        stored_lines("verdicts/level-11-limits-and-ids.txt"));
+}
+
 SCENARIO("a recovery that an old log has behind it halts nothing") {
   const std::string name = "level-9-recovery-without-a-halt";
   auto entries = stored_records("verdicts/" + name + ".hex");

@@ -79,7 +79,7 @@ TEST_CASE_FIXTURE(stop_fixture, "a stop that has fired is looked up as a stop un
 }
 
 TEST_CASE_FIXTURE(stop_fixture, "a lost stop is placed again at its last trigger") {
-  book.apply(command::edit{label, {whole(10), whole(100), fence_ms, {}, whole(95)}});
+  book.apply(command::edit{label, {whole(10), whole(100), fence_ms, whole(95)}});
   say_of_stop(state::untriggered, 2);
   CHECK(at("s").latest().edit);
   say_of_stop(state::untriggered, 3, 95);
@@ -177,7 +177,7 @@ TEST_CASE_FIXTURE(stop_fixture, "cancel-all takes a protective stop only if it s
 
 TEST_CASE_FIXTURE(stop_fixture, "a stop is meant to close its edited amount, and not what the exchange has cut it to") {
   const auto edit_to = [this](std::int64_t amount) {
-    book.apply(command::edit{label, {whole(amount), at("s").price, fence_ms, {}, whole(90)}});
+    book.apply(command::edit{label, {whole(amount), at("s").price, fence_ms, whole(90)}});
   };
   const auto report_amount = [this](std::int64_t amount, std::int64_t at_ms) {
     auto said = report(label, state::untriggered, 0, at_ms, "S1");

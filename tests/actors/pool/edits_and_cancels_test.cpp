@@ -150,14 +150,11 @@ SCENARIO("a lasting refusal of a repeated edit is final if no try before it has 
   CHECK_FALSE(is_final(session::refusal_reason::filled));
 }
 
-SCENARIO("an answer crosses nodes with its reason, and is read without one from a node of format 1") {
+SCENARIO("an answer crosses nodes with its reason") {
   routed_answer answer{superseded_edit(), 3, 4};
-  auto parcel = parcel_of(answer, 1);
+  const auto parcel = parcel_of(answer);
   CHECK(answer_in(parcel)->answer.reason == session::refusal_reason::superseded);
   CHECK(answer_in(parcel)->ticket == 4);
-  parcel.bytes.resize(parcel.bytes.size() - 3);
-  CHECK(answer_in(parcel)->answer.text == answer.answer.text);
-  CHECK(answer_in(parcel)->answer.reason == session::refusal_reason::none);
 }
 
 } // namespace cafnode::pool

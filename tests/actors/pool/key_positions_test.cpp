@@ -239,7 +239,6 @@ TEST_CASE("positions that need neither a correction nor an operator are kept onl
 
 TEST_CASE("every row of a chain's expiry is kept to be told, until the next day's") {
   risk::position_book book;
-  book.use_room(16);
   auto what = two_pool_rig::moved({}, position_cause::expiry);
   for (const std::string day : {"1JAN", "2JAN", "3JAN"}) {
     what.at_ms += std::chrono::milliseconds{24h}.count();

@@ -38,10 +38,6 @@ TEST_CASE("a resume lifts only the halt that its node had read") {
     accept(rules, command::resume{"all"});
     accept(rules, resume);
   }
-  SUBCASE("an older node has to compute the same") {
-    accept(rules, command::halt{"all"});
-    CHECK(rules.apply(resume, "a", false).refusal.empty());
-  }
 }
 
 TEST_CASE("a late change of limits is refused if it allows more, and is taken if it does not") {

@@ -242,7 +242,6 @@ TEST_CASE("a loss limit is reached once until a resume, and never weakens a halt
   auto rules = book_with_lease();
   const loss_limit limit{dec("100"), "USD"};
   const command::set_limits set{.scope = "key:maker", .loss = limit};
-  CHECK(missing_feature(set, 7));
   accept(rules, set);
   CHECK(rules.is_widened_by(command::set_limits{.scope = "key:maker", .loss = loss_limit{}}));
   CHECK(is_refused(rules, command::loss_reached{"key:maker", {dec("50"), "USD"}, dec("60")}));
@@ -493,7 +492,6 @@ TEST_CASE("an overdue flatten raises its alert once, and stands until a resume")
   auto rules = book_with_flattening_key();
   accept(rules, command::flatten{"key:maker", dec("1")});
   const command::flatten_progress overdue{1, 7, false, {{"p", "BTC", dec("1"), "why"}}, true};
-  CHECK(missing_feature(overdue, 8));
   CHECK(accept(rules, overdue).news.at(0).kind == happened::flatten_failed);
   CHECK(accept(rules, overdue).news.empty());
   CHECK(is_being_flattened(read_rules(written(rules)).value(), "key:maker"));

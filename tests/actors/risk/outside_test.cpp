@@ -305,12 +305,6 @@ TEST_CASE_FIXTURE(outside_rig, "doubts and outside are stored with the rules") {
   CHECK(doubt_of("a") == "-4");
   CHECK(rules.positions().outside_size({"x/main", "LINEAR"}, {}) == dec("-4"));
   CHECK_FALSE(is_news(rules.positions(), "x/main", last_trade));
-  for (const command::any& what :
-       std::vector<command::any>{command::outside_changed{}, command::position_moved{.changes_rows = true},
-                                 command::set_position{.scope = "", .price = dec("1")}}) {
-    CHECK(missing_feature(what, 8));
-    CHECK_FALSE(missing_feature(what, 9));
-  }
 }
 
 TEST_CASE("trades of others wait within a bound, and go to the rules four times a second at most") {

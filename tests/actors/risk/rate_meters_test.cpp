@@ -1,4 +1,4 @@
-#include "actors/risk/rule_codec.hpp"
+#include "actors/risk/rule_fields.hpp"
 #include "tests/actors/risk/risk_samples.hpp"
 
 namespace cafnode::risk {
@@ -42,7 +42,7 @@ TEST_CASE("the meters of idle scopes are dropped") {
   std::size_t largest = 0;
   for (std::int64_t each = 0; each < 4'000; ++each) {
     rates.count(std::to_string(each), 1, each * 100);
-    largest = each % 100 == 0 ? std::max(largest, written(rates).size()) : largest;
+    largest = each % 100 == 0 ? std::max(largest, orders::record_of(rates).size()) : largest;
   }
   CHECK(largest < 1'024 * 16);
 }

@@ -1,4 +1,5 @@
 #include "actors/risk/rule_codec.hpp"
+#include "actors/risk/rule_fields.hpp"
 #include "tests/actors/risk/risk_samples.hpp"
 
 namespace cafnode::risk {
@@ -70,8 +71,12 @@ TEST_CASE("a rule book is read as it was written, whole or not at all") {
 TEST_CASE("rate meters are read as they were written, whole or not at all") {
   rate_meters rates;
   rates.count("key:maker", 2, 1'000);
-  check_only_whole(written(rates), read_rates);
-  CHECK(read_rates(written(rates)).value().left("key:maker", 2, 1'000) == 1);
+  const auto read_rates = [](std::string_view bytes) {
+    rate_meters read;
+    return orders::read_record(bytes, read) ? std::optional{read} : std::nullopt;
+  };
+  check_only_whole(orders::record_of(rates), read_rates);
+  CHECK(read_rates(orders::record_of(rates)).value().left("key:maker", 2, 1'000) == 1);
 }
 
 } // namespace cafnode::risk
