@@ -31,7 +31,7 @@ orders::order_terms terms_of(const place_order& wanted) {
               ? orders::after_loss::restore
               : wanted.after_loss.value_or(rests ? orders::after_loss::restore : orders::after_loss::leave),
           wanted.purpose,
-          {},
+          wanted.trigger,
           wanted.is_protective,
           wanted.follows_position};
 }
