@@ -47,7 +47,7 @@ result<std::unique_ptr<log_journal>> log_journal::open(std::unique_ptr<files> wh
     return base::failure{found.fault()};
   if (start.is_of_later_release())
     return base::failure{fault{where->path_of("") + " was written by a later version of caf-node",
-                               "run that version, or restore a backup of this one"}};
+                               "run that version, or restore a backup of this one", true}};
   auto& useless = found.value().useless;
   useless.insert(useless.end(), snapshots.value().useless.begin(), snapshots.value().useless.end());
   for (const auto& note : found.value().notes)

@@ -6,7 +6,7 @@ cafnode_module(pool_state
     queue_replay.hpp restored_queue.hpp reserve_book.hpp verify_pools.hpp verdicts.hpp
   SOURCES claim_ages.cpp claim_editor.cpp outbox.cpp pool_written.cpp queue_copies.cpp queue_gauge.cpp
     queue_reader.cpp queue_rescue.cpp takeover_edits.cpp hedge_amount.cpp forecast.cpp forecast_events.cpp
-    queue_replay.cpp restored_queue.cpp verify_pools.cpp
-  POINTS hedge_book.cpp pool_state.cpp pool_state_orders.cpp pool_tables.cpp reserve_book.cpp verdicts.cpp
+    queue_replay.cpp restored_queue.cpp verdicts.cpp verify_pools.cpp
+  POINTS hedge_book.cpp pool_state.cpp pool_state_orders.cpp pool_tables.cpp reserve_book.cpp
   DEPS cafnode::orders cafnode::observe cafnode::risk fmt::fmt
   PRIVATE_DEPS cafnode::api_structs)

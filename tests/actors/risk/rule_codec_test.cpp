@@ -71,12 +71,12 @@ TEST_CASE("a rule book is read as it was written, whole or not at all") {
 TEST_CASE("rate meters are read as they were written, whole or not at all") {
   rate_meters rates;
   rates.count("key:maker", 2, 1'000);
-  const auto read_rates = [](std::string_view bytes) {
-    rate_meters read;
-    return orders::read_record(bytes, read) ? std::optional{read} : std::nullopt;
-  };
-  check_only_whole(orders::record_of(rates), read_rates);
-  CHECK(read_rates(orders::record_of(rates)).value().left("key:maker", 2, 1'000) == 1);
+  const auto bytes = orders::record_of(rates);
+  rate_meters read;
+  for (std::size_t size = 0; size < bytes.size(); ++size)
+    CHECK_FALSE(orders::read_record(bytes.substr(0, size), read));
+  REQUIRE(orders::read_record(bytes, read));
+  CHECK(read.left("key:maker", 2, 1'000) == 1);
 }
 
 } // namespace cafnode::risk
