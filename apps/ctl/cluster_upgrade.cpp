@@ -39,6 +39,7 @@ struct upgrade_plan {
 };
 
 struct command_result {
+  std::string node;
   std::string failure;
   milliseconds took{};
 };
@@ -167,14 +168,16 @@ public:
     return {};
   }
 
-  /// Empty: all nodes are linked at this level, and all connections are live.
-  [[nodiscard]] std::string why_incomplete() const {
+  /// Empty: all nodes but the `excused` ones are linked at this level, and all connections are live.
+  [[nodiscard]] std::string why_incomplete(const name_set& excused) const {
     const response<api::node_list> nodes = node_.get("/api/v1/nodes");
     if (!nodes)
       return nodes.fault().message;
-    if (const auto refused = refused_nodes(nodes.body()); !refused.empty())
-      return refused.front().why;
+    for (const auto& refused : refused_nodes(nodes.body()))
+      if (!excused.contains(refused.name))
+        return refused.why;
     auto missing = plan_.restarted;
+    std::erase_if(missing, [&excused](const auto& name) { return excused.contains(name); });
     for (const auto member : nodes.body().nodes())
       if (is_linked(member))
         missing.erase(text_of(member.name()));
@@ -232,10 +235,10 @@ std::vector<std::future<command_result>> start_commands(const options& chosen, c
   for (const auto& name : nodes) {
     const auto command = command_for(name, request.command);
     announce(chosen, fmt::format("{}: running `{}`", name, command));
-    commands.push_back(std::async(std::launch::async, [command, time_max = request.step_max] {
+    commands.push_back(std::async(std::launch::async, [name, command, time_max = request.step_max] {
       const auto start = steady_clock::now();
       auto failure = run_shell(command, time_max);
-      return command_result{std::move(failure), time_since(start)};
+      return command_result{.node = name, .failure = std::move(failure), .took = time_since(start)};
     }));
   }
   return commands;
@@ -262,23 +265,30 @@ exit_code restart_together(const options& chosen, const roll_request& request, c
   const auto why_paused = watch.await(start + 2 * request.step_max, [&watch] { return watch.why_paused(); });
   const auto pause = was_trading ? milliseconds{0} : time_since(start);
   std::vector<std::string> failures;
+  name_set failed_nodes;
   milliseconds slowest_command{0};
   for (auto& command : commands) {
     const auto result = command.get();
     slowest_command = std::max(slowest_command, result.took);
-    if (!result.failure.empty())
+    if (!result.failure.empty()) {
       failures.push_back(result.failure);
+      failed_nodes.insert(result.node);
+    }
   }
   if (why_paused.empty())
     print_result(chosen, pause, slowest_command);
-  const auto end = steady_clock::now() + (why_paused.empty() && failures.empty() ? request.step_max : milliseconds{0});
-  if (auto why = watch.await(end, [&watch] { return watch.why_incomplete(); }); !why.empty() && why != why_paused)
-    failures.push_back(std::move(why));
+  const auto end = steady_clock::now() + (why_paused.empty() ? request.step_max : milliseconds{0});
+  auto why_incomplete = watch.await(end, [&] { return watch.why_incomplete(failed_nodes); });
+  if (why_incomplete.empty() && !failed_nodes.empty())
+    why_incomplete = watch.why_incomplete({});
+  if (!why_incomplete.empty() && why_incomplete != why_paused)
+    failures.push_back(std::move(why_incomplete));
   if (!why_paused.empty())
     failures.push_back(why_paused);
   if (why_paused.empty() && !plan.next_master.empty()) {
     const client node{chosen.where, chosen.timeout};
-    if (!watch.await(end, [&] { return transfer_master(node, plan.next_master); }).empty())
+    const auto transfer = [&] { return transfer_master(node, plan.next_master); };
+    if (failed_nodes.contains(plan.next_master) || !watch.await(end, transfer).empty())
       failures.push_back(own_orders_wait(plan.next_master));
   }
   if (!failures.empty())
