@@ -27,6 +27,12 @@ bool point_table::fires(std::string_view point) {
   return fires;
 }
 
+void point_table::without_points(const std::function<void()>& scene) {
+  const bool was_silent = std::exchange(silent_, true);
+  scene();
+  silent_ = was_silent;
+}
+
 bool point_table::is_on(std::string_view mutant) {
   const bool on = !mutant_.empty() && mutant == mutant_;
   reached_ += on ? 1 : 0;

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -35,6 +36,9 @@ public:
 
   /// From now on no point fires, so that a life can come to rest; the mutant stays on.
   void silence() noexcept { silent_ = true; }
+
+  /// No point fires while `scene` runs. Some points refuse orders, and a trial needs those that open its positions.
+  void without_points(const std::function<void()>& scene);
 
   /// Those that were passed, by name.
   [[nodiscard]] const std::map<std::string, point_record, std::less<>>& points() const noexcept { return points_; }

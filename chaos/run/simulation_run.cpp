@@ -191,7 +191,8 @@ void simulation_run::run() {
   if (plan_.account) {
     const account_hooks hooks{[this](const fault_order& fault) { strike(fault); },
                               [this](const other_operation& wanted) { workload_.ask(wanted); },
-                              [this] { return is_settled(); }, [this](std::string line) { note(std::move(line)); }};
+                              [this] { return is_settled(); }, [this](std::string line) { note(std::move(line)); },
+                              [this](const auto& scene) { points_.without_points(scene); }};
     open_account(*world_, plan_, hooks);
     warm_up();
     if (plan_.account->tries_restore) { // the other rules know no state that forgets, so the history is closed first
@@ -223,8 +224,10 @@ void simulation_run::trade_in_both_pools() {
 
 void simulation_run::run_stops() {
   stops_ = std::make_unique<stop_load>(*world_, plan_, [this](std::string line) { note(std::move(line)); });
-  if (!stops_->begin())
-    add_first(overdue_, {"never_healthy", {}, world_->age_us(), "the positions cannot be opened", {}});
+  points_.without_points([this] {
+    if (!stops_->begin())
+      add_first(overdue_, {"never_healthy", {}, world_->age_us(), "the positions cannot be opened", {}});
+  });
   pass(stop_load::lead);
   pass(schedule());
   heal();

@@ -101,8 +101,10 @@ void account_driver::place(const std::string& key, std::int64_t planned, std::in
 
 void account_driver::trade(const std::string& key, std::int64_t planned) {
   hooks_.note(fmt::format("TRADE {} for {}", planned, key));
-  place(key, planned, 0, [](const auto&) {});
-  pass(2s);
+  hooks_.set_scene([&] {
+    place(key, planned, 0, [](const auto&) {});
+    pass(2s);
+  });
 }
 
 void account_driver::with_fault(const std::function<void()>& event) {

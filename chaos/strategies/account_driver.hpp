@@ -20,7 +20,8 @@ struct account_hooks {
   std::function<void(const fault_order&)> strike;
   std::function<void(const other_operation&)> trade_by_hand;
   std::function<bool()> is_settled;
-  std::function<void(std::string)> note; // a line of the run's story
+  std::function<void(std::string)> note;                       // a line of the run's story
+  std::function<void(const std::function<void()>&)> set_scene; // runs its argument without rare branches
 };
 
 /// Moves the price, and offers more than any trial trades. `other_instrument` is empty for the market's own.
@@ -42,6 +43,7 @@ protected:
   [[nodiscard]] session::place_order order_of(const std::string& key, std::int64_t planned, std::int64_t price);
   void place(const std::string& key, std::int64_t planned, std::int64_t price, session::on_outcome finish,
              const std::string& other_instrument = {});
+  /// It sets the scene, so no rare branch refuses it.
   void trade(const std::string& key, std::int64_t planned);
   /// A node is lost just before or just after the event, and the next storm of the plan begins with that.
   void with_fault(const std::function<void()>& event);

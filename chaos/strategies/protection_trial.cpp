@@ -60,7 +60,7 @@ public:
       change(risk::command::create_key{{.name = key, .lease_ms = 0}});
     trade(protected_key, 3 * account_lot);
     if (scene != 3 && frozen.empty())
-      place_stop();
+      hooks_.set_scene([this] { place_stop(); });
     move_price(price_);
     trade("other", others_);
     if (account_size() != amount_of(3 * account_lot) + amount_of(others_))
