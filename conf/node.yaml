@@ -96,7 +96,7 @@ exchanges:
       exclusive_account: false   # true: nothing else trades on the account
       shared_account: false      # true: another program trades on the account
       # query_lag: 2s            # how far its queries may be behind its book
-      # markers: true            # false: never send an order to prove another absent
+      markers: true              # false: never send an order to prove another absent
     restart:               # our own crashes; an exchange that cannot be reached never counts
       intensity: 5
       period: 60s
