@@ -56,6 +56,7 @@ cafnode_script_test(direct_pool ${CAFNODE_CLIENT_PYTHON}
   EXTENDED a_quoter_outlives_its_homes a_halt_recalls_the_home the_home_is_lost_with_orders_that_the_log_lacks
     a_retry_at_three_nodes_is_one_order a_client_that_lies_about_first_harms_only_its_own_orders
     a_filled_order_is_repeated_without_a_wait a_client_that_follows_its_home_repeats_no_new_order
+    a_sweep_does_not_tell_forgotten_fills_again
     a_home_that_thaws_cancels_nothing
     a_client_that_closes_at_a_dead_node_leaves_no_order_behind
     exits_wait_for_the_rate_where_other_orders_are_refused)
