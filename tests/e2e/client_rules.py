@@ -294,6 +294,17 @@ class Repetitions(unittest.IsolatedAsyncioTestCase):
     async def placed(self, request):
         await self.node.answer(request, {"order": order(request["params"]["id"]), "epoch": 1, "record": 1})
 
+    @unittest.skipIf(IS_CPP, "only Python cancels tasks")
+    async def test_a_task_that_closes_its_connection_can_be_cancelled(self):
+        link = await connection.Connection.open(connection.url_of(self.url), None, lambda *_: None)
+        await link.call("logout", {})
+        self.node.socket.transport.pause_reading()
+        self.addCleanup(self.node.socket.transport.abort)
+        with self.assertRaises(TimeoutError):
+            async with asyncio.timeout(connection.CLOSE_SECONDS / 2):
+                await link.close()
+        await link.wait_closed()
+
     async def test_a_new_order_says_first_only_once(self):
         client = await self.connect()
         placing = asyncio.create_task(client.place("X", "buy", 10, 1))

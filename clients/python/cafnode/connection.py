@@ -124,7 +124,7 @@ class Connection:
             self._reader.result()
 
     async def close(self) -> None:
-        await self._socket.close()
+        await asyncio.shield(self._socket.close())  # the library would swallow a cancellation of this task
         await self.wait_closed()
 
     async def _ping(self) -> None:
