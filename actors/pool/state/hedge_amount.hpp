@@ -14,13 +14,10 @@ struct hedge_amount {
   friend bool operator==(const hedge_amount&, const hedge_amount&) = default;
 };
 
-/// A balance stays within this, so that its orders can be added to it, until every node knows wide numbers.
-inline constexpr auto hedge_balance_max = base::numeric::whole(9'000'000'000);
-
 /// `balance` plus the converted `amount`, which is signed. A quotient is cut off behind the sixteenth place, alike for
 /// both signs. None: the size needs a price and that is not above zero, or the sum is beyond `most`.
 [[nodiscard]] std::optional<hedge_amount> add_converted(hedge_amount balance, const conf::hedge_size& size,
                                                         base::numeric amount, base::numeric price,
-                                                        base::numeric most = hedge_balance_max) noexcept;
+                                                        base::numeric most) noexcept;
 
 } // namespace cafnode::pool

@@ -131,11 +131,11 @@ SCENARIO("the version of a pool that most nodes have counts") {
   rig.spec.version = 2;
   rig.join({"a1"});
   rig.pass(20s);
-  CHECK((rig.on("") == 4 && rig.on("a1") == 0));
+  CHECK((rig.on("") == 4 && rig.state.tables().spec_named("q")->count == 4));
   THEN("a smaller one keeps the connections that have orders") {
     rig.join({"b1"});
     rig.pass(2s);
-    CHECK((rig.on("") == 3 && rig.on("c1") == 0 && rig.row("q-3").node.empty()));
+    CHECK((rig.on("") == 3 && rig.row("q-3").node.empty()));
   }
   THEN("one of another account does not, while an order lives") {
     rig.spec.identity = rig.spec.version = 3;

@@ -169,6 +169,7 @@ TEST_CASE_FIXTURE(home_rig, "a lost home's reserve stays counted, and its orders
 
 TEST_CASE_FIXTURE(home_rig, "a position is not set while the orders of a lost home are looked for") {
   spec.rules.durability = conf::pool_durability::direct;
+  ++spec.version;
   for (const auto& [node, report] : up)
     say(node, command::offer{{spec}});
   pass(1s);

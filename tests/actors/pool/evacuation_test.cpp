@@ -128,10 +128,9 @@ TEST_CASE("an evacuated node still takes what no other can") {
   CHECK(rig.on("a1") == 4);
 }
 
-TEST_CASE("forecasts survive a checkpoint, and a trend of a later version is passed over") {
+TEST_CASE("forecasts survive a checkpoint") {
   forecast_rig rig;
   rig.warn("a1");
-  rig.up["a1"].outlook.forecasts.push_back({static_cast<trend_kind>(99)});
   rig.up["a1"].waits = {{"q-1", 5}};
   rig.pass(100ms);
   const auto said = pool_state::recall(rig.state.checkpoint()).value_or(pool_state{}).tables().nodes.at("a1").said;

@@ -59,6 +59,7 @@ struct health_rig : pool_rig {
       views.stage = std::make_shared<control::node_stage_cell>(control::node_stage::serving);
       views.clock = std::make_shared<rig_clock>(*this);
       views.board = own;
+      views.tree = std::make_shared<control::tree_view>();
       views.pools = pools;
       return control::readiness_of(views, only).trading;
     });

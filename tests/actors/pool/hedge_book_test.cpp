@@ -11,7 +11,8 @@ namespace {
 
 std::optional<hedge_amount> converted(std::string_view size, std::string_view amount, std::string_view price,
                                       hedge_amount balance = {}) {
-  return add_converted(balance, conf::parse_hedge_size(size).value(), number(amount), number(price));
+  return add_converted(balance, conf::parse_hedge_size(size).value(), number(amount), number(price),
+                       orders::order_amount_max);
 }
 
 } // namespace
@@ -37,10 +38,10 @@ SCENARIO("a size that has no value, or none that a balance holds, is told and no
   CHECK_FALSE(converted("amount / price", "10", "0"));
   CHECK_FALSE(converted("amount * price", "10", "-5"));
   CHECK_FALSE(converted("amount * 90000000000 * price / 0.00000001", "90000000000", "90000000000"));
-  CHECK_FALSE(converted("amount", "1", "1", {hedge_balance_max}));
+  CHECK_FALSE(converted("amount", "1", "1", {orders::order_amount_max}));
   hedge_rig rig;
   rig.use({rule_of("amount * 90000000000")});
-  rig.fill("q-1", "x", 10);
+  rig.fill("q-1", "x", 90'000'000'000);
   CHECK(rig.balance().owed.is_zero());
   CHECK(rig.told(happened::cover_failed) == 1);
 }

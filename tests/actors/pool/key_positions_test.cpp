@@ -231,9 +231,10 @@ TEST_CASE("positions that need neither a correction nor an operator are kept onl
   auto what = two_pool_rig::moved({}, position_cause::expiry);
   for (std::size_t count = 0; count < 2 * risk::position_book::plain_rows_max; ++count) {
     what.instrument = std::to_string(count);
+    what.at_ms += std::chrono::milliseconds{24h}.count();
     book.mark({"key:maker", "q"}, what);
   }
-  CHECK(book.rows().size() == risk::position_book::plain_rows_max);
+  CHECK(book.rows().size() == risk::position_book::plain_rows_max + 1); // beside the latest expiry
   CHECK(book.find("key:maker", "q", what.instrument) != nullptr);
 }
 

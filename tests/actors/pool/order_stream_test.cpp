@@ -40,12 +40,10 @@ TEST_CASE_FIXTURE(strategy_rig, "a key's open orders are found by their label, a
   CHECK(left.front().id == "second");
 }
 
-TEST_CASE_FIXTURE(strategy_rig,
-                  "with a read-only key the stream has users' orders too, once all nodes can count them") {
+TEST_CASE_FIXTURE(strategy_rig, "with a read-only key the stream has users' orders too") {
   write("q-1", order("of a user"));
   fill("q-1", "of a user", 30);
   rule(risk::command::create_key{{.name = "copy", .may_trade = false}});
-  CHECK(state.stream()->snapshot({}).orders.empty());
   CHECK(state.stream()->snapshot({}).orders.at(0).id == "of a user");
   restart_from_checkpoint();
   rest("q-1", "bid");

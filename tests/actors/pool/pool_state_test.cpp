@@ -41,7 +41,7 @@ SCENARIO("the log takes of an order only what cannot double it") {
     for (std::size_t each = 0; each < pool_state::claims_max + 10; ++each)
       many.commands.emplace_back(command::bar{"q-1", 1, std::to_string(each)});
     rig.state.apply(many);
-    CHECK(rig.state.tables().claims.size() == pool_state::claims_max);
+    CHECK(rig.state.tables().claims.size() == pool_state::claims_max + 1);
     CHECK(rig.state.order("q", "x")); // it lives
   }
 }

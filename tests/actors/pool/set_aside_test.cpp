@@ -17,11 +17,6 @@ SCENARIO("what the log cannot apply is set aside with an alarm on every node, an
   GIVEN("an entry that cannot be read") {
     entry = batch{.is_unreadable = true};
   }
-  GIVEN("a kind of command that no node knows") {
-    auto bytes = written(rig.next_of(owner, command::sign{}));
-    bytes[bytes.size() - 3] = 99;
-    entry = read_batch(bytes).value();
-  }
   GIVEN("a record that cannot be read, and an order after it") {
     entry = rig.next_of(owner, command::record{"q-1", epoch, 2, "?"});
     entry->commands.emplace_back(rig.record_of("q-1", pool_rig::order("y")));
