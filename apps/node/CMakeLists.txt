@@ -28,5 +28,5 @@ cafnode_module(daemon
        cafnode::rollout cafnode::etcd_access fmt::fmt ${daemon_deps}
   PRIVATE_DEPS cafnode::api_structs cafnode::migrate cafnode_version)
 
-cafnode_program(caf-node COLD INSTALL node SOURCES main.cpp ${caf_node_sources} DEPS cafnode::daemon)
+cafnode_program(caf-node COLD INSTALL node SOURCES main.cpp level_file.cpp ${caf_node_sources} DEPS cafnode::daemon)
 cafnode_use_jemalloc(caf-node)

@@ -1,7 +1,7 @@
 #include "apps/node/app.hpp"
 #include "apps/node/cluster_settings.hpp"
 #include "apps/node/demo_command.hpp"
-#include "apps/node/options.hpp"
+#include "apps/node/level_file.hpp"
 #include "apps/node/own_machine.hpp"
 #include "apps/node/supervisor_check.hpp"
 #include "conf/egress_check.hpp"
@@ -93,6 +93,10 @@ exit_code run_with_state(const conf::loaded& config, node_options options) {
       return folder.fault().lasts ? exit_code::bad_config : exit_code::temporary;
     }
     options.state_folder = folder.value();
+  }
+  if (const auto later = claim_for_level(options.state_folder)) {
+    std::fprintf(stderr, "caf-node: %s: %s\n", later->message.c_str(), later->hint.c_str());
+    return exit_code::bad_config;
   }
   return run_node(config, options);
 }

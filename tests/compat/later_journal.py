@@ -17,7 +17,7 @@ def crc32c(data: bytes | bytearray) -> int:
 
 
 def note_of(level: int) -> bytes:
-    return b"\x05level" + bytes([len(str(level))]) + str(level).encode()
+    return b"\x05level" + str(level).encode()
 
 
 def raise_level(journal: Path, level: int) -> None:

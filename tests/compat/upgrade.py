@@ -1,17 +1,21 @@
 #!/usr/bin/env python3
 """Upgrades three nodes from the programs in CAFNODE_RELEASE_BIN to this build, while a strategy trades."""
 import contextlib
+import http.server
 import json
+import os
 import random
 import re
 import shutil
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 from pathlib import Path
 
 from later_journal import raise_level
+from programs import run
 from upgrade_rig import Cluster, Roll, old_cluster
 from upgrade_trading import trading
 
@@ -61,32 +65,16 @@ def with_a_direct_pool(binaries: Path, _: object) -> None:
         check_pause(roll)
 
 
+def log_on(etcd: etcd_rig.Etcd) -> list[tuple[str, str]]:
+    urls = json.dumps(etcd.plan.urls)
+    return [("exchanges:", f"cluster: {{log: etcd, etcd: {{endpoints: {urls}, lease: 1s}}}}\nexchanges:")]
+
+
 def on_etcd(binaries: Path, _: object) -> None:
-    """An old node that returns reaches the log without a link, and must not lead even when it is alone."""
-    if not etcd_rig.PROGRAM or not shutil.which("etcdctl"):
-        print("on_etcd: skipped, there is no etcd or etcdctl")
-        return
-    with etcd_rig.Etcd() as etcd:
-        section = f"cluster: {{log: etcd, etcd: {{endpoints: {json.dumps(etcd.plan.urls)}, lease: 1s}}}}\nexchanges:"
-        with old_cluster(binaries, [("exchanges:", section)]) as cluster, trading(cluster, LONG_OUTAGE) as strategy:
-            roll = cluster.roll("--no-backup")
-            expect_roll(roll, 0, ALL)
-            check_pause(roll)
-            strategy.await_trading()
-            for name in ALL:
-                cluster.kill(name)
-            shutil.move(cluster.folder / FRANKFURT, cluster.folder / "upgraded")
-            stored = etcd.control("get", "--prefix", "/", "-w", "json")
-            cluster.start_old(FRANKFURT)
-            says(cluster, FRANKFURT, "master show", "written by a later version")
-            time.sleep(5)  # A node that is not fenced claims the log after 3 s.
-            expect(json.loads(etcd.control("get", "--prefix", "/", "-w", "json"))["kvs"] == json.loads(stored)["kvs"],
-                   "the old node has written to etcd")
-            cluster.kill(FRANKFURT)
-            shutil.rmtree(cluster.folder / FRANKFURT)
-            shutil.move(cluster.folder / "upgraded", cluster.folder / FRANKFURT)
-            for name in ALL:
-                cluster.start_new(name)
+    with etcd_rig.Etcd() as etcd, old_cluster(binaries, log_on(etcd)) as cluster, trading(cluster):
+        roll = cluster.roll()
+        expect_roll(roll, 0, ALL)
+        check_pause(roll)
 
 
 def upgrade_without(cluster: Cluster, absent: str) -> None:
@@ -107,6 +95,29 @@ def an_old_node_returns(binaries: Path, _: object) -> None:
         expect(1 <= refusals_of(cluster, TOKYO) <= 2, "the log has no line for the refusal, or one for each dial")
         strategy.await_trading()
         expect_roll(cluster.roll(), 0, (FRANKFURT,), "were trading already")
+
+
+def an_old_node_returns_to_etcd(binaries: Path, _: object) -> None:
+    """It reaches the log without a link, and must not lead even when it is alone."""
+    def stored() -> object:
+        return json.loads(etcd.control("get", "--prefix", "/", "-w", "json"))["kvs"]
+    with (etcd_rig.Etcd() as etcd, old_cluster(binaries, log_on(etcd)) as cluster,
+          trading(cluster, LONG_OUTAGE) as strategy):
+        upgrade_without(cluster, FRANKFURT)
+        strategy.await_trading()
+        cluster.start_old(FRANKFURT)
+        says(cluster, FRANKFURT, "master show", "written by a later version")
+        strategy.await_trading()
+        for name in (TOKYO, SINGAPORE):
+            cluster.stop(name)
+        before = stored()
+        time.sleep(5)  # A node that is not fenced claims the log after 3 s.
+        expect(stored() == before, "the old node has written to etcd")
+        for name in (TOKYO, SINGAPORE):
+            cluster.start_new(name)
+        says(cluster, TOKYO, "node ls", f"{FRANKFURT} runs")
+        cluster.wait([TOKYO], {SINGAPORE: "up"})
+        expect_roll(cluster.roll(), 0, (FRANKFURT,))
 
 
 def a_node_was_down(binaries: Path, _: object) -> None:
@@ -156,6 +167,52 @@ def without_the_new_programs(binaries: Path, _: object) -> None:
         expect_roll(cluster.roll("--no-backup"), 0, ALL)
 
 
+def at_a_terminal(binaries: Path, _: object) -> None:
+    """The command `false` restarts nothing. The master has a connection of its own, and gets its role back."""
+    def answer(typed: bytes) -> str:
+        keyboard, terminal = os.openpty()
+        os.write(keyboard, typed)
+        subprocess.run([binaries / "cafctl", "--addr", cluster.folder / f"{TOKYO}.sock", "node", "roll", "--with",
+                        "false {node}", "--step-timeout", "200ms"], cwd=cluster.folder, stdin=terminal,
+                       stdout=terminal, stderr=terminal)
+        os.close(terminal)
+        said = b""
+        with open(keyboard, "rb", buffering=0) as screen, contextlib.suppress(OSError):  # EIO is a terminal's end.
+            while part := screen.read(4096):
+                said += part
+        return said.decode()
+    own = "{name: own, account: own, auth: {client_id: sim-key-1, client_secret: {from: env, name: OWN_SECRET}}}"
+    os.environ["OWN_SECRET"] = "sim-secret-1"
+    with old_cluster(binaries, [("    connections:\n", f"    connections:\n      - {own}\n")]) as cluster:
+        expect("nothing was restarted" in answer(b"\n"), "the default is to go on")
+        expect("`false tokyo-1` failed" in answer(b"y\nn\n"), "the failed command is not named")
+        expect(not list(cluster.folder.glob("*.backup")), "a backup was saved against the answer")
+        expect("The backup is" in answer(b"y\n\n"), "the default is to go without a backup")
+        master = settled(cluster)
+        expect_roll(cluster.roll("--no-backup"), 0, ALL)
+        says(cluster, master, "master show -o json", f'"master":"{master}"')
+
+
+def with_too_old_a_cafctl(binaries: Path, _: object) -> None:
+    """A server of this test stands for a node of a later level."""
+    class LaterNode(http.server.BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            self.send_response(200)
+            self.send_header("Content-Length", str(len(body)))
+            self.end_headers()
+            self.wfile.write(body)
+
+        def log_message(self, *_: object) -> None:
+            pass
+    body = json.dumps({"level": 1_000, "seats": [{"node": TOKYO}], "nodes": []}).encode()
+    with http.server.HTTPServer(("127.0.0.1", 0), LaterNode) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        done = run(binaries / "cafctl", "--addr", f"127.0.0.1:{server.server_port}", "node", "roll", "--with",
+                   "echo {node}")
+        server.shutdown()
+    expect(done.returncode == STOPPED and "later level than this cafctl" in done.stderr and not done.stdout, done)
+
+
 def masters_are_killed(binaries: Path, _: object) -> None:
     """Each round converts the same stored log. A kill follows an election by a random time."""
     def leader() -> str | None:
@@ -196,6 +253,8 @@ def on_full_disks(binaries: Path, _: object) -> None:
 
     def restart_full(name: str) -> bool:
         cluster.stop(name)
+        for path in disks[name].glob("*/*"):  # Journals lose their reserved room, as on a copy-on-write disk.
+            subprocess.run(["fallocate", "--dig-holes", path], check=True)
         resize(name, shutil.disk_usage(disks[name]).used)
         cluster.start_new(name)
         return True
@@ -208,7 +267,7 @@ def on_full_disks(binaries: Path, _: object) -> None:
     with (contextlib.ExitStack() as mounts, old_cluster(binaries, prepare=mount_states) as cluster,
           trading(cluster, LONG_OUTAGE)):
         roll = cluster.roll("--no-backup", "--step-timeout", "4s", restart=restart_full)
-        print(roll.said)
+        expect_roll(roll, STOPPED, ALL, "the upgrade is not finished")
         for name in ALL:
             expect("No space left" in cluster.log(name), f"{name} has not met the full disk")
             resize(name, "2g")
@@ -217,31 +276,36 @@ def on_full_disks(binaries: Path, _: object) -> None:
 
 
 def data_of_a_later_release(binaries: Path, _: object) -> None:
-    """The old release refuses an upgraded folder too."""
+    """Without the file `level`, as after a restore, the journal refuses; by then the node has written beside it."""
     def contents(folder: Path) -> dict[Path, bytes]:
-        return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+        return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file() and path.name != "lock"}
 
-    def expect_refusal(state: Path) -> None:
+    def expect_refusal(*untouched: Path) -> None:
+        before = list(map(contents, untouched))
+        cluster.start_new(FRANKFURT)
         code = cluster.processes.pop(FRANKFURT).wait(20)
-        expect(code == BAD_STATE and "later version" in cluster.log(FRANKFURT)[-1000:], f"the node ends with {code}")
-        after = contents(state)
-        changed = [path for path in before.keys() | after.keys() if before.get(path) != after.get(path)]
-        expect(not changed, f"the node has changed {changed}")
+        expect(code == BAD_STATE and "later version" in cluster.log(FRANKFURT).splitlines()[-1], f"it ends with {code}")
+        expect(list(map(contents, untouched)) == before, f"the node has changed files in {untouched}")
     with old_cluster(binaries) as cluster:
         expect_roll(cluster.roll("--no-backup"), 0, ALL)
         level = known(cluster, FRANKFURT)["level"]
         cluster.stop(FRANKFURT)
         state = cluster.folder / FRANKFURT
+        expect(int((state / "level").read_text()) == level, "the folder does not name its level")
+        (state / "level").write_text(f"{level + 1}\n")
         raise_level(state / "orders", level)
-        before = contents(state)
-        cluster.start_new(FRANKFURT)
         expect_refusal(state)
+        (state / "level").unlink()
+        expect_refusal(state / "orders", state / "log", state / "history")
 
 
 if __name__ == "__main__":
     if not released_node("0.4.0"):
         print("skipped: CAFNODE_RELEASE_BIN does not name the programs of 0.4.0")
         sys.exit(SKIPPED)
-    check("upgrade", [under_order_flow, with_a_direct_pool, on_etcd, an_old_node_returns, a_node_was_down,
-                      interrupted_halfway, begun_by_the_old_cafctl, without_the_new_programs, masters_are_killed,
-                      on_full_disks, data_of_a_later_release])
+    etcd_parts = [on_etcd, an_old_node_returns_to_etcd] if etcd_rig.PROGRAM and shutil.which("etcdctl") else []
+    if not etcd_parts:
+        print("the parts on etcd are skipped: there is no etcd or etcdctl")
+    check("upgrade", [under_order_flow, with_a_direct_pool, an_old_node_returns, a_node_was_down, *etcd_parts,
+                      interrupted_halfway, begun_by_the_old_cafctl, without_the_new_programs, at_a_terminal,
+                      with_too_old_a_cafctl, masters_are_killed, on_full_disks, data_of_a_later_release])
