@@ -277,7 +277,7 @@ TEST_CASE_FIXTURE(check_fixture, "an order that the exchange holds to reducing h
   accept(rules, command::set_limits{"key:maker", {}, {.position = dec("5")}, 1});
   auto closing = sell("9");
   closing.terms.reduce_only = true;
-  CHECK(check(closing) == "limit_position"); // the flag alone, as on spot or beside an older node
+  CHECK(check(closing) == "limit_position"); // the flag alone, as on spot
   closing.evidence->is_reducing = true;
   for (const auto kind : {request_kind::place, request_kind::edit, request_kind::restore, request_kind::place}) {
     closing.kind = kind;
