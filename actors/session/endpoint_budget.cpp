@@ -152,11 +152,23 @@ void endpoint_budget::unsent(const charge& what) {
 }
 
 void endpoint_budget::answered(const charge& what, base::time_point now) {
-  growth_awaits_answer_ = false;
+  if (std::exchange(growth_awaits_answer_, false))
+    end_stall(now);
   count_arrival(what, now, now);
 }
 
+/// The exchange may have taken all that a stall held back just before this answer, from both nodes.
+void endpoint_budget::end_stall(base::time_point now) {
+  grown_at_ = now;
+  for (auto& each : rules_)
+    for (auto& [instrument, held] : each.windows)
+      for (auto left = std::min(std::exchange(held.stalled, 0), each.rule.limit); left > 0; --left)
+        add_in_order(held.free_at, now + each.rule.window + window_margin);
+}
+
 void endpoint_budget::lost(const charge& what, base::time_point now, base::time_point arrives_by) {
+  if (growth_awaits_answer_ && (what.endpoint & venues::endpoint_cancel) != 0)
+    for_each(what, [](const rule_state&, window& held) { ++held.stalled; });
   count_arrival(what, now, arrives_by);
 }
 
@@ -170,7 +182,8 @@ void endpoint_budget::count_arrival(const charge& what, base::time_point now, ba
   });
   for (auto& each : rules_)
     std::erase_if(each.windows, [now](const auto& one) {
-      return one.second.unanswered == 0 && (one.second.free_at.empty() || one.second.free_at.back() <= now);
+      return one.second.unanswered == 0 && one.second.stalled == 0 &&
+             (one.second.free_at.empty() || one.second.free_at.back() <= now);
     });
 }
 

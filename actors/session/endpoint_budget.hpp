@@ -33,7 +33,7 @@ public:
   /// later, since another node or process may just have used it. Where a window is long, it comes gradually, and all of
   /// it once the exchange has told what is left of that window.
   /// If cancels are unanswered as it grows, those of the other node may be stalled too. It then grows by one slot only,
-  /// until the exchange answers.
+  /// until one window after the exchange's next answer. Cancels that were lost meanwhile count from that answer too.
   /// `rounds_up`: the account has a slot to spare for each other node.
   void share(std::uint32_t permille, base::time_point now, bool rounds_up = false);
 
@@ -68,6 +68,7 @@ public:
 private:
   struct window {
     std::int64_t unanswered = 0;
+    std::int64_t stalled = 0;             // cancels that were lost while the growth awaits an answer
     std::deque<base::time_point> free_at; // of the slots of answered requests, in order; bounded by the limit
   };
 
@@ -83,6 +84,8 @@ private:
   [[nodiscard]] std::int64_t slots(const rule_state& of, base::time_point now) const noexcept;
   [[nodiscard]] base::duration wait_for(const rule_state& rule, window& held, std::int64_t room,
                                         base::time_point now) const;
+
+  void end_stall(base::time_point now);
 
   /// Its slot is free one window after it has reached the exchange.
   void count_arrival(const charge& what, base::time_point now, base::time_point arrives_by);

@@ -50,7 +50,23 @@ SCENARIO("while cancels are unanswered, a share grows by one slot until the exch
   rig.now += 2s;
   CHECK(rig.burst(cancelling, false) == 1);
   rig.budget.answered(cancelling, rig.now);
-  CHECK(rig.burst(cancelling, false) == 3);
+  CHECK(rig.burst(cancelling, false) == 0); // The other node's cancels may have arrived only now.
+  rig.now += 2s;
+  CHECK(rig.burst(cancelling, false) == 4);
+}
+
+SCENARIO("cancels that were lost in a stall during a takeover count from the exchange's next answer") {
+  endpoint_rig rig;
+  rig.budget.share(500, rig.now);
+  REQUIRE(rig.burst(cancelling, false) == 4);
+  rig.budget.share(1000, rig.now);
+  for (int cancel = 0; cancel < 3; ++cancel)
+    rig.budget.lost(cancelling, rig.now, {});
+  rig.now += 3s;
+  rig.budget.answered(cancelling, rig.now);
+  CHECK(rig.burst(cancelling) == 0);
+  rig.now += 1010ms;
+  CHECK(rig.burst(cancelling) == 8);
 }
 
 SCENARIO("each endpoint has a window of its own, so orders never take a cancel's slot") {
