@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(cafnode VERSION 0.4.0 LANGUAGES C CXX DESCRIPTION "Supervised exchange connections on distributed actors")
 
 include(cmake/options.cmake)

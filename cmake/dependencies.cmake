@@ -2,7 +2,7 @@
 # client and the supervision library need, which is what their users have to have.
 find_package(Threads REQUIRED)
 if(CAFNODE_CLIENT_ONLY OR NOT CAFNODE_LIBRARY_ONLY)
-  find_package(Boost 1.81 REQUIRED COMPONENTS json)
+  find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS json)
   find_package(OpenSSL 3 REQUIRED)
 endif()
 if(CAFNODE_CLIENT_ONLY)

@@ -64,7 +64,7 @@ endfunction()
 function(cafnode_add_part part level)
   add_library(${part} ${ARGN})
   cafnode_compile(${part} ${level} "${arg_PRECOMPILED}")
-  target_compile_features(${part} PUBLIC cxx_std_20)
+  target_compile_features(${part} PUBLIC cxx_std_23)
   target_link_libraries(${part} PUBLIC ${arg_DEPS} PRIVATE ${arg_PRIVATE_DEPS})
 endfunction()
 

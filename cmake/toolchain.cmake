@@ -1,7 +1,12 @@
 # What holds for every target: the language, where binaries go, the compiler cache.
-set(CMAKE_CXX_STANDARD 20)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "caf-node needs GCC 16, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+    "Name another compiler in CXX, and configure an empty build folder.")
+endif()
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # There are none, and a scanned source cannot be compiled in a batch.
 set(THREADS_PREFER_PTHREAD_FLAG ON)
 
 if(NOT PROJECT_IS_TOP_LEVEL)

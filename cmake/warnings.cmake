@@ -9,8 +9,8 @@ if(CAFNODE_WERROR)
   target_compile_options(cafnode_warnings INTERFACE -Werror)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # Once g++ 12 inlines std::string it takes its own copies for overlapping or beyond all bounds (its bug 105651), and
-  # its views for uninitialised.
+  # These guess from inlined code, so they come and go with the batches. GCC 16 takes the temporary of a conditional
+  # expression for dangling, for example. The sanitizers find the real faults of these kinds.
   target_compile_options(cafnode_warnings INTERFACE -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread
-    -Wno-array-bounds -Wno-maybe-uninitialized)
+    -Wno-array-bounds -Wno-maybe-uninitialized -Wno-dangling-pointer -Wno-free-nonheap-object)
 endif()

@@ -81,7 +81,7 @@ class ClangTidy:
             unit.flush()
             done = subprocess.run(
                 [CLANG_TIDY, "--quiet", f"--config-file={CONFIG}", f"--header-filter={pattern}", unit.name, "--",
-                 "-std=c++20", "-w", f"-I{self.root}", *self.flags],
+                 "-std=c++23", "-w", f"-I{self.root}", *self.flags],
                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         if done.returncode == 0:
             for mark in marks:

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Installs the packages that caf-node builds with and that are missing. For Debian 12 and 13; Ubuntu 24.04 is untried.
+# GCC 16, CMake 4.4 and, for the page, Node.js 26 must be there already, since those systems' archives lack them.
 #
 #   scripts/setup.sh          what building, running and packaging need
 #   scripts/setup.sh --core   also the Python modules that a plain test.sh needs
@@ -29,13 +30,9 @@ installed() { [[ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" ==
 available() { [[ -n "$(apt-cache policy "$1" 2>/dev/null | awk '/Candidate:/ && $2 != "(none)"')" ]]; }
 
 needed_packages() {
-  printf '%s\n' g++ cmake ninja-build ccache pkg-config python3 python3-websockets openssl ca-certificates \
+  printf '%s\n' libc6-dev ninja-build ccache pkg-config python3 python3-websockets openssl ca-certificates \
     libcaf-dev libc-ares-dev libssl-dev libfmt-dev libspdlog-dev libyaml-cpp-dev libsimdjson-dev prometheus-cpp-dev \
     libsqlite3-dev libjemalloc-dev libcli11-dev doctest-dev dpkg-dev file
-  # For the page. Wherever they come from: another archive's Node.js does not stand beside Debian's npm.
-  if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
-    printf '%s\n' nodejs npm
-  fi
 }
 
 core_packages() {
@@ -69,6 +66,13 @@ full_packages() {
   local major
   major=$(apt-cache depends clang 2>/dev/null | sed -n 's/.*Depends: clang-\([0-9]*\)$/\1/p' | head -n 1)
   printf '%s\n' "libclang-rt-${major:-14}-dev"
+}
+
+# require_tool NAME LEAST_VERSION COMMAND...: the command prints the version.
+require_tool() {
+  local found
+  found=$("${@:3}" 2>/dev/null | grep -oE -m 1 '[0-9]+(\.[0-9]+)+') || die "$1 $2 or later is needed, and '$3' is not found"
+  dpkg --compare-versions "$found" ge "$2" || die "$1 $2 or later is needed, and '$3' is $found; put a newer one first on PATH"
 }
 
 boost_installed() {
@@ -142,6 +146,8 @@ main() {
     *) say "usage: scripts/setup.sh [--core | --test | --ci | --full]"; exit 2 ;;
   esac
   command -v dpkg-query >/dev/null || die "this is not Debian or Ubuntu; CONTRIBUTING.md lists what to install by hand"
+  [[ -n ${CXX:-} ]] || require_tool GCC 16 c++ -dumpfullversion # CMake checks a compiler that CXX names
+  require_tool CMake 4.4 cmake --version
 
   local -a wanted missing
   mapfile -t wanted < <("${level}_packages")

@@ -8,7 +8,7 @@ CTEST_PROGRESS='^ *[0-9]+/[0-9]+ Test +#[0-9]+: '
 
 # CI keeps the code free of this compiler's warnings. With CI's flags from the start, --ci compiles nothing again.
 has_ci_compiler() {
-  [[ -z ${CXX:-}${CXXFLAGS:-} && $HOSTTYPE == x86_64 && $(c++ --version 2>&1) == *"(Debian 12.2."* ]]
+  [[ -z ${CXX:-}${CXXFLAGS:-} && $HOSTTYPE == x86_64 && $(c++ -dumpfullversion 2>&1) == 16.2.* ]]
 }
 
 is_configured() { [[ -f build/$1/build.ninja && ! -f build/$1/configuring ]]; }

@@ -15,4 +15,4 @@ cafnode_module(chaos_world
        cafnode::faults cafnode::observe cafnode::session cafnode::store cafnode::virtual_time
        cafnode::agent cafnode::pool cafnode::chaos_network cafnode::sim_virtual cafnode::assembly cafnode::chaos_proxies
        cafnode::egress cafnode::chaos_etcd
-  PRIVATE_DEPS SQLite::SQLite3 fmt::fmt)
+  PRIVATE_DEPS SQLite3::SQLite3 fmt::fmt)

@@ -2,7 +2,6 @@
 
 #include "clients/cpp/records.hpp"
 
-/// These have constructors because g++ 12 destroys an aggregate twice if it is made within a co_await expression.
 namespace cafnode::strategy {
 
 enum class time_in_force : std::uint8_t { good_til_cancelled, good_til_day, fill_or_kill, immediate_or_cancel };

@@ -5,4 +5,4 @@ cafnode_module(config_store COLD
   SOURCES config_version.cpp memory_config_store.cpp sqlite_config_store.cpp sqlite_file.cpp store_folder.cpp
           saved_config.cpp version_rules.cpp
   DEPS cafnode::base
-  PRIVATE_DEPS cafnode::stored_config OpenSSL::Crypto SQLite::SQLite3 fmt::fmt)
+  PRIVATE_DEPS cafnode::stored_config OpenSSL::Crypto SQLite3::SQLite3 fmt::fmt)

@@ -1,5 +1,5 @@
 # A project of its own, as a user of the library would write it: see README.md.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(supervised_market LANGUAGES CXX)
 
 find_package(cafnode 0.1 REQUIRED COMPONENTS supervision)

@@ -17,7 +17,7 @@ import tempfile
 
 import tree
 
-FLAGS = ["-std=c++20", "-DFMT_SHARED"]
+FLAGS = ["-std=c++23", "-DFMT_SHARED"]
 LIBRARIES = ("caf", "boost")  # that take seconds to read
 OWN = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 FOREIGN = re.compile(r"^#include <([^>]+)>", re.MULTILINE)

@@ -3,7 +3,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 
-// As a module: Node.js 18 cannot require() what ccxt depends on.
 const entry = pathToFileURL(process.env.CAFNODE_CLIENTS_DIR + '/node_modules/ccxt/js/ccxt.js');
 const { default: ccxt } = await import(entry);
 const [http, ws] = process.argv.slice(2);

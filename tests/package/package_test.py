@@ -78,7 +78,7 @@ def build(args, binary, folder, *targets):
 
 def write_project(folder, languages, *lines):
     folder.mkdir(parents=True, exist_ok=True)
-    head = ["cmake_minimum_required(VERSION 3.25)", f"project(user LANGUAGES {languages})"]
+    head = ["cmake_minimum_required(VERSION 4.4)", f"project(user LANGUAGES {languages})"]
     (folder / "CMakeLists.txt").write_text("\n".join([*head, *lines, ""]))
     return folder
 

@@ -8,7 +8,7 @@ cafnode_test(process_tests
 
 # Compiled by the test itself, and meant to be refused.
 add_test(NAME process.float_message_is_refused
-  COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only -I${PROJECT_SOURCE_DIR}
+  COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 -fsyntax-only -I${PROJECT_SOURCE_DIR}
           ${CMAKE_CURRENT_SOURCE_DIR}/refused/float_message.cpp)
 set_tests_properties(process.float_message_is_refused PROPERTIES
   LABELS unit TIMEOUT 120 PASS_REGULAR_EXPRESSION "quote may not cross nodes")
