@@ -5,7 +5,6 @@ import os
 import pathlib
 import re
 import shlex
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -13,8 +12,7 @@ import tempfile
 from batches import headers_of, sort_into_batches, text_of
 
 CONFIG = pathlib.Path(__file__).resolve().parents[1] / ".clang-tidy"
-# Version 22 does not search the libraries' headers for findings, which more than halves its time.
-CLANG_TIDY = shutil.which("clang-tidy-22") or "clang-tidy"
+CLANG_TIDY = "clang-tidy-22"
 BATCH_LINES_MAX = 8000  # most of a unit's time goes to the libraries' headers, so units are large
 TEST_AREAS = ("tests/apps/", "tests/control/", "tests/runtime/")  # within each, no two fixtures share a name
 

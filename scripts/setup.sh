@@ -52,7 +52,7 @@ test_packages() {
 ci_packages() {
   test_packages
   printf '%s\n' clang-format-14 iproute2 nftables libraft-dev flake8 mypy shellcheck
-  if available clang-tidy-22; then printf '%s\n' clang-tidy-22; else printf '%s\n' clang-tidy; fi
+  printf '%s\n' clang-tidy-22
   printf '%s\n' systemd zsh fish libtcmalloc-minimal4 valgrind
   printf '%s\n' etcd-server etcd-client # the tests start their own members; the package's service is not used
   if ! command -v promtool >/dev/null; then
@@ -62,10 +62,7 @@ ci_packages() {
 
 full_packages() {
   ci_packages
-  printf '%s\n' clang erlang-base lintian
-  local major
-  major=$(apt-cache depends clang 2>/dev/null | sed -n 's/.*Depends: clang-\([0-9]*\)$/\1/p' | head -n 1)
-  printf '%s\n' "libclang-rt-${major:-14}-dev"
+  printf '%s\n' clang-22 libclang-rt-22-dev erlang-base lintian
 }
 
 # require_tool NAME LEAST_VERSION COMMAND...: the command prints the version.
@@ -159,7 +156,7 @@ main() {
   [[ $EUID -eq 0 ]] || command -v sudo >/dev/null || die "missing: ${missing[*]}; run this as root or install sudo"
   say "refreshing the package lists"
   apt_get update >/dev/null || say "could not refresh them; going on with those at hand"
-  mapfile -t wanted < <("${level}_packages") # the lists know better now which clang there is
+  mapfile -t wanted < <("${level}_packages") # the lists know better now which packages there are
   mapfile -t missing < <(missing_of "${wanted[@]}")
   local -a chosen=()
   local package

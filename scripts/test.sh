@@ -70,8 +70,8 @@ await_idle_work() {
 has_libfuzzer() {
   mkdir -p build
   local probe='extern "C" int LLVMFuzzerTestOneInput(const unsigned char*, unsigned long) { return 0; }'
-  command -v clang++ >/dev/null &&
-    clang++ -fsanitize=fuzzer,address -x c++ - -o build/libfuzzer-probe 2>/dev/null <<<"$probe"
+  command -v clang++-22 >/dev/null &&
+    clang++-22 -fsanitize=fuzzer,address -x c++ - -o build/libfuzzer-probe 2>/dev/null <<<"$probe"
 }
 
 # Every program of that build whose name says that it fuzzes.

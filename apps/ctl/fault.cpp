@@ -74,8 +74,8 @@ ctl_fault fault_of_answer(int status, std::string_view body) {
   fault.hint = or_empty(error.hint());
   if (fault.word == "bad_config")
     fault.code = exit_code::bad_config;
-  if (const value& details = error.details().json(); details.is_object() || details.is_array())
-    fault.details = base::harmless_json(details.written());
+  if (const auto details = error.details(); details.json().is_object() || details.json().is_array())
+    fault.details = base::harmless_json(details.json().written());
   return fault;
 }
 

@@ -16,7 +16,7 @@ cafnode_module(client INSTALL client PRECOMPILED net
   DEPS $<BUILD_INTERFACE:cafnode::base> Boost::json Threads::Threads
   PRIVATE_DEPS OpenSSL::SSL)
 # g++ pairs the new and the delete of Asio's coroutine frames wrongly once it inlines one of them.
-target_compile_options(cafnode_client INTERFACE $<BUILD_INTERFACE:$<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>>)
+target_compile_options(cafnode_client PUBLIC $<BUILD_INTERFACE:$<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>>)
 
 # The target cafnode::base comes with the supervision library, which needs CAF. The client brings the archive along.
 if(CAFNODE_INSTALL)
