@@ -345,6 +345,11 @@ void account_positions::failed(comparer who, base::time_point now) {
     rest(now);
 }
 
+void account_positions::put_off(comparer who, base::time_point now) {
+  failed(who, now);
+  hurry(now + pause_);
+}
+
 void account_positions::begin_trades() {
   trades_.clear();
   seen_.clear();

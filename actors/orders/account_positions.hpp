@@ -77,8 +77,11 @@ public:
   /// Whether this connection has begun to compare: it asks again after `pause`.
   [[nodiscard]] bool is_at_it(comparer who) const;
 
-  /// The exchange did not answer, or was not asked.
+  /// The exchange did not answer, or has refused the question before.
   void failed(comparer who, base::time_point now);
+
+  /// The rate limit had no room for the question. Nothing was sent, so the comparison begins again after a pause.
+  void put_off(comparer who, base::time_point now);
 
   void listed(comparer who, listed_positions all, base::time_point now);
 

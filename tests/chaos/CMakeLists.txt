@@ -136,6 +136,11 @@ foreach(venue IN ITEMS deribit bybit okx binance)
   set_tests_properties(many_${venue}_accounts many_${venue}_protection many_${venue}_takeover
                        PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 endforeach()
+# Queries that the rate limit put off: a wrong first reading, a trade by hand and a delisting were found minutes late.
+foreach(seed IN ITEMS 33 68 164)
+  add_test(NAME account_run_${seed} COMMAND caf-chaos accounts --first ${seed} --seeds 1)
+  set_tests_properties(account_run_${seed} PROPERTIES LABELS chaos TIMEOUT 600)
+endforeach()
 add_test(NAME account_mutants COMMAND caf-chaos accounts --mutants)
 # A restored backup, and disks that were all put back.
 add_test(NAME some_restores COMMAND caf-chaos protection --first 5 --seeds 6)

@@ -122,8 +122,10 @@ void position_monitor::compare() {
       ask_search(background_searches_);
     return;
   }
-  if (refusals_.wait(*question, at) != base::duration{} || core_.policy.admit_query(credits, at) != gate_verdict::pass)
+  if (refusals_.wait(*question, at) != base::duration{})
     return core_.context.positions->failed(key_of(core_), at);
+  if (core_.policy.admit_query(credits, at) != gate_verdict::pass)
+    return core_.context.positions->put_off(key_of(core_), at);
   asked_ = *question;
   asked_search_ = nullptr;
   token_ = core_.ask(*question);
