@@ -152,13 +152,14 @@ void endpoint_budget::unsent(const charge& what) {
 }
 
 void endpoint_budget::answered(const charge& what, base::time_point now) {
-  if (std::exchange(growth_awaits_answer_, false))
-    end_stall(now);
+  end_stall(now);
   count_arrival(what, now, now);
 }
 
 /// The exchange may have taken all that a stall held back just before this answer, from both nodes.
 void endpoint_budget::end_stall(base::time_point now) {
+  if (!std::exchange(growth_awaits_answer_, false))
+    return;
   grown_at_ = now;
   for (auto& each : rules_)
     for (auto& [instrument, held] : each.windows)

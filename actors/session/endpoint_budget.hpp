@@ -53,6 +53,9 @@ public:
 
   void take(const charge& what);
 
+  /// The exchange has answered, be it a request that no rule counts.
+  void end_stall(base::time_point now);
+
   void answered(const charge& what, base::time_point now);
   /// It got no answer, and may arrive until `arrives_by`. Such requests never hold the last slot of a window, which a
   /// marker or a reducing order may need.
@@ -84,8 +87,6 @@ private:
   [[nodiscard]] std::int64_t slots(const rule_state& of, base::time_point now) const noexcept;
   [[nodiscard]] base::duration wait_for(const rule_state& rule, window& held, std::int64_t room,
                                         base::time_point now) const;
-
-  void end_stall(base::time_point now);
 
   /// Its slot is free one window after it has reached the exchange.
   void count_arrival(const charge& what, base::time_point now, base::time_point arrives_by);

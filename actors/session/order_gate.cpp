@@ -253,6 +253,8 @@ void order_gate::allow(bool allowed) {
   set_listening(parts_->core, allowed);
   if (allowed)
     parts_->positions.hurry();
+  if (const auto& budget = context_->spending.budget(); budget && allowed)
+    budget->end_stall(now().steady);
   parts_->sweeper.sweep();
   attend();
 }

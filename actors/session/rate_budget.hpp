@@ -98,6 +98,10 @@ public:
   void free_slot(const charge& what, bool was_sent, base::time_point now);
   void free_lost_slot(const charge& what, base::time_point now, base::time_point arrives_by);
   void correct(const venues::rate_reported& told, base::time_point now);
+
+  /// A connection has logged in, so the exchange answers.
+  void end_stall(base::time_point now) { cancel_endpoints_.end_stall(latest(now)); }
+
   void use_rules(std::vector<venues::rate_rule> rules);
 
   [[nodiscard]] open_order_poll& polls() noexcept { return polls_; }
