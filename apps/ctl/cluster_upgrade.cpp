@@ -29,6 +29,8 @@ using std::chrono::steady_clock;
 using name_set = std::set<std::string>;
 
 constexpr milliseconds poll_interval{50};
+constexpr auto how_to_go_on = "if a node is down, its log says why: repair that, and start it by hand. If a node still "
+                              "runs the old release, run this command again, at an upgraded node if there is one";
 
 struct upgrade_plan {
   name_set restarted;
@@ -43,6 +45,8 @@ struct command_result {
   std::string failure;
   milliseconds took{};
 };
+
+using running_command = std::shared_future<command_result>;
 
 milliseconds time_since(steady_clock::time_point start) {
   return std::chrono::duration_cast<milliseconds>(steady_clock::now() - start);
@@ -151,7 +155,9 @@ public:
     if (!log)
       return log.fault().message;
     if (log.body().level().get() != base::level)
-      return text_of(log.body().node()) + " does not run the release of this cafctl";
+      return text_of(log.body().node()) +
+             (is_in_vain() ? " has restarted with its old program: install this release on all nodes"
+                           : " has not restarted: check the command of --with");
     if (!is_given(log.body().master()))
       return "there is no master: " + text_of(log.body().why_not());
     const response<api::pool_list> pools = node_.get("/api/v1/pools");
@@ -229,9 +235,12 @@ private:
   const upgrade_plan& plan_;
 };
 
-std::vector<std::future<command_result>> start_commands(const options& chosen, const roll_request& request,
-                                                        const name_set& nodes) {
-  std::vector<std::future<command_result>> commands;
+bool has_failed(const running_command& command) {
+  return command.wait_for(milliseconds{0}) == std::future_status::ready && !command.get().failure.empty();
+}
+
+std::vector<running_command> start_commands(const options& chosen, const roll_request& request, const name_set& nodes) {
+  std::vector<running_command> commands;
   for (const auto& name : nodes) {
     const auto command = command_for(name, request.command);
     announce(chosen, fmt::format("{}: running `{}`", name, command));
@@ -260,15 +269,19 @@ exit_code restart_together(const options& chosen, const roll_request& request, c
   const upgrade_watch watch{chosen, plan};
   const bool was_trading = watch.why_paused().empty();
   const auto start = steady_clock::now();
-  auto commands = start_commands(chosen, request, plan.restarted);
+  const auto commands = start_commands(chosen, request, plan.restarted);
   // The pause is measured while the commands run, since the command for a machine that is down may hang.
-  const auto why_paused = watch.await(start + 2 * request.step_max, [&watch] { return watch.why_paused(); });
+  std::string why_paused;
+  static_cast<void>(watch.await(start + 2 * request.step_max, [&] {
+    why_paused = watch.why_paused();
+    return std::ranges::all_of(commands, has_failed) ? "" : why_paused;
+  }));
   const auto pause = was_trading ? milliseconds{0} : time_since(start);
   std::vector<std::string> failures;
   name_set failed_nodes;
   milliseconds slowest_command{0};
-  for (auto& command : commands) {
-    const auto result = command.get();
+  for (const auto& command : commands) {
+    const auto& result = command.get();
     slowest_command = std::max(slowest_command, result.took);
     if (!result.failure.empty()) {
       failures.push_back(result.failure);
@@ -292,8 +305,7 @@ exit_code restart_together(const options& chosen, const roll_request& request, c
       failures.push_back(own_orders_wait(plan.next_master));
   }
   if (!failures.empty())
-    return stop_roll(chosen, fmt::format("the upgrade is not finished: {}. Repair that, and run the command again",
-                                         fmt::join(failures, "; ")));
+    return stop_roll(chosen, fmt::format("the upgrade is not finished: {}", fmt::join(failures, "; ")), how_to_go_on);
   announce(chosen, "All nodes are upgraded");
   return exit_code::ok;
 }

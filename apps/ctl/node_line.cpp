@@ -38,10 +38,11 @@ void add_drains(CLI::App& nodes, line& said) {
   roll->add_option("--step-timeout", said.step_timeout, "How long a drain, the command or a node's return may take")
       ->check(check_span)
       ->capture_default_str();
-  CLI::Option* backup = roll->add_option("--backup", request->backup_file,
-                                         "The backup to save before an upgrade; by default before-upgrade-TIME.backup")
-                            ->type_name("FILE")
-                            ->check(check_text);
+  CLI::Option* backup =
+      roll->add_option("--backup", request->backup_file,
+                       "The backup to save first; an upgrade saves before-upgrade-TIME.backup by default")
+          ->type_name("FILE")
+          ->check(check_text);
   roll->add_flag("--no-backup", request->omits_backup, "Upgrade without a backup")->excludes(backup);
   roll->add_flag("--yes", request->is_confirmed, "Upgrade without a question at the terminal");
   for (auto* each : {drain, roll})

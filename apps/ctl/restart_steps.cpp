@@ -92,8 +92,8 @@ std::string own_orders_wait(const std::string& master) {
                      master);
 }
 
-exit_code stop_roll(const options& chosen, const std::string& why) {
-  return fail(chosen, {exit_code::conflict, "stopped", why, "see `cafctl node ls` and `cafctl pool show`"});
+exit_code stop_roll(const options& chosen, const std::string& why, const std::string& hint) {
+  return fail(chosen, {exit_code::conflict, "stopped", why, hint});
 }
 
 } // namespace cafnode::ctl

@@ -44,6 +44,7 @@ struct refused_node {
 [[nodiscard]] std::string transfer_master(const client& node, const std::string& name);
 [[nodiscard]] std::string own_orders_wait(const std::string& master);
 
-[[nodiscard]] exit_code stop_roll(const options& chosen, const std::string& why);
+[[nodiscard]] exit_code stop_roll(const options& chosen, const std::string& why,
+                                  const std::string& hint = "see `cafctl node ls` and `cafctl pool show`");
 
 } // namespace cafnode::ctl

@@ -1,4 +1,5 @@
 // `cafctl node roll`.
+#include "apps/ctl/backup_commands.hpp"
 #include "apps/ctl/cluster_upgrade.hpp"
 #include "apps/ctl/last_words.hpp"
 #include "apps/ctl/output.hpp"
@@ -11,6 +12,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <thread>
 
@@ -41,7 +43,7 @@ public:
       announce(name, "waiting for its return");
       why = until([&] {
         const auto now = incarnation_of(name);
-        return now.empty() || now == before ? name + " has not restarted" : why_unwell({});
+        return now.empty() || now == before ? name + " is down, or has not restarted" : why_unwell({});
       });
     }
     restarted_.insert(name);
@@ -147,6 +149,8 @@ private:
 
 exit_code roll_nodes(const options& chosen, const roll_request& request) {
   const auto stop = [&chosen](const std::string& text) { return stop_roll(chosen, text); };
+  if (std::error_code ignored; std::filesystem::exists(request.backup_file, ignored)) // --force replaces no file here
+    return stop_roll(chosen, "nothing was restarted: " + request.backup_file + " exists", "name another file");
   const client node{chosen.where, chosen.timeout};
   const response<api::master_status> log = node.get("/api/v1/master");
   if (!log)
@@ -165,6 +169,12 @@ exit_code roll_nodes(const options& chosen, const roll_request& request) {
   roller nodes{chosen, request.by_force, request.step_max};
   if (const auto why = nodes.why_not_begun(log.value()); !why.empty())
     return stop("nothing was restarted: " + why);
+  if (!request.backup_file.empty()) {
+    backup_request backup;
+    backup.file = request.backup_file;
+    if (const auto saved = save_backup(chosen, backup); saved != exit_code::ok)
+      return saved;
+  }
   const auto master = text_of(log.body().master());
   const bool hands_back = may_have_own_connections(chosen, log.value());
   std::vector<std::string> names;

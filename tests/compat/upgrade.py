@@ -40,8 +40,8 @@ def check_pause(roll: Roll) -> None:
     expect(paused - command <= PAUSE_MS_MAX, "the pause is too long")
 
 
-def refusals_of(cluster: Cluster, name: str) -> int:
-    return int(cluster.log(name).count("a node of another level is refused"))
+def refusals_of(cluster: Cluster, name: str) -> list[str]:
+    return [line for line in cluster.log(name).splitlines() if "a node of another level is refused" in line]
 
 
 def under_order_flow(binaries: Path, _: object) -> None:
@@ -87,12 +87,14 @@ def upgrade_without(cluster: Cluster, absent: str) -> None:
 def an_old_node_returns(binaries: Path, _: object) -> None:
     with old_cluster(binaries) as cluster, trading(cluster, LONG_OUTAGE) as strategy:
         upgrade_without(cluster, FRANKFURT)
+        earlier = len(refusals_of(cluster, TOKYO))  # It may have met a node that had not stopped yet.
         cluster.start_old(FRANKFURT)
         for name in (TOKYO, SINGAPORE):
             says(cluster, name, "node ls", f"{FRANKFURT} runs caf-node 0.4.0", "install this release there")
         says(cluster, FRANKFURT, "node ls", "bring the older one up to date")
         wait_for("the nodes dial again and again", lambda: cluster.log(FRANKFURT).count("cannot talk to was") > 6)
-        expect(1 <= refusals_of(cluster, TOKYO) <= 2, "the log has no line for the refusal, or one for each dial")
+        refusals = refusals_of(cluster, TOKYO)[earlier:]
+        expect(1 <= len(refusals) <= 2, f"the log has no line for the refusal, or one for each dial: {refusals}")
         strategy.await_trading()
         expect_roll(cluster.roll(), 0, (FRANKFURT,), "were trading already")
 
@@ -161,10 +163,15 @@ def without_the_new_programs(binaries: Path, _: object) -> None:
         return True
     with old_cluster(binaries) as cluster, trading(cluster, LONG_OUTAGE):
         (cluster.folder / "taken").touch()
-        expect_roll(cluster.roll("--backup", "taken"), STOPPED, (), "Nothing was restarted")
-        expect_roll(cluster.roll("--no-backup", restart=restart), STOPPED, ALL, "does not run the release")
+        expect_roll(cluster.roll("--backup", "taken"), STOPPED, (), "nothing was restarted: taken exists")
+        expect_roll(cluster.roll("--no-backup", restart=restart), STOPPED, ALL, "install this release")
         cluster.wait_until_ready()
+        began = time.monotonic()
+        expect_roll(cluster.roll("--no-backup", restart=lambda _: False), STOPPED, ALL, "check the command of --with")
+        expect(time.monotonic() - began < 30, "it waits although every command has failed")
         expect_roll(cluster.roll("--no-backup"), 0, ALL)
+        expect_roll(cluster.roll("--backup", "same-level"), 0, ALL)
+        expect((cluster.folder / "same-level").exists(), "a roll within one level saves no backup")
 
 
 def at_a_terminal(binaries: Path, _: object) -> None:
