@@ -70,8 +70,8 @@ template<class Value>
 
 template<class Archive>
 void fields(Archive& all, order_terms& of) {
-  all(of.instrument, of.side, of.kind, of.tif, of.post_only, of.reduce_only, of.amount, of.price,
-      of.after_loss, of.purpose, of.trigger, of.is_protective, of.follows_position);
+  all(of.instrument, of.side, of.kind, of.tif, of.post_only, of.reduce_only, of.amount, of.price, of.after_loss,
+      of.purpose, of.trigger, of.is_protective, of.follows_position);
 }
 
 template<class Archive>
@@ -87,8 +87,8 @@ void fields(Archive& all, attempt& of) {
 
 template<class Archive>
 void fields(Archive& all, fill& of) {
-  all(of.trade_id, of.order_id, of.attempt, of.price, of.amount, of.fee, of.fee_currency, of.at_ms,
-      of.maker, of.is_fee_in_base);
+  all(of.trade_id, of.order_id, of.attempt, of.price, of.amount, of.fee, of.fee_currency, of.at_ms, of.maker,
+      of.is_fee_in_base);
 }
 
 template<class Archive>
@@ -98,11 +98,17 @@ void fields(Archive& all, order_origin& of) {
 
 template<class Archive>
 void fields(Archive& all, intent& of) {
-  all(of.number, of.id, of.placed_ms, of.asked, of.amount, of.price, of.is_wanted, of.filled, of.attempts,
-      of.fills, of.note, of.origin, of.trigger_price, of.has_fired, of.partner, of.is_resized, of.edited_amount);
   if constexpr (Archive::is_reading)
+    of.edited_amount = numeric::whole(-1);
+  all(of.number, of.id, of.placed_ms, of.asked, of.amount, of.price, of.is_wanted, of.filled, of.attempts, of.fills,
+      of.note, of.origin, of.trigger_price, of.has_fired, of.partner, of.is_resized, of.edited_amount);
+  if constexpr (Archive::is_reading) {
     if (of.attempts.empty())
       all.refuse();
+    // A record without that field cannot tell an edit from the exchange's cut, and closing less is the safe side.
+    if (of.edited_amount < numeric{})
+      of.edited_amount = of.asked.is_protective && of.amount != of.asked.amount ? of.amount : numeric{};
+  }
 }
 
 template<class Archive>
