@@ -3,7 +3,9 @@
 #include "conf/document_edit.hpp"
 #include "conf/scalar.hpp"
 
+#include <algorithm>
 #include <array>
+#include <ranges>
 #include <vector>
 
 namespace cafnode::migrate {
@@ -48,6 +50,15 @@ std::string converted_config(std::string text) {
     value.text = successor;
   }
   return is_in_place ? text : conf::write_document(*root);
+}
+
+std::string earlier_print_of(std::string_view printed) {
+  constexpr std::array<std::string_view, 4> unprinted{"      shared_account: false", "      markers: true",
+                                                      "      self_trade: usual", "      by_rest: false"};
+  return printed | std::views::split('\n') | std::views::filter([&unprinted](const auto& line) {
+           return !std::ranges::contains(unprinted, std::string_view{line});
+         }) |
+         std::views::join_with('\n') | std::ranges::to<std::string>();
 }
 
 } // namespace cafnode::migrate

@@ -1,6 +1,7 @@
 #include "control/push/config_startup.hpp"
 
 #include "control/push/stored_secrets.hpp"
+#include "migrate/stored_config.hpp"
 
 #include <fmt/format.h>
 
@@ -21,6 +22,8 @@ std::string said(const store_fault& of) {
 /// Whether `text` is the stored version with that hash as this program prints it. A node of a cluster starts from a
 /// printed text, and so does one without a file. Another release prints the same configuration with other keys.
 bool is_reprint(const config_store& store, std::string_view hash, const std::string& text) {
+  if (config_hash(migrate::earlier_print_of(text)) == hash) // That version may be pruned, or was never stored.
+    return true;
   const auto versions = store.history();
   if (!versions)
     return false;

@@ -1,4 +1,5 @@
 #include "control/push/config_startup.hpp"
+#include "migrate/stored_config.hpp"
 
 #include <doctest/doctest.h>
 
@@ -84,6 +85,16 @@ SCENARIO("a push outlives a release that prints the same configuration otherwise
     node.file = node.text("warn");
     CHECK(node.begin().start.read.config.log_level == conf::log_level::warn);
   }
+}
+
+SCENARIO("a push outlives an upgrade although no stored version is the earlier release's print") {
+  starts node;
+  node.begin();
+  node.push(node.text("debug"));
+  const auto earlier = migrate::earlier_print_of(node.file);
+  REQUIRE(earlier != node.file);
+  REQUIRE(node.store->remember_file(config_hash(earlier)));
+  CHECK(node.begin().start.version.number == 2);
 }
 
 SCENARIO("the file that was pushed itself is no edit") {
