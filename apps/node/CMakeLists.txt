@@ -21,12 +21,12 @@ cafnode_module(daemon
           master_part.cpp options.cpp order_archive.cpp own_machine.cpp remembered_nodes.cpp sight.cpp
           alert_sink.cpp gateway_part.cpp rollout_part.cpp egress_events.cpp
           etcd_part.cpp history_part.cpp market_notes.cpp supervisor_check.cpp counter_folder.cpp stored_alarms.cpp
-          ${daemon_sources} housekeeping.cpp
+          ${daemon_sources} housekeeping.cpp level_file.cpp
   DEPS cafnode::node cafnode::assembly cafnode::cluster cafnode::control cafnode::conf cafnode::observe cafnode::host
        cafnode::net
        cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway
        cafnode::rollout cafnode::etcd_access fmt::fmt ${daemon_deps}
   PRIVATE_DEPS cafnode::api_structs cafnode::migrate cafnode_version)
 
-cafnode_program(caf-node COLD INSTALL node SOURCES main.cpp level_file.cpp ${caf_node_sources} DEPS cafnode::daemon)
+cafnode_program(caf-node COLD INSTALL node SOURCES main.cpp ${caf_node_sources} DEPS cafnode::daemon)
 cafnode_use_jemalloc(caf-node)

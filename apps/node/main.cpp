@@ -94,7 +94,7 @@ exit_code run_with_state(const conf::loaded& config, node_options options) {
     }
     options.state_folder = folder.value();
   }
-  if (const auto later = claim_for_level(options.state_folder)) {
+  if (const auto later = check_level(options.state_folder)) {
     std::fprintf(stderr, "caf-node: %s: %s\n", later->message.c_str(), later->hint.c_str());
     return exit_code::bad_config;
   }

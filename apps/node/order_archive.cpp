@@ -1,6 +1,7 @@
 #include "apps/node/order_archive.hpp"
 
 #include "apps/node/counter_folder.hpp"
+#include "apps/node/level_file.hpp"
 #include "migrate/old_journal.hpp"
 #include "runtime/net/local_folders.hpp"
 #include "runtime/observe/log.hpp"
@@ -41,6 +42,8 @@ store::result<std::shared_ptr<orders::order_records>> open_orders(const node_opt
   };
   auto opened = orders::open_records(migrate::converting_opener(state_folder + "/orders", journal, tell), {}, tell,
                                      orders::counter_check{journal.counter.get(), now_ms});
+  if (opened)
+    store_level(state_folder);
   if (opened && !counter)
     log.warn("no counter is kept, so orders that a restart loses are not placed again: " + counter.fault().message +
              "; repair that folder, or name another with --counter");
