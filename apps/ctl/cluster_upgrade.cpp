@@ -14,8 +14,8 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <ctime>
 #include <future>
+#include <map>
 #include <set>
 #include <thread>
 #include <unistd.h>
@@ -30,14 +30,15 @@ using name_set = std::set<std::string>;
 
 constexpr milliseconds poll_interval{50};
 constexpr auto how_to_go_on = "if a node is down, its log says why: repair that, and start it by hand. If a node still "
-                              "runs the old release, run this command again, at an upgraded node if there is one";
+                              "runs the old release, run this command again, at an upgraded node if most are upgraded";
 
 struct upgrade_plan {
+  std::int64_t node_count = 0;
   name_set restarted;
-  name_set unheard;        // of the restarted nodes: down, or of another level than the asked node
-  name_set dead_pools;     // they have no live connection before the upgrade, so it does not wait for them
-  std::string old_run;     // the incarnation of the asked node; empty: it is upgraded already
-  std::string next_master; // for its own connections; empty: any node
+  name_set unheard;                             // of the restarted nodes: down, or of another level than the asked node
+  std::map<std::string, std::int64_t> live_max; // of each pool that has no node for its other connections
+  std::string old_run;                          // the incarnation of the asked node; empty: it is upgraded already
+  std::string next_master;                      // for its own connections; empty: any node
 };
 
 struct command_result {
@@ -61,8 +62,8 @@ bool is_linked(received<api::cluster_member> member) {
   return member.state() == "up" || member.state() == "draining";
 }
 
-bool is_live(received<api::pool> pool) {
-  return std::ranges::all_of(pool.connections(), [](auto connection) { return connection.state() == "live"; });
+std::int64_t live_connections(received<api::pool> pool) {
+  return std::ranges::count_if(pool.connections(), [](auto connection) { return connection.state() == "live"; });
 }
 
 std::string own_incarnation(received<api::node_list> nodes) {
@@ -80,6 +81,7 @@ upgrade_plan make_plan(const options& chosen, received<api::master_status> log, 
   for (const auto member : nodes.nodes())
     plan.restarted.insert(text_of(member.name()));
   plan.unheard = plan.restarted;
+  auto all_nodes = plan.restarted;
   const bool is_upgraded = log.level().get() == base::level;
   for (const auto member : nodes.nodes()) {
     if (is_linked(member))
@@ -91,7 +93,9 @@ upgrade_plan make_plan(const options& chosen, received<api::master_status> log, 
     if (!refused.name.empty()) {
       plan.restarted.insert(refused.name);
       plan.unheard.erase(refused.name);
+      all_nodes.insert(refused.name);
     }
+  plan.node_count = std::ssize(all_nodes);
   if (!is_upgraded)
     plan.old_run = own_incarnation(nodes);
   if (!is_given(log.master()))
@@ -100,9 +104,34 @@ upgrade_plan make_plan(const options& chosen, received<api::master_status> log, 
     plan.next_master = text_of(log.master());
   const response<api::pool_list> pools = client{chosen.where, chosen.timeout}.get("/api/v1/pools");
   for (const auto pool : pools.body().pools())
-    if (!is_live(pool) && !is_given(pool.next_node()))
-      plan.dead_pools.insert(text_of(pool.name()));
+    if (!is_given(pool.next_node()))
+      plan.live_max[text_of(pool.name())] = live_connections(pool);
   return plan;
+}
+
+/// What a restart of all nodes would do to the pools that their user has not asked for; empty: nothing.
+std::string why_unsafe(const options& chosen, const upgrade_plan& plan, received<api::master_status> log) {
+  if (plan.old_run.empty()) {
+    // Only the old nodes know the orders of a log that they still lead.
+    const bool do_old_nodes_lead =
+        !is_given(log.master()) && 2 * (std::ssize(plan.restarted) - std::ssize(plan.unheard)) > plan.node_count;
+    return do_old_nodes_lead ? "most nodes still run the old release: ask one of those, which can check the orders and "
+                               "save a backup; --force goes on without"
+                             : "";
+  }
+  const client node{chosen.where, chosen.timeout};
+  const response<api::pool_list> pools = node.get("/api/v1/pools");
+  for (const auto pool : pools.body().pools()) {
+    if (pool.durability() == "local")
+      return fmt::format("the pool {} has `durability: local`, with which this release does not start: change it to "
+                         "`direct` or `quorum` first; --force goes on if no node's file has it",
+                         pool.name());
+    if (pool.cover() == "on_loss")
+      return fmt::format("the pool {} has `cover: on_loss`, so a node that returns late would make it close its "
+                         "positions: set `cover: none` for the upgrade; --force goes on",
+                         pool.name());
+  }
+  return why_orders_would_end(node);
 }
 
 bool ask_user(const std::string& question, bool by_default) {
@@ -132,7 +161,7 @@ exit_code prepare(const options& chosen, const roll_request& request, const upgr
     return exit_code::ok;
   }
   if (backup.file.empty()) {
-    backup.file = fmt::format("before-upgrade-{:%Y%m%dT%H%M%S}Z.backup", fmt::gmtime(std::time(nullptr)));
+    backup.file = fmt::format("before-upgrade-{:%Y%m%dT%H%M%S}Z.backup", fmt::gmtime(std::chrono::system_clock::now()));
     if (asks && !ask_user("A backup is the only way back. Save it as " + backup.file + "?", true))
       return exit_code::ok;
   }
@@ -163,14 +192,9 @@ public:
     const response<api::pool_list> pools = node_.get("/api/v1/pools");
     if (!pools || is_given(pools.body().behind()))
       return pools ? text_of(pools.body().behind()) : pools.fault().message;
-    for (const auto pool : pools.body().pools()) {
-      std::string why;
-      for (const auto connection : pool.connections())
-        if (why = why_not_live(pool, connection); why.empty())
-          break;
-      if (!why.empty())
+    for (const auto pool : pools.body().pools())
+      if (auto why = why_too_few_live(pool, 1); !why.empty())
         return why;
-    }
     return {};
   }
 
@@ -191,9 +215,8 @@ public:
       return fmt::format("not back: {}", fmt::join(missing, ", "));
     const response<api::pool_list> pools = node_.get("/api/v1/pools");
     for (const auto pool : pools.body().pools())
-      for (const auto connection : pool.connections())
-        if (auto why = why_not_live(pool, connection); !why.empty())
-          return why;
+      if (auto why = why_too_few_live(pool, std::ranges::distance(pool.connections())); !why.empty())
+        return why;
     return pools ? "" : pools.fault().message;
   }
 
@@ -215,12 +238,25 @@ public:
   }
 
 private:
+  /// A pool need not have more live connections than it could have before the upgrade.
+  [[nodiscard]] std::string why_too_few_live(received<api::pool> pool, std::int64_t wanted) const {
+    if (const auto before = plan_.live_max.find(text_of(pool.name())); before != plan_.live_max.end())
+      wanted = std::min(wanted, before->second);
+    std::string trouble;
+    for (const auto connection : pool.connections()) {
+      if (wanted <= 0)
+        break;
+      if (auto why = why_not_live(connection); why.empty())
+        --wanted;
+      else
+        trouble = std::move(why);
+    }
+    return wanted > 0 ? trouble : "";
+  }
+
   /// The owner is asked too, since the log shows a connection as live until it has heard of the owner's restart.
-  [[nodiscard]] std::string why_not_live(received<api::pool> pool,
-                                         received<api::pool_connection_detail> connection) const {
+  [[nodiscard]] std::string why_not_live(received<api::pool_connection_detail> connection) const {
     const auto name = text_of(connection.name());
-    if (plan_.dead_pools.contains(text_of(pool.name())))
-      return {};
     if (connection.state() != "live")
       return fmt::format("{} is {}: {}", name, connection.state(), connection.trouble());
     auto owner = chosen_.where;
@@ -319,9 +355,8 @@ exit_code upgrade_cluster(const options& chosen, const roll_request& request, re
     return stop_roll(chosen, "nothing was restarted: a node of an earlier level has not said its name yet; try again");
   if (!std::ranges::all_of(plan.restarted, is_safe_in_shell))
     return stop_roll(chosen, "a node's name has characters that are not safe in a shell command");
-  if (!request.by_force && !plan.old_run.empty())
-    if (const auto why = why_orders_would_end(client{chosen.where, chosen.timeout}); !why.empty())
-      return stop_roll(chosen, "nothing was restarted: " + why);
+  if (const auto why = request.by_force ? "" : why_unsafe(chosen, plan, log); !why.empty())
+    return stop_roll(chosen, "nothing was restarted: " + why);
   const auto prepared = prepare(chosen, request, plan);
   return prepared == exit_code::ok ? restart_together(chosen, request, plan) : prepared;
 }

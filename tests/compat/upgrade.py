@@ -153,7 +153,14 @@ def begun_by_the_old_cafctl(binaries: Path, _: object) -> None:
         roll = cluster.roll("--step-timeout", "8s", by=master, cafctl=released_node().with_name("cafctl"))
         expect(roll.code == STOPPED and len(roll.restarted) == 1, f"the old cafctl has gone on: {roll}")
         strategy.await_trading()
-        expect_roll(cluster.roll(by=roll.restarted[0]), 0, tuple(set(ALL) - set(roll.restarted)))
+        expect_roll(cluster.roll(by=roll.restarted[0]), STOPPED, (), "most nodes still run the old release")
+        expect_roll(cluster.roll("--force", by=roll.restarted[0]), 0, tuple(set(ALL) - set(roll.restarted)))
+
+
+def with_settings_that_would_do_harm(binaries: Path, _: object) -> None:
+    for setting, said in (("durability: local", "does not start"), ("cover: on_loss", "close its positions")):
+        with old_cluster(binaries, [("cover: none" if "cover" in setting else "durability: quorum", setting)]) as old:
+            expect_roll(old.roll("--no-backup"), STOPPED, (), setting, said)
 
 
 def without_the_new_programs(binaries: Path, _: object) -> None:
@@ -315,4 +322,5 @@ if __name__ == "__main__":
         print("the parts on etcd are skipped: there is no etcd or etcdctl")
     check("upgrade", [under_order_flow, with_a_direct_pool, an_old_node_returns, a_node_was_down, *etcd_parts,
                       interrupted_halfway, begun_by_the_old_cafctl, without_the_new_programs, at_a_terminal,
-                      with_too_old_a_cafctl, masters_are_killed, on_full_disks, data_of_a_later_release])
+                      with_settings_that_would_do_harm, with_too_old_a_cafctl, masters_are_killed,
+                      on_full_disks, data_of_a_later_release])
