@@ -25,7 +25,7 @@ using request_id = std::uint64_t;
 /// How far a connection has come.
 enum class stage : std::uint8_t {
   authenticating, // the handshake frames are out
-  subscribing,    // logged in, heartbeats on, cancel-on-disconnect as configured
+  subscribing,    // logged in; the other steps of the set-up are under way
   resumed,        // everything is subscribed: orders can be asked about
 };
 

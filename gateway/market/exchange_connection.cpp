@@ -1,5 +1,6 @@
 #include "gateway/market/exchange_connection.hpp"
 
+#include "actors/session/exits_only.hpp"
 #include "actors/session/from_config.hpp"
 
 #include <fmt/format.h>
@@ -73,11 +74,17 @@ void exchange_connection::subscribe(std::vector<std::string> channels) {
   runner_.call(&venues::machine::change, venues::live_settings{std::move(channels), query_deadline, query_deadline});
 }
 
+/// A flatten may wait for the positions, so they need only the login if the rest of the set-up is late.
+bool exchange_connection::takes(const exchange_read& wanted) const {
+  return is_live() || (wanted.what == exchange_read::kind::positions && !failure_ && logged_in_ &&
+                       loop_.now() >= *logged_in_ + session::exits_wait_max);
+}
+
 bool exchange_connection::send_read(const exchange_read& wanted, on_read& done) {
   const auto now = loop_.clock->now();
   const bool can_pay = wanted.is_urgent ? spending_.query_wait(query_credits_, now.steady) <= base::duration{}
                                         : spending_.can_spare(query_credits_, now.steady);
-  if (!is_live() || !can_pay || (is_metered() && asked_.size() >= metered_reads_max))
+  if (!takes(wanted) || !can_pay || (is_metered() && asked_.size() >= metered_reads_max))
     return false;
   const auto request = wanted.what == exchange_read::kind::positions  ? runner_.call(&venues::machine::list_positions)
                        : wanted.what == exchange_read::kind::balances ? runner_.call(&venues::machine::list_balances)
@@ -160,6 +167,8 @@ void exchange_connection::on_event(const venues::event& happened) {
       reached != nullptr && reached->stage == venues::stage::resumed) {
     is_resumed_ = true;
     runner_.lanes().proven();
+  } else if (reached != nullptr && reached->stage == venues::stage::subscribing) {
+    logged_in_ = loop_.now();
   } else if (std::holds_alternative<venues::connection_ending>(happened)) {
     is_ending_ = true;
   } else if (std::holds_alternative<venues::test_requested>(happened)) {

@@ -95,6 +95,7 @@ public:
 
 private:
   [[nodiscard]] session::runner_tools tools();
+  [[nodiscard]] bool takes(const exchange_read& wanted) const;
   bool on_dialed() override;
 
   void on_input(const session::runner_input& input) override { frame_ = input.frame; }
@@ -120,6 +121,7 @@ private:
   std::vector<feed_item> items_;
   std::optional<connection_failure> failure_;
   base::time_point confirmed_{};
+  std::optional<base::time_point> logged_in_;
   bool is_open_ = false;
   bool is_resumed_ = false;
   bool owes_heartbeat_ = false;
