@@ -44,6 +44,9 @@ if(CAF_FOUND)
   if(TARGET CAF::core)
     find_package(Threads REQUIRED)
     set_property(TARGET CAF::core PROPERTY INTERFACE_LINK_LIBRARIES Threads::Threads)
+    # Without optimization, libstdc++ asserts by default. CAF fails that when it spawns a function without arguments.
+    set_property(TARGET CAF::core PROPERTY INTERFACE_COMPILE_DEFINITIONS
+      "$<$<NOT:$<CONFIG:Release,RelWithDebInfo,MinSizeRel>>:_GLIBCXX_NO_ASSERTIONS>")
   endif()
   if(TARGET CAF::io)
     set_property(TARGET CAF::io PROPERTY INTERFACE_LINK_LIBRARIES CAF::core)

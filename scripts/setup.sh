@@ -68,8 +68,10 @@ full_packages() {
 # require_tool NAME LEAST_VERSION COMMAND...: the command prints the version.
 require_tool() {
   local found
-  found=$("${@:3}" 2>/dev/null | grep -oE -m 1 '[0-9]+(\.[0-9]+)+') || die "$1 $2 or later is needed, and '$3' is not found"
-  dpkg --compare-versions "$found" ge "$2" || die "$1 $2 or later is needed, and '$3' is $found; put a newer one first on PATH"
+  found=$("${@:3}" 2>/dev/null | grep -oE -m 1 '[0-9]+(\.[0-9]+)+') ||
+    die "$1 $2 or later is needed, and '$3' is not found"
+  dpkg --compare-versions "$found" ge "$2" ||
+    die "$1 $2 or later is needed, and '$3' is $found; put a newer one first on PATH"
 }
 
 boost_installed() {

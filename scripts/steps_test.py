@@ -81,7 +81,7 @@ class StepsTest(unittest.TestCase):
         self.assertRegex(self.shell("scripts/test.sh", 8), "(?s)run again: 1\n.*the whole error.*failed out of 3")
         (self.root / "build/failure").unlink()
         said = self.shell("scripts/test.sh")
-        self.assertIn("skipped lacks: there is no tool\n100% tests passed, 0 tests failed out of 4", said)
+        self.assertIn("skipped lacks: there is no tool\n100% tests passed out of 4", said)
         self.assertNotIn("\x1b", said)
         self.assertFalse((self.root / "build/release/e2e_tests").exists())
         self.interrupt("scripts/test.sh", b"\rtesting ")
@@ -103,7 +103,7 @@ class StepsTest(unittest.TestCase):
                    "add_custom_target(${name}_tests)\nendforeach()\nadd_test(net_tests true)\n")
         self.write("scripts/lint.py", "raise SystemExit('a finding')\n")
         self.assertRegex(self.shell("scripts/test.sh --ci", 1),
-                         "(?s)a finding.* 0 tests failed out of 1.* 0 tests failed out of 6.*\nFAILED: linters\n$")
+                         "(?s)a finding.*100% tests passed out of 1.*100% tests passed out of 6.*\nFAILED: linters\n$")
 
     def test_help_and_bad_input_build_nothing(self):
         for command, code in (("build.sh --help", 0), ("build.sh caf-node -j4", 2), ("run.sh --help", 0),

@@ -30,7 +30,7 @@ def core_tests(build: pathlib.Path) -> Iterator[tuple[str, str]]:
     for entry in generated(build, "CTestTestfile.cmake").split("\nadd_test(")[1:]:
         if re.search(r' LABELS "([^"]*;)?(unit|core)[;"]', entry) and not re.search(r' LABELS "[^"]*\bfull\b', entry):
             scripts = (pathlib.Path(path).read_text("utf-8") for path in re.findall(r'"(/[^"]+\.py)"', entry))
-            yield entry.split()[0].strip("[=]"), entry + "".join(scripts)
+            yield entry.split()[0].strip('"'), entry + "".join(scripts)
 
 
 def faults(build: pathlib.Path) -> Iterator[str]:

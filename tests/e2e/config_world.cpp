@@ -1,6 +1,7 @@
 #include "tests/e2e/config_world.hpp"
 
 #include "tests/e2e/node_world.hpp"
+#include "tests/support/plain_actor.hpp"
 
 #include <caf/event_based_actor.hpp>
 #include <doctest/doctest.h>
@@ -103,7 +104,7 @@ session::order_outcome config_world::place(std::string_view connection) const {
   REQUIRE(gate);
   auto wanted = resting_buy();
   wanted.after_loss = orders::after_loss::leave;
-  bed.system().spawn([gate, answer, wanted](caf::event_based_actor* self) {
+  cafnode::test::spawn_plain(bed.system(), [gate, answer, wanted](caf::event_based_actor* self) {
     self->request(gate, 20s, wanted)
         .then([answer](const session::order_outcome& outcome) { answer->set_value(outcome); },
               [answer](const caf::error&) { answer->set_value({}); });

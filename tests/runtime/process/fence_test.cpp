@@ -2,6 +2,7 @@
 #include "runtime/process/fence.hpp"
 #include "runtime/process/process_base.hpp"
 #include "runtime/virtual/virtual_world.hpp"
+#include "tests/support/plain_actor.hpp"
 
 #include <caf/event_based_actor.hpp>
 #include <caf/sec.hpp>
@@ -130,7 +131,7 @@ SCENARIO("a request that waits for a fenced process is answered with an error at
       "server", [](process_base&) -> caf::behavior { return {[](int) { return std::string{"hello"}; }}; });
   world.run();
   // A plain actor of CAF: it watches nobody, and no process base throws its answers away.
-  const auto asker = world.system().spawn([&, server](caf::event_based_actor* self) {
+  const auto asker = cafnode::test::spawn_plain(world.system(), [&, server](caf::event_based_actor* self) {
     self->request(server, caf::infinite, 1)
         .then([&](const std::string& text) { outcomes.push_back(text); },
               [&](const caf::error& why) {
@@ -152,7 +153,8 @@ SCENARIO("a fenced process that waits for messages, or has not begun, ends at on
       notes.emplace_back("began");
       return note_into(notes);
     });
-    const auto plain = world.system().spawn([](caf::event_based_actor*) -> caf::behavior { return {[](int) {}}; });
+    const auto plain = cafnode::test::spawn_plain(
+        world.system(), [](caf::event_based_actor*) -> caf::behavior { return {[](int) {}}; });
 
     WHEN("all are fenced and killed") {
       process::fence_and_kill(waiting);

@@ -1,6 +1,7 @@
 #include "runtime/process/ask.hpp"
 #include "runtime/process/process_base.hpp"
 #include "runtime/virtual/virtual_world.hpp"
+#include "tests/support/plain_actor.hpp"
 
 #include <caf/event_based_actor.hpp>
 #include <caf/skip.hpp>
@@ -93,7 +94,8 @@ SCENARIO("a message that is skipped still waits") {
 
 SCENARIO("of a plain actor no length is known") {
   virtual_time::virtual_world world;
-  const auto plain = world.system().spawn([](caf::event_based_actor*) -> caf::behavior { return {[](int) {}}; });
+  const auto plain =
+      cafnode::test::spawn_plain(world.system(), [](caf::event_based_actor*) -> caf::behavior { return {[](int) {}}; });
   CHECK_FALSE(mailbox_length(plain));
   CHECK_FALSE(mailbox_length(caf::actor{}));
   process::kill(plain);

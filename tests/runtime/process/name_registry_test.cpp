@@ -2,6 +2,7 @@
 #include "runtime/process/name_registry.hpp"
 #include "runtime/process/process_base.hpp"
 #include "runtime/virtual/virtual_world.hpp"
+#include "tests/support/plain_actor.hpp"
 
 #include <caf/actor_registry.hpp>
 #include <caf/event_based_actor.hpp>
@@ -26,7 +27,7 @@ caf::actor spawn_idle(virtual_time::virtual_world& world) {
 }
 
 caf::actor spawn_plain(caf::actor_system& system) {
-  return system.spawn([](caf::event_based_actor*) -> caf::behavior { return {[](int) {}}; });
+  return cafnode::test::spawn_plain(system, [](caf::event_based_actor*) -> caf::behavior { return {[](int) {}}; });
 }
 
 } // namespace

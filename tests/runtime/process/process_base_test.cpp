@@ -1,6 +1,7 @@
 #include "runtime/process/ask.hpp"
 #include "runtime/process/process_base.hpp"
 #include "runtime/virtual/virtual_world.hpp"
+#include "tests/support/plain_actor.hpp"
 
 #include <caf/event_based_actor.hpp>
 #include <caf/sec.hpp>
@@ -77,7 +78,7 @@ SCENARIO("whoever asked is answered with why the handler of the question threw")
     return {[](int) -> int { throw std::runtime_error{"the cup fell"}; }};
   });
   std::string answer;
-  const auto asker = world.system().spawn([&answer, fragile](caf::event_based_actor* self) {
+  const auto asker = cafnode::test::spawn_plain(world.system(), [&answer, fragile](caf::event_based_actor* self) {
     self->request(fragile, caf::infinite, 1)
         .then([](int) {}, [&answer](const caf::error& why) { answer = process::text_of(why); });
   });

@@ -1,6 +1,7 @@
 #include "runtime/process/quiet_scheduler.hpp"
 #include "runtime/process/system_config.hpp"
 #include "runtime/virtual/virtual_world.hpp"
+#include "tests/support/plain_actor.hpp"
 
 #include <caf/actor_clock.hpp>
 #include <caf/group.hpp>
@@ -124,10 +125,10 @@ SCENARIO("every system of ours has the quiet clock, and a timeout of CAF's still
     REQUIRE(quiet != nullptr);
     std::string heard;
     {
-      const auto silent = system.spawn([](caf::event_based_actor* self) -> caf::behavior {
+      const auto silent = cafnode::test::spawn_plain(system, [](caf::event_based_actor* self) -> caf::behavior {
         return {[self](int) { return self->make_response_promise(); }};
       });
-      system.spawn([&heard, silent](caf::event_based_actor* self) {
+      cafnode::test::spawn_plain(system, [&heard, silent](caf::event_based_actor* self) {
         self->request(silent, 1ms, 1)
             .then([](int) {},
                   [&heard, self, silent](const caf::error& why) {
