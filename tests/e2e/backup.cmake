@@ -10,3 +10,4 @@ cafnode_script_test(housekeeping ${CAFNODE_CLIENT_PYTHON})
 cafnode_script_test(state_folder ${Python3_EXECUTABLE})
 cafnode_script_test(restore ${CAFNODE_CLIENT_PYTHON} EXTENDED a_cluster_is_restored_halted
   a_restored_cluster_suspends_its_flatten only_the_latest_log_restores)
+cafnode_script_test(flatten_after_reboot ${CAFNODE_CLIENT_PYTHON})

@@ -34,12 +34,13 @@ def with_tls(one, identity=None):
     return context.wrap_socket(dial(one))
 
 
-def greeted_as(one, name, region, edition=1):
+def greeted_as(one, name, region, levels_ahead=0):
     """With the certificate of frankfurt-1."""
     def text(value):
         return bytes([len(value)]) + value
     member = text(name) + text(region) + text(b"127.0.0.1:1") + text(b"9") + bytes([1, 1]) + bytes(14)
-    hello = bytes([edition, 0]) + text(member)
+    level = int((one.plan.folder / TOKYO / "level").read_text())
+    hello = bytes([level + levels_ahead, 0]) + text(member)
     line = with_tls(one, one.plan.identity_of(one.member(FRANKFURT)))
     expect(line.recv(1), "a good certificate was not welcome")
     line.sendall(len(hello).to_bytes(2, "big") + hello)
@@ -73,8 +74,8 @@ def wrong_certificates(one):
 
 
 def a_version_of_the_future(one):
-    not_understood = 6
-    expect(rest_of(greeted_as(one, b"frankfurt-1", b"frankfurt", edition=2))[2] == not_understood, "it was not told")
+    other_level = 6
+    expect(rest_of(greeted_as(one, b"frankfurt-1", b"frankfurt", levels_ahead=1))[2] == other_level, "it was not told")
 
 
 def a_giant_message(one):

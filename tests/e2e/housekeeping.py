@@ -47,7 +47,7 @@ async def no_row_expires_by_default(binaries):
         await make_old_fill(nodes, 4000)
         plan = nodes.ctl("config set history.keep_days=3660 --plan")
         expect(plan["deletion"]["rows"] == 1, f"the row was at stake without the key too: {plan}")
-        expect("keep_days: 0" in nodes.ask(TOKYO, "config", "show")[1], "the default is not 0")
+        expect("keep_days" not in nodes.ask(TOKYO, "config", "show")[1], "the node does not run with the default")
 
 
 async def no_way_to_a_shorter_retention_deletes_unforced(binaries):

@@ -24,7 +24,7 @@ std::vector<std::string> orders_and_halts(const pool_state& state) {
 
 void check_verdicts(const stored_log& log, const std::string& name) {
   CAPTURE(name);
-  const auto expected = stored_lines("verdicts/" + name + ".txt");
+  const auto expected = stored_lines("verdicts/" + name + ".lines");
   CHECK(orders_and_halts(log.converted()) == expected);
   CHECK(orders_and_halts(log.converted(&todays_verdicts())) != expected);
 }
@@ -43,7 +43,7 @@ SCENARIO("an old log's last entries keep the verdicts of its nodes, which today'
 SCENARIO("a log of level 11 keeps the verdicts of its nodes") {
   const auto log = stored_log{}.append(stored_records("verdicts/level-11-limits-and-ids.hex"));
   CHECK(orders_and_halts(migrate::replay_any_queue(log.values).value().state) ==
-        stored_lines("verdicts/level-11-limits-and-ids.txt"));
+        stored_lines("verdicts/level-11-limits-and-ids.lines"));
 }
 
 SCENARIO("a recovery that an old log has behind it halts nothing") {

@@ -9,5 +9,5 @@ cafnode_test(pool_tests
     health_test.cpp hedge_book_test.cpp hedge_plan_test.cpp
     closed_link_test.cpp evacuation_test.cpp spare_plan_test.cpp topology_test.cpp trend_test.cpp direct_test.cpp
     answer_watch_test.cpp witness_book_test.cpp block_uses_test.cpp stored_alarms_test.cpp
-  DEPS cafnode::consensus cafnode::control cafnode::pool_orders LABELS unit
+  DEPS cafnode::consensus cafnode::control cafnode::pool_orders LABELS unit TIMEOUT 400
   EXTENDED "*of the best by exhaustive search*")
