@@ -72,7 +72,7 @@ struct acknowledged {
 struct reported {
   venues::order_report report;
   std::int64_t asked_ms = 0; // when it answered a question, by its clock; 0: it said so by itself
-  std::string key{}; // whose order it is, if the ledger has none under its label
+  std::string key{};         // whose order it is, if the ledger has none under its label
 };
 
 /// The exchange says what an order has traded.

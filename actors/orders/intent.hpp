@@ -41,7 +41,7 @@ struct order_terms {
   orders::after_loss after_loss = after_loss::restore;
   orders::purpose purpose = purpose::user;
   std::optional<venues::trigger> trigger{};
-  bool is_protective = false;               // a reduce-only stop that outlives its lease, its key and a halt
+  bool is_protective = false;    // a reduce-only stop that outlives its lease, its key and a halt
   bool follows_position = false; // of a protective stop: the guard edits its amount.
 
   friend bool operator==(const order_terms&, const order_terms&) = default;
@@ -145,10 +145,10 @@ struct fill {
 
 /// The strategy that placed an order.
 struct order_origin {
-  std::string key{};        // empty: none did
-  std::uint64_t lease = 0;  // the order is cancelled when this ends; 0: it has none
-  std::string label{};      // the strategy's own text; it never reaches the exchange
-  bool is_in_label = false; // the exchange's labels have a mark of the key
+  std::string key{};           // empty: none did
+  std::uint64_t lease = 0;     // the order is cancelled when this ends; 0: it has none
+  std::string label{};         // the strategy's own text; it never reaches the exchange
+  bool is_in_label = false;    // the exchange's labels have a mark of the key
   bool is_by_operator = false; // for the key, whose rights and lease it does not need
 };
 

@@ -40,8 +40,8 @@ struct order_view {
   std::int64_t created_ms = 0;
   std::int64_t updated_ms = 0; // never falls
   order_version version{};
-  bool has_fired = false;  // of a stop
-  std::string partner{};   // the other one of a pair of exits, as `id`
+  bool has_fired = false; // of a stop
+  std::string partner{};  // the other one of a pair of exits, as `id`
 
   [[nodiscard]] bool is_over() const noexcept { return status > order_status::open; }
 };

@@ -248,8 +248,7 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
                           exit.has_fired ? "has fired, and rests at its limit" : "is not at the exchange"));
   const auto surplus = (now.sizes[name] = size_of(pool, exit)).surplus;
   const bool is_large = is_too_large(now.held, pool, exit, surplus);
-  if (!(is_large || has_other_size(pool, exit)) || !pool.is_complete ||
-      CAFNODE_MUTANT(exit_not_trimmed))
+  if (!(is_large || has_other_size(pool, exit)) || !pool.is_complete || CAFNODE_MUTANT(exit_not_trimmed))
     return;
   if (now.held.rules->unconfirmed_past() != nullptr) // positions from the past must not cost anybody a stop
     return;

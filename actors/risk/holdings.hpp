@@ -92,9 +92,9 @@ struct holdings {
   std::shared_ptr<const rule_book> rules; // never null
   std::vector<pool_holdings> pools{};
   instrument_tables tables{};
-  bool is_current = true;      // false: the node is out of touch with the cluster's log
-  std::int64_t started_ms = 0; // when this node did
-  std::uint64_t entry = 0;     // the latest of the pools' log
+  bool is_current = true;                         // false: the node is out of touch with the cluster's log
+  std::int64_t started_ms = 0;                    // when this node did
+  std::uint64_t entry = 0;                        // the latest of the pools' log
   rule_book::by_name<account_reading> readings{}; // by account; the guard adds them
 };
 

@@ -35,8 +35,7 @@ bool is_free_stop(const checked_request& request) {
 }
 
 bool is_unchecked(const checked_request& request) {
-  return passes_all_rules(request) ||
-         (request.is_hedge && CAFNODE_MUTANT(hedge_unlimited)) ||
+  return passes_all_rules(request) || (request.is_hedge && CAFNODE_MUTANT(hedge_unlimited)) ||
          (request.kind == request_kind::edit && CAFNODE_MUTANT(edit_unchecked)) ||
          (request.kind == request_kind::restore && CAFNODE_MUTANT(restore_unchecked));
 }
@@ -48,8 +47,7 @@ bool is_reducing(const checked_request& request) {
 
 /// A gate gives no evidence while it knows of no limit.
 bool lacks_instrument(const checked_request& request) {
-  return (!request.evidence || request.evidence->lacks_instrument) &&
-         !CAFNODE_MUTANT(contract_size_guessed);
+  return (!request.evidence || request.evidence->lacks_instrument) && !CAFNODE_MUTANT(contract_size_guessed);
 }
 
 /// A scope's name in its two parts, which finds it in a table without being put together.
@@ -391,8 +389,7 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
         CAFNODE_MUTANT(position_set_unchecked)
             ? -rules.positions().correction(scope, request.pool, terms.instrument)
             : rules.positions().doubt_at_worst(scope, request.pool, terms.instrument, terms.side == venues::side::buy);
-    const auto worst =
-        held.at_worst(terms.side) + request.growth - held.idle_exits(terms.side);
+    const auto worst = held.at_worst(terms.side) + request.growth - held.idle_exits(terms.side);
     const auto kept =
         reserved_of(request, scope, terms.side == venues::side::buy ? reserve_kind::buy : reserve_kind::sell);
     if (worst + kept <= *limit)

@@ -18,7 +18,7 @@ struct position_entry {
   base::numeric change{};                     // of the account's position; for `set`, of this position
   std::int64_t at_ms = 0;
   std::uint64_t number = 0; // of its latest change, among those of all entries
-  base::numeric doubt{}; // what trades by others may have closed of it, as a change
+  base::numeric doubt{};    // what trades by others may have closed of it, as a change
 
   /// Whether its size cannot be trusted at all. A row that is only doubted has one of two known sizes.
   [[nodiscard]] bool restricts() const noexcept { return !is_certain && cause != position_cause::trade; }
@@ -97,9 +97,7 @@ public:
   /// The pool that has last taken over from this one; empty: none has.
   [[nodiscard]] std::string_view successor_of(std::string_view pool) const;
 
-  [[nodiscard]] bool has_room_for(std::size_t more_rows) const noexcept {
-    return rows_.size() + more_rows <= rows_max;
-  }
+  [[nodiscard]] bool has_room_for(std::size_t more_rows) const noexcept { return rows_.size() + more_rows <= rows_max; }
 
   /// Null: there is no room.
   outside_entry* open_outside(const account_instrument& place);

@@ -65,7 +65,7 @@ struct profit_book {
   std::map<std::pair<std::string, std::string>, profit_row> rows{}; // by instrument and key; no key: the whole pool
   std::map<std::string, std::int64_t, std::less<>> funded_ms{};     // by instrument: its latest payment, or first price
   std::uint64_t last_fill = 0;                                      // without a cluster: the latest that it has
-  market_values values{}; // of the instruments of `rows`
+  market_values values{};                                           // of the instruments of `rows`
   /// By instrument: its latest fee of a liquidation. Without an entry, `funded_ms` stands for it.
   std::map<std::string, std::int64_t, std::less<>> charged_ms{};
   base::change_stamp stamp{}; // of all but `last_fill`; it is not stored

@@ -294,8 +294,7 @@ rule_result rule_book::editor::take(const command::set_limits& what) {
     rows += scope == what.scope ? 0 : each.instruments.size();
   if (next.instruments.empty() && next.rate == 0 && !next.loss)
     book_.limits_.erase(what.scope);
-  else if (rows > limit_rows_max ||
-           (known == book_.limits_.end() && book_.limits_.size() >= scopes_max))
+  else if (rows > limit_rows_max || (known == book_.limits_.end() && book_.limits_.size() >= scopes_max))
     return {"there is no room for more limits: clear some first"};
   else
     book_.limits_[what.scope] = std::move(next);
@@ -511,8 +510,8 @@ rule_result rule_book::editor::take(const command::set_position& what) {
     return {fmt::format("the position of {} is {} by now, not {}: nothing was changed; look at it again", name,
                         counted.to_string(), what.was.to_string())};
   if (!book_.positions_.correct(what, what.size - counted))
-    return {fmt::format("{} positions are corrected or uncertain, and there is no room for more",
-                        position_book::rows_max)};
+    return {
+        fmt::format("{} positions are corrected or uncertain, and there is no room for more", position_book::rows_max)};
   return {{},
           {{happened::position_set, what.scope,
             fmt::format("{} is set from {} to {} by {}: {}", name, counted.to_string(), what.size.to_string(), what.by,
@@ -527,8 +526,8 @@ rule_result rule_book::editor::take(const command::pool_replaced& what) {
   // The old name keeps its limits and its halt, since it may come back.
   const auto from = pool_scope(what.from);
   const auto to = pool_scope(what.to);
-  const bool takes_limits = is_first && book_.limits_.contains(from) && !book_.limits_.contains(to) &&
-                            book_.limits_.size() < scopes_max;
+  const bool takes_limits =
+      is_first && book_.limits_.contains(from) && !book_.limits_.contains(to) && book_.limits_.size() < scopes_max;
   if (takes_limits) // so a loss halts the new name too
     book_.limits_.emplace(to, book_.limits_.at(from)).first->second.is_loss_reached = false;
   rule_result result;

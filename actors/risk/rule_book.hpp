@@ -143,9 +143,9 @@ void set_read_version(command::any& what, std::uint64_t version);
 class rule_book {
 public:
   static constexpr std::size_t keys_max = 4'096;
-  static constexpr std::size_t scopes_max = 8'192; // with limits, with halts, and with a known change
+  static constexpr std::size_t scopes_max = 8'192;      // with limits, with halts, and with a known change
   static constexpr std::size_t limit_rows_max = 65'536; // of all scopes
-  static constexpr std::size_t leases_max = 32;        // of one key
+  static constexpr std::size_t leases_max = 32;         // of one key
   static constexpr std::size_t stop_targets_max = 32'768;
 
   template<class Row>

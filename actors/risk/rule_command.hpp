@@ -38,9 +38,9 @@ enum class position_cause : std::uint8_t {
   liquidation,
   deleveraging,
   settlement,
-  difference, // that no trade of the account's own orders explains
-  expiry,     // nothing is held any more, so nothing is uncertain
-  set,        // by an operator
+  difference,     // that no trade of the account's own orders explains
+  expiry,         // nothing is held any more, so nothing is uncertain
+  set,            // by an operator
   trade,          // by others, which may have closed the position
   operator_close, // an operator's reduce-only order has closed what was held outside the pools
 };

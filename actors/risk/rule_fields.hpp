@@ -11,8 +11,8 @@ namespace cafnode::risk {
 template<class Archive>
 void fields(Archive& all, strategy_key& of) {
   std::string secret{of.secret.reveal()};
-  all(of.name, secret, of.pools, of.may_trade, of.lease_ms, of.restore_within_ms, of.label_is_id,
-      of.created_ms, of.is_revoked, of.may_set_leverage, of.flatten_slippage, of.leverage_max);
+  all(of.name, secret, of.pools, of.may_trade, of.lease_ms, of.restore_within_ms, of.label_is_id, of.created_ms,
+      of.is_revoked, of.may_set_leverage, of.flatten_slippage, of.leverage_max);
   if constexpr (Archive::is_reading)
     of.secret = base::secret{std::move(secret)};
 }
@@ -39,8 +39,8 @@ void fields(Archive& all, strategy_lease& of) {
 
 template<class Archive>
 void fields(Archive& all, position_entry& of) {
-  all(of.scope, of.pool, of.instrument, of.correction, of.is_certain, of.cause, of.change, of.at_ms,
-      of.number, of.doubt);
+  all(of.scope, of.pool, of.instrument, of.correction, of.is_certain, of.cause, of.change, of.at_ms, of.number,
+      of.doubt);
 }
 
 template<class Archive>
@@ -60,8 +60,8 @@ void fields(Archive& all, position_book& of) {
 
 template<class Archive>
 void fields(Archive& all, rule_book& of) {
-  all(of.version_, of.last_lease_, of.keys_, of.limits_, of.halts_, of.leases_, of.changed_,
-      of.others_changed_, of.positions_, of.flattens_, of.last_flatten_, of.stop_targets_, of.resumed_);
+  all(of.version_, of.last_lease_, of.keys_, of.limits_, of.halts_, of.leases_, of.changed_, of.others_changed_,
+      of.positions_, of.flattens_, of.last_flatten_, of.stop_targets_, of.resumed_);
 }
 
 template<class Archive>
@@ -117,8 +117,7 @@ void fields(Archive& all, forced_trades& of) {
 
 template<class Archive>
 void fields(Archive& all, profit_row& of) {
-  all(of.total, of.today, of.day, of.last_price, of.is_cost_known, of.is_exact, of.forced, of.since_ms,
-      of.doubted);
+  all(of.total, of.today, of.day, of.last_price, of.is_cost_known, of.is_exact, of.forced, of.since_ms, of.doubted);
 }
 
 template<class Archive>

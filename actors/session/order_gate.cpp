@@ -165,11 +165,7 @@ caf::behavior order_gate::behave() {
         parts_->core.attend();
       },
       [this](limits_changed) { parts_->core.policy.use(context_->config.gate); },
-      [this](begin_reconcile begun) {
-        parts_->core.lacks_setup = begun.lacks_setup;
-        parts_->core.queries_rest_until = {};
-        on_begin_reconcile();
-      },
+      [this](begin_reconcile begun) { on_begin_reconcile(begun); },
       [this](exits_allowed) { on_exits_allowed(); },
       [this](stream_began mark) { process::tell(*this, context_->client, mark); },
       [this](orders_allowed now) { on_allowed(now); },
@@ -214,7 +210,9 @@ void order_gate::on_witnessed(const witnessed& heard) {
   parts_->core.attend();
 }
 
-void order_gate::on_begin_reconcile() {
+void order_gate::on_begin_reconcile(begin_reconcile begun) {
+  parts_->core.lacks_setup = begun.lacks_setup;
+  parts_->core.queries_rest_until = {};
   parts_->core.can_cancel = false;
   allow(false);
   parts_->positions.forget_question();

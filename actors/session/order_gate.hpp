@@ -38,7 +38,7 @@ private:
   void on_news(const order_news& news);
   void on_allowed(orders_allowed now);
   void on_witnessed(const witnessed& heard);
-  void on_begin_reconcile();
+  void on_begin_reconcile(begin_reconcile begun);
   void on_exits_allowed();
   void on_look_now();
   void on_held(orders_held asked);

@@ -270,9 +270,9 @@ struct batch {
   std::uint64_t seen = 0;     // the last entry that its node has acted on
   bool wants_witness = false; // nodes of other regions say at once that they have seen it
   std::vector<command::any> commands{};
-  std::uint64_t revision = 0; // where the log has it; set by its reader
+  std::uint64_t revision = 0;        // where the log has it; set by its reader
   std::uint32_t level = base::level; // of its writer
-  bool is_unreadable = false; // set by its reader, which leaves all else empty
+  bool is_unreadable = false;        // set by its reader, which leaves all else empty
 };
 
 [[nodiscard]] std::string written(const batch& what);

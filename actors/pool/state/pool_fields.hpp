@@ -58,11 +58,11 @@ void fields(Archive& all, pool_spec& of) {
   auto& rules = of.rules;
   auto& limits = of.limits;
   auto durability = stored_number_of(rules.durability);
-  all(of.name, of.exchange, of.account, of.count, of.identity, of.query_credits, of.setup.other,
-      of.setup.subscribe, of.label_bytes_max, of.label_signs, of.version, rules.regions, rules.balance, rules.node_max,
-      rules.rebalance, rules.lost_after, rules.strategy, rules.part_lots, durability, rules.after_loss,
-      rules.when_unavailable, rules.cover, rules.cover_instrument, limits.matching.pool, limits.matching.per_second,
-      limits.other.pool, limits.other.per_second, limits.subscribe.pool, limits.subscribe.per_second);
+  all(of.name, of.exchange, of.account, of.count, of.identity, of.query_credits, of.setup.other, of.setup.subscribe,
+      of.label_bytes_max, of.label_signs, of.version, rules.regions, rules.balance, rules.node_max, rules.rebalance,
+      rules.lost_after, rules.strategy, rules.part_lots, durability, rules.after_loss, rules.when_unavailable,
+      rules.cover, rules.cover_instrument, limits.matching.pool, limits.matching.per_second, limits.other.pool,
+      limits.other.per_second, limits.subscribe.pool, limits.subscribe.per_second);
   if constexpr (Archive::is_reading)
     if (!read_durability(durability, rules.durability))
       all.refuse();
@@ -108,14 +108,14 @@ void fields(Archive& all, enrol& of) {
 template<class Archive>
 void fields(Archive& all, node_report& of) {
   std::uint32_t retired = 0;
-  all(of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us,
-      of.commit_us, of.voter_trip_us, of.master_lease_us, of.reaches, retired, of.waits, of.outlook, of.demands);
+  all(of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us, of.commit_us,
+      of.voter_trip_us, of.master_lease_us, of.reaches, retired, of.waits, of.outlook, of.demands);
 }
 
 template<class Archive>
 void fields(Archive& all, connection_report& of) {
-  all(of.connection, of.epoch, of.is_live, of.is_swept, of.is_proven, of.trouble, of.latency_us, of.mean_us,
-      of.p99_us, of.block, of.is_silent, of.is_witnessed);
+  all(of.connection, of.epoch, of.is_live, of.is_swept, of.is_proven, of.trouble, of.latency_us, of.mean_us, of.p99_us,
+      of.block, of.is_silent, of.is_witnessed);
 }
 
 } // namespace command
@@ -155,8 +155,7 @@ void fields(Archive& all, claim_row& of) {
 
 template<class Archive>
 void fields(Archive& all, cover_row& of) {
-  all(of.pool, of.terms, of.until_proven, of.attempt, of.is_wanted, of.fill_instrument, of.fill_price,
-      of.alarm);
+  all(of.pool, of.terms, of.until_proven, of.attempt, of.is_wanted, of.fill_instrument, of.fill_price, of.alarm);
 }
 
 template<class Archive>
@@ -198,8 +197,8 @@ void fields(Archive& all, hedge_tables& of) {
 template<class Archive>
 void fields(Archive& all, pool_tables& of) {
   auto claims = claims_of(of);
-  all(of.level, of.applied, of.revision, of.pools, of.nodes, of.connections, claims, of.covers,
-      of.last_cover, of.extension.edits, of.rules, of.rates, of.accounts, of.hedges);
+  all(of.level, of.applied, of.revision, of.pools, of.nodes, of.connections, claims, of.covers, of.last_cover,
+      of.extension.edits, of.rules, of.rates, of.accounts, of.hedges);
   if constexpr (Archive::is_reading)
     add_claims(of, std::move(claims));
 }

@@ -71,8 +71,7 @@ pool_news pool_state::apply(const batch& what, const verdicts& rules) {
 
 /// Only read-only keys see orders without a key, so a cluster that never had one does not pay for their events.
 void pool_state::widen_stream() {
-  if (stream()->has_all_orders() ||
-      !risk::has_read_only_key(is_.rules))
+  if (stream()->has_all_orders() || !risk::has_read_only_key(is_.rules))
     return;
   std::vector<std::shared_ptr<const orders::kept_ledger>> ledgers;
   for (const auto& [name, kept] : shelf_->ledgers)

@@ -134,8 +134,8 @@ private:
 
   pool_tables is_;
   std::shared_ptr<shelf> shelf_;
-  std::string sender_;           // of the batch that is being applied
-  pool_news news_;               // likewise
+  std::string sender_;                 // of the batch that is being applied
+  pool_news news_;                     // likewise
   const verdicts* verdicts_ = nullptr; // likewise
 };
 

@@ -92,8 +92,7 @@ bool pool_tables::is_one_account(std::uint64_t one, std::uint64_t other) const {
 
 bool pool_tables::can_serve(const pool_spec& offer, const pool_spec& pool) const {
   return offer.version == pool.version ||
-         (offer.account == pool.account &&
-          is_one_account(offer.identity, pool.identity));
+         (offer.account == pool.account && is_one_account(offer.identity, pool.identity));
 }
 
 std::size_t pool_tables::votes_for(const pool_spec& pool) const {

@@ -198,7 +198,8 @@ bool are_consistent(const pool_tables& tables) {
 } // namespace
 
 std::uint8_t stored_number_of(conf::pool_durability durability) noexcept {
-  return static_cast<std::uint8_t>(std::ranges::find(stored_durabilities, durability) - stored_durabilities.begin() + 1);
+  return static_cast<std::uint8_t>(std::ranges::find(stored_durabilities, durability) - stored_durabilities.begin() +
+                                   1);
 }
 
 bool read_durability(std::uint8_t number, conf::pool_durability& durability) noexcept {
