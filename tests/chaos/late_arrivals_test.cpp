@@ -75,9 +75,11 @@ SCENARIO("on Binance, connections behind one narrow proxy dial in turn, so that 
   auto plan = one_order(conf::venue::binance, 1000, {{20s, {"cut_link", "all"}}});
   give_six_connections(plan);
   plan.world.proxies = {.proxies = {{"proxy-1", "192.0.2.1"}}, .share = {40, 5, 10}, .check_every = 1s};
-  CHECK(times_told(simulate(plan).written, "link_closed") <= 2); // by the cut, and by the ban of each run with proxies
+  const auto run = simulate(plan);
+  CHECK(times_told(run.written, "link_closed") <= 2); // by the cut, and by the ban of each run with proxies
+  // A step of the set-up that finds no room fails, and is tried again on the same socket.
   plan.mutant = dials_unqueued.name;
-  CHECK(times_told(simulate(plan).written, "link_closed") > 2);
+  CHECK(2 * times_told(simulate(plan).written, "upkeep_failed") > 3 * times_told(run.written, "upkeep_failed"));
 }
 
 SCENARIO("after the exchange's clock is set back, only the orders before its next answer have a wrong deadline") {
