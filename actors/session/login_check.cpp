@@ -123,6 +123,9 @@ private:
       finish({{}, false, query().id_in(answer->result)});
     else if (std::holds_alternative<venues::request_failed>(happened)) // a key may trade without seeing its account
       finish({});
+    else if (const auto* step = std::get_if<venues::upkeep_failed>(&happened);
+             step != nullptr && step->retry_in > base::duration::zero() && request_ == 0)
+      finish({step->text}); // The machine would try for ever, and somebody waits for this check.
   }
 
   void on_settled(const runner_input&) override {

@@ -23,9 +23,9 @@ void handshake::start() {
   link_.out().emit(venues::stage_reached{venues::stage::authenticating});
   steps_.begin(time_step,
                [this] { rest_.ask(rest_.time_call(), [this](const rest_outcome& answer) { on_time(answer); }); });
+  goes_on_at_ = link_.now().steady + venues::rest::setup_steps::patience;
   if (!link_.trades())
     return;
-  goes_on_at_ = link_.now().steady + venues::rest::setup_steps::patience;
   steps_.begin(stream_step,
                [this] { key_.start([this](const venues::request_failed& failure) { fail(stream_step, failure); }); });
 }
@@ -43,8 +43,7 @@ void handshake::on_time(const rest_outcome& answer) {
 void handshake::check_account() {
   if (link_.is_over() || std::exchange(has_asked_for_account_, true))
     return;
-  if (link_.trades())
-    goes_on_at_ = link_.now().steady + venues::rest::setup_steps::patience;
+  goes_on_at_ = link_.now().steady + venues::rest::setup_steps::patience;
   steps_.begin(account_step, [this] {
     rest_.ask({.path = account_config_path, .weight = 5}, [this](const rest_outcome& answer) { on_account(answer); });
   });

@@ -28,8 +28,7 @@ void handshake::start() {
   link_.out().emit(venues::stage_reached{venues::stage::authenticating});
   steps_.begin(time_step,
                [this] { rest_.ask(rest_.time_call(), [this](const rest_outcome& answer) { on_time(answer); }); });
-  if (link_.trades())
-    login_due_ = link_.now().steady + venues::rest::setup_steps::patience;
+  login_due_ = link_.now().steady + venues::rest::setup_steps::patience;
 }
 
 void handshake::on_time(const rest_outcome& answer) {

@@ -128,7 +128,7 @@ void protocol_machine::send_step(request_kind kind, base::moment now, venues::ou
                                                : write_simple(writer, id, kind, "scope", "connection"));
 }
 
-/// A connection that trades stays, since it can cancel and close without this step.
+/// A connection with a login stays, since it can cancel, close and read positions without this step.
 void protocol_machine::repeat_step(request_kind kind, const std::string& text, base::moment now, venues::outbox& out) {
   if (is_subscription(kind))
     return on_subscription_failed({0, kind, now.steady}, text, now, out);
@@ -166,7 +166,7 @@ std::string protocol_machine::missing_step() const {
   return "it waits for " + step + (step_failure_.empty() ? "" : " (" + step_failure_ + ")");
 }
 
-/// A request of the machine's own came to nothing. A connection that does not trade is of no use without its set-up.
+/// A request of the machine's own came to nothing. A connection without a login is of no use without its set-up.
 /// Later, what the request would have renewed holds meanwhile.
 void protocol_machine::on_step_failed(const pending_request& request, const std::string& text, base::moment now,
                                       venues::outbox& out) {
@@ -174,7 +174,7 @@ void protocol_machine::on_step_failed(const pending_request& request, const std:
     return on_login_failed(request, disposition::retry, text, now, out);
   if (is_subscription(request.kind) && progress_ == progress::live)
     return on_subscription_failed(request, text, now, out);
-  if (trades() && logged_in_ && progress_ < progress::live)
+  if (logged_in_ && progress_ < progress::live)
     return repeat_step(request.kind, text, now, out);
   if (progress_ != progress::leaving)
     shut(give_up::unavailable, text, out);
@@ -227,7 +227,7 @@ void protocol_machine::on_login(const pending_request& request, base::moment now
     return give_up_on(request, *fault, now, out);
   login_.granted(std::move(grant), now.steady);
   granted_after_ = pending_.last_id();
-  if (!std::exchange(logged_in_, true) && trades())
+  if (!std::exchange(logged_in_, true))
     login_told_by_ = now.steady + step_patience;
   greeted(now, out);
 }
@@ -280,13 +280,13 @@ void protocol_machine::on_own_error(const pending_request& request, base::moment
   const bool sits = progress_ == progress::live || (will_pass(meaning) && head.wait.count() == 0);
   if (is_subscription(request.kind) && sits)
     return on_subscription_failed(request, text, now, out, head.wait);
-  const bool is_step_of_trader = trades() && !is_login(request.kind) && progress_ < progress::live &&
-                                 meaning != disposition::reauthenticate && head.wait.count() == 0;
+  const bool is_step_of_setup = has_login() && !is_login(request.kind) && progress_ < progress::live &&
+                                meaning != disposition::reauthenticate && head.wait.count() == 0;
   // A connection that has worked is not refused for a request that the machine makes by itself.
   const bool for_good = meaning == disposition::fatal ||
                         (meaning == disposition::our_bug && progress_ != progress::live) ||
                         (meaning == disposition::reauthenticate && !logged_in_);
-  if (is_step_of_trader && (!for_good || (logged_in_ && out.stays_to_cancel(text))))
+  if (is_step_of_setup && (!for_good || (trades() && logged_in_ && out.stays_to_cancel(text))))
     return repeat_step(request.kind, text, now, out);
   shut(for_good ? give_up::refused : give_up::unavailable, text, out, head.wait);
 }

@@ -55,9 +55,9 @@ void handshake::start() {
   link_.out().emit(venues::stage_reached{venues::stage::authenticating});
   steps_.begin(time_step,
                [this] { rest_.ask(rest_.time_call(), [this](const rest_outcome& answer) { on_time(answer); }); });
+  login_due_ = begun_ + venues::rest::setup_steps::patience;
   if (!link_.trades())
     return;
-  login_due_ = begun_ + venues::rest::setup_steps::patience;
   steps_.begin(codes_step, [this] {
     codes_.load([this](const std::optional<venues::request_failed>& failure) {
       failure ? steps_.fail(codes_step, *failure) : steps_.finish(codes_step);

@@ -21,7 +21,7 @@ void setup_steps::finish(std::string_view name) {
 }
 
 void setup_steps::repeat(std::string_view name, const request_failed& failure) {
-  if (!link_.trades())
+  if (!link_.trades() && is_refused_for_good(failure))
     return link_.fail_setup(failure);
   const auto found = std::ranges::find(steps_, name, &step::name);
   if (found == steps_.end() || link_.is_over())

@@ -9,8 +9,8 @@
 
 namespace cafnode::venues::rest {
 
-/// The steps of a set-up beside its login. A connection that trades outlasts their failures, since cancels and exits
-/// need none of them: a step that has failed is repeated after a back-off. Any other connection gives up.
+/// The steps of a set-up beside its login. A connection outlasts their failures, since cancels, exits and the positions
+/// that a flatten reads need none of them: a step that has failed is repeated after a back-off.
 class setup_steps {
 public:
   /// A login waits so long for a step that it can do without.

@@ -73,8 +73,8 @@ TEST_CASE("okx: a set-up that meets no JSON, a firewall or a closed region says 
     config.follows_orders = false;
     rig reader{config};
     reader.reply({0, status, "<html>no</html>"});
-    CHECK(reader.ended == end);
-    CHECK(has(reader.end_text, word));
+    CHECK(reader.ended.has_value() == (end == give_up::refused));
+    CHECK(has(reader.ended ? reader.end_text : reader.venue->why_no_orders(reader.now.steady), word));
     rig trader;
     trader.reply({0, status, "<html>no</html>"});
     CHECK(trader.ended.has_value() == (end == give_up::refused));
