@@ -193,6 +193,8 @@ private:
     probes_.heard_weight(answer.weight);
     if (answer.id < first_probe_id) {
       orders_.on_answer(answer, in);
+      if (answer.error.code == code_outside_window) // REST may be down, and a probe's answer tells the time too.
+        probes_.ask_trade_lane();
     } else if (const auto asked = probes_.on_answer(trade_lane, answer.id); asked && answer.result != nullptr) {
       in.go_to(answer.result);
       link_.heard_time(read_server_time(in), *asked);
