@@ -82,6 +82,14 @@ bool are_queries_dear(const care_limits& limits) noexcept {
   return limits.list_gap.count() != 0;
 }
 
+/// The exchange has refused a protective stop's new trigger. That says nothing against the one with which it has
+/// rested.
+bool returns_to_earlier_trigger(const intent& stop) {
+  const auto& tried = stop.latest();
+  return stop.asked.is_protective && tried.ending == ending::refused && tried.report.trigger &&
+         tried.report.trigger->price != stop.trigger_price;
+}
+
 /// When to repeat a dear question that showed only the past at `asked_ms`; 0: as any other. After a short lag the pause
 /// is three times the wait so far, or the lag would use up the weight that is needed to end the doubt after it.
 std::int64_t dear_repeat_ms(std::int64_t began_ms, std::int64_t asked_ms) noexcept {
@@ -507,6 +515,8 @@ void caretaker::go_on(const errand& after, const ledger& book, base::moment now)
   // A look-up that lags shows as open what a cancel does not find, and each calls for the other. Only the look-up
   // rests.
   const bool alternates = is_dear && next && next->act == step::act::cancel && known.sought_trades;
+  if (repeats && returns_to_earlier_trigger(found->second))
+    of->second.pauses.reset();
   if (repeats || alternates) {
     const auto dear_ms = is_dear && repeats ? dear_repeat_ms(known.traded_ms, known.looked_up_ms) : 0;
     const base::duration pause = of->second.pauses.next(chance_);
