@@ -168,7 +168,10 @@ bool position_monitor::take(const order_news& news) {
       publish(*found);
     learn_found_trades();
   } else {
-    shared.failed(key_of(core_), core_.now().steady);
+    if (std::holds_alternative<not_sent>(news.what))
+      shared.put_off(key_of(core_), core_.now().steady);
+    else
+      shared.failed(key_of(core_), core_.now().steady);
     return true;
   }
   compare(); // what else there is to ask
