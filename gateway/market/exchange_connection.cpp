@@ -74,17 +74,14 @@ void exchange_connection::subscribe(std::vector<std::string> channels) {
   runner_.call(&venues::machine::change, venues::live_settings{std::move(channels), query_deadline, query_deadline});
 }
 
-/// A flatten may wait for the positions, so they need only the login if the rest of the set-up is late.
-bool exchange_connection::takes(const exchange_read& wanted) const {
-  return is_live() || (wanted.what == exchange_read::kind::positions && !failure_ && logged_in_ &&
-                       loop_.now() >= *logged_in_ + session::exits_wait_max);
-}
-
 bool exchange_connection::send_read(const exchange_read& wanted, on_read& done) {
   const auto now = loop_.clock->now();
   const bool can_pay = wanted.is_urgent ? spending_.query_wait(query_credits_, now.steady) <= base::duration{}
                                         : spending_.can_spare(query_credits_, now.steady);
-  if (!takes(wanted) || !can_pay || (is_metered() && asked_.size() >= metered_reads_max))
+  // A flatten may wait for the positions, so they need only the login if the rest of the set-up is late.
+  const bool needs_no_setup = wanted.what == exchange_read::kind::positions && !failure_ && logged_in_ &&
+                              now.steady >= *logged_in_ + session::exits_wait_max;
+  if (!(is_live() || needs_no_setup) || !can_pay || (is_metered() && asked_.size() >= metered_reads_max))
     return false;
   const auto request = wanted.what == exchange_read::kind::positions  ? runner_.call(&venues::machine::list_positions)
                        : wanted.what == exchange_read::kind::balances ? runner_.call(&venues::machine::list_balances)

@@ -95,7 +95,6 @@ public:
 
 private:
   [[nodiscard]] session::runner_tools tools();
-  [[nodiscard]] bool takes(const exchange_read& wanted) const;
   bool on_dialed() override;
 
   void on_input(const session::runner_input& input) override { frame_ = input.frame; }
