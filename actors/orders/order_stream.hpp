@@ -105,7 +105,7 @@ public:
   void follow(const ledger& book, std::string_view connection, const command::any& what, const applied& done);
 
   /// The version of the events that follow.
-  void use_version(order_version version) noexcept { version_ = std::move(version); }
+  void use_version(order_version version) noexcept { version_ = version; }
 
   /// From now on it also has the orders of operators and hedges, which only read-only keys need.
   void include_all_orders(const std::vector<std::shared_ptr<const kept_ledger>>& followed);

@@ -23,7 +23,7 @@ held_order held_order_of(const orders::intent& order) {
           .stops_loss = is_protective && !order.has_fired && trigger && trigger->kind == venues::stop_kind::stop_loss &&
                         latest.is_known() && !latest.is_over(),
           .price = is_limit ? std::optional{order.price} : std::nullopt,
-          .trigger = std::move(trigger),
+          .trigger = trigger,
           .filled = order.filled,
           .placed_ms = order.placed_ms,
           .is_wanted = order.is_wanted,

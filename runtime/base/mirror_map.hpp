@@ -1,5 +1,7 @@
 #pragma once
 
+#include <compare>
+
 namespace cafnode::base {
 
 /// Makes a sorted map equal to the entries that it is given in their order. It allocates and writes only where they
@@ -14,9 +16,9 @@ public:
   void add(Order order, MakeKey make_key, const typename Map::mapped_type& value) {
     for (; next_ != map_.end(); has_changed_ = true) {
       const auto place = order(next_->first);
-      if (place > 0)
+      if (std::is_gt(place))
         break;
-      if (place == 0)
+      if (std::is_eq(place))
         return assign((next_++)->second, value);
       next_ = map_.erase(next_);
     }

@@ -13,7 +13,7 @@ void trade_searches::add(const std::string& instrument, std::int64_t since_ms) {
 const orders::question& trade_searches::next(const venues::wide_lists& lists) {
   if (running_)
     return running_->next;
-  auto& made = running_.emplace();
+  auto& made = running_.emplace(search{});
   made.next.kind = orders::question_kind::fills_since;
   std::tie(made.next.instrument, made.next.since_ms) = *waiting_.begin();
   const std::string wide{reads_singly_ ? std::string_view{} : lists.of(made.next.instrument)};
