@@ -1,3 +1,4 @@
+#include "actors/orders/number_rules.hpp"
 #include "actors/orders/rollback.hpp"
 #include "actors/pool/state/hedge_amount.hpp"
 #include "runtime/consensus/log/restore_leap.hpp"
