@@ -138,7 +138,7 @@ async def the_history_leaves_a_filling_disk_to_orders(binaries):
 
 if __name__ == "__main__":
     parts = [no_row_expires_by_default,
-                                 no_way_to_a_shorter_retention_deletes_unforced, a_rollout_that_deletes_needs_force,
+             no_way_to_a_shorter_retention_deletes_unforced, a_rollout_that_deletes_needs_force,
              clocks_that_are_a_day_ahead_turn_no_day]
     if "HAS_OWN_MOUNTS" in os.environ:
         parts.append(the_history_leaves_a_filling_disk_to_orders)
