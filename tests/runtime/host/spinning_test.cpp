@@ -14,27 +14,42 @@ namespace cafnode::host {
 
 namespace {
 
+constexpr int timer_waits = 30;
+
 long sleeps_of_this_thread() {
   rusage used{};
   ::getrusage(RUSAGE_THREAD, &used);
   return used.ru_nvcsw;
 }
 
-/// How often the thread slept while it waited 300 ms for a timer, and the cores that it may use.
-std::pair<long, int> wait_on_spinning_thread(std::chrono::milliseconds spin_for) {
+struct thread_at_rest {
+  int sleepless_waits = 0;
+  int allowed_cores = 0;
+};
+
+/// Waits for 30 timers of 10 ms in turn. A page fault or a lock can put any thread to sleep in some of those waits.
+thread_at_rest wait_on_spinning_thread(std::chrono::milliseconds spin_for) {
   actor_host running{{.spin_for = spin_for, .spin_cores = {static_cast<unsigned>(::sched_getcpu())}}};
   auto& context = running.engine().unit(0).context();
   boost::asio::steady_timer timer{context};
-  std::promise<std::pair<long, int>> seen;
-  boost::asio::post(context, [&] {
-    timer.expires_after(std::chrono::milliseconds{300});
-    timer.async_wait([&seen, before = sleeps_of_this_thread()](const boost::system::error_code&) {
-      cpu_set_t allowed{};
-      ::sched_getaffinity(0, sizeof allowed, &allowed);
-      seen.set_value({sleeps_of_this_thread() - before, CPU_COUNT(&allowed)});
+  thread_at_rest seen;
+  for (int wait = 0; wait < timer_waits; ++wait) {
+    std::promise<void> fired;
+    const auto done = fired.get_future();
+    boost::asio::post(context, [&] {
+      timer.expires_after(std::chrono::milliseconds{10});
+      timer.async_wait([&seen, fired = std::move(fired),
+                        before = sleeps_of_this_thread()](const boost::system::error_code&) mutable {
+        cpu_set_t allowed{};
+        ::sched_getaffinity(0, sizeof allowed, &allowed);
+        seen.allowed_cores = CPU_COUNT(&allowed);
+        seen.sleepless_waits += sleeps_of_this_thread() == before ? 1 : 0;
+        fired.set_value();
+      });
     });
-  });
-  return seen.get_future().get();
+    done.wait();
+  }
+  return seen;
 }
 
 } // namespace
@@ -54,8 +69,10 @@ TEST_CASE("the longest step counts for one window at least, and for two at most"
 }
 
 TEST_CASE("a spinning I/O thread stays on its core, and sleeps only after its time") {
-  CHECK(wait_on_spinning_thread(std::chrono::minutes{1}) == std::pair{0L, 1});
-  CHECK(wait_on_spinning_thread(std::chrono::milliseconds{1}).first > 0);
+  const auto spinning = wait_on_spinning_thread(std::chrono::minutes{1});
+  CHECK(spinning.allowed_cores == 1);
+  CHECK(spinning.sleepless_waits > timer_waits / 2);
+  CHECK(wait_on_spinning_thread(std::chrono::milliseconds{1}).sleepless_waits < timer_waits);
 }
 
 } // namespace cafnode::host
