@@ -1,6 +1,5 @@
 #include "history/batch.hpp"
 
-#include "history/gaps.hpp"
 #include "runtime/base/record_codec.hpp"
 
 #include <fmt/format.h>
@@ -8,11 +7,6 @@
 #include <algorithm>
 
 namespace cafnode::history {
-
-template<class Archive, class Row>
-auto fields(Archive& all, Row& row) -> decltype(void(Row::table)) {
-  Row::columns(row, [&all](std::string_view, auto& value) { all(value); });
-}
 
 namespace {
 
@@ -24,25 +18,6 @@ std::string hash_digits(std::string_view text) {
   for (const char letter : text)
     hash = (hash ^ static_cast<unsigned char>(letter)) * 1'099'511'628'211U;
   return fmt::format("{:016x}", hash);
-}
-
-struct format_1_gap {
-  gap span;
-  std::int64_t first_number = 0;
-  std::int64_t last_number = 0;
-};
-
-template<class Archive>
-void fields(Archive& all, format_1_gap& of) {
-  all(of.span, of.first_number, of.last_number);
-}
-
-void read_format_1(base::record_reader& from, batch& rows) {
-  std::vector<format_1_gap> gaps;
-  from(rows.fills, rows.orders, rows.days, rows.points, gaps, rows.cursors, rows.next);
-  for (auto& stored : gaps)
-    rows.gaps.push_back(std::move(stored.span));
-  rows.spans = spans_of_format_1(rows.cursors, rows.gaps);
 }
 
 } // namespace
@@ -93,13 +68,10 @@ std::optional<batch> decode(std::string_view bytes) {
   base::record_reader from{bytes};
   std::int64_t written_format = 0;
   from(written_format);
-  batch rows;
-  if (written_format == format)
-    from(rows.fills, rows.orders, rows.days, rows.points, rows.gaps, rows.cursors, rows.next, rows.changes, rows.spans);
-  else if (written_format == 1)
-    read_format_1(from, rows);
-  else
+  if (written_format != format)
     return std::nullopt;
+  batch rows;
+  from(rows.fills, rows.orders, rows.days, rows.points, rows.gaps, rows.cursors, rows.next, rows.changes, rows.spans);
   return from.at_end() ? std::optional{std::move(rows)} : std::nullopt;
 }
 

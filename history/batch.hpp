@@ -58,9 +58,14 @@ struct query {
 /// A change's `id`, from all that tells it from other changes.
 [[nodiscard]] std::string id_of_change(const change_row& change, std::string_view occasion);
 
+template<class Archive, class Row>
+auto fields(Archive& all, Row& row) -> decltype(void(Row::table)) {
+  Row::columns(row, [&all](std::string_view, auto& value) { all(value); });
+}
+
 /// For backups and other nodes. The bytes begin with `format`.
 [[nodiscard]] std::string encode(const batch& rows);
-/// Reads earlier formats too. None: it is damaged, or of a newer format.
+/// None: it is damaged, or of another format.
 [[nodiscard]] std::optional<batch> decode(std::string_view bytes);
 
 } // namespace cafnode::history

@@ -128,19 +128,4 @@ std::vector<whole_span> filled_parts(const gap& missing, const std::vector<gap>&
   return filled;
 }
 
-std::vector<whole_span> spans_of_format_1(const std::vector<cursor>& cursors, const std::vector<gap>& gaps) {
-  std::vector<whole_span> spans;
-  const auto reach = [&spans](row_kind kind, const std::string& source, std::int64_t at_ms) {
-    const auto to_ms = std::min(at_ms, no_end - 1) + 1;
-    if (kind != row_kind::days) // fills and orders were collected together
-      add_span(spans, {kind == row_kind::fills ? row_kind::orders : row_kind::fills, source, 0, to_ms});
-    add_span(spans, {kind, source, 0, to_ms});
-  };
-  for (const auto& written : cursors)
-    reach(written.kind, written.source, written.at_ms);
-  for (const auto& missing : gaps)
-    reach(missing.kind, missing.source, missing.to_ms);
-  return spans;
-}
-
 } // namespace cafnode::history

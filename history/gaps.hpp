@@ -48,8 +48,4 @@ void add_gap(std::vector<gap>& gaps, const gap& added);
 /// What is whole of it after all rows of a node with `their_gaps` were taken.
 [[nodiscard]] std::vector<whole_span> filled_parts(const gap& missing, const std::vector<gap>& their_gaps);
 
-/// Format 1 stored gaps, and took all else for whole as far as its cursors reached. Its gaps have yet to be taken out.
-[[nodiscard]] std::vector<whole_span> spans_of_format_1(const std::vector<cursor>& cursors,
-                                                        const std::vector<gap>& gaps);
-
 } // namespace cafnode::history

@@ -97,7 +97,7 @@ store_result<stored> recorder::open_file() {
     replacement_.reset();
   }
   guard_mappings_of_thread();
-  auto opened = store::open(inputs_.folder);
+  auto opened = store::open(inputs_.folder, inputs_.convert);
   if (!opened)
     return base::failure{opened.fault()};
   store_.emplace(std::move(opened).value());

@@ -27,6 +27,7 @@ struct recorder_inputs {
   std::uint64_t seed = 0;
   /// What a reader that stays open does to the disk; empty: it has gone. Called when that changes.
   std::function<void(const std::string&)> on_open_reader{};
+  store::converter convert = nullptr;
 };
 
 /// What other threads may know without asking the file.

@@ -43,7 +43,8 @@ std::uint32_t seal_bits_for(std::uint32_t cookie) noexcept {
   return (cookie + 1) * 2'654'435'761U >> 16U;
 }
 
-/// A log without a seal is of an earlier format, or follows another program's checkpoint, and has to be trusted.
+/// A log without a seal is from before the file was converted, or follows another program's checkpoint, and has to be
+/// trusted.
 bool is_log_of_other_file(const std::string& path) {
   const auto log = path + "-wal";
   if (big_endian_at(log, first_frame_offset) != 1 ||

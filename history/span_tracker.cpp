@@ -60,7 +60,7 @@ void span_tracker::track(const source_view& view, const collected& found, const 
     if (is_rolled_back)
       rows.gaps.push_back(
           gap_between(kind, source_, std::min(suspect_.from_ms, last != nullptr ? last->to_ms : 0), suspect_.to_ms));
-    else if (last == nullptr && last_of_fills != nullptr) // format 1 had no changes
+    else if (last == nullptr && last_of_fills != nullptr) // A converted file has fills, and no changes yet.
       rows.gaps.push_back({kind, source_, gap_reason::missed, 0, now_ms});
     extend(kind, last, extends ? std::optional{now_ms} : std::nullopt, rows);
   }

@@ -1,7 +1,7 @@
 #include "history/store.hpp"
 
 #include "control/config/store_folder.hpp"
-#include "runtime/base/numeric.hpp"
+#include "history/tables.hpp"
 
 #include <fmt/format.h>
 
@@ -16,133 +16,10 @@ namespace cafnode::history {
 
 namespace {
 
-using control::sqlite_file;
-using control::sqlite_statement;
-
-constexpr std::int64_t application_id = 0x43414648; // "CAFH"
-
-constexpr std::string_view format_1_indexes =
-    "create unique index fills_by_trade on fills (at_ms, trade_id, exchange_order_id, connection);"
-    "create index fills_by_number on fills (source, number);"
-    "create unique index orders_by_id on orders (placed_ms, order_id);"
-    "create unique index profit_points_by_time on profit_points (at_ms);"
-    "create unique index cursors_by_feed on cursors (kind, source, ledger);";
-
-constexpr std::string_view format_2_indexes =
-    "create unique index changes_by_id on changes (id);"
-    "create index carried_changes on changes (source) where cause = 'carried';"
-    "create unique index sums_by_share on sums (source, pool, key, instrument);";
-
 /// The fills that change a position, with the columns of a change_row.
 constexpr std::string_view fills_as_changes =
     "select at_ms, source, key, pool, instrument, 'fill', iif(side = 'buy', amount, '-' || amount), price, trade_id, "
     "'', place from fills where pool != ''";
-
-template<class Row>
-concept has_place = requires(const Row& row) {
-  place_of(row);
-};
-
-template<class Value>
-concept is_number = std::is_integral_v<Value> || std::is_enum_v<Value>;
-
-template<class Row>
-std::string table_definition() {
-  std::string columns;
-  const Row example;
-  Row::columns(example, [&columns]<class Value>(std::string_view name, const Value&) {
-    const auto* type = is_number<Value>                     ? "integer not null"
-                       : std::is_same_v<Value, std::string> ? "text not null"
-                                                            : "text";
-    columns += fmt::format("{}{} {}", columns.empty() ? "" : ", ", name, type);
-  });
-  if (!has_place<Row>)
-    return fmt::format("create table {} ({}) strict;", Row::table, columns);
-  return fmt::format("create table {0} ({1}, place text not null unique) strict;"
-                     "create index {0}_by_key on {0} (key, place);"
-                     "create index {0}_by_instrument on {0} (instrument, place);",
-                     Row::table, columns);
-}
-
-/// 0: the file is empty.
-store_result<std::int64_t> format_of(const sqlite_file& file) {
-  const auto version = file.ask("pragma user_version");
-  const auto owner = version ? file.ask("pragma application_id") : version;
-  auto tables = owner ? file.ask("select count(*) from sqlite_schema") : owner;
-  if (!tables || tables.value() == 0)
-    return tables;
-  if (owner.value() != application_id || version.value() < 1)
-    return base::failure{control::damaged_fault(file.path(), "it is the database of another program")};
-  if (version.value() > format)
-    return base::failure{store_fault{
-        control::store_errc::newer,
-        fmt::format("{} has format {}, and this version reads up to {}", file.path(), version.value(), format),
-        "run the release that wrote it, or move its folder away"}};
-  return version.value();
-}
-
-template<class Value>
-void bind_column(sqlite_statement& statement, const Value& value) {
-  if constexpr (is_number<Value>)
-    std::ignore = statement.bind(static_cast<std::int64_t>(value));
-  else if constexpr (std::is_same_v<Value, std::string>)
-    std::ignore = statement.bind_text(value);
-  else
-    std::ignore = value ? statement.bind_text(*value) : statement.bind_null();
-}
-
-template<class Row>
-Row row_of(const sqlite_statement& statement) {
-  Row row;
-  int column = 0;
-  Row::columns(row, [&]<class Value>(std::string_view, Value& value) {
-    if constexpr (is_number<Value>)
-      value = static_cast<Value>(statement.number(column));
-    else if (!statement.is_null(column))
-      value = statement.bytes(column);
-    ++column;
-  });
-  return row;
-}
-
-template<class Row>
-int column_count() {
-  int count = 0;
-  const Row example;
-  Row::columns(example, [&count](std::string_view, const auto&) { ++count; });
-  return count;
-}
-
-/// `admit` prepares the file for a row, and says whether to write it.
-template<class Row, class Admit>
-store_result<stored> insert_rows(const sqlite_file& file, const std::vector<Row>& rows, Admit admit) {
-  if (rows.empty())
-    return stored{};
-  std::string slots = has_place<Row> ? "?,?" : "?";
-  for (int column = 1; column < column_count<Row>(); ++column)
-    slots += ",?";
-  auto insert = file.prepare(fmt::format("insert or replace into {} values ({})", Row::table, slots));
-  for (const auto& row : rows) {
-    const store_result<bool> is_admitted = admit(row);
-    if (!is_admitted)
-      return base::failure{is_admitted.fault()};
-    if (!is_admitted.value())
-      continue;
-    std::ignore = insert.reset();
-    Row::columns(row, [&insert](std::string_view, const auto& value) { bind_column(insert, value); });
-    std::string place;
-    if constexpr (has_place<Row>)
-      bind_column(insert, place = place_of(row));
-    if (auto done = insert.run(); !done)
-      return done;
-  }
-  return stored{};
-}
-
-template<class Row>
-store_result<stored> insert_rows(const sqlite_file& file, const std::vector<Row>& rows) {
-  return insert_rows(file, rows, [](const Row&) { return true; });
-}
 
 /// After a restore or a recovery of the log, a number can be given twice. The earlier fill stays, without a number.
 store_result<stored> insert_fills(const sqlite_file& file, const std::vector<fill_row>& fills) {
@@ -184,113 +61,15 @@ store_result<stored> insert_points(const sqlite_file& file, const std::vector<pr
   });
 }
 
-template<class Row>
-store_result<std::vector<Row>> whole_table(const sqlite_file& file, std::string_view table = Row::table) {
-  std::vector<Row> rows;
-  auto select = file.prepare(fmt::format("select * from {} order by rowid", table));
-  for (;;) {
-    const auto found = select.step();
-    if (!found)
-      return base::failure{found.fault()};
-    if (!found.value())
-      return rows;
-    rows.push_back(row_of<Row>(select));
-  }
-}
-
-using share_name = std::array<std::string, 4>; // the source, the pool, the key and the instrument
-using share_sizes = std::map<share_name, base::numeric>;
-
-base::numeric number_in(const std::string& digits) {
-  const auto read = base::numeric::parse(digits);
-  return read ? read.value() : base::numeric{};
-}
-
-/// Whichever statement adds, replaces or deletes a row, these triggers note it for `update_sums`. They belong to this
-/// connection, so other programs find none in the file.
-std::string sum_triggers() {
-  std::string sql = "pragma recursive_triggers = on;"
-                    "create temp table unsummed (source, pool, key, instrument, amount, is_negative, is_removed);";
-  for (const bool is_removed : {false, true})
-    sql += fmt::format(
-        "create temp trigger fills_{0} after {0} on main.fills when {1}.pool != '' begin insert into unsummed values "
-        "({1}.source, {1}.pool, {1}.key, {1}.instrument, {1}.amount, {1}.side != 'buy', {2}); end;"
-        "create temp trigger changes_{0} after {0} on main.changes begin insert into unsummed values "
-        "({1}.source, {1}.pool, {1}.key, {1}.instrument, {1}.change, 0, {2}); end;",
-        is_removed ? "delete" : "insert", is_removed ? "old" : "new", is_removed ? 1 : 0);
-  return sql;
-}
-
-/// `rows` gives the columns of the table `unsummed`. SQLite cannot add decimals exactly. True: a row was removed.
-store_result<bool> add_up(sqlite_statement rows, share_sizes& sizes) {
-  for (bool has_removal = false;;) {
-    const auto found = rows.step();
-    if (!found || !found.value())
-      return found ? store_result<bool>{has_removal} : found;
-    const auto amount = number_in(rows.bytes(4));
-    sizes[{rows.bytes(0), rows.bytes(1), rows.bytes(2), rows.bytes(3)}] +=
-        rows.number(5) == rows.number(6) ? amount : -amount;
-    has_removal = has_removal || rows.number(6) != 0;
-  }
-}
-
-/// True: a row was removed.
-store_result<bool> update_sums(const sqlite_file& file, std::string_view rows = "delete from unsummed returning *") {
-  share_sizes changes;
-  auto has_removal = add_up(file.prepare(rows), changes);
-  if (!has_removal)
-    return has_removal;
-  auto take = file.prepare("delete from sums where (source, pool, key, instrument) = (?, ?, ?, ?) returning size");
-  std::vector<share_row> sums;
-  for (auto& [name, size] : changes) {
-    const auto& [source, pool, key, instrument] = name;
-    auto found = take.bind_text(source).bind_text(pool).bind_text(key).bind_text(instrument).step();
-    if (!found)
-      return found;
-    size += found.value() ? number_in(take.bytes(0)) : base::numeric{};
-    std::ignore = take.reset();
-    if (!size.is_zero())
-      sums.push_back({source, pool, key, instrument, size.to_string()});
-  }
-  const auto done = insert_rows(file, sums);
-  return done ? has_removal : base::failure{done.fault()};
-}
-
-store_result<stored> replace_coverage(sqlite_file& file, const coverage& covered) {
-  auto done = file.run("delete from spans;delete from expired");
-  done = done ? insert_rows(file, covered.spans) : done;
-  return done ? insert_rows(file, covered.expired) : done;
-}
-
-store_result<stored> convert_format_1(sqlite_file& file) {
-  const auto gaps = whole_table<gap>(file, "gaps");
-  const auto cursors = whole_table<cursor>(file);
-  if (!gaps || !cursors)
-    return base::failure{gaps ? cursors.fault() : gaps.fault()};
-  coverage covered{spans_of_format_1(cursors.value(), gaps.value())};
-  for (const auto& missing : gaps.value())
-    take_out(covered, missing);
-  const auto summed = update_sums(file, "select source, pool, key, instrument, amount, side != 'buy', 0 from fills");
-  if (!summed)
-    return base::failure{summed.fault()};
-  const auto done = replace_coverage(file, covered);
-  return done ? file.run("drop table gaps") : done;
-}
-
-/// One transaction makes the tables of an empty file, or adds what format 1 lacks.
-store_result<stored> bring_up_to_date(shared_file& shared, bool is_empty) {
+/// One transaction makes the tables of an empty file, or converts those of an earlier format.
+store_result<stored> bring_up_to_date(shared_file& shared, std::int64_t found_format, store::converter convert) {
   auto& file = shared.sql();
+  if (found_format != 0 && convert == nullptr)
+    return base::failure{store_fault{control::store_errc::newer, file.path() + " has an earlier format",
+                                     "start a node on it, which converts it"}};
   auto done = shared.begin();
-  if (done && is_empty)
-    done = file.run(fmt::format("{}{}{}{}{}{}", table_definition<fill_row>(), table_definition<order_row>(),
-                                table_definition<day_row>(), table_definition<profit_point>(),
-                                table_definition<cursor>(), format_1_indexes));
-  if (done)
-    done = file.run(fmt::format("{}{}{}{}{}pragma application_id = {};pragma user_version = {}",
-                                table_definition<change_row>(), table_definition<whole_span>(), table_definition<gap>(),
-                                table_definition<share_row>(), format_2_indexes, application_id, format));
-  if (done && !is_empty)
-    done = convert_format_1(file);
+  done = done ? add_missing_tables(file) : done;
+  done = done && found_format != 0 ? convert(file) : done;
   return done ? file.run("commit") : done;
 }
 
@@ -437,7 +216,7 @@ const cursor* find_cursor(const std::vector<cursor>& cursors, row_kind kind, std
   return found == cursors.end() ? nullptr : &*found;
 }
 
-store_result<store> store::open(const std::string& folder) {
+store_result<store> store::open(const std::string& folder, converter convert) {
   if (::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST)
     return base::failure{control::system_fault(errno, "cannot make the folder " + folder)};
   auto shared = shared_file::open(fmt::format("{}/{}", folder, file_name));
@@ -447,7 +226,7 @@ store_result<store> store::open(const std::string& folder) {
   const auto found = format_of(opened.file_);
   if (!found)
     return base::failure{found.fault()};
-  auto done = found.value() == format ? stored{} : bring_up_to_date(opened.file(), found.value() == 0);
+  auto done = found.value() == format ? stored{} : bring_up_to_date(opened.file(), found.value(), convert);
   done = done ? opened.file().checkpoint() : done; // so that the next log is sealed
   done = done ? opened.file_.run(sum_triggers()) : done;
   if (!done)

@@ -41,8 +41,11 @@ public:
   static constexpr std::size_t scanned_rows_max = 20'000;
   static constexpr std::int64_t expired_rows_max = 2'000; // of one table in one call
 
-  /// Makes the folder and the file if they are missing, and brings an earlier format up to date.
-  [[nodiscard]] static store_result<store> open(const std::string& folder);
+  /// Fills today's tables from those of an earlier format, within the transaction that has added them.
+  using converter = store_result<stored> (*)(control::sqlite_file& file);
+
+  /// Makes the folder and the file if they are missing. Without `convert`, a file of an earlier format is refused.
+  [[nodiscard]] static store_result<store> open(const std::string& folder, converter convert = nullptr);
 
   /// A row replaces the one of the same trade, order or day. A known change stays, and so does a day that has a later
   /// valuation.

@@ -4,9 +4,9 @@
 #include "actors/orders/instrument_book.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/risk/account_board.hpp"
+#include "actors/risk/forced_shares.hpp"
 #include "actors/risk/retired_pools.hpp"
 #include "actors/session/depot.hpp"
-#include "migrate/forced_shares.hpp"
 #include "runtime/base/mirror_map.hpp"
 
 namespace cafnode::trading {
@@ -231,7 +231,7 @@ std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders w
       mirror_holders(pool, kept->sources.at(pool.name).sizes);
       add_contracts(pool, table_of(pool).get());
     }
-    migrate::apply_forced_shares(held);
+    risk::apply_forced_shares(held);
   }
   if (has_changed || rules_before != held.rules) {
     for (auto& pool : held.pools)

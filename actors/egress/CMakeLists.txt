@@ -10,7 +10,7 @@ cafnode_module(egress_core
           way.cpp address_guard.cpp outgoing_address.cpp ban.cpp
   POINTS refusal_table.cpp address_budget.cpp address_table.cpp check_schedule.cpp hold_table.cpp share_ledger.cpp
   DEPS cafnode::base cafnode::conf cafnode::net cafnode::observe cafnode::venues
-  PRIVATE_DEPS cafnode::api_structs fmt::fmt)
+  PRIVATE_DEPS cafnode::api_structs cafnode::old_proxies fmt::fmt)
 
 # Their processes.
 cafnode_module(egress

@@ -1,5 +1,6 @@
 #include "actors/egress/ban_table.hpp"
 
+#include "migrate/proxies/old_proxies.hpp"
 #include "runtime/consensus/log/bytes.hpp"
 
 #include <algorithm>
@@ -37,8 +38,8 @@ struct stored_bans {
   std::uint32_t format = 3;
   std::vector<stored_ban> bans{};
   std::vector<stored_drain> drains{};
-  std::string by_rule{};  // format 2
-  std::string refusals{}; // format 3
+  std::string by_rule{};
+  std::string refusals{};
 };
 
 template<class Archive>
@@ -58,11 +59,7 @@ void fields(Archive& all, stored_drain& of) {
 
 template<class Archive>
 void fields(Archive& all, stored_bans& of) {
-  all(of.format, of.bans, of.drains);
-  if (of.format >= 2)
-    all(of.by_rule);
-  if (of.format >= 3)
-    all(of.refusals);
+  all(of.format, of.bans, of.drains, of.by_rule, of.refusals);
 }
 
 std::int64_t later_than(std::int64_t since_ms, base::moment now) {
@@ -215,7 +212,7 @@ std::string ban_table::written(base::moment now) const {
 }
 
 bool ban_table::merge(std::string_view bytes, base::moment now, base::duration clock_error) {
-  const auto read = consensus::read_as<stored_bans>(bytes);
+  const auto read = consensus::read_as<stored_bans>(migrate::converted_bans(bytes));
   if (!read)
     return false;
   const auto take = [&](const auto& list, bool is_by_rule) {

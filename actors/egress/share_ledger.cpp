@@ -1,5 +1,6 @@
 #include "actors/egress/share_ledger.hpp"
 
+#include "migrate/proxies/old_proxies.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/consensus/log/bytes.hpp"
 
@@ -20,9 +21,7 @@ void fields(Archive& all, entry_standing& of) {
 
 template<class Archive>
 void fields(Archive& all, node_claims& of) {
-  all(of.format, of.run, of.claims, of.standings);
-  if (of.format >= 2)
-    all(of.banned);
+  all(of.format, of.run, of.claims, of.standings, of.banned);
 }
 
 namespace {
@@ -62,7 +61,7 @@ std::string written(const node_claims& what) {
 }
 
 std::optional<node_claims> read_claims(std::string_view bytes) {
-  auto read = consensus::read_as<node_claims>(bytes);
+  auto read = consensus::read_as<node_claims>(migrate::converted_claims(bytes));
   return read && std::ranges::is_sorted(read->claims, {}, &claim::budget) ? read : std::nullopt;
 }
 

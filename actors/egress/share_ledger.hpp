@@ -34,7 +34,7 @@ struct node_claims {
   std::uint64_t run = 0;       // of the process that wrote it
   std::vector<claim> claims{}; // by budget
   std::vector<entry_standing> standings{};
-  std::vector<std::string> banned{}; // format 2: entries whose connections wait for a ban there
+  std::vector<std::string> banned{}; // entries whose connections wait for a ban there
 
   friend bool operator==(const node_claims&, const node_claims&) = default;
 };

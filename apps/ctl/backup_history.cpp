@@ -2,6 +2,7 @@
 
 #include "history/backup_pages.hpp"
 #include "history/store.hpp"
+#include "migrate/history/old_history.hpp"
 
 #include <fstream>
 
@@ -12,7 +13,7 @@ std::string history_folder(const std::string& state_folder) {
 }
 
 bool count_history(std::string_view item, history_counts& counts) {
-  const auto rows = history::decode(item);
+  const auto rows = migrate::decode_any_history(item);
   if (!rows)
     return false;
   counts.fills += rows->fills.size();
@@ -23,13 +24,13 @@ bool count_history(std::string_view item, history_counts& counts) {
 }
 
 std::optional<store::fault> restore_history(const backup_state& saved, const std::string& folder, bool with_own_rows) {
-  auto file = history::store::open(folder);
+  auto file = history::store::open(folder, migrate::convert_history);
   if (!file)
     return store::fault{file.fault().message, file.fault().hint};
   history::store_result<history::stored> written = history::stored{};
   std::ifstream from{saved.path, std::ios::binary};
   const auto read = store::read_backup(from, saved.path, [&](store::backup_frame kind, std::string_view item) {
-    auto rows = kind == store::backup_frame::history_rows && written ? history::decode(item) : std::nullopt;
+    auto rows = kind == store::backup_frame::history_rows && written ? migrate::decode_any_history(item) : std::nullopt;
     if (!rows)
       return;
     if (!with_own_rows)

@@ -26,7 +26,7 @@ cafnode_module(daemon
        cafnode::net
        cafnode::orders cafnode::session cafnode::pool cafnode::page cafnode::gateway
        cafnode::rollout cafnode::etcd_access fmt::fmt ${daemon_deps}
-  PRIVATE_DEPS cafnode::api_structs cafnode::migrate cafnode_version)
+  PRIVATE_DEPS cafnode::api_structs cafnode::migrate cafnode::old_history cafnode_version)
 
 cafnode_program(caf-node COLD INSTALL node SOURCES main.cpp ${caf_node_sources} DEPS cafnode::daemon)
 cafnode_use_jemalloc(caf-node)

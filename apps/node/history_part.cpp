@@ -6,6 +6,7 @@
 #include "control/cluster/relay.hpp"
 #include "control/history/history_routes.hpp"
 #include "history/service.hpp"
+#include "migrate/history/old_history.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/consensus/log/queue_key.hpp"
 #include "runtime/observe/log.hpp"
@@ -115,7 +116,8 @@ void history_part::start(std::shared_ptr<const orders::order_records> records, s
                                   .accounts = &sight_.risk->accounts(),
                                   .on_trouble = log_history_trouble,
                                   .seed = seed,
-                                  .on_open_reader = log_open_reader};
+                                  .on_open_reader = log_open_reader,
+                                  .convert = migrate::convert_history};
   inputs.free_bytes = [folder = inputs.folder] {
     std::error_code unknown; // then all figures are the largest number, and the write tells
     return std::filesystem::space(folder, unknown).available;

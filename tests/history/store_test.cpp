@@ -1,5 +1,6 @@
 #include "history/backup_pages.hpp"
 #include "history/store.hpp"
+#include "migrate/history/old_history.hpp"
 #include "tests/history/sample_rows.hpp"
 #include "tests/support/scratch_tree.hpp"
 #include "tests/support/source_tree.hpp"
@@ -87,15 +88,18 @@ TEST_CASE("every field of every row is the same after the file was closed") {
 TEST_CASE("a file and a batch of format 1 keep their rows and their gaps, and the fills are summed") {
   const test::scratch_tree migrated;
   make_history_file(migrated, "format-1.sql");
+  CHECK_FALSE(history::store::open(migrated.root()));
   const test::scratch_tree restored;
-  REQUIRE(history::store::open(restored.root()).value().write(history::decode(stored_history_file("batch-1")).value()));
+  REQUIRE(history::store::open(restored.root())
+              .value()
+              .write(migrate::decode_any_history(stored_history_file("batch-1")).value()));
   auto expected = test::sample_history();
   expected.gaps.clear();
   expected.changes.clear();
   expected.spans = {{row_kind::fills, "pools", history_noon_ms, history_noon_ms + 1},
                     {row_kind::orders, "pools", 0, history_noon_ms + 1}};
   for (const auto* folder : {&migrated, &restored}) {
-    auto file = history::store::open(folder->root()).value();
+    auto file = history::store::open(folder->root(), migrate::convert_history).value();
     CHECK(all_rows_of(file) == expected);
     CHECK(file.read({}).value().gaps ==
           std::vector{history::gap{row_kind::fills, "pools", history::gap_reason::missed, 0, history_noon_ms}});

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/orders/instrument_table.hpp"
+#include "actors/risk/forced_shares.hpp"
 #include "actors/risk/valuation.hpp"
-#include "migrate/forced_shares.hpp"
 #include "tests/actors/risk/risk_samples.hpp"
 
 namespace cafnode::risk {
@@ -79,7 +79,7 @@ struct holdings_rig {
   /// As the account service gives them.
   [[nodiscard]] holdings as_read() const {
     auto copy = held;
-    migrate::apply_forced_shares(copy);
+    risk::apply_forced_shares(copy);
     return copy;
   }
 

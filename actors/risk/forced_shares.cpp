@@ -1,10 +1,10 @@
-#include "migrate/forced_shares.hpp"
+#include "actors/risk/forced_shares.hpp"
 
 #include <array>
 
-namespace cafnode::migrate {
+namespace cafnode::risk {
 
-void apply_forced_shares(risk::holdings& held) {
+void apply_forced_shares(holdings& held) {
   constexpr int places_without_step = 10;
   // What rounding has left goes to the next row, so that the keys add up to their pool, and the pools to their account.
   std::map<std::array<std::string, 3>, base::numeric> remainders; // by account, instrument, and the pool of a key
@@ -26,4 +26,4 @@ void apply_forced_shares(risk::holdings& held) {
     }
 }
 
-} // namespace cafnode::migrate
+} // namespace cafnode::risk
