@@ -85,7 +85,7 @@ def a_typed_key_is_not_shown_and_its_files_are_private(binaries, _):
         expect("cafctl exchange check okx-testnet/node.yaml" in shown and not user.addresses(), shown)
         expect(all((user.made / f"okx.{part}").read_text() == f"{text}\n" for part, text in KEY.items()), "another key")
         modes = [path.stat().st_mode & 0o777 for path in (user.made, *user.made.iterdir())]
-        expect(modes == [0o700, *[0o600] * 5], f"the modes are {modes}")
+        expect(modes == [0o700, *[0o600] * 6], f"the modes are {modes}")
 
 
 def a_dialog_that_is_given_up_leaves_nothing(binaries, _):

@@ -7,11 +7,13 @@ import contextlib
 import json
 import os
 import pathlib
+import random
 import re
 import shutil
 import subprocess
 import sys
 import tempfile
+import urllib.request
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "e2e"))
@@ -119,28 +121,68 @@ def metrics(binaries):
     print(f"{len(wanted)} series exist")
 
 
+def expect_scraped(binaries, prometheus_file, node_files, *flags):
+    """Starts Prometheus and the nodes, and waits until it has their metrics and the shipped rules."""
+    web_address = f"127.0.0.1:{free_ports(1)[0]}"
+    commands = [[binaries / "caf-node", "--config", file, "--state", file.with_name("state"), "--control-socket", "off",
+                 *flags] for file in node_files]
+    commands.append(["prometheus", f"--config.file={prometheus_file}", f"--web.listen-address={web_address}"])
+    with tempfile.TemporaryDirectory() as data, contextlib.ExitStack() as running:
+        for command in commands:
+            process = running.enter_context(
+                subprocess.Popen(command, cwd=data, env={**os.environ, "CAF_NODE_GATEWAY_ENABLED": "false"}))
+            running.callback(process.terminate)
+
+        def answer(query):
+            return subprocess.run(["promtool", "query", "instant", f"http://{web_address}", query],
+                                  capture_output=True, text=True, check=False).stdout
+        wait_for(f"Prometheus has the metrics by {prometheus_file}",
+                 lambda: answer("caf_node_build_info").count('job="caf-node') == len(node_files))
+        with urllib.request.urlopen(f"http://{web_address}/api/v1/rules") as loaded:
+            expect(json.load(loaded)["data"]["groups"], f"{prometheus_file} loads no rules")
+
+
+def scrape_package(binaries, folder):
+    """Only the folders and the port differ from the package's files."""
+    control_port = str(free_ports(1)[0])
+    (folder / "metrics.token").touch(0o600)
+    (folder / "metrics.token").write_text("a-token-for-the-metrics")
+    (folder / "prometheus.yml").write_text(
+        RULES.with_name("prometheus.yml").read_text().replace("/etc/caf-node", str(folder))
+        .replace("/usr/share/caf-node/monitoring", str(RULES.parent)).replace("7601", control_port))
+    shutil.copy(ROOT / "packaging/node.yaml", folder)
+    expect_scraped(binaries, folder / "prometheus.yml", [folder / "node.yaml"], "--control-port", control_port)
+
+
+def scrape_testnet_node(binaries, folder):
+    """Only the port differs from what `cafctl init` has written."""
+    control_port, exchange_port = map(str, free_ports(2))
+    (folder / "key").touch(0o600)
+    (folder / "key").write_text("sim-key")
+    subprocess.run([binaries / "cafctl", "init", "--venue", "deribit", "--testnet", "--no-check", "--folder", "made",
+                    "--url", f"ws://127.0.0.1:{exchange_port}", "--id-file", "key", "--secret-file", "key"],
+                   cwd=folder, check=True)
+    written = folder / "made/prometheus.yml"
+    written.write_text(written.read_text().replace(":7601", f":{control_port}"))
+    expect_scraped(binaries, written, [folder / "made/node.yaml"], "--control-port", control_port)
+
+
+def scrape_cluster(binaries, folder):
+    network = f"127.{random.randrange(1, 255)}.{random.randrange(255)}"  # The usual ports are free there.
+    for words in (["init", "desk", f"n1,a,{network}.1", "--install-dir", f"{folder}/desk/hosts/{{node}}"],
+                  ["add", "desk", f"n2,b,{network}.2"]):
+        subprocess.run([binaries / "cafctl", "cluster", *words], cwd=folder, check=True)
+    expect_scraped(binaries, folder / "desk/operator/prometheus.yml",
+                   [folder / f"desk/hosts/{name}/node.yaml" for name in ("n1", "n2")])
+
+
 def scrape(binaries):
-    """Prometheus with the shipped file, and a node with the package's. Only the folders and the port differ."""
     if not shutil.which("prometheus"):
         print("there is no prometheus; scripts/setup.sh --full installs it")
         sys.exit(SKIPPED)
-    control_port, web_port = free_ports(2)
-    with tempfile.TemporaryDirectory() as name, contextlib.ExitStack() as running:
-        folder = pathlib.Path(name)
-        (folder / "metrics.token").touch(0o600)
-        (folder / "metrics.token").write_text("a-token-for-the-metrics")
-        (folder / "prometheus.yml").write_text(
-            RULES.with_name("prometheus.yml").read_text().replace("/etc/caf-node", name)
-            .replace("/usr/share/caf-node/monitoring", str(RULES.parent)).replace("7601", str(control_port)))
-        for command in ([binaries / "caf-node", "--config", shutil.copy(ROOT / "packaging/node.yaml", folder),
-                         "--control-port", str(control_port), "--control-socket", "off", "--state", folder / "state"],
-                        ["prometheus", "--config.file=prometheus.yml", f"--web.listen-address=127.0.0.1:{web_port}"]):
-            process = running.enter_context(
-                subprocess.Popen(command, cwd=folder, env={**os.environ, "CAF_NODE_GATEWAY_ENABLED": "false"}))
-            running.callback(process.terminate)
-        query = ["promtool", "query", "instant", f"http://127.0.0.1:{web_port}", "caf_node_build_info"]
-        wait_for("Prometheus has the node's metrics",
-                 lambda: 'job="caf-node"' in subprocess.run(query, capture_output=True, text=True, check=False).stdout)
+    for set_up in scrape_package, scrape_testnet_node, scrape_cluster:
+        with tempfile.TemporaryDirectory() as folder:
+            set_up(binaries, pathlib.Path(folder))
 
 
 if __name__ == "__main__":

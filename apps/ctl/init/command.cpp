@@ -6,6 +6,7 @@
 #include "apps/ctl/output.hpp"
 #include "apps/ctl/setup/cluster_folder.hpp"
 #include "apps/ctl/setup/commands.hpp"
+#include "apps/ctl/setup/prometheus_files.hpp"
 #include "apps/ctl/show.hpp"
 #include "conf/endpoint_url.hpp"
 #include "conf/loader.hpp"
@@ -123,6 +124,7 @@ base::result<std::vector<std::string>, ctl_fault> make_folder(conf::venue venue,
   if (!token)
     return base::failure{folder_fault(token.fault())};
   files.value()["metrics.token"] = token.value() + "\n";
+  files.value()[setup::prometheus_file].append(std::string_view{setup::single_node_prometheus_text()});
   files.value()["node.yaml"].append(std::string_view{config.value()});
   if (const auto made = setup::create_private_folder(folder, files.value()); !made)
     return base::failure{folder_fault(made.fault())};

@@ -185,6 +185,8 @@ exit_code extend_cluster(const options& chosen, const cluster_request& request) 
   if (!why_not.empty())
     base::write_error(fmt::format("cafctl: add the new hosts to CAF_ADDR in {} by hand: {}\n", printable(environment),
                                   printable(why_not)));
+  if (!setup::add_scraped_hosts(request.folder, std::span{cluster.value().hosts}.subspan(first)))
+    base::write_error("cafctl: operator/targets.yml cannot be written, so add the new hosts to Prometheus by hand\n");
   put(chosen.as_json
           ? json_line(hosts_json(cluster.value(), first, request.folder))
           : fmt::format("The running nodes need no change. A new host needs the key files of each exchange too.\n{}"

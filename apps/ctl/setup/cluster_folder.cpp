@@ -1,5 +1,6 @@
 #include "apps/ctl/setup/cluster_folder.hpp"
 
+#include "apps/ctl/setup/prometheus_files.hpp"
 #include "conf/loader.hpp"
 #include "conf/secret_source.hpp"
 #include "runtime/base/descriptor.hpp"
@@ -14,6 +15,7 @@
 #include <cstring>
 #include <fcntl.h>
 #include <filesystem>
+#include <fstream>
 #include <sys/stat.h>
 
 namespace cafnode::setup {
@@ -160,6 +162,8 @@ result<bool> create_cluster_folder(const std::string& folder, const cluster_layo
   for (const auto& [name, text] : issuer.shared)
     files["operator/" + name] = text;
   files["operator/env"] = content(environment_file_text(cluster, path / "operator"));
+  files[fs::path{"operator"} / prometheus_file] = content(cluster_prometheus_text(cluster.name));
+  files[fs::path{"operator"} / targets_file] = content(targets_text(cluster.hosts));
   files["authority/ca.key"] = identity::secret_pem_of(authority.value());
   files["authority/ca.crt"] = issuer.shared["ca.crt"];
   files["cluster.yaml"] = content(cluster_file_text(cluster));
@@ -224,6 +228,11 @@ std::string add_operator_addresses(const std::string& folder, const cluster_layo
     return written.fault().message;
   fs::rename(draft, path, bad);
   return bad ? bad.message() : "";
+}
+
+bool add_scraped_hosts(const std::string& folder, std::span<const host_layout> hosts) {
+  std::ofstream targets{fs::path{folder} / "operator" / targets_file, std::ios::app};
+  return (targets << '\n' << targets_text(hosts) << std::flush).good(); // An editor may have left no last newline.
 }
 
 } // namespace cafnode::setup

@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <map>
+#include <span>
 #include <string>
 
 namespace cafnode::setup {
@@ -35,5 +36,8 @@ using file_set = std::map<std::string, base::wiped_text>;
 
 /// Adds the cluster's hosts to the addresses in `operator/env`, at one moment. Gives why it could not; empty: it has.
 [[nodiscard]] std::string add_operator_addresses(const std::string& folder, const cluster_layout& cluster);
+
+/// Adds them to the operator's Prometheus. False: its file of targets could not be written.
+[[nodiscard]] bool add_scraped_hosts(const std::string& folder, std::span<const host_layout> hosts);
 
 } // namespace cafnode::setup
