@@ -134,7 +134,8 @@ int run(const node_options& options) {
       std::fprintf(stderr, "caf-node: %s\n", wrong->c_str());
       return static_cast<int>(exit_code::bad_config);
     }
-    for (const auto& lacks : {why_no_cluster(config.config, options.insecure_dev), why_no_spinning(config.config)})
+    for (const auto& lacks : {why_no_cluster(config.config, options.insecure_dev), why_no_spinning(config.config),
+                              why_no_state_folder(config.config, options)})
       if (lacks) // its machine or its flags may have it
         std::fprintf(stderr, "caf-node: warning: it would not start here as it is: %s\n", lacks->c_str());
     return print_text(options.json ? "{\"ok\":true}\n"

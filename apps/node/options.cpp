@@ -6,10 +6,19 @@
 
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <string>
 #include <unistd.h>
 
 namespace cafnode::node {
+
+namespace {
+
+store::result<std::string> default_folder_of(const conf::node_config& config) {
+  return store::default_state_folder(config.name.empty() ? host_name() : config.name);
+}
+
+} // namespace
 
 conf::loaded load(const node_options& options) {
   auto config = options.config_file.empty() ? conf::load_built_in() : conf::load_file(options.config_file);
@@ -29,11 +38,25 @@ void add_overrides(conf::loaded& config, const node_options& options) {
 }
 
 store::result<std::string> make_default_state_folder(const conf::node_config& config) {
-  auto folder = store::default_state_folder(config.name.empty() ? host_name() : config.name);
+  auto folder = default_folder_of(config);
   if (const auto wrong = folder ? store::make_folders(folder.value()) : std::nullopt)
     return base::failure{store::fault{"the state cannot be kept in " + folder.value() + ": " + wrong->message,
                                       "name another folder with --state, or set XDG_STATE_HOME", wrong->lasts}};
   return folder;
+}
+
+std::optional<std::string> why_no_state_folder(const conf::node_config& config, const node_options& options) {
+  const auto folder = options.state_folder.empty() ? default_folder_of(config) : options.state_folder;
+  if (!folder)
+    return folder.fault().message + ": " + folder.fault().hint;
+  std::error_code ignored;
+  auto nearest = std::filesystem::absolute(folder.value(), ignored);
+  while (nearest.has_relative_path() && !std::filesystem::exists(nearest, ignored))
+    nearest = nearest.parent_path();
+  if (::access(nearest.c_str(), W_OK | X_OK) == 0)
+    return std::nullopt;
+  return "the state cannot be kept in " + folder.value() + ", since this user cannot write in " + nearest.string() +
+         ": name another folder with --state";
 }
 
 void print_faults(const conf::loaded& config, bool json) {

@@ -40,6 +40,10 @@ void add_overrides(conf::loaded& config, const node_options& options);
 /// Makes the state folder of a node that was given none, and gives its path.
 [[nodiscard]] store::result<std::string> make_default_state_folder(const conf::node_config& config);
 
+/// Why this user could not keep the node's state here. It makes no folder.
+[[nodiscard]] std::optional<std::string> why_no_state_folder(const conf::node_config& config,
+                                                             const node_options& options);
+
 /// Prints what is wrong with the configuration on standard error; as JSON if asked.
 void print_faults(const conf::loaded& config, bool json);
 
