@@ -347,7 +347,8 @@ void account_positions::failed(comparer who, base::time_point now) {
 
 void account_positions::put_off(comparer who, base::time_point now) {
   failed(who, now);
-  hurry(now + pause_);
+  put_off_for_ = std::clamp<base::duration>(2 * put_off_for_, pause_, std::max<base::duration>(pause_, every));
+  hurry(now + put_off_for_);
 }
 
 void account_positions::begin_trades() {
@@ -362,6 +363,7 @@ void account_positions::listed(comparer who, listed_positions all, base::time_po
   if (who != who_ || stage_ != stage::has_begun)
     return;
   was_listed_ = true;
+  put_off_for_ = {};
   const auto after = own();
   check_.compare(before_, all, after);
   expired_.clear();

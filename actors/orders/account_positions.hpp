@@ -80,7 +80,7 @@ public:
   /// The exchange did not answer, or has refused the question before.
   void failed(comparer who, base::time_point now);
 
-  /// The rate limit had no room for the question. Nothing was sent, so the comparison begins again after a pause.
+  /// The rate limit had no room for the question. Nothing was sent, so the comparison begins again after a back-off.
   void put_off(comparer who, base::time_point now);
 
   void listed(comparer who, listed_positions all, base::time_point now);
@@ -152,6 +152,7 @@ private:
   stage stage_ = stage::rests;
   bool is_asked_ = false; // the exchange
   base::time_point due_{};
+  base::duration put_off_for_{};
   std::size_t hurried_ = 0; // comparisons in a row that could not wait
   own_positions before_;
   std::vector<std::string> doubted_;

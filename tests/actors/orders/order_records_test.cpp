@@ -270,6 +270,28 @@ SCENARIO("positions are not compared while nobody hears of the fills of a connec
   CHECK(account.rows()[0].compared_ms == 0);
 }
 
+SCENARIO("a comparison that finds no room is begun again after a back-off, which an answer ends") {
+  using namespace std::chrono_literals;
+  const auto records = std::make_shared<order_records>(std::make_unique<ledger_archive>());
+  auto& account = records->account("deribit/main");
+  base::time_point now{};
+  const auto wait_for_question = [&] {
+    const auto began = now;
+    while (!account.next(&account, now))
+      now += 1s;
+    return now - began - account_positions::pause;
+  };
+  wait_for_question();
+  for (const auto back_off : {3s, 6s, 12s, 24s, 48s, 60s, 60s}) {
+    account.put_off(&account, now);
+    CHECK(wait_for_question() == back_off);
+  }
+  account.listed(&account, {{}, 60'000, [](std::string_view) { return true; }}, now);
+  wait_for_question();
+  account.put_off(&account, now);
+  CHECK(wait_for_question() == 3s);
+}
+
 SCENARIO("positions that cannot be compared now are not said to agree when they do not") {
   const auto records = std::make_shared<order_records>(std::make_unique<ledger_archive>());
   auto& account = records->account("deribit/main");
