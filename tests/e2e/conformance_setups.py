@@ -66,10 +66,14 @@ def break_step(relay, venue, pattern, hangs):
 
 
 @contextlib.contextmanager
-def relayed(binaries, venue, is_cluster=False, entry=None):
-    """A rig behind a relay, which is long by three lots."""
+def relayed(binaries, venue, is_cluster=False, entry=None, clock_lead_ms=0):
+    """A rig behind a relay, which is long by three lots. The exchange's clock leads the host's by `clock_lead_ms`."""
     with prepared(binaries, venue, is_cluster) as (rig, market), Relay(market.port) as relay:
         rig.exchange.update({"url": relay.url, "cancel_on_disconnect": False, **(entry or {})})
+        if clock_lead_ms:
+            market.fault("clock_offset", params={"ms": clock_lead_ms})
+            if venue.simulator == "deribit":
+                rig.exchange["auth"]["method"] = "client_signature"
         move(rig, START)
         rig.start_all()
         rig.place("entry", None, lots=3)
@@ -154,6 +158,20 @@ def a_flatten_without_the_lists_needs_the_counted_position(binaries, venue):
         relay.judge = lambda request: None
         rig.wait_until_ready()
         expect(held(market) == venue.lot, "the flatten has sold a person's holding")
+
+
+@scenario(needs=has_steps)
+def a_cancel_needs_neither_the_hosts_clock_nor_a_request_for_the_time(binaries, venue):
+    for clock_lead_ms in 600_000, -600_000:
+        with relayed(binaries, venue, clock_lead_ms=clock_lead_ms) as (rig, market, relay):
+            rig.place("a")
+            if "clock" in STEPS[venue.simulator]:  # Deribit has no such request, but its login is signed too.
+                break_step(relay, venue, STEPS[venue.simulator]["clock"][0], hangs=False)
+            market.tell("POST", "/kill")
+            rig.insist("DELETE", "/orders?id=a")
+            market.wait_for_book()
+            relay.judge = lambda request: None
+            rig.wait_until_ready()
 
 
 @scenario(needs=has_steps)

@@ -27,6 +27,13 @@ bool will_pass(disposition meaning) noexcept {
   return meaning == disposition::retry || meaning == disposition::pause || meaning == disposition::unknown;
 }
 
+/// Deribit then refuses a right key too. Its answer tells the time, by which the owner dates the next connection.
+bool is_signed_by_wrong_clock(const venues::machine_config& config, const envelope& head, base::moment now) {
+  constexpr std::int64_t signature_valid_ms = 60'000;
+  return config.auth == venues::auth_method::client_signature && head.exchange_us != 0 &&
+         std::abs(head.exchange_us / 1000 - base::to_unix_ms(now.wall)) > signature_valid_ms;
+}
+
 } // namespace
 
 std::string text_of_error(request_kind kind, const envelope& head) {
@@ -266,6 +273,9 @@ void protocol_machine::on_own_error(const pending_request& request, base::moment
     return complain({venues::fault_kind::unsolicited_error, text}, now, out);
   if (is_login(request.kind) && logged_in_)
     return on_login_failed(request, meaning, text, now, out, head.wait);
+  if (is_login(request.kind) && is_signed_by_wrong_clock(config_, head, now))
+    return shut(give_up::unavailable, text + "; it was signed by a wrong clock, so check this host's time service", out,
+                std::max<std::chrono::milliseconds>(head.wait, std::chrono::seconds{1}));
   if (is_login(request.kind) && meaning == disposition::reauthenticate && !first_login_repeated_) {
     first_login_repeated_ = true;
     return log_in(now, out);
