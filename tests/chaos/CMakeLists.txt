@@ -101,7 +101,7 @@ foreach(venue IN ITEMS deribit bybit okx binance)
   set_tests_properties(many_${venue}_pools_with_stops PROPERTIES LABELS "chaos;full" TIMEOUT 1200)
 endforeach()
 foreach(run IN ITEMS binance-232 binance-191 bybit-191 bybit-7338 okx-30 okx-87 binance-21360 binance-49 binance-120
-    binance-252)
+    binance-252 okx-121)
   string(REPLACE "-" ";--first;" options ${run})
   add_test(NAME stop_run_${run} COMMAND caf-chaos stops --seeds 1 --venue ${options})
   set_tests_properties(stop_run_${run} PROPERTIES LABELS chaos TIMEOUT 600)

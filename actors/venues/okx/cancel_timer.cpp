@@ -13,6 +13,14 @@ std::chrono::seconds period_of(const venues::machine_config& config) {
   return std::chrono::ceil<std::chrono::seconds>(config.cancel_after);
 }
 
+/// A request that was given up may still arrive, and OKX then refuses either it or its repetition. So the answer is
+/// awaited for as long as the timer leaves time for one more request.
+std::chrono::milliseconds patience_of(const venues::machine_config& config, base::duration timer_left) {
+  const auto last_try = std::min(config.answer_deadline, config.cancel_after / 3);
+  const auto spare = std::chrono::floor<std::chrono::milliseconds>(timer_left) - last_try;
+  return std::max(last_try, std::min(spare, config.query_deadline));
+}
+
 } // namespace
 
 bool cancel_timer::is_wanted() const noexcept {
@@ -58,9 +66,8 @@ void cancel_timer::set() {
   auto body = R"({"timeOut":")" + std::to_string(period_of(link_.config()).count()) + '"';
   if (!CAFNODE_MUTANT(okx_untagged_timer))
     venues::rest::add_text(body, "tag", link_.config().timer_tag);
-  // One answer that is lost must leave time for another request.
-  const auto patience = link_.config().cancel_after / 3;
-  rest_.ask({.path = std::string{timer_path}, .body = body + '}', .is_urgent = true, .deadline_max = patience},
+  const auto patience = patience_of(link_.config(), runs_until_.value_or(now) - now);
+  rest_.ask({.path = std::string{timer_path}, .body = body + '}', .is_urgent = true, .deadline = patience},
             [this](const rest_outcome& answer) { on_answer(answer); });
 }
 

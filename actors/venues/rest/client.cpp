@@ -17,7 +17,7 @@ http_request unsigned_request(const call& what) {
 
 void client::ask(call what, handler done, int tries) {
   const auto& config = shared_.config();
-  const auto deadline = std::min(what.only_reads() ? config.query_deadline : config.answer_deadline, what.deadline_max);
+  const auto deadline = what.deadline.value_or(what.only_reads() ? config.query_deadline : config.answer_deadline);
   asked_ += what.order_request == 0 ? 1 : 0;
   waiters_.emplace(queue_.add(std::move(what), deadline, shared_.now().steady), waiter{std::move(done), tries});
   send();

@@ -17,15 +17,15 @@ struct call {
   std::string query = {}; // without the question mark
   std::string body = {};  // not empty: a POST
   bool is_signed = true;
-  bool is_urgent = false;    // goes ahead of the others, and finds room when they do not
-  std::string method = {};   // empty: as the body says
-  std::int64_t weight = 1;   // against the limit of the address
-  bool needs_permit = false; // it leaves only while `outbox::may_write`
-  std::chrono::milliseconds deadline_max = std::chrono::milliseconds::max(); // if the configured one is too long
-  request_id order_request = 0;                                              // see http_request
-  std::int64_t valid_until_ms = 0;                                           // of that request; 0: it has no deadline
-  bool is_optional = false;                                                  // see http_request
-  std::int64_t timers_weight = 0;                                            // likewise
+  bool is_urgent = false;                              // goes ahead of the others, and finds room when they do not
+  std::string method = {};                             // empty: as the body says
+  std::int64_t weight = 1;                             // against the limit of the address
+  bool needs_permit = false;                           // it leaves only while `outbox::may_write`
+  std::optional<std::chrono::milliseconds> deadline{}; // none: the configured one
+  request_id order_request = 0;                        // see http_request
+  std::int64_t valid_until_ms = 0;                     // of that request; 0: it has no deadline
+  bool is_optional = false;                            // see http_request
+  std::int64_t timers_weight = 0;                      // likewise
 
   /// Whether it changes nothing, and so may be sent again.
   [[nodiscard]] bool only_reads() const noexcept { return method.empty() ? body.empty() : method == "GET"; }
