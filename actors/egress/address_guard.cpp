@@ -332,6 +332,8 @@ public:
 
   [[nodiscard]] std::chrono::microseconds upgrade_time() const noexcept override { return link_->upgrade_time(); }
 
+  [[nodiscard]] std::int64_t upgrade_date_ms() const noexcept override { return link_->upgrade_date_ms(); }
+
   [[nodiscard]] std::uint64_t bytes_received() const noexcept override { return link_->bytes_received(); }
 
 private:

@@ -1,5 +1,3 @@
-#include "actors/risk/account_board.hpp"
-#include "actors/risk/risk_board.hpp"
 #include "actors/session/connection_key.hpp"
 #include "actors/session/exchange_client.hpp"
 #include "actors/session/path_calls.hpp"
@@ -16,24 +14,6 @@ constexpr std::chrono::seconds standby_max{8};
 constexpr std::chrono::milliseconds turn_looked_at{50};
 constexpr std::int64_t lookup_weight_max = 5; // of a query for one order or instrument, which may end a doubt
 
-std::int64_t steady_ms(base::moment now) noexcept {
-  return std::chrono::floor<std::chrono::milliseconds>(now.steady.time_since_epoch()).count();
-}
-
-/// How far the confirmed time is ahead of the steady clock. None: the host's clock is not known to be wrong.
-std::optional<std::int64_t> confirmed_lead_ms(const session_context& context, base::moment now) {
-  const auto host_ms = base::to_unix_ms(now.wall);
-  const auto confirmed_ms = context.outside.risk ? context.outside.risk->accounts().confirmed_ms(now) : std::nullopt;
-  if (!confirmed_ms || orders::checked_ms(host_ms, *confirmed_ms) == host_ms)
-    return std::nullopt;
-  return *confirmed_ms - steady_ms(now);
-}
-
-/// A login is signed with the time, so a wrong clock would keep every cancel from the exchange.
-base::moment dated_by(base::moment now, std::optional<std::int64_t> lead_ms) noexcept {
-  return lead_ms ? orders::dated(now, steady_ms(now) + *lead_ms) : now;
-}
-
 } // namespace
 
 runner_tools exchange_client::tools() {
@@ -49,7 +29,7 @@ runner_tools exchange_client::tools() {
   };
   return {.make_link = [this](const auto& lane, auto& handler) { return path_.links()(lane, handler); },
           .make_call = make_call,
-          .now = [this, lead_ms = confirmed_lead_ms(*context_, now())] { return dated_by(now(), lead_ms); },
+          .now = [this] { return now(); },
           .wake =
               [this, woken = caf::make_message(runner_woken{})] { // one message, sent for every input
                 enqueue(caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, woken), nullptr);

@@ -2,11 +2,26 @@
 
 #include "runtime/base/invariant.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace cafnode::session {
 
 using input_kind = runner_input::kind;
+
+namespace {
+
+/// A login is signed with the time, and the request for the time may fail. The date of the upgrade is coarse, so it
+/// only replaces a clock that is plainly wrong. The first dated answer then corrects it.
+void correct_by_upgrade(venues::machine& machine, const lane_table& lanes, base::moment now) {
+  constexpr std::int64_t error_max_ms = 3'000;
+  std::int64_t date_ms = 0;
+  lanes.each([&date_ms](const net::ws_link& link) { date_ms = std::max(date_ms, link.upgrade_date_ms()); });
+  if (date_ms != 0 && std::abs(date_ms - base::to_unix_ms(now.wall)) > error_max_ms)
+    machine.correct_clock(date_ms, now.steady, now.steady);
+}
+
+} // namespace
 
 machine_runner::machine_runner(std::unique_ptr<venues::machine> machine, runner_tools tools, runner_listener& listener,
                                std::unique_ptr<recording::recorder> recorder)
@@ -136,7 +151,10 @@ void machine_runner::deliver(waiting_input next) {
 }
 
 void machine_runner::take_dialed() {
-  if (--dialing_ == 0 && is_running() && listener_->on_dialed())
+  if (--dialing_ != 0 || !is_running())
+    return;
+  correct_by_upgrade(*machine_, lanes_, tools_.now());
+  if (listener_->on_dialed())
     open();
 }
 

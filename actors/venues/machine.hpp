@@ -280,7 +280,7 @@ public:
   /// When the request of that answer was sent; none: it is not known.
   [[nodiscard]] virtual std::optional<base::time_point> exchange_ms_asked_at() const noexcept { return std::nullopt; }
 
-  /// Another connection has learned that the exchange's clock showed `shown_ms` between `asked` and `read`.
+  /// The owner has learned elsewhere that the exchange's clock showed `shown_ms` between `asked` and `read`.
   virtual void correct_clock(std::int64_t /*shown_ms*/, base::time_point /*asked*/,
                              base::time_point /*read*/) noexcept {}
 

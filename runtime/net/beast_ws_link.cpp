@@ -92,6 +92,7 @@ void link_core::on_answer() {
   if (declined())
     return;
   place_ = {};
+  upgrade_date_ms_ = answer_->date_ms();
   answer_ = nullptr;
   timer_ = nullptr;
   upgrade_time_ = std::chrono::ceil<std::chrono::microseconds>(steady::now() - upgrade_asked_at_);
@@ -319,6 +320,8 @@ public:
   [[nodiscard]] std::size_t queued_bytes() const noexcept override { return core_->queued_bytes(); }
 
   [[nodiscard]] std::chrono::microseconds upgrade_time() const noexcept override { return core_->upgrade_time(); }
+
+  [[nodiscard]] std::int64_t upgrade_date_ms() const noexcept override { return core_->upgrade_date_ms(); }
 
   [[nodiscard]] std::uint64_t bytes_received() const noexcept override { return core_->bytes_received(); }
 

@@ -25,6 +25,8 @@ public:
 
   [[nodiscard]] std::chrono::microseconds upgrade_time() const noexcept { return upgrade_time_; }
 
+  [[nodiscard]] std::int64_t upgrade_date_ms() const noexcept { return upgrade_date_ms_; }
+
   [[nodiscard]] std::string where() const;
 
   void open();
@@ -80,6 +82,7 @@ private:
   std::chrono::milliseconds allowed_{}; // what the deadline left for this address
   time_point upgrade_asked_at_{};
   std::chrono::microseconds upgrade_time_{};
+  std::int64_t upgrade_date_ms_ = 0;
   std::shared_ptr<dialer> dialer_;
   std::unique_ptr<address_trial> trial_; // once there is a connection
   handshake_gate::place place_;          // until the upgrade is done

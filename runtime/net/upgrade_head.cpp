@@ -163,6 +163,8 @@ void upgrade_head::read_fields(std::string_view fields, std::chrono::system_cloc
            : accept_.empty() ? "the Sec-WebSocket-Accept of our key"
                              : "";
   retry_after_ = read_retry_after(retry, date, now);
+  const auto dated = read_http_date(date);
+  date_ms_ = dated ? dated->time_since_epoch().count() : 0;
   if (status_ >= 300 && status_ < 400 && !location.empty())
     words_ += fmt::format(" to '{}': is the configured address the right one?", shown(location));
 }

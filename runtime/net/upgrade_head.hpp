@@ -45,6 +45,9 @@ public:
   /// See read_retry_after.
   [[nodiscard]] std::chrono::milliseconds retry_after() const noexcept { return retry_after_; }
 
+  /// The server's Date, in Unix ms; 0: it has sent none that can be read.
+  [[nodiscard]] std::int64_t date_ms() const noexcept { return date_ms_; }
+
   /// What came behind the head; empty unless it was accepted.
   [[nodiscard]] std::string_view frames() const noexcept;
 
@@ -69,6 +72,7 @@ private:
   state state_ = state::reading;
   std::uint16_t status_ = 0;
   std::chrono::milliseconds retry_after_{0};
+  std::int64_t date_ms_ = 0;
   std::string words_;
   std::string_view lacks_; // a field that a 101 must have
 };

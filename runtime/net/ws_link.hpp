@@ -126,6 +126,9 @@ public:
   /// From asking for the upgrade to its answer: one round trip to the peer. Zero until the link is open.
   [[nodiscard]] virtual std::chrono::microseconds upgrade_time() const noexcept { return {}; }
 
+  /// The Date of the upgrade's answer, in Unix ms and whole seconds. Zero if it had none, or the link is not open yet.
+  [[nodiscard]] virtual std::int64_t upgrade_date_ms() const noexcept { return 0; }
+
   /// Bytes that the peer has sent so far, also those that make no message, or none yet: pings, a part of a large one.
   [[nodiscard]] virtual std::uint64_t bytes_received() const noexcept { return 0; }
 };

@@ -158,7 +158,7 @@ void exchange_front::on_upgrade(client& from, const http_call& call) {
     return; // accepted, and never a word
   if (const auto refused = host_.faults.strike(fault_type::refuse_upgrade, id, "", from.address))
     return refuse_upgrade(from, static_cast<int>(refused->number("status", 503)), refused->number("retry_after_s", 0));
-  from.line->upgrade(call);
+  from.line->upgrade(call, host_.now().wall);
   from.ws = std::move(opened);
   note(host_, "opened", from, {{"peer", from.line->peer()}, {"tls", from.line->is_encrypted()}});
   faults_.settle(from);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "runtime/base/time.hpp"
 #include "sim/line/http_call.hpp"
 
 #include <cstddef>
@@ -90,8 +91,8 @@ public:
   /// Answers the HTTP request that is being served. The body is JSON unless `headers` has a Content-Type.
   virtual void respond(int status, std::string_view body, const http_headers& headers = {}) = 0;
 
-  /// Answers it by becoming a line of frames.
-  virtual void upgrade(const http_call& call) = 0;
+  /// Answers it by becoming a line of frames. The answer has that `date`, by the exchange's clock.
+  virtual void upgrade(const http_call& call, base::wall_time date) = 0;
 
   /// Answers it with an error status, and ends. `retry_after_s` above 0 is sent as the header Retry-After.
   virtual void refuse(int status, std::int64_t retry_after_s = 0) = 0;

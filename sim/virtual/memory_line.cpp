@@ -104,7 +104,7 @@ void memory_line::respond(int status, std::string_view body, const http_headers&
   serve(std::move(next));
 }
 
-void memory_line::upgrade(const http_call& call) {
+void memory_line::upgrade(const http_call& call, base::wall_time /*date*/) {
   static_cast<void>(call);
   if (phase_ != phase::http)
     return;

@@ -288,10 +288,10 @@ void socket_line::respond(int status, std::string_view body, const http_headers&
   consume_http();
 }
 
-void socket_line::upgrade(const http_call& call) {
+void socket_line::upgrade(const http_call& call, base::wall_time date) {
   if (phase_ != phase::http)
     return;
-  put({make_frame(write_upgrade(call.header("sec-websocket-key")))}, true);
+  put({make_frame(write_upgrade(call.header("sec-websocket-key"), date))}, true);
   phase_ = phase::websocket;
   http_.reset();
   frames_ = std::make_unique<frame_reader>(limits_.request_bytes_max);

@@ -38,7 +38,7 @@ public:
   [[nodiscard]] std::uint64_t frames_sent() const noexcept override { return frames_sent_; }
 
   void respond(int status, std::string_view body, const http_headers& headers = {}) override;
-  void upgrade(const http_call& call) override;
+  void upgrade(const http_call& call, base::wall_time date) override;
   void refuse(int status, std::int64_t retry_after_s = 0) override;
   void send(frame_text text, bool flush_now = true) override;
   void send_bad(bad_frame kind) override;

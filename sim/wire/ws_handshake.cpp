@@ -1,5 +1,6 @@
 #include "sim/wire/ws_handshake.hpp"
 
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <openssl/evp.h>
 #include <openssl/sha.h>
@@ -17,10 +18,10 @@ std::string websocket_accept(std::string_view client_key) {
   return {reinterpret_cast<const char*>(encoded.data()), static_cast<std::size_t>(size)};
 }
 
-std::string write_upgrade(std::string_view client_key) {
+std::string write_upgrade(std::string_view client_key, base::wall_time date) {
   return fmt::format("HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-                     "Server: exchange-sim\r\nSec-WebSocket-Accept: {}\r\n\r\n",
-                     websocket_accept(client_key));
+                     "Date: {:%a, %d %b %Y %H:%M:%S} GMT\r\nServer: exchange-sim\r\nSec-WebSocket-Accept: {}\r\n\r\n",
+                     fmt::gmtime(base::to_unix_ms(date) / 1000), websocket_accept(client_key));
 }
 
 } // namespace cafnode::sim

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "runtime/base/time.hpp"
+
 #include <string>
 #include <string_view>
 
@@ -9,6 +11,6 @@ namespace cafnode::sim {
 [[nodiscard]] std::string websocket_accept(std::string_view client_key);
 
 /// The whole answer that makes a WebSocket of an HTTP connection.
-[[nodiscard]] std::string write_upgrade(std::string_view client_key);
+[[nodiscard]] std::string write_upgrade(std::string_view client_key, base::wall_time date);
 
 } // namespace cafnode::sim

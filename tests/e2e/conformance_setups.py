@@ -162,12 +162,16 @@ def a_flatten_without_the_lists_needs_the_counted_position(binaries, venue):
 
 @scenario(needs=has_steps)
 def a_cancel_needs_neither_the_hosts_clock_nor_a_request_for_the_time(binaries, venue):
-    for clock_lead_ms in 600_000, -600_000:
+    for clock_lead_ms, restarts in (45_000, False), (600_000, True), (-600_000, True):
         with relayed(binaries, venue, clock_lead_ms=clock_lead_ms) as (rig, market, relay):
             rig.place("a")
             if "clock" in STEPS[venue.simulator]:  # Deribit has no such request, but its login is signed too.
                 break_step(relay, venue, STEPS[venue.simulator]["clock"][0], hangs=False)
-            market.tell("POST", "/kill")
+            if restarts:
+                rig.kill(rig.by)
+                rig.start(rig.by)
+            else:
+                market.tell("POST", "/kill")
             rig.insist("DELETE", "/orders?id=a")
             market.wait_for_book()
             relay.judge = lambda request: None

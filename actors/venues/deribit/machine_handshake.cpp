@@ -27,11 +27,11 @@ bool will_pass(disposition meaning) noexcept {
   return meaning == disposition::retry || meaning == disposition::pause || meaning == disposition::unknown;
 }
 
-/// Deribit then refuses a right key too. Its answer tells the time, by which the owner dates the next connection.
+/// Deribit refuses a right key too if its signature is a minute off, and that answer tells the right time.
 bool is_signed_by_wrong_clock(const venues::machine_config& config, const envelope& head, base::moment now) {
-  constexpr std::int64_t signature_valid_ms = 60'000;
+  constexpr std::int64_t error_max_ms = 30'000; // The login may have been under way for the other half of that minute.
   return config.auth == venues::auth_method::client_signature && head.exchange_us != 0 &&
-         std::abs(head.exchange_us / 1000 - base::to_unix_ms(now.wall)) > signature_valid_ms;
+         std::abs(head.exchange_us / 1000 - base::to_unix_ms(now.wall)) > error_max_ms;
 }
 
 } // namespace
@@ -58,7 +58,7 @@ venues::credits protocol_machine::setup_cost() const {
 void protocol_machine::log_in(base::moment now, venues::outbox& out) {
   auto& writer = memory_of_thread().writer;
   const auto id = pending_.add(request_kind::authenticate, now.steady);
-  out.send(write_login(writer, id, config_, now.wall, chance_));
+  out.send(write_login(writer, id, config_, now.wall + std::chrono::milliseconds{exchange_lead_ms_}, chance_));
   writer.wipe();
 }
 
@@ -273,11 +273,10 @@ void protocol_machine::on_own_error(const pending_request& request, base::moment
     return complain({venues::fault_kind::unsolicited_error, text}, now, out);
   if (is_login(request.kind) && logged_in_)
     return on_login_failed(request, meaning, text, now, out, head.wait);
-  if (is_login(request.kind) && is_signed_by_wrong_clock(config_, head, now))
-    return shut(give_up::unavailable, text + "; it was signed by a wrong clock, so check this host's time service", out,
-                std::max<std::chrono::milliseconds>(head.wait, std::chrono::seconds{1}));
-  if (is_login(request.kind) && meaning == disposition::reauthenticate && !first_login_repeated_) {
+  const bool is_misdated = is_signed_by_wrong_clock(config_, head, now);
+  if (is_login(request.kind) && (meaning == disposition::reauthenticate || is_misdated) && !first_login_repeated_) {
     first_login_repeated_ = true;
+    exchange_lead_ms_ = is_misdated ? head.exchange_us / 1000 - base::to_unix_ms(now.wall) : exchange_lead_ms_;
     return log_in(now, out);
   }
   if (meaning == disposition::reauthenticate && logged_in_ && request.id <= granted_after_)

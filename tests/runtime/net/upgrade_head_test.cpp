@@ -59,6 +59,13 @@ TEST_CASE("the first frames are what follows an accepting head, whatever its fie
   CHECK(head.frames() == "\x81\x02hi\n\n");
 }
 
+TEST_CASE("the date of an answer is read, and one that makes no sense is none") {
+  const auto date_ms = [](const std::string& field) { return fed(std::string{accepted} + field + "\r\n").date_ms(); };
+  CHECK(date_ms("date: Tue, 16 Sep 2025 06:12:40 GMT\r\n") == 1'758'003'160'000);
+  CHECK(date_ms("Date: yesterday\r\n") == 0);
+  CHECK(date_ms("") == 0);
+}
+
 TEST_CASE("several lines of Connection or of Upgrade are one list") {
   auto head = fed("HTTP/1.1 101 X\r\nConnection: keep-alive\r\nConnection: \r\nconnection: upgrade\r\n"
                   "Upgrade: h2c\r\nupgrade: websocket\r\nSec-WebSocket-Accept: abc=\r\n\r\n");
