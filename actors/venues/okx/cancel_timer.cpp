@@ -13,12 +13,13 @@ std::chrono::seconds period_of(const venues::machine_config& config) {
   return std::chrono::ceil<std::chrono::seconds>(config.cancel_after);
 }
 
-/// A request that was given up may still arrive, and OKX then refuses either it or its repetition. So the answer is
-/// awaited for as long as the timer leaves time for one more request.
+/// A request that was given up may still arrive, and OKX then refuses either it or its repetition. So a renewal is
+/// awaited for most of the time that the timer has left. That leaves time for two more.
 std::chrono::milliseconds patience_of(const venues::machine_config& config, base::duration timer_left) {
-  const auto last_try = std::min(config.answer_deadline, config.cancel_after / 3);
-  const auto spare = std::chrono::floor<std::chrono::milliseconds>(timer_left) - last_try;
-  return std::max(last_try, std::min(spare, config.query_deadline));
+  if (timer_left <= base::duration{})
+    return std::min(config.answer_deadline, config.cancel_after / 3);
+  const auto most_of_it = std::chrono::floor<std::chrono::milliseconds>(timer_left * 3 / 5);
+  return std::min(std::max(most_of_it, cancel_timer::request_gap), config.query_deadline);
 }
 
 } // namespace

@@ -20,18 +20,19 @@ TEST_CASE("okx: the timer has the tag, is set before the first order, and is ren
   CHECK(one.asked.size() == 1);
 }
 
-TEST_CASE("okx: a renewal is awaited for as long as the timer leaves time for one more") {
+TEST_CASE("okx: a renewal is awaited for most of the timer's rest, and a third one still leaves in time") {
   rig one{timed()};
   one.go_live();
   one.answer();
   one.pass(2s);
-  REQUIRE(one.asked.size() == 1);
-  CHECK(one.asked[0].deadline == 8s - 3333ms);
-  one.pass(4s);
-  one.refuse(50001, 503);
-  one.pass(1ms);
-  REQUIRE(one.asked.size() == 1);
-  CHECK(one.asked[0].deadline == 3333ms);
+  for (const auto patience : {4800ms, 1919ms}) {
+    REQUIRE(one.asked.size() == 1);
+    CHECK(one.asked[0].deadline == patience);
+    one.pass(patience);
+    one.refuse(50001, 503);
+    one.pass(1ms);
+  }
+  CHECK(one.asked.size() == 1);
 }
 
 TEST_CASE("okx: a new connection waits out the second of its predecessor's last request") {
