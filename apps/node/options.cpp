@@ -50,13 +50,16 @@ std::optional<std::string> why_no_state_folder(const conf::node_config& config, 
   if (!folder)
     return folder.fault().message + ": " + folder.fault().hint;
   std::error_code ignored;
-  auto nearest = std::filesystem::absolute(folder.value(), ignored);
-  while (nearest.has_relative_path() && !std::filesystem::exists(nearest, ignored))
+  auto nearest = std::filesystem::absolute(folder.value(), ignored).lexically_normal();
+  nearest = nearest.has_filename() ? nearest : nearest.parent_path();
+  // A start makes all folders above the default one, and none above a folder that is named.
+  for (bool may_be_made = true; may_be_made && !exists(symlink_status(nearest, ignored)) && nearest.has_relative_path();
+       may_be_made = options.state_folder.empty())
     nearest = nearest.parent_path();
-  if (::access(nearest.c_str(), W_OK | X_OK) == 0)
+  if (is_directory(nearest, ignored) && ::access(nearest.c_str(), W_OK | X_OK) == 0)
     return std::nullopt;
-  return "the state cannot be kept in " + folder.value() + ", since this user cannot write in " + nearest.string() +
-         ": name another folder with --state";
+  return "the state cannot be kept in " + folder.value() + ", since " + nearest.string() +
+         " is no folder in which this user can write: name another folder with --state";
 }
 
 void print_faults(const conf::loaded& config, bool json) {

@@ -146,8 +146,9 @@ def a_node_without_a_home_does_not_start(binaries, market):
         user.is_refused(78, "/gone is not there", HOME=user.folder / "gone")
         (user.home / ".local").touch()  # root can write to a read-only folder, but not below a file
         user.is_refused(78, f"the state cannot be kept in {user.state}: cannot make the folder")
-        for home, cause in (None, "$HOME names no folder"), (user.home, f"cannot write in {user.home}/.local"):
+        for home, cause in (None, "$HOME names no folder"), (user.home, f"{user.home}/.local is no folder"):
             user.is_refused(0, cause, "--check-config", HOME=home)
+        user.is_refused(0, f"{user.folder}/gone is no folder", "--check-config", "--state", "gone/state")
         with contextlib.suppress(OSError):  # only root can
             os.chown(user.home, NOBODY, NOBODY)
         if user.home.stat().st_uid != os.geteuid():
