@@ -20,7 +20,7 @@ std::string acknowledged_text(received<api::alarms_acknowledged> done) {
   const auto count = done.count().get();
   auto out = fmt::format("{}: {}\n", done.node(), count == 0 ? "no alarm" : fmt::format("{} acknowledged", count));
   for (const auto each : done.latest())
-    out += fmt::format("  {}  {}  {}: {}\n", each.at(), each.kind(), each.subject(), each.cause());
+    out += fmt::format("  {}  {}  {}: {}\n", each.at(), each.kind(), each.subject(), alarm_text(each));
   return out;
 }
 

@@ -126,7 +126,7 @@ maybe_fault why_occupied(const std::string& folder, bool beside_others) {
   for (const auto& each : fs::directory_iterator{folder, error}) {
     const auto name = each.path().filename().string();
     if (beside_others ? name == "orders" || name.ends_with(unfinished) : name != "lost+found")
-      return store::fault{folder + " is not empty: it has " + name,
+      return store::fault{folder + " is not empty: it has '" + name + "'",
                           "a restore overwrites nothing: stop the node and move that away, or name another folder"};
   }
   if (error && error != std::errc::no_such_file_or_directory)

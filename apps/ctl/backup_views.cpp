@@ -115,11 +115,12 @@ boost::json::array next_steps(const restore_target& target) {
   steps.emplace_back(fmt::format("Start {} with --state {}.", target.node, target.folder));
   if (target.has_log)
     steps.emplace_back("Check its `cafctl status`. Start the others with empty state folders, and wait until "
-                       "`cafctl log status` shows them as voters, or on etcd as members.");
+                       "`cafctl log status` shows all voters again, or on etcd all members.");
   steps.emplace_back("Repeat what was changed after the backup: revoked keys, limits, halts and cancels.");
   steps.emplace_back(
       "Check `cafctl order ls` and `cafctl position ls`. Lost orders are not placed again: use new IDs.");
-  steps.emplace_back("If the backup has a flatten, it is suspended: `cafctl status` says how to confirm it.");
+  steps.emplace_back("`cafctl status` names each position to set, and each flatten that waits for you. Then run "
+                     "`cafctl alarm ack`.");
   if (target.is_halted)
     steps.emplace_back("Trading is halted until you run `cafctl resume --all`.");
   return steps;

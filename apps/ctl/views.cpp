@@ -19,7 +19,7 @@ std::string recent_text(received<api::alarm_tally> tally, std::string_view title
   const auto last = tally.last();
   const auto line =
       fmt::format("{:<13}{} on this node, the last at {}: {} (cafctl event tail --kind {}; cafctl alarm ack)", title,
-                  tally.count(), last.at(), last.cause(), last.kind());
+                  tally.count(), last.at(), alarm_text(last), last.kind());
   return tinted(wrapped(line, 13, how), with, how) + "\n";
 }
 
@@ -167,6 +167,11 @@ tint state_tint(std::string_view state) {
   if (state == "live" || state == "ok" || state == "running" || state == "open" || state == "filled")
     return tint::good;
   return state == "closed" || state == "stopped" || state == "rejected" ? tint::bad : tint::warn;
+}
+
+std::string alarm_text(received<api::node_event> alarm) {
+  const auto label = received<event_fields::order_alarm>{alarm.fields().json()}.label();
+  return is_given(label) ? fmt::format("order {}: {}", label, alarm.cause()) : text_of(alarm.cause());
 }
 
 std::string status_text(received<api::node_status> status, received<api::connection_page> connections,

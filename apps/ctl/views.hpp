@@ -11,6 +11,9 @@ namespace cafnode::ctl {
 
 using namespace terminal; // what cafctl says is text for one
 
+/// The event's cause, after the label of its order if it has one.
+[[nodiscard]] std::string alarm_text(received<api::node_event> alarm);
+
 /// Null `connections` are left out.
 [[nodiscard]] std::string status_text(received<api::node_status> status, received<api::connection_page> connections,
                                       const look& how);

@@ -1,5 +1,6 @@
 # Scrapes the caf-node.service of this host, with the token that the package has made for the group prometheus.
 # Run `prometheus --config.file` with this file, or copy the job and the rules' path into your own.
+global: {evaluation_interval: 5s}
 rule_files: [/usr/share/caf-node/monitoring/alerts.yml]
 scrape_configs:
   - job_name: caf-node

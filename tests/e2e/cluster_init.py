@@ -99,6 +99,11 @@ class Setup(unittest.TestCase):
         self.assertIn("by hand", self.shell(f"cafctl cluster add desk n4,r4,{self.network}.4"))
         self.assertEqual(file.read_text(), "export CAF_ADDR=$HOSTS\n")
 
+    def test_a_folder_without_files_for_prometheus_gets_them_with_its_next_host(self):
+        self.init(1)
+        self.shell(f"rm desk/operator/*.yml; cafctl cluster add desk n2,r2,{self.network}.2")
+        self.assertEqual(self.shell("cd desk/operator; stat -c %a *.yml; grep -c :7601 targets.yml"), "600\n600\n2\n")
+
     def test_each_venue_that_is_named_gets_one_pool(self):
         self.shell(f"cafctl cluster init desk --venue OKX,bybit --venue okx --venue 'binance, deribit' "
                    f"a,x,{self.network}.1 b,x,{self.network}.2 --install-dir '{self.folder}/{{node}}'")

@@ -185,7 +185,7 @@ exit_code extend_cluster(const options& chosen, const cluster_request& request) 
   if (!why_not.empty())
     base::write_error(fmt::format("cafctl: add the new hosts to CAF_ADDR in {} by hand: {}\n", printable(environment),
                                   printable(why_not)));
-  if (!setup::add_scraped_hosts(request.folder, std::span{cluster.value().hosts}.subspan(first)))
+  if (!setup::add_scraped_hosts(request.folder, cluster.value(), first))
     base::write_error("cafctl: operator/targets.yml cannot be written, so add the new hosts to Prometheus by hand\n");
   put(chosen.as_json
           ? json_line(hosts_json(cluster.value(), first, request.folder))

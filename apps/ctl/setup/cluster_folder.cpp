@@ -97,6 +97,11 @@ result<bool> publish(const fs::path& parent, const file_set& files) {
   return done;
 }
 
+file_set prometheus_files(const cluster_layout& cluster) {
+  return {{prometheus_file, content(cluster_prometheus_text(cluster.name))},
+          {targets_file, content(targets_text(cluster.hosts))}};
+}
+
 /// What every host of a cluster is given.
 struct host_issuer {
   identity::credential authority;
@@ -162,8 +167,8 @@ result<bool> create_cluster_folder(const std::string& folder, const cluster_layo
   for (const auto& [name, text] : issuer.shared)
     files["operator/" + name] = text;
   files["operator/env"] = content(environment_file_text(cluster, path / "operator"));
-  files[fs::path{"operator"} / prometheus_file] = content(cluster_prometheus_text(cluster.name));
-  files[fs::path{"operator"} / targets_file] = content(targets_text(cluster.hosts));
+  for (const auto& [name, text] : prometheus_files(cluster))
+    files["operator/" + name] = text;
   files["authority/ca.key"] = identity::secret_pem_of(authority.value());
   files["authority/ca.crt"] = issuer.shared["ca.crt"];
   files["cluster.yaml"] = content(cluster_file_text(cluster));
@@ -230,9 +235,13 @@ std::string add_operator_addresses(const std::string& folder, const cluster_layo
   return bad ? bad.message() : "";
 }
 
-bool add_scraped_hosts(const std::string& folder, std::span<const host_layout> hosts) {
-  std::ofstream targets{fs::path{folder} / "operator" / targets_file, std::ios::app};
-  return (targets << '\n' << targets_text(hosts) << std::flush).good(); // An editor may have left no last newline.
+bool add_scraped_hosts(const std::string& folder, const cluster_layout& cluster, std::size_t first_new) {
+  const auto own = fs::path{folder} / "operator";
+  if (std::error_code ignored; !fs::exists(own / targets_file, ignored))
+    return write_files(own, prometheus_files(cluster)).has_value();
+  std::ofstream targets{own / targets_file, std::ios::app};
+  targets << '\n'; // An editor may have left no last newline.
+  return (targets << targets_text(std::span{cluster.hosts}.subspan(first_new)) << std::flush).good();
 }
 
 } // namespace cafnode::setup

@@ -7,7 +7,6 @@
 
 #include <chrono>
 #include <map>
-#include <span>
 #include <string>
 
 namespace cafnode::setup {
@@ -37,7 +36,7 @@ using file_set = std::map<std::string, base::wiped_text>;
 /// Adds the cluster's hosts to the addresses in `operator/env`, at one moment. Gives why it could not; empty: it has.
 [[nodiscard]] std::string add_operator_addresses(const std::string& folder, const cluster_layout& cluster);
 
-/// Adds them to the operator's Prometheus. False: its file of targets could not be written.
-[[nodiscard]] bool add_scraped_hosts(const std::string& folder, std::span<const host_layout> hosts);
+/// Adds the new hosts to the operator's Prometheus, or writes its files if there are none. False: that has failed.
+[[nodiscard]] bool add_scraped_hosts(const std::string& folder, const cluster_layout& cluster, std::size_t first_new);
 
 } // namespace cafnode::setup

@@ -13,7 +13,8 @@ std::string state_folder_of(const std::string& named, const std::string& config_
   const auto folder = std::filesystem::absolute(config_file).lexically_normal().parent_path();
   if (folder == service_folder)
     return store::service_state_folder;
-  if (config.cluster.identity == folder / "node.pem")
+  if (std::error_code ignored;
+      config.cluster.identity == folder / "node.pem" || exists(folder / "state/orders", ignored))
     return folder / "state";
   const auto usual = store::default_state_folder(config.name);
   return usual ? usual.value() : std::string{};

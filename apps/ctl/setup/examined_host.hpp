@@ -30,7 +30,7 @@ struct examined_host {
   std::chrono::milliseconds timeout{}; // of each step that waits
 };
 
-/// The folder that is `named`; else the service's, the one that `cluster init` proposes, or the node's default. Empty:
+/// The folder that is `named`; else the service's, the one that an `init` proposes, or the node's default. Empty:
 /// the user has no home folder.
 [[nodiscard]] std::string state_folder_of(const std::string& named, const std::string& config_file,
                                           const conf::node_config& config);

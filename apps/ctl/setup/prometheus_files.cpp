@@ -15,10 +15,10 @@ std::string with_job(const std::string& job_name, const std::string& settings) {
   std::error_code ignored;
   const auto prefix = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path().parent_path();
   return fmt::format("# Run `prometheus --config.file` with this file, as the user who owns it.\n"
+                     "global: {{scrape_interval: 5s, evaluation_interval: 5s}}\n"
                      "rule_files: [{}]\n"
                      "scrape_configs:\n"
-                     "  - job_name: {}\n"
-                     "    scrape_interval: 5s\n{}",
+                     "  - job_name: {}\n{}",
                      base::json_string((prefix / "share/caf-node/monitoring/alerts.yml").string()),
                      base::json_string(job_name), settings);
 }

@@ -51,6 +51,8 @@ SCENARIO("the status of a node fits one screen") {
 SCENARIO("the status quotes the last alarm") {
   const auto alarmed = json_of(R"({"alarm":{"count":2,"last":{"at":"t1","cause":"gone"}}})");
   CHECK(status_text(alarmed, {}, {}).find("alarms       2 on this node, the last at t1: gone") != std::string::npos);
+  const auto named = json_of(R"({"alarm":{"count":1,"last":{"at":"t1","cause":"gone","fields":{"label":"l-7"}}}})");
+  CHECK(status_text(named, {}, {}).contains("the last at t1: order l-7: gone"));
 }
 
 SCENARIO("the status of a node is one line in a log") {
