@@ -196,7 +196,7 @@ struct checkpoint {
   std::string bytes;
 };
 
-// -- of any node, from level 2 on -------------------------------------------------------------------------------------
+// -- of any node ------------------------------------------------------------------------------------------------------
 
 /// The orders of a connection up to a number: those that existed when a request was made.
 struct order_range {
