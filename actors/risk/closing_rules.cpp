@@ -17,6 +17,10 @@ numeric held_on(numeric size, venues::side side) {
   return std::max(numeric{}, closable(size, side));
 }
 
+numeric on_tick(const venues::instrument_rules& listed, numeric price, base::rounding rounding) {
+  return price.rounded_to(orders::tick_at(listed, price), rounding);
+}
+
 /// What is left to close if the holder's orders on that side still trade: all of them, or only the guard's. With a
 /// mark price, all include the protective stops that may have fired.
 numeric room_of(const pool_holdings& pool, const std::string& instrument, std::string_view key, venues::side side,
@@ -185,8 +189,13 @@ numeric least_order(const venues::instrument_rules& listed, numeric price) {
 numeric worst_price(const venues::instrument_rules& listed, numeric mark, numeric percent, venues::side side) {
   const auto price =
       mark - closable(multiply_divide(mark, percent, numeric::whole(100), base::rounding::toward_zero), side);
-  return price.rounded_to(orders::tick_at(listed, price),
-                          side == venues::side::sell ? base::rounding::away_from_zero : base::rounding::toward_zero);
+  // An option's tick can be wider than the slippage, and a limit on the near side of the mark price meets no bid.
+  constexpr auto smallest = numeric::from_units(1);
+  if (side == venues::side::buy)
+    return std::max(on_tick(listed, price, base::rounding::toward_zero),
+                    on_tick(listed, mark + smallest, base::rounding::away_from_zero));
+  const auto below_mark = std::max(on_tick(listed, mark - smallest, base::rounding::toward_zero), listed.tick);
+  return std::min(on_tick(listed, price, base::rounding::away_from_zero), below_mark);
 }
 
 bool reaches(std::string_view scope, std::string_view pool) {

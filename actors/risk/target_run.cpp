@@ -321,7 +321,7 @@ void target_run::send_orders(turn& now) {
       planned.block(known.is_outage ? obstacle::own_orders : obstacle::market,
                     !known.failure.empty()
                         ? known.failure
-                        : fmt::format("it has not traded at {} or better, within {} % of the mark price {}",
+                        : fmt::format("it has not traded at {} or better, within {} % or a tick of the mark price {}",
                                       order.price.to_string(), now.rule.slippage.to_string(),
                                       planned.mark.to_string()));
     }

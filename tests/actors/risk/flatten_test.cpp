@@ -294,7 +294,7 @@ TEST_CASE_FIXTURE(flatten_rig, "an automatic flatten follows the market once a s
     step(1s);
   }
   prices["LINEAR"] = "10";
-  CHECK(step(1s).orders.at(0).price == dec("10"));
+  CHECK(step(1s).orders.at(0).price == dec("9.5")); // A tick is more than 1 % of that price.
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "an operator's flatten does not follow the market") {
@@ -534,6 +534,24 @@ TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop is closed only once the stop'
   trade("LINEAR", "-1", "129");
   pool().orders.clear();
   CHECK(step().orders.at(0).amount == dec("1"));
+}
+
+TEST_CASE("a closing order's limit reaches the first tick beyond the mark price, and no further than it must") {
+  venues::instrument_rules option;
+  option.tick = dec("0.0001");
+  option.steps = {{dec("0.005"), dec("0.0005")}};
+  const auto limit = [&option](std::string_view mark, std::string_view percent, venues::side side) {
+    return worst_price(option, dec(mark), dec(percent), side).to_string();
+  };
+  CHECK(limit("0.01287", "1", venues::side::sell) == "0.0125");
+  CHECK(limit("0.01287", "1", venues::side::buy) == "0.013");
+  CHECK(limit("0.013", "1", venues::side::sell) == "0.0125");
+  CHECK(limit("0.013", "1", venues::side::buy) == "0.0135");
+  CHECK(limit("0.005", "1", venues::side::sell) == "0.0049");
+  CHECK(limit("0.005", "1", venues::side::buy) == "0.0055");
+  CHECK(limit("0.00004", "1", venues::side::sell) == "0.0001");
+  CHECK(limit("0.01287", "10", venues::side::sell) == "0.012");
+  CHECK(limit("0.01287", "10", venues::side::buy) == "0.014");
 }
 
 } // namespace cafnode::risk
