@@ -16,6 +16,7 @@ constexpr std::int64_t trade_slack_ms = 60'000; // clocks differ
 constexpr std::int64_t marker_margin_ms = 100;  // the exchange's clock is known no better
 constexpr std::chrono::milliseconds marker_pause_min{2'000};
 constexpr std::chrono::milliseconds marker_pause_max{60'000};
+constexpr std::chrono::milliseconds exit_marker_pause_max{4'000}; // Its position stays open meanwhile.
 constexpr std::chrono::milliseconds poll_pause_min{100};
 constexpr std::chrono::milliseconds poll_pause_max{4'000};
 constexpr std::int64_t long_wait_ms = 60'000; // beyond it, that pause grows again
@@ -201,19 +202,21 @@ step with_label_cancelled(step next, const intent& one, const evidence& known, c
 
 /// The closed orders are read first, since an order that was placed anyway may serve. Then a marker is sent, and
 /// further ones while none shows. All pauses grow with the wait, which begins anew when markers are no longer withheld.
-step seek_marker(const attempt& which, const evidence& known, std::int64_t needed_ms) {
+step seek_marker(const intent& order, const attempt& which, const evidence& known, std::int64_t needed_ms) {
+  const bool is_exit = order.asked.reduce_only || order.asked.is_protective || order.asked.purpose == purpose::flatten;
+  const auto pause_max = is_exit ? exit_marker_pause_max : marker_pause_max;
   const auto first_ms = needed_ms + marker_margin_ms;
   const auto began_ms = std::max({needed_ms, known.traded_ms, known.marked_ms != 0 ? known.withheld_ms : 0});
   const auto waited_ms = known.polled_ms - began_ms;
   const auto pause_ms = std::min(std::clamp(waited_ms / 2, poll_pause_min.count(), poll_pause_max.count()) +
                                      std::max<std::int64_t>(waited_ms - long_wait_ms, 0) / 10,
-                                 marker_pause_max.count());
+                                 pause_max.count());
   auto poll = ask(which, kind::closed_orders,
                   known.polled_ms < needed_ms          ? first_ms
                   : known.polled_ms <= known.marked_ms ? known.marked_ms + poll_pause_min.count()
                                                        : known.polled_ms + pause_ms);
   poll.seeks_marker = true;
-  const auto patience_ms = std::clamp(known.marked_ms - began_ms, marker_pause_min.count(), marker_pause_max.count());
+  const auto patience_ms = std::clamp(known.marked_ms - began_ms, marker_pause_min.count(), pause_max.count());
   const bool lacks_marker = known.marked_ms < first_ms || known.polled_ms >= known.marked_ms + patience_ms;
   auto marker = ask(which, kind::closed_orders, std::max(first_ms, known.withheld_ms + withheld_pause_ms));
   marker.act = step::act::mark;
@@ -231,7 +234,7 @@ step with_edit_expired(step next, const intent& one, const attempt& which, const
       known.shown_ms >= next.from_ms || CAFNODE_MUTANT(edit_given_up_by_time))
     return next;
   if (known.looked_up_ms >= which.edit->valid_until_ms || which.has_unknown_edit())
-    return seek_marker(which, known, next.from_ms);
+    return seek_marker(one, which, known, next.from_ms);
   next.from_ms = which.edit->valid_until_ms;
   return next;
 }
@@ -239,14 +242,15 @@ step with_edit_expired(step next, const intent& one, const attempt& which, const
 /// Time proves nothing: all those answers may have shown the past. A list of closed orders that has a change from after
 /// the deadline, and from after the cancel of the label, would have this order too if it had ended. A last look-up
 /// finds it if it rests, or lies beyond that page.
-step with_marker_shown(step next, const attempt& which, const evidence& known, const proof_rules& rules) {
+step with_marker_shown(step next, const intent& one, const attempt& which, const evidence& known,
+                       const proof_rules& rules) {
   if (!rules.needs_marker || next.act != step::act::conclude || is_used_up(which) || CAFNODE_MUTANT(absent_by_time))
     return next;
   const auto needed_ms = std::max(proof_ms(which, known, rules), known.label_cancelled_ms);
   if (known.looked_up_after_ms >= needed_ms || (known.marked_ms >= needed_ms && CAFNODE_MUTANT(marker_not_awaited)))
     return next;
   return known.shown_ms >= needed_ms ? ask(which, which.is_known() ? kind::by_id : kind::by_label)
-                                     : seek_marker(which, known, needed_ms);
+                                     : seek_marker(one, which, known, needed_ms);
 }
 
 } // namespace
@@ -275,7 +279,7 @@ std::optional<step> next_step(const intent& one, const evidence& known, const pr
       const auto patient = more_patient(one, each, rules);
       const auto found =
           with_edit_expired(find_out(each, known, patient, extra_lag_ms(rules)), one, each, known, rules);
-      return with_marker_shown(with_label_cancelled(found, one, known, rules), each, known, patient);
+      return with_marker_shown(with_label_cancelled(found, one, known, rules), one, each, known, patient);
     }
     if (is_filled_and_open(each)) // the news of its end was lost
       return ask(each, kind::by_id);
