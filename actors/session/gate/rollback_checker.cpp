@@ -3,6 +3,7 @@
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/rollback.hpp"
 #include "actors/orders/rollback_mark.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "runtime/base/points.hpp"
 #include "runtime/process/tell.hpp"
 
@@ -26,6 +27,11 @@ constexpr std::chrono::minutes repeated_for{60}; // and for as long as a halt la
 
 base::duration repeat_pause(base::duration searched_for) {
   return std::clamp<base::duration>(searched_for / 4, repeat_pause_min, repeat_pause_max);
+}
+
+/// A connection's own row cannot tell of a copy that was noticed by a counter, or in which it had no order.
+bool is_halted_for_past(const session_context& context) {
+  return context.outside.risk && context.outside.risk->rules()->unconfirmed_past() != nullptr;
 }
 
 /// A list that lags may lack what the account held at its last comparison. That instrument needs a marker too.
@@ -63,7 +69,8 @@ orders::rollback_facts rollback_checker::facts() const {
   known.wide_lists = core_.context.config.care.wide_lists;
   if (const auto& tenure = core_.context.outside.tenure) {
     known.planned = tenure->planned;
-    known.is_known = tenure->given_up != 0 && tenure->given_up >= tenure->planned;
+    known.is_known = (tenure->given_up != 0 && tenure->given_up >= tenure->planned) ||
+                     (!tenure->is_state_checked && is_halted_for_past(core_.context));
     if (!tenure->unswept.instruments.empty())
       known.ahead_until_ms = tenure->unswept.until_ms + block_slack_ms;
   } else if (orders::rolled_back_ms(core_.context.orders->records()) != 0) {
