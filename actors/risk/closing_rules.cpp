@@ -189,13 +189,14 @@ numeric least_order(const venues::instrument_rules& listed, numeric price) {
 numeric worst_price(const venues::instrument_rules& listed, numeric mark, numeric percent, venues::side side) {
   const auto price =
       mark - closable(multiply_divide(mark, percent, numeric::whole(100), base::rounding::toward_zero), side);
-  // An option's tick can be wider than the slippage, and a limit on the near side of the mark price meets no bid.
+  const bool sells = side == venues::side::sell;
+  const auto within = on_tick(listed, price, sells ? base::rounding::away_from_zero : base::rounding::toward_zero);
+  if (listed.kind != "option")
+    return within;
+  // An option's tick is often wider than the slippage, and a limit on the near side of the mark price meets no bid.
   constexpr auto smallest = numeric::from_units(1);
-  if (side == venues::side::buy)
-    return std::max(on_tick(listed, price, base::rounding::toward_zero),
-                    on_tick(listed, mark + smallest, base::rounding::away_from_zero));
-  const auto below_mark = std::max(on_tick(listed, mark - smallest, base::rounding::toward_zero), listed.tick);
-  return std::min(on_tick(listed, price, base::rounding::away_from_zero), below_mark);
+  return sells ? std::min(within, std::max(on_tick(listed, mark - smallest, base::rounding::toward_zero), listed.tick))
+               : std::max(within, on_tick(listed, mark + smallest, base::rounding::away_from_zero));
 }
 
 bool reaches(std::string_view scope, std::string_view pool) {

@@ -53,7 +53,7 @@ void give_to_key(closing_order& order, const holdings& held, const pool_holdings
 /// The least amount that the exchange takes. Only an order that can open a position needs a least value too.
 [[nodiscard]] base::numeric least_order(const venues::instrument_rules& listed, base::numeric price = {});
 
-/// The last tick within the slippage, but at least the first tick beyond the mark price.
+/// The last tick within the slippage. An option's limit is at least the first tick beyond the mark price.
 [[nodiscard]] base::numeric worst_price(const venues::instrument_rules& listed, base::numeric mark,
                                         base::numeric percent, venues::side side);
 

@@ -294,7 +294,7 @@ TEST_CASE_FIXTURE(flatten_rig, "an automatic flatten follows the market once a s
     step(1s);
   }
   prices["LINEAR"] = "10";
-  CHECK(step(1s).orders.at(0).price == dec("9.5")); // A tick is more than 1 % of that price.
+  CHECK(step(1s).orders.at(0).price == dec("10"));
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "an operator's flatten does not follow the market") {
@@ -536,8 +536,9 @@ TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop is closed only once the stop'
   CHECK(step().orders.at(0).amount == dec("1"));
 }
 
-TEST_CASE("a closing order's limit reaches the first tick beyond the mark price, and no further than it must") {
+TEST_CASE("an option's closing order reaches the first tick beyond the mark price, and no further than it must") {
   venues::instrument_rules option;
+  option.kind = "option";
   option.tick = dec("0.0001");
   option.steps = {{dec("0.005"), dec("0.0005")}};
   const auto limit = [&option](std::string_view mark, std::string_view percent, venues::side side) {
