@@ -15,7 +15,7 @@ import tutorial
 from real_cluster import ROOT
 from real_processes import expect, failed
 
-COMMAND_SECONDS_MAX = 300  # a rolling restart, or kill-every-actor
+COMMAND_SECONDS_MAX = 600  # freeze-every-actor takes about six minutes
 NEEDS_SYSTEMD = re.compile(r"(sudo )?systemctl ")
 TESTED_ELSEWHERE = {"cpp-client": "package/package_test.py", "using-the-library": "package/package_test.py",
                     "deploy": "e2e/manual_hosts.py", "operations": "e2e/emergencies.py",
