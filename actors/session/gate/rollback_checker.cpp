@@ -34,6 +34,18 @@ bool is_halted_for_past(const session_context& context) {
   return context.outside.risk && context.outside.risk->rules()->unconfirmed_past() != nullptr;
 }
 
+/// A flatten may be of a copy, and may have closed these positions since through a connection that had no order there.
+venues::positions_listed positions_being_closed(const session_context& context) {
+  venues::positions_listed held;
+  if (context.positions == nullptr || !context.outside.risk ||
+      context.outside.risk->rules()->standing_targets().empty())
+    return held;
+  for (const auto& row : context.positions->rows())
+    if (!row.ours.is_zero() && held.positions.size() < orders::rollback_check::idle_instruments_max)
+      held.positions.push_back({row.instrument, row.ours, {}});
+  return held;
+}
+
 /// A list that lags may lack what the account held at its last comparison. That instrument needs a marker too.
 venues::positions_listed with_last_holdings(venues::positions_listed held, const session_context& context) {
   if (context.positions != nullptr)
@@ -126,6 +138,8 @@ void rollback_checker::start() {
   if (known.wide_lists.name_of != nullptr && CAFNODE_MAYBE("rollback.reads_wide_list"))
     known.singly_max = 0;
   const auto& gap = core_.rollback.emplace(core_.book(), known).gap();
+  if (is_first)
+    core_.rollback->answered(positions_being_closed(core_.context));
   lists_.allow_wide_lists(core_.rollback->wide_members());
   streamed_ms_ = known.now_ms;
   const bool needs_proof = gap && core_.context.config.care.proof.needs_marker && !CAFNODE_MUTANT(searched_by_time);
