@@ -407,6 +407,7 @@ def a_liquidation_before_the_first_start_is_not_told(binaries: Path, _: object) 
             if each.is_dir():
                 shutil.rmtree(each)
         rig.start_all()
+        rig.ctl("resume --all")  # A node that has lost its state starts halted.
         expect("held 0.005 BTCUSDT" in rig.ctl("account show"), "the older holding is hidden")
         buy_with_stop(rig, "maker", 10)
         rig.kill()
