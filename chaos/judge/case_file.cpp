@@ -87,6 +87,7 @@ case_file::case_file(const exchange_story& exchange, const testimony& told, cons
   const auto note = [this](const auto& name) {
     names_.emplace(label_code_of(name), name);
     names_.emplace(direct_code_of(name), name);
+    names_.emplace(direct_code_of(name).substr(1), name); // of closing labels
   };
   for (const auto& [name, changes] : phases_)
     note(name);

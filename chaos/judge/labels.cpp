@@ -26,6 +26,7 @@ bool is_packed(std::string_view label) noexcept {
          label.find_first_not_of(base32_digits) == std::string_view::npos;
 }
 
+constexpr std::size_t closing_prefix = 7;
 constexpr std::size_t direct_code = 7;
 constexpr std::size_t direct_intent = 16; // code, birth and number
 
@@ -74,16 +75,21 @@ bool was_sent_ahead(std::string_view label) noexcept {
 }
 
 bool is_label_of(std::string_view label, std::string_view connection) {
+  if (is_closing_label(label))
+    return connection_of_label(label) == direct_code_of(connection).substr(1);
   if (is_direct_label(label))
     return label.starts_with(direct_code_of(connection));
   return is_packed(label) ? label.starts_with(label_code_of(connection)) : connection_of_label(label) == connection;
 }
 
 bool is_node_label(std::string_view label) noexcept {
-  return is_packed(label) || is_direct_label(label) || parts_of(label)[0] != std::string_view::npos;
+  return is_packed(label) || is_direct_label(label) || is_closing_label(label) ||
+         parts_of(label)[0] != std::string_view::npos;
 }
 
 std::string_view connection_of_label(std::string_view label) noexcept {
+  if (is_closing_label(label))
+    return label.substr(closing_prefix, direct_code - 1);
   return label.substr(0, is_direct_label(label) ? direct_code : is_packed(label) ? packed_code : parts_of(label)[0]);
 }
 

@@ -17,6 +17,11 @@ namespace cafnode::chaos {
   return label.starts_with("cafmark");
 }
 
+/// Whether it is the label of an order with which a node without a master closes a position.
+[[nodiscard]] inline bool is_closing_label(std::string_view label) noexcept {
+  return label.starts_with("cafflat") && label.size() == 32;
+}
+
 /// The code that stands for a connection in packed labels.
 [[nodiscard]] std::string label_code_of(std::string_view connection);
 

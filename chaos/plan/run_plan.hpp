@@ -105,6 +105,7 @@ struct account_plan {
   bool tries_protection = false; // instead of those events
   bool tries_takeover = false;   // likewise
   bool tries_restore = false;    // likewise
+  bool tries_amounts = false;    // likewise
   /// Each list begins together with the loss of a node, in this order.
   std::vector<std::vector<fault_order>> storms{};
 };

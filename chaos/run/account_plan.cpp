@@ -59,7 +59,8 @@ run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue) {
   if (venue == conf::venue::binance)
     plan.world.exchange_settings.insert(1, R"("counts_open_reduce_only":true,)");
   const bool tries_restore = seed % 5 == 0;
-  plan.account = account_plan{.tries_protection = !tries_restore, .tries_restore = tries_restore};
+  plan.account =
+      account_plan{.tries_protection = seed % 5 > 1, .tries_restore = tries_restore, .tries_amounts = seed % 5 == 1};
   plan.account->storms = draw_storms(plan, 1);
   return plan;
 }

@@ -1,6 +1,7 @@
 #include "chaos/run/run_checker.hpp"
 
 #include "chaos/excuses/excuses.hpp"
+#include "chaos/judge/amount_rules.hpp"
 #include "chaos/judge/labels.hpp"
 #include "chaos/judge/rules.hpp"
 
@@ -106,6 +107,11 @@ verdict check_run(const run_history& history) {
   // Of a pool on real processes there are only the users' words and the last lists.
   if (!history.pool || history.written.told.pool)
     out.dangers = check_orders(history, history.written, out);
+  const auto& told = history.written.told;
+  const auto amounts =
+      check_amounts(exchange, told, history.pool && history.pool->rules.cover != conf::pool_cover::none);
+  add(out, amounts.violations);
+  add(out, amounts.teeth);
   if (const auto& proxies = history.proxies) {
     const auto found = check_proxies(proxies->seen, proxies->share, exchange);
     add(out, found.violations);

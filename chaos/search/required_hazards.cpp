@@ -6,6 +6,7 @@
 #include "chaos/run/pool_monitor.hpp"
 #include "chaos/run/push_load.hpp"
 #include "chaos/strategies/account_trial.hpp"
+#include "chaos/strategies/amount_trial.hpp"
 #include "chaos/strategies/protection_trial.hpp"
 #include "chaos/strategies/restore_trial.hpp"
 #include "chaos/strategies/stop_checker.hpp"
@@ -32,6 +33,7 @@ std::vector<required_hazard> hazards_of(const run_choice& choice) {
   if (choice.kind == run_kind::protection) {
     add(protection_hazards, 40);
     add(restore_hazards, 10);
+    add(amount_hazards, 40);
     return all;
   }
   if (choice.kind == run_kind::takeover) {

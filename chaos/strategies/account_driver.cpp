@@ -18,6 +18,11 @@ void offer_at(world& where, const run_plan& plan, std::int64_t price, const std:
                          std::to_string(price), market.amount_of(base::numeric::whole(100'000)).to_string());
 }
 
+other_operation taking(bool buys, std::int64_t planned) {
+  constexpr std::int64_t taking_ticks = -1'200;
+  return {{}, user_act::place, 0, 0, buys, taking_ticks, base::numeric::whole(planned), {}};
+}
+
 account_driver::account_driver(world& where, const run_plan& plan, const account_hooks& hooks)
     : world_{where},
       plan_{plan},

@@ -27,6 +27,9 @@ struct account_hooks {
 /// Moves the price, and offers more than any trial trades. `other_instrument` is empty for the market's own.
 void offer_at(world& where, const run_plan& plan, std::int64_t price, const std::string& other_instrument = {});
 
+/// A person's order that trades at any price of a trial.
+[[nodiscard]] other_operation taking(bool buys, std::int64_t planned);
+
 /// What the trials of one account share: they let time pass, move the price, trade for keys, and lose nodes.
 class account_driver {
 protected:

@@ -6,6 +6,7 @@
 #include "chaos/plan/chance.hpp"
 #include "chaos/plan/venues/simulated_venue.hpp"
 #include "chaos/run/node_text.hpp"
+#include "chaos/strategies/amount_trial.hpp"
 #include "chaos/strategies/protection_trial.hpp"
 #include "chaos/strategies/restore_trial.hpp"
 #include "chaos/strategies/takeover_trial.hpp"
@@ -23,7 +24,6 @@ namespace {
 using namespace std::chrono_literals;
 using base::numeric;
 
-constexpr std::int64_t taking_ticks = -1'200;    // a person's order takes at any price of the trial
 constexpr auto found_within = 4min;              // two comparisons of positions, and the search of the trades
 constexpr auto limit_acts_within = 3s;           // the exchanges send a mark price each second
 constexpr auto limit_acts_unpriced_within = 22s; // a price counts as fresh for 5 s, and may then be missing for 15 s
@@ -40,10 +40,6 @@ std::string dated_future(const run_plan& plan) {
     return {};
   const auto listed = sim::default_instruments(world::beginning, numeric::whole(account_opening_price));
   return std::ranges::find(listed, "month", &sim::instrument::period)->name;
-}
-
-other_operation taking(bool buys, std::int64_t planned) {
-  return {0us, user_act::place, 0, 0, buys, taking_ticks, numeric::whole(planned), {}};
 }
 
 /// Each booking is rounded to eight places.
@@ -320,6 +316,8 @@ void open_account(world& where, const run_plan& plan, const account_hooks& hooks
 strategy_findings try_account(world& where, const run_plan& plan, const account_hooks& hooks) {
   if (plan.account->tries_restore)
     return try_restore(where, plan, hooks);
+  if (plan.account->tries_amounts)
+    return try_amounts(where, plan, hooks);
   if (plan.account->tries_takeover)
     return try_takeover(where, plan, hooks);
   return plan.account->tries_protection ? try_protection(where, plan, hooks) : account_trial{where, plan, hooks}.run();
