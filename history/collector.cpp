@@ -83,20 +83,6 @@ change_row describe_transfer(const std::string& source, const orders::transfer& 
   return clipped(std::move(row));
 }
 
-fill_row describe_unlogged_fill(const change_row& change, const orders::transfer& fill) {
-  return clipped(fill_row{.at_ms = change.at_ms,
-                          .source = change.source,
-                          .instrument = change.instrument,
-                          .side = fill.change > base::numeric{} ? "buy" : "sell",
-                          .amount = fill.change.magnitude().to_string(),
-                          .price = fill.price.to_string(),
-                          .fee = fill.fee.to_string(),
-                          .fee_currency = fill.fee_currency,
-                          .exchange_label = fill.label,
-                          .exchange_order_id = fill.order_id,
-                          .trade_id = fill.reference});
-}
-
 /// Each of the two feeds has rows for both tables.
 void add_lost_trades(const std::string& source, const cursor* written, std::int64_t next_ms, batch& into) {
   for (const auto kind : {row_kind::fills, row_kind::changes})
@@ -224,10 +210,7 @@ collected collector::collect_transfers(const source_view& view, const cursor* wr
   for (const auto& transfer : transfers) {
     auto row = describe_transfer(source_, transfer, now_ms);
     moved = {row_kind::changes, source_, {}, static_cast<std::int64_t>(transfer.number), row.id, row.at_ms};
-    if (transfer.cause == orders::unlogged_fill_cause)
-      into.fills.push_back(describe_unlogged_fill(row, transfer));
-    else
-      into.changes.push_back(std::move(row));
+    into.changes.push_back(std::move(row));
   }
   if (!transfers.empty() || has_diverged)
     into.cursors.push_back(std::move(moved));

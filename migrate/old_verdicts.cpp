@@ -324,6 +324,38 @@ risk::verdict old_verdicts::check_resting(const risk::rule_book& rules, std::str
   return check_halted(rules, pool, order.origin.key, order.asked, true);
 }
 
+/// A closing fill was left out where the pool of its hedge had a flatten too.
+numeric old_verdicts::count_closing(const pool::pool_state& /*state*/, pool::pool_tables& tables,
+                                    const std::string& pool, const orders::told_fill& fill) const {
+  auto target = pool;
+  for (const auto& row : tables.hedges.rows)
+    if (!row.is_retired && row.pool == pool && row.rule.instrument == fill.instrument)
+      target = row.rule.to_pool;
+  const auto& flattens = tables.rules.flattens();
+  return flattens.contains(risk::all_scope) || flattens.contains(risk::pool_scope(target))
+             ? numeric{}
+             : fill.what.position_change(fill.side);
+}
+
+/// What was owed was dropped once the flattens of both pools were over.
+void old_verdicts::follow_flatten(pool::pool_tables& tables) const {
+  const auto is_flat = [&tables](const std::string& pool) {
+    return std::ranges::any_of(tables.rules.flattens(), [&pool](const auto& scope_and_flatten) {
+      const auto& [scope, flatten] = scope_and_flatten;
+      return (scope == risk::all_scope || scope == risk::pool_scope(pool)) && flatten.is_over &&
+             !flatten.is_suspended && !std::ranges::contains(flatten.left, pool, &risk::position_left::pool);
+    });
+  };
+  for (auto& [number, cover] : tables.covers)
+    cover.is_wanted = cover.is_wanted && !is_flat(cover.pool);
+  for (auto& row : tables.hedges.rows)
+    if (is_flat(row.pool) && is_flat(row.rule.to_pool)) {
+      row.owed = {};
+      for (const auto& order : row.open)
+        row.owed += -order.amount;
+    }
+}
+
 /// Below level 8 no change was refused for being late.
 std::string old_verdicts::prepare_change(const risk::rule_book& rules, risk::command::any& change) const {
   if (level_ < 8)

@@ -21,6 +21,9 @@ public:
                   risk::rate_meters& rates) const override;
   [[nodiscard]] risk::verdict check_resting(const risk::rule_book& rules, std::string_view pool,
                                             const orders::intent& order) const override;
+  [[nodiscard]] base::numeric count_closing(const pool::pool_state& state, pool::pool_tables& tables,
+                                            const std::string& pool, const orders::told_fill& fill) const override;
+  void follow_flatten(pool::pool_tables& tables) const override;
   [[nodiscard]] std::string prepare_change(const risk::rule_book& rules, risk::command::any& change) const override;
 
   [[nodiscard]] bool halts_old_log() const override { return level_ >= 10; }

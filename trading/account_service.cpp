@@ -232,8 +232,8 @@ std::vector<risk::position_left> account_service::outside_pools(const std::strin
     if (const auto ledger = each->orders(); ledger && !is_of_pool(*each) && risk::reaches(scope, each->name()))
       for (const auto& [instrument, size] : ledger->read([](const orders::ledger& book) { return book.sums().all(); }))
         if (!size.is_zero())
-          left.push_back(
-              {each->name(), instrument, size, "a cluster flattens only pools, and this is a node's own connection"});
+          left.push_back({each->name(), instrument, size,
+                          "a node's own connection has held it since before the cluster: close it with an order"});
   return left;
 }
 
@@ -259,7 +259,7 @@ void account_service::keep_books(const risk::holdings& held, const risk::heard_m
     if (inputs_.pools)
       keep_marks_ready(held, prices.fresh);
     read_wallets(held, prices, now);
-    if (auto& board = inputs_.risk->accounts(); board.is_valuation_wanted()) {
+    if (auto& board = inputs_.risk->accounts(); board.take_valuation_wish()) {
       const auto now_ms = base::to_unix_ms(now.wall);
       board.set_valuation({now_ms, risk::value_holdings(held, {}, *rates_of(held), reader_.marks_at_hand(), now_ms)});
     }

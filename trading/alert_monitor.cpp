@@ -5,6 +5,7 @@
 #include "actors/session/board.hpp"
 #include "runtime/cluster/cluster_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
+#include "runtime/observe/event_of.hpp"
 #include "trading/account_service.hpp"
 #include "trading/strategy_service.hpp"
 
@@ -55,16 +56,11 @@ void tell_alerts(const risk::alert_states::step& step, base::moment now,
                  const std::function<void(observe::event)>& tell) {
   for (const auto& alert : step.raised)
     if (alert.is_told_here)
-      tell({0, now, std::string{alert.kind}, alert.subject, alert.text + alert.remedy, {}, {}});
+      tell(observe::event_of(now, alert.kind, alert.subject, alert.text + alert.remedy));
   for (const auto& alert : step.cleared)
     if (alert.is_told_here)
-      tell({0,
-            now,
-            std::string{risk::happened::alert_cleared},
-            alert.subject,
-            "this is over: " + alert.text,
-            {},
-            {observe::kv("alert", alert.kind)}});
+      tell(observe::event_of(now, risk::happened::alert_cleared, alert.subject, "this is over: " + alert.text,
+                             {observe::kv("alert", alert.kind)}));
 }
 
 void alert_monitor::look_at_margins(const guard_inputs& inputs, const risk::holdings& held, base::time_point now) {

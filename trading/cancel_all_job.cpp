@@ -51,7 +51,6 @@ private:
   struct asked_node {
     bool is_open = false;
     bool has_answered = false;
-    bool knows_stops = true; // false: it has refused a request that names them, so it holds none
     base::time_point marks_from{};
   };
 
@@ -90,7 +89,6 @@ private:
     auto& asked = nodes_[node];
     auto request = wanted_;
     request.only_waits = !tally_->needs_marking(node);
-    request.filter.with_protective &= asked.knows_stops;
     if (asked.is_open || (asked.has_answered && tally_->has_finished(node)) ||
         (!request.only_waits && now < asked.marks_from))
       return;
@@ -105,15 +103,10 @@ private:
     };
     if (node == inputs_.node)
       return cancel_held_orders(self_, *inputs_.board, request, heard);
-    const auto found = [job = shared_from_this(), node, request, heard, missed](const cluster::remote_process& other) {
-      const auto on_parcel = [job, node, names_stops = request.filter.with_protective, heard,
-                              missed](const cluster::parcel& said) {
-        if (const auto held = held_orders_in(said))
-          heard(*held);
-        else if (names_stops && said.schema == cluster::parcel_schema::unknown)
-          job->nodes_[node] = {.knows_stops = false}; // the next poll asks it again
-        else
-          missed({});
+    const auto found = [job = shared_from_this(), request, heard, missed](const cluster::remote_process& other) {
+      const auto on_parcel = [heard, missed](const cluster::parcel& said) {
+        const auto held = held_orders_in(said);
+        held ? heard(*held) : missed({});
       };
       process::ask(job->self_, other.handle, node_patience, parcel_of(request), on_parcel, missed);
     };
@@ -126,9 +119,7 @@ private:
       nodes_[node].marks_from = {};
       return;
     }
-    tally_->missed(node, why == process::reason_code::refused
-                             ? "has no order dispatcher now, or runs a version that cannot cancel all"
-                             : "does not answer");
+    tally_->missed(node, why == process::reason_code::refused ? "has no order dispatcher now" : "does not answer");
     answered(node);
   }
 
@@ -139,8 +130,7 @@ private:
       finish_if_final();
   }
 
-  /// Once, unless the log turns out to have orders that this node had not read yet, or that a node holds which cannot
-  /// read the entry.
+  /// Once, unless the log turns out to have orders that this node had not read yet.
   void ask_log(base::time_point now) {
     const bool has_heard_all = std::ranges::all_of(nodes_, [](const auto& each) { return each.second.has_answered; });
     auto connections = tally_->uncovered();

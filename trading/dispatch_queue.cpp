@@ -3,29 +3,11 @@
 #include "actors/orders/trading_thread.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
+#include "trading/lone_timer.hpp"
 
 namespace cafnode::trading {
 
 namespace {
-
-/// A timer for the queue, which is no actor.
-class restart_timer final : public process::process_base {
-public:
-  restart_timer(caf::actor_config& config, std::function<void()> on_due)
-      : process_base{config, "orders/restart_timer"}, on_due_{std::move(on_due)} {}
-
-private:
-  caf::behavior behave() override {
-    timer_ = after(dispatch_queue::restart_wait_max, [this] {
-      on_due_();
-      stop({});
-    });
-    return {};
-  }
-
-  std::function<void()> on_due_;
-  process::timer timer_;
-};
 
 /// Where to answer a request that may add risk; null for any other request.
 outcome_answer* answer_if_risky(const dispatcher_work& work) {
@@ -75,7 +57,8 @@ void dispatch_queue::watch_reader() {
     else
       queue->watch_reader();
   };
-  is_watching_reader_ = process::try_spawn_process<restart_timer>(system_, inputs_->home, on_due).has_value();
+  is_watching_reader_ =
+      process::try_spawn_process<lone_timer>(system_, inputs_->home, restart_wait_max, on_due).has_value();
 }
 
 std::optional<dispatcher_work> dispatch_queue::pop(caf::actor_id reader) {
@@ -117,7 +100,7 @@ void dispatch_queue::await_dispatcher() {
     if (const auto queue = weak.lock())
       queue->stop_waiting();
   };
-  if (!is_restarting || !process::try_spawn_process<restart_timer>(system_, inputs_->home, on_due))
+  if (!is_restarting || !process::try_spawn_process<lone_timer>(system_, inputs_->home, restart_wait_max, on_due))
     stop_waiting();
 }
 

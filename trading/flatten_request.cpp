@@ -2,35 +2,11 @@
 
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/tell.hpp"
+#include "trading/lone_timer.hpp"
 
 #include <fmt/format.h>
 
 namespace cafnode::trading {
-
-namespace {
-
-/// A timer for the request, which is no actor. Stops: when the request is answered.
-class flatten_timer final : public process::process_base {
-public:
-  flatten_timer(caf::actor_config& config, std::shared_ptr<flatten_request> request, base::duration span)
-      : process_base{config, "orders/flatten_timer"}, request_{std::move(request)}, span_{span} {}
-
-private:
-  caf::behavior behave() override {
-    timer_ = after(span_, [this] {
-      request_->answer_without_guard("this node's position guard stands still, and its successor closes the positions");
-    });
-    return {};
-  }
-
-  void on_end(const caf::error& /*reason*/) override { request_ = nullptr; }
-
-  std::shared_ptr<flatten_request> request_;
-  base::duration span_;
-  process::timer timer_;
-};
-
-} // namespace
 
 session::order_outcome as_not_begun(const std::optional<session::order_outcome>& written) {
   auto said =
@@ -40,8 +16,8 @@ session::order_outcome as_not_begun(const std::optional<session::order_outcome>&
   said.text =
       fmt::format("this node has halted and cancels what it can reach, but the log has not taken the flatten: {}",
                   said.text.substr(0, said.text.find("; nothing was changed")));
-  said.hint = "the flatten stands until a resume. Meanwhile, for a pool or all, this node closes what it can reach, "
-              "except a position that is larger than it counts: check at the exchange. --account closes that too";
+  said.hint = "the flatten stands until a resume. Meanwhile this node closes each position that the exchange confirms "
+              "and that nobody else shares: check at the exchange. --account closes what others hold too";
   return said;
 }
 
@@ -53,7 +29,9 @@ flatten_request::flatten_request(risk::command::flatten asked, origin asked_unde
 
 void flatten_request::answer_by_itself_after(caf::actor_system& system, base::duration span) {
   const std::lock_guard lock{mutex_};
-  timer_ = process::spawn_process<flatten_timer>(system, nullptr, shared_from_this(), span);
+  timer_ = process::spawn_process<lone_timer>(system, nullptr, span, [request = shared_from_this()] {
+    request->answer_without_guard("this node's position guard stands still, and its successor closes the positions");
+  });
 }
 
 std::optional<session::order_outcome> flatten_request::written() const {

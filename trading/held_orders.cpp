@@ -3,6 +3,7 @@
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/pool/pool_inputs.hpp"
 #include "actors/session/cancel_while_down.hpp"
+#include "runtime/base/stored_fields.hpp"
 #include "runtime/consensus/log/bytes.hpp"
 #include "runtime/process/ask.hpp"
 
@@ -17,15 +18,8 @@ void fields(Archive& all, cancel_all_request& of) {
   all(of.pool, of.connection, filter.instrument, filter.side, filter.key, filter.with_protective, of.only_waits);
 }
 
-template<class Archive>
-void fields(Archive& all, held_connection& of) {
-  all(of.name, of.is_pooled, of.is_durable, of.matched, of.left, of.named, of.is_unseen);
-}
-
-template<class Archive>
-void fields(Archive& all, held_orders& of) {
-  all(of.connections, of.has_named_connection);
-}
+CAFNODE_STORED(held_connection, of.name, of.is_pooled, of.is_durable, of.matched, of.left, of.named, of.is_unseen)
+CAFNODE_STORED(held_orders, of.connections, of.has_named_connection)
 
 namespace {
 

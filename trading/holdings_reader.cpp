@@ -2,7 +2,7 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
-#include "actors/pool/pool_board.hpp"
+#include "actors/pool/lone_count.hpp"
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/forced_shares.hpp"
 #include "actors/risk/retired_pools.hpp"
@@ -12,6 +12,8 @@
 namespace cafnode::trading {
 
 namespace {
+
+constexpr std::chrono::seconds alone_after{1}; // the end of its lease; an election is over sooner
 
 template<class Books>
 void add_tables(risk::instrument_tables& to, const Books& books) {
@@ -98,14 +100,6 @@ void mirror_holders(risk::pool_holdings& pool, const risk::holder_sizes& sizes) 
   for (; row != pool.profits.rows.end(); ++row)
     add(row->first, {});
   mirror.finish();
-}
-
-/// The owner of a connection goes on counting its fills while the log takes none.
-void add_unlogged_fills(risk::pool_holdings& pool, const session::connection_record& own,
-                        const orders::ledger& logged) {
-  if (const auto ledger = own.orders())
-    for (const auto& [instrument, size] : ledger->book().sums().all())
-      pool.unlogged[instrument] += size - logged.sums().of({}, instrument);
 }
 
 /// A copy of the mark prices. What it was asked for is wanted from its end on.
@@ -212,6 +206,10 @@ std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders w
       read_pools(*kept, which);
     else
       read_own(*kept, which);
+    if (const auto ledgers = which == risk::which_orders::all ? records() : nullptr)
+      for (const auto& [scope, target] : held.rules->standing_targets())
+        if (target->stop)
+          held.rests[target->number] = risk::amount_left(*target->stop, *ledgers);
   });
   bool has_changed = kept->drop_other_pools();
   const auto table_of = [&held](const risk::pool_holdings& pool) {
@@ -262,9 +260,18 @@ void holdings_reader::read_pools(copy& into, risk::which_orders which) const {
     to.is_current = picture.has_caught_up && inputs_.clock->now().steady < picture.lease_until;
     to.entry = tables.applied;
     add_tables(to.tables, picture.instruments);
+    const auto now = inputs_.risk->accounts().dated(inputs_.clock->now());
+    const auto cut = now + (picture.lease_until - now.steady);
+    const bool is_alone =
+        picture.has_caught_up && picture.lease_until != base::time_point{} && now.steady >= cut.steady + alone_after;
+    auto alone = is_alone ? std::optional{pool::count_alone(picture, inputs_.node, base::to_unix_ms(cut.wall),
+                                                            base::to_unix_ms(now.wall))}
+                          : std::nullopt;
     for (const auto& [name, row] : tables.pools) {
-      auto& made =
-          into.add_pool({name, row.spec.exchange, row.spec.account}, picture.state.records()->positions(), row.profits);
+      auto& made = into.add_pool({name, row.spec.exchange, row.spec.account},
+                                 alone ? alone->positions : picture.state.records()->positions(),
+                                 alone ? alone->profits[name] : row.profits);
+      made.alone = alone ? std::optional{alone->accounts[row.spec.account]} : std::nullopt;
       const auto* first = tables.home_of(name);
       made.is_here = first != nullptr && first->node == inputs_.node;
       made.is_retired = row.spec.count == 0;
@@ -275,8 +282,6 @@ void holdings_reader::read_pools(copy& into, risk::which_orders which) const {
         if (each.pool == name) {
           const auto ledger = picture.state.ledger(connection);
           risk::add_orders(made, ledger->book(), made.is_retired ? risk::which_orders::all : which);
-          if (const auto own = !to.is_current && each.node == inputs_.node ? inputs_.board->find(connection) : nullptr)
-            add_unlogged_fills(made, *own, ledger->book());
           // The log has no comparisons. A connection makes one as soon as it is live.
           made.is_read = made.is_read || each.said.is_live || !ledger->book().sums().all().empty();
           made.is_live = made.is_live || each.said.is_live;
@@ -389,7 +394,11 @@ risk::heard_marks holdings_reader::marks(bool* is_loading) const {
     return risk::dated_price{*mark, base::to_unix_ms(board->accounts().dated(now).wall) -
                                         std::chrono::floor<std::chrono::milliseconds>(read.age).count()};
   };
-  return {fresh, latest};
+  const auto best = [reader](const std::string& exchange, const std::string& instrument, venues::side side) {
+    const auto [bid, ask] = reader->ask(exchange, instrument).best;
+    return side == venues::side::sell ? bid : ask;
+  };
+  return {fresh, latest, best};
 }
 
 risk::heard_marks holdings_reader::marks_at_hand() const {

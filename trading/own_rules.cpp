@@ -8,6 +8,7 @@
 #include "actors/risk/order_check.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "actors/session/messages.hpp"
+#include "runtime/observe/event_of.hpp"
 #include "runtime/observe/generated/event_fields.hpp"
 #include "runtime/observe/log.hpp"
 #include "runtime/process/tell.hpp"
@@ -200,13 +201,8 @@ void own_rules::store_and_publish(const unstored& pending) {
   const auto counts = pending.news.empty() ? risk::cancel_counts{} : cancel_forbidden_orders(inputs_);
   for (const auto& each : pending.news)
     if (inputs_.tell)
-      inputs_.tell({0,
-                    inputs_.clock->now(),
-                    std::string{each.kind},
-                    each.subject,
-                    each.cause,
-                    {},
-                    event_fields::halted{.orders_cancelled = counts.of(each)}});
+      inputs_.tell(observe::event_of(inputs_.clock->now(), each.kind, each.subject, each.cause,
+                                     event_fields::halted{.orders_cancelled = counts.of(each)}));
 }
 
 void own_rules::change(const risk::command::any& what, const session::on_outcome& finish) {
@@ -228,7 +224,7 @@ void own_rules::follow() {
   if (auto bytes = risk::written(halts); bytes != stored_ && (halts.version() != 0 || !stored_.empty())) {
     store(std::move(bytes));
     stored_ = risk::written(halts);
-    cancel_forbidden();
+    cancel_forbidden_orders(inputs_);
     if (inputs_.records)
       static_cast<void>(inputs_.records->sync_notes());
   }
@@ -286,7 +282,7 @@ base::duration own_rules::tick() {
         static_cast<void>(inputs_.records->sync_notes());
   if (now >= sweep_due_) {
     sweep_due_ = now + sweep_every;
-    cancel_forbidden();
+    cancel_forbidden_orders(inputs_);
     if (!inputs_.is_clustered)
       confirm_if_searched(*records_, *inputs_.board);
     if (profits_)
@@ -294,10 +290,6 @@ base::duration own_rules::tick() {
   }
   const bool is_relaying = relay_.tick(*records_, *inputs_.board, now);
   return has_more_reports ? 1ms : rules_.leases().empty() && !is_relaying ? idle_tick : lease_tick;
-}
-
-std::size_t own_rules::cancel_forbidden() {
-  return cancel_forbidden_orders(inputs_).total();
 }
 
 } // namespace cafnode::trading

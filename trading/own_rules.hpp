@@ -69,7 +69,6 @@ private:
   [[nodiscard]] risk::trading_state state();
   void open_positions();
   void store_halt_for_copy();
-  std::size_t cancel_forbidden();
   void store(std::string bytes);
 
   own_rules_inputs inputs_;

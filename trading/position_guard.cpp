@@ -1,6 +1,7 @@
 #include "trading/position_guard.hpp"
 
 #include "actors/risk/loss_watch.hpp"
+#include "runtime/observe/event_of.hpp"
 #include "runtime/process/spawn.hpp"
 #include "runtime/process/system_config.hpp"
 #include "runtime/process/tell.hpp"
@@ -16,11 +17,9 @@
 
 namespace cafnode::trading {
 
-class guard_process;
-
 /// To be done on the guard's thread. It may be empty: the guard looks at everything after each message.
 struct guard_work {
-  std::function<void(guard_process&)> run;
+  std::function<void()> run;
 };
 
 } // namespace cafnode::trading
@@ -36,6 +35,7 @@ constexpr std::chrono::milliseconds loss_check_every{250};
 constexpr auto guard_request_max = target_runner::request_max;
 constexpr std::chrono::milliseconds overdue_look_every{100};
 constexpr std::chrono::seconds idle_look_every{1};
+constexpr std::chrono::seconds others_act_within{1};
 constexpr std::size_t flatten_waiters_max = 64;
 
 bool has_guard_work(const risk::rule_book& rules) {
@@ -85,6 +85,7 @@ private:
   struct watched_limit {
     risk::loss_watch decisions;
     base::time_point rests_until{}; // that it is reached is on the way to the rules
+    std::optional<base::time_point> acts_alone_at{};
   };
 
   caf::behavior behave() override {
@@ -93,7 +94,7 @@ private:
     look();
     return {[this](const guard_work& work) {
       if (work.run)
-        work.run(*this);
+        work.run();
       look();
     }};
   }
@@ -125,7 +126,7 @@ private:
   /// A completion for any thread, which runs on this process.
   session::on_outcome here(session::on_outcome then) {
     return [self = caf::actor{this}, then = std::move(then)](const session::order_outcome& said) {
-      process::tell_anonymous(self, guard_work{[then, said](guard_process&) { then(said); }});
+      process::tell_anonymous(self, guard_work{[then, said] { then(said); }});
     };
   }
 
@@ -194,7 +195,7 @@ private:
     if (!audit_->is_due(at.steady))
       return;
     if (auto alert = audit_->take(inputs_.accounts->verify(), at.steady); !alert.empty() && inputs_.tell)
-      inputs_.tell({0, at, std::string{risk::happened::state_inconsistent}, inputs_.node, std::move(alert), {}, {}});
+      inputs_.tell(observe::event_of(at, risk::happened::state_inconsistent, inputs_.node, std::move(alert)));
   }
 
   void check_limits(const risk::holdings& held, const risk::heard_marks& marks) {
@@ -204,8 +205,8 @@ private:
       has_read_limits_ = has_read_limits_ || held.is_current;
       return board.publish_gaps({});
     }
-    if (!held.is_current) // what was found stands
-      return;
+    if (!held.is_current) // what was found of missing values stands
+      return check_limits_alone(held, marks);
     const bool is_first_check = !std::exchange(has_read_limits_, true);
     auto before = std::exchange(limits_, {});
     risk::loss_gaps gaps;
@@ -228,6 +229,34 @@ private:
     board.publish_gaps(std::move(gaps));
   }
 
+  /// Nodes that have a master act first, and are heard. If they have none either, this one halts and closes by itself.
+  void check_limits_alone(const risk::holdings& held, const risk::heard_marks& marks) {
+    const auto at = now();
+    for (const auto& [scope, lost] : inputs_.accounts->limited_losses(held, marks)) {
+      const auto watched = limits_.find(scope);
+      const auto& limit = *held.rules->limits().at(scope).loss;
+      if (watched == limits_.end() || watched->second.acts_alone_at == base::time_point::max())
+        continue;
+      auto& acts_at = watched->second.acts_alone_at;
+      const bool is_reached = watched->second.decisions.check(lost, limit.amount, at.steady).is_reached;
+      acts_at = is_reached ? acts_at.value_or(at.steady + others_act_within) : std::optional<base::time_point>{};
+      if (!acts_at || at.steady < *acts_at)
+        continue;
+      acts_at = at.steady + others_act_within;
+      if (!targets_.may_judge_alone(scope, at))
+        continue;
+      acts_at = base::time_point::max();
+      const auto text = fmt::format("it has lost {} {} today, and its limit is {}; {} reaches no master",
+                                    lost.loss.to_string(), limit.currency, limit.amount.to_string(), inputs_.node);
+      const auto at_ms = base::to_unix_ms(at.wall);
+      write(risk::command::halt{scope, {risk::halt_mode::reduce_only, false, text, at_ms}});
+      if (limit.flatten_slippage && held.rules->unconfirmed_past() == nullptr)
+        targets_.expect({scope, *limit.flatten_slippage, text, at_ms}, UINT64_MAX, at, true);
+      if (inputs_.tell)
+        inputs_.tell(observe::event_of(at, risk::happened::loss_limit_reached, scope, text));
+    }
+  }
+
   /// A ledger that is not read yet may have the other leg of a trade.
   void note_unread_ledgers(risk::day_loss& lost, const risk::holdings& held, const std::string& scope) const {
     for (const auto& each : held.pools)
@@ -242,17 +271,14 @@ private:
   std::optional<risk::loss_gap> check_limit(const risk::day_loss& lost, const std::string& scope,
                                             const risk::loss_limit& limit, watched_limit& watched) {
     const auto at = now();
+    watched.acts_alone_at.reset();
     auto verdict = watched.decisions.check(lost, limit.amount, at.steady);
     if (verdict.raises_alert && inputs_.tell)
-      inputs_.tell({0,
-                    at,
-                    std::string{risk::happened::loss_unknown},
-                    scope,
-                    fmt::format("{} lacks {}: the loss limit goes by what is known, and what it cannot value is "
-                                "reduce-only",
-                                inputs_.node, lost.gap.lacks),
-                    {},
-                    {}});
+      inputs_.tell(observe::event_of(
+          at, risk::happened::loss_unknown, scope,
+          fmt::format("{} lacks {}: the loss limit goes by what is known, and what it cannot value is "
+                      "reduce-only",
+                      inputs_.node, lost.gap.lacks)));
     if (verdict.is_reached && at.steady >= watched.rests_until) {
       watched.rests_until = at.steady + 2 * loss_check_every;
       write(risk::command::loss_reached{scope, limit, lost.loss, base::to_unix_ms(at.wall), true});
@@ -285,10 +311,11 @@ private:
     flatten_report made{!rule.is_over && !rule.is_overdue(), rule.left, risk::flatten_warnings(scope, held),
                         !rule.is_over};
     if (const auto own = runs.find(rule.number); made.is_running && own != runs.end()) {
-      made.left = own->second.left;
+      made.left = own->second->left;
     } else if (made.is_running) {
+      risk::try_budget unspent;
       made.left = risk::target_run{scope, now().steady}
-                      .next(rule, held, inputs_.accounts->marks().fresh, {}, now().steady)
+                      .next(rule, held, inputs_.accounts->marks().fresh, {}, now().steady, unspent)
                       .left;
       for (auto& each : made.left)
         each.why = rule.node + " is closing it";

@@ -5,6 +5,7 @@ cafnode_module(orders
     ledger.hpp ledger_archive.hpp ledger_change.hpp name_distance.hpp number_rules.hpp open_records.hpp
     order_filter.hpp order_names.hpp order_records.hpp position_check.hpp reading.hpp written.hpp
     answer_worth.hpp closed_order_scans.hpp leg_book.hpp legs.hpp own_label.hpp refused_questions.hpp restore_rules.hpp
+    exit_room.hpp
     stop_rules.hpp exposure_book.hpp order_stream.hpp order_view.hpp rollback.hpp rollback_check.hpp rollback_mark.hpp
     loss_windows.hpp early_stream.hpp marker.hpp
     position_table.hpp trading_thread.hpp ledger_pools.hpp fill_sums.hpp ended_stops.hpp label_index.hpp
@@ -19,6 +20,6 @@ cafnode_module(orders
   POINTS
     ledger_written.cpp stop_rules.cpp exchange_clock.cpp fill_sums.cpp order_stream.cpp
     account_positions.cpp caretaker.cpp errand.cpp intent.cpp label.cpp ledger.cpp ledger_news.cpp order_records.cpp
-    rollback_mark.cpp legs.cpp marker.cpp position_check.cpp position_table.cpp
+    rollback_mark.cpp legs.cpp marker.cpp position_check.cpp position_table.cpp exit_room.cpp
   DEPS cafnode::base cafnode::store cafnode::venues
   PRIVATE_DEPS fmt::fmt)

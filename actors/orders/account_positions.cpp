@@ -398,6 +398,11 @@ std::optional<unknown_trade> account_positions::unknown(const venues::fill_repor
   return unknown_trade{trade.trade_id, change_by(trade), trade.at_ms, whose == owner::will_be_ledger};
 }
 
+void account_positions::hand_on_closing(const venues::fill_report& trade) {
+  if (is_closing_label(trade.label))
+    static_cast<void>(unknown(trade));
+}
+
 unknown_trade account_positions::latest_fill(std::string_view instrument) const {
   unknown_trade latest;
   for (const auto& each : records_->latest_fills(fills_searched_max))

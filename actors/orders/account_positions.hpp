@@ -92,6 +92,9 @@ public:
   /// ledger takes its own.
   [[nodiscard]] std::vector<venues::fill_report> to_learn(std::uint64_t& place) const;
 
+  /// A trade that a search has come upon goes to the ledger that lacks it, if it closed a position without a master.
+  void hand_on_closing(const venues::fill_report& trade);
+
   /// True if a trade from the account's stream is of no order of ours, and only for the first connection that hears it.
   [[nodiscard]] bool take_if_foreign(const venues::fill_report& trade);
 

@@ -17,7 +17,8 @@ void fields(Archive& all, block_use& of) {
 
 template<class Archive>
 void fields(Archive& all, place& of) {
-  all(of.id, of.terms, of.at_ms, of.valid_until_ms, of.origin, of.evidence, of.is_first, of.block, of.partner);
+  all(of.id, of.terms, of.at_ms, of.valid_until_ms, of.origin, of.evidence, of.is_first, of.block, of.partner,
+      of.cut_amount);
 }
 
 template<class Archive>

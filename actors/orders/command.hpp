@@ -38,7 +38,8 @@ struct place {
   std::optional<risk_evidence> evidence{};
   bool is_first = false; // its client vouches that no home has sent this id ahead, or will
   std::optional<block_use> block{};
-  std::string partner{}; // see intent::partner
+  std::string partner{};               // see intent::partner
+  std::optional<numeric> cut_amount{}; // of an exit whose holder has less than was asked for
 };
 
 /// The remainder of an intent is placed again.

@@ -3,11 +3,22 @@
 #include "actors/orders/intent.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <string>
 #include <string_view>
 
 namespace cafnode::orders {
+
+/// The open amounts on one side, by what they do to a position. A reduce-only stop that waits is in none of them.
+struct open_uses {
+  numeric entries{};
+  numeric immediate_exits{};
+  numeric resting_exits{};
+
+  open_uses& operator+=(const open_uses& other) noexcept;
+  friend bool operator==(const open_uses&, const open_uses&) = default;
+};
 
 /// What is held of one instrument, and what open orders could add.
 struct exposure {
@@ -16,6 +27,11 @@ struct exposure {
   numeric selling{};
   numeric stops_buying{}; // the protective stops among those
   numeric stops_selling{};
+  std::array<open_uses, 2> uses{}; // of buys, then of sells
+
+  [[nodiscard]] const open_uses& uses_of(venues::side side) const noexcept {
+    return uses[side == venues::side::buy ? 0 : 1];
+  }
 
   exposure& operator+=(const exposure& other) noexcept;
 

@@ -10,6 +10,27 @@ void fill_sums::add(const std::string& key, const std::string& instrument, base:
     by_key_[key][instrument] += change;
 }
 
+void fill_sums::add_to_request(const std::string& request, base::numeric amount) {
+  const auto [sum, is_new] = by_request_.try_emplace(request);
+  sum->second += amount;
+  if (is_new)
+    requests_.push_back(request);
+  for (; requests_.size() > requests_max; requests_.pop_front())
+    by_request_.erase(requests_.front());
+}
+
+base::numeric fill_sums::of_request(std::string_view request) const {
+  const auto found = by_request_.find(request);
+  return found == by_request_.end() ? base::numeric{} : found->second;
+}
+
+request_fills fill_sums::saved_requests() const {
+  request_fills saved;
+  for (const auto& request : requests_)
+    saved.rows.emplace_back(request, of_request(request));
+  return saved;
+}
+
 bool fill_sums::expire(const std::string& instrument) {
   for (auto& [key, sizes] : by_key_)
     sizes.erase(instrument);

@@ -2,6 +2,7 @@
 
 #include "runtime/base/numeric.hpp"
 
+#include <deque>
 #include <functional>
 #include <map>
 #include <string>
@@ -18,15 +19,28 @@ struct key_positions {
   std::vector<std::pair<std::pair<std::string, std::string>, base::numeric>> rows{}; // by key and instrument; none is 0
 };
 
+/// The sums of the requests, as a snapshot has them.
+struct request_fills {
+  std::vector<std::pair<std::string, base::numeric>> rows{}; // oldest first
+};
+
 /// What the fills of one ledger add up to. These are no positions: the position table has those. A snapshot stores the
 /// sums, since it forgets old fills. They also show how far a direct pool's
 /// home is ahead of the log, and what the exchange's figure is compared with. Pure.
 class fill_sums {
 public:
+  static constexpr std::size_t requests_max = 8'192; // the oldest is forgotten
+
   /// `key` is empty for an order without one.
   void add(const std::string& key, const std::string& instrument, base::numeric change);
 
   void add_leg(const std::string& instrument, base::numeric change) { legs_[instrument] += change; }
+
+  /// A request is a protective stop. Its own fills, its partner's and those of the orders that close its rest all use
+  /// its amount up.
+  void add_to_request(const std::string& request, base::numeric amount);
+  [[nodiscard]] base::numeric of_request(std::string_view request) const;
+  [[nodiscard]] request_fills saved_requests() const;
 
   /// False: that instrument was never traded.
   bool expire(const std::string& instrument);
@@ -54,6 +68,8 @@ private:
   position_sizes all_;
   std::map<std::string, position_sizes, std::less<>> by_key_;
   position_sizes legs_;
+  std::map<std::string, base::numeric, std::less<>> by_request_;
+  std::deque<std::string> requests_; // oldest first
 };
 
 } // namespace cafnode::orders

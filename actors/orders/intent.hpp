@@ -47,6 +47,12 @@ struct order_terms {
   friend bool operator==(const order_terms&, const order_terms&) = default;
 };
 
+/// Whether the order trades at once or not at all, once no trigger holds it back.
+[[nodiscard]] constexpr bool is_immediate(const order_terms& terms) noexcept {
+  return terms.kind == venues::order_kind::market || terms.tif == venues::time_in_force::immediate_or_cancel ||
+         terms.tif == venues::time_in_force::fill_or_kill;
+}
+
 /// Whether a repeated request asks for the same. The position may have changed meanwhile.
 [[nodiscard]] inline bool is_same_request(const order_terms& known, order_terms repeated) {
   repeated.amount = repeated.follows_position ? known.amount : repeated.amount;
@@ -150,6 +156,7 @@ struct order_origin {
   std::string label{};         // the strategy's own text; it never reaches the exchange
   bool is_in_label = false;    // the exchange's labels have a mark of the key
   bool is_by_operator = false; // for the key, whose rights and lease it does not need
+  std::string request{};       // of a closing order: the failed stop whose amount its fills use up
 };
 
 /// An order as its user sees it, however often it had to be placed.
@@ -181,6 +188,9 @@ struct intent {
 
   /// The last one that was meant to be.
   [[nodiscard]] const attempt& latest() const noexcept;
+
+  /// No other order ever has this label, so it names a stop and all that goes on for it.
+  [[nodiscard]] const std::string& first_label() const noexcept { return attempts.front().report.label; }
 
   [[nodiscard]] numeric remainder() const { return amount - filled; }
 

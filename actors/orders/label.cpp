@@ -44,6 +44,16 @@ constexpr std::size_t size = name + attempt + key + id + check;
 static_assert(size == label_shape::bytes_min);
 } // namespace direct
 
+// The digits of a closing label's parts. The serial is the time, with the salt behind it.
+namespace closing {
+constexpr std::string_view prefix = "cafflat";
+constexpr std::size_t connection = 6, key = 3, serial = 12, check = 4;
+constexpr std::size_t head = prefix.size() + connection;
+constexpr unsigned salt_bits = serial * bits_of_digit - birth_bits;
+constexpr std::int64_t birth_ms = -1; // no ledger has it, so the order is a stray in each
+static_assert(head + key + serial + check == label_shape::bytes_min && is_closing_label(prefix));
+} // namespace closing
+
 constexpr std::uint64_t values_of(std::size_t width) noexcept {
   return std::uint64_t{1} << (bits_of_digit * width);
 }
@@ -113,6 +123,10 @@ std::uint64_t birth_code_of(std::int64_t birth_ms) noexcept {
   return base::rng{static_cast<std::uint64_t>(birth_ms)}.next() % values_of(direct::birth);
 }
 
+std::uint64_t closing_code_of(std::string_view key) noexcept {
+  return key.empty() ? 0 : 1 + mixed_hash_of(key) % (values_of(closing::key) - 1);
+}
+
 /// The sign between the parts; empty where the exchange takes none. A dash is none: names of connections have dashes.
 std::string_view sign_of(const venues::label_rules& rules) noexcept {
   for (const std::string_view sign : {".", "_"})
@@ -136,6 +150,10 @@ std::size_t length_max(std::size_t name) {
 }
 
 } // namespace
+
+std::int64_t closing_ms_of(const label_parts& parts) noexcept {
+  return static_cast<std::int64_t>(parts.intent >> closing::salt_bits);
+}
 
 std::uint32_t usual_code_of(std::string_view key) noexcept {
   static_assert(key_codes == values_of(direct::key));
@@ -194,6 +212,24 @@ std::optional<label_parts> label_shape::read_direct(std::string_view label) cons
                      *attempt == 1 ? 1U : 0U, static_cast<std::uint32_t>(*attempt), *mark};
 }
 
+std::string label_shape::write_closing(std::string_view key, std::int64_t at_ms, std::uint64_t salt) const {
+  const auto time = static_cast<std::uint64_t>(std::clamp<std::int64_t>(at_ms, 1, birth_ms_max));
+  const auto serial = time << closing::salt_bits | salt % (std::uint64_t{1} << closing::salt_bits);
+  auto label = std::string{closing::prefix} + direct_head_.substr(1) + base32(closing_code_of(key), closing::key) +
+               base32(serial, closing::serial);
+  return label.append(code_of(hash_of(label, hash_of(legacy_head_, system_)), closing::check));
+}
+
+std::optional<label_parts> label_shape::read_closing(std::string_view label) const {
+  if (label.size() != bytes_min || !is_closing_label(label) ||
+      label.substr(closing::prefix.size(), closing::connection) != std::string_view{direct_head_}.substr(1) ||
+      !ends_with_check(label, closing::check, hash_of(legacy_head_, system_)))
+    return std::nullopt;
+  return number_in(label.substr(closing::head + closing::key, closing::serial)).transform([](std::uint64_t serial) {
+    return label_parts{closing::birth_ms, serial, 0, 1};
+  });
+}
+
 std::uint32_t label_shape::mark_of(std::string_view id) const {
   const auto marks = (std::uint64_t{1} << (bits_of_digit * (sign_.empty() ? packed : spoken).parts[2])) - 1;
   return static_cast<std::uint32_t>(1 + hash_of(id, system_) % marks);
@@ -205,6 +241,8 @@ std::string label_shape::tag() const {
 }
 
 std::string label_shape::order_name(std::string_view label) const {
+  if (read_closing(label))
+    return std::string{label};
   if (read_direct(label))
     return std::string{label.substr(0, direct::name)};
   if (sign_.empty())
@@ -213,6 +251,8 @@ std::string label_shape::order_name(std::string_view label) const {
 }
 
 std::string label_shape::first_label(std::string_view order_name) const {
+  if (read_closing(order_name))
+    return std::string{order_name};
   if (order_name.size() == direct::name && order_name.starts_with(direct_head_))
     return with_direct_check(std::string{order_name} + base32(1, direct::attempt) +
                              base32(0, direct::key + direct::id));
@@ -270,6 +310,8 @@ bool label_shape::can_append(std::string_view text) const noexcept {
 }
 
 bool label_shape::is_of_key(std::string_view label, std::string_view key) const {
+  if (read_closing(label))
+    return number_in(label.substr(closing::head, closing::key)) == closing_code_of(key);
   const auto parts = read(label);
   if (parts && parts->direct_mark != 0)
     return is_mark_of_key(parts->direct_mark, key);
@@ -278,6 +320,8 @@ bool label_shape::is_of_key(std::string_view label, std::string_view key) const 
 
 std::optional<label_parts> label_shape::read(std::string_view label) const {
   if (const auto parts = read_direct(label))
+    return parts;
+  if (const auto parts = read_closing(label))
     return parts;
   const auto check = sign_.empty() ? packed.check : spoken.check;
   if (!label.starts_with(head_) || label.size() < head_.size() + check || !ends_with_check(label, check, system_))

@@ -21,6 +21,14 @@ struct label_parts {
   friend bool operator==(const label_parts&, const label_parts&) = default;
 };
 
+/// Whether it has the start of a closing label, of whichever connection.
+[[nodiscard]] constexpr bool is_closing_label(std::string_view label) noexcept {
+  return label.starts_with("cafflat");
+}
+
+/// When the order with a closing label of these parts was sent.
+[[nodiscard]] std::int64_t closing_ms_of(const label_parts& parts) noexcept;
+
 inline constexpr std::uint32_t key_codes = 1'024;
 
 /// One pair of keys in `key_codes` has the same. A block then gives one of them a spare code.
@@ -45,6 +53,9 @@ inline constexpr std::uint32_t key_codes = 1'024;
 /// An order that the home of a direct pool sends ahead has a *direct label* in all its attempts, on every exchange:
 /// `d`, connection 6, birth 2, intent 7, attempt 2, mark 11, check 3. The mark is long enough to find the order of an
 /// id among all that a log lacks. A dot and a bot's own label may follow it.
+///
+/// An order with which a node without a master closes a position has a *closing label*: `cafflat`, connection 6, key 3,
+/// serial 12, check 4. No ledger has planned it. That of the connection takes it in when it hears of it.
 class label_shape {
 public:
   static constexpr std::uint32_t attempts_max = 1000; // of one intent: what fits into the shortest label
@@ -61,6 +72,9 @@ public:
 
   /// Only what `can_write` allows. With a `key`, it has that key's mark, in the first 255 attempts.
   [[nodiscard]] std::string write(const label_parts& parts, std::string_view key = {}) const;
+
+  /// `salt` tells apart the orders of one millisecond. `key` may be empty.
+  [[nodiscard]] std::string write_closing(std::string_view key, std::int64_t at_ms, std::uint64_t salt) const;
 
   /// Whether the exchange takes a direct label with this text behind it.
   [[nodiscard]] bool can_append(std::string_view text) const noexcept;
@@ -96,6 +110,7 @@ private:
   [[nodiscard]] std::string check_of(std::string_view text) const;
   [[nodiscard]] std::string with_direct_check(std::string text) const;
   [[nodiscard]] std::optional<label_parts> read_direct(std::string_view label) const;
+  [[nodiscard]] std::optional<label_parts> read_closing(std::string_view label) const;
 
   std::string head_; // the connection, and a sign where there is one
   std::string sign_; // between the parts; empty: they have fixed widths

@@ -114,7 +114,7 @@ applied ledger::take_in(const command::place& what, const label_parts& first) {
   one.placed_ms = what.at_ms;
   one.asked = what.terms;
   one.origin = what.origin;
-  one.amount = what.terms.amount;
+  one.amount = what.cut_amount.value_or(what.terms.amount);
   one.price = what.terms.price;
   one.trigger_price = price_of(what.terms.trigger);
   if (const auto other = what.partner.empty() ? live_.end() : live_.find(number_of_id(what.partner));
@@ -420,6 +420,15 @@ std::optional<intent> ledger::find_unnamed(std::string_view id) const {
 
 bool ledger::has_forgotten(std::string_view label) const {
   const auto parts = labels_.read(label);
+  // Such an order has no number in line. If the ledger ever had it, that was before the oldest that it still has.
+  if (parts && is_closing_label(label) && ended_.size() >= limits_.ended_max && number_of(label) == 0) {
+    bool is_older = false;
+    ended_.for_each_behind(0, [&](const intent& oldest) {
+      is_older = closing_ms_of(*parts) < oldest.placed_ms;
+      return false;
+    });
+    return is_older;
+  }
   return parts && parts->birth_ms == birth_ms_ && parts->intent <= last_ && !peek(parts->intent);
 }
 

@@ -229,6 +229,7 @@ private:
   applied take_stray(const venues::order_report& report, const std::string& key);
   [[nodiscard]] bool hear(intent& one, attempt& which, const command::reported& what, applied& done) const;
   [[nodiscard]] bool hear_living(attempt& which, venues::order_report news, std::int64_t asked_ms) const;
+  void count_for_requests(const intent& order, numeric amount);
   [[nodiscard]] std::optional<told_fill> add_fill(intent& one, attempt& which, const venues::fill_report& what);
 
   label_shape labels_;

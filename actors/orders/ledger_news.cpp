@@ -265,7 +265,14 @@ applied ledger::take_stray(const venues::order_report& report, const std::string
     one->price = report.price;
     one->note = "placed by an earlier run that left no record of it";
     const auto parts = labels_.read(label).value_or(label_parts{});
-    if (parts.direct_mark != 0) {
+    if (is_closing_label(label)) {
+      one->asked.tif = venues::time_in_force::immediate_or_cancel;
+      one->asked.reduce_only = true;
+      one->asked.purpose = purpose::flatten;
+      one->note = "a node without a master has sent it to close a position";
+      one->id = "flatten-alone-" + std::to_string(parts.intent);
+      one->id = key.empty() ? one->id : keyed_id(one->id, key);
+    } else if (parts.direct_mark != 0) {
       one->id = key.empty() ? unnamed_id(parts.direct_mark)
                             : keyed_id(unnamed_id(with_key_code(parts.direct_mark, usual_code_of(key))), key);
       one->note = std::string{lost_note} + "its node was lost before the log had it";
@@ -290,10 +297,21 @@ applied ledger::take_stray(const venues::order_report& report, const std::string
   touched_.push_back(at.intent);
   if (is_settled(kept))
     shelve(at.intent);
-  return {true, at.intent, std::string{label}, {}, alarm_kind::stray};
+  return {true, at.intent, std::string{label}, {}, is_closing_label(label) ? alarm_kind::none : alarm_kind::stray};
 }
 
 // -- fills ------------------------------------------------------------------------------------------------------------
+
+void ledger::count_for_requests(const intent& order, numeric amount) {
+  if (!order.origin.request.empty())
+    sums_.add_to_request(order.origin.request, amount);
+  if (order.asked.is_protective)
+    sums_.add_to_request(order.first_label(), amount);
+  // The exits of a pair share one amount.
+  if (const auto partner = order.partner.empty() ? nullptr : peek(number_of_id(order.partner));
+      partner && partner->asked.is_protective)
+    sums_.add_to_request(partner->first_label(), amount);
+}
 
 /// None: it is known already.
 std::optional<told_fill> ledger::add_fill(intent& one, attempt& which, const venues::fill_report& what) {
@@ -318,6 +336,7 @@ std::optional<told_fill> ledger::add_fill(intent& one, attempt& which, const ven
     which.report.average_price = {};
   }
   sums_.add(one.origin.key, one.asked.instrument, made.position_change(one.asked.side));
+  count_for_requests(one, what.amount);
   return told_fill{0,
                    {},
                    one.number,

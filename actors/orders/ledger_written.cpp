@@ -28,7 +28,7 @@ void compare_open_amounts(const exposure_book& book, const exposure_book& other,
     for (const auto& [instrument, row] : rows)
       if (const auto same = other.of(key, instrument); same.buying != row.buying || same.selling != row.selling ||
                                                        same.stops_buying != row.stops_buying ||
-                                                       same.stops_selling != row.stops_selling)
+                                                       same.stops_selling != row.stops_selling || same.uses != row.uses)
         findings.push_back(
             fmt::format("the open amount of {} in {}", key.empty() ? "all orders" : "the key " + key, instrument));
 }
@@ -153,6 +153,8 @@ void ledger::write(const std::function<void(std::string_view)>& item) const {
   item(record_of(item_kind::legs, stored_legs{legs_, sums_.legs()}));
   item(record_of(item_kind::key_positions, sums_.saved_keys()));
   item(record_of(item_kind::losses, losses_));
+  if (const auto requests = sums_.saved_requests(); !requests.rows.empty())
+    item(record_of(item_kind::requests, requests));
 }
 
 bool ledger::recall(std::string_view item) {
@@ -186,6 +188,9 @@ bool ledger::recall(std::string_view item) {
     sums_.restore_legs(std::move(stored->sums));
   } else if (const auto* positions = std::get_if<item_kind::key_positions>(&read)) {
     sums_.restore_keys(*positions);
+  } else if (const auto* requests = std::get_if<item_kind::requests>(&read)) {
+    for (const auto& [request, amount] : requests->rows)
+      sums_.add_to_request(request, amount);
   } else {
     losses_ = std::get<item_kind::losses>(std::move(read));
   }

@@ -14,7 +14,6 @@ namespace {
 using base::numeric;
 
 constexpr std::string_view label_prefix = "cafmark";
-constexpr std::string_view closing_prefix = "cafflat";
 constexpr auto market_distance = numeric::whole(4); // a factor of the price; Bybit refuses a tenth
 constexpr auto upward = base::rounding::away_from_zero;
 constexpr auto downward = base::rounding::toward_zero;
@@ -87,14 +86,6 @@ std::optional<venues::order_request> reducing_marker_for(const venues::instrumen
   marker.price = price.rounded_to(tick_at(rules, price), downward);
   marker.amount = std::max(rules.amount_min, rules.amount_step);
   return marker;
-}
-
-std::string closing_label(const label_shape& labels, std::int64_t at_ms) {
-  return fmt::format("{}{}{:x}", closing_prefix, labels.tag(), at_ms);
-}
-
-bool is_closing_label(std::string_view label) noexcept {
-  return label.starts_with(closing_prefix);
 }
 
 std::string marker_label(const label_shape& labels, std::int64_t at_ms) {

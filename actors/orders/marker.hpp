@@ -36,8 +36,4 @@ marker_for(const venues::instrument_rules& rules, const venues::proof_rules& pro
 [[nodiscard]] std::optional<venues::order_request> reducing_marker_for(const venues::instrument_rules& rules,
                                                                        venues::side side, base::numeric mark);
 
-/// Of an order that closes an account's position without a record. No ledger takes it for its own either.
-[[nodiscard]] std::string closing_label(const label_shape& labels, std::int64_t at_ms);
-[[nodiscard]] bool is_closing_label(std::string_view label) noexcept;
-
 } // namespace cafnode::orders

@@ -39,4 +39,18 @@ bool is_ambiguous(const ledger& book, std::string_view name) {
   return finished && !is_on(*finished, live->second.asked.instrument);
 }
 
+void add_direct_orders(std::vector<std::uint64_t>& numbers, const ledger& book, std::uint64_t last) {
+  std::set<std::uint64_t> all{numbers.begin(), numbers.end()};
+  const auto add = [&](const intent& order) {
+    if (const auto parts = book.labels().read(order.first_label());
+        parts && parts->direct_mark != 0 && parts->intent > last)
+      all.insert(parts->intent);
+    return true;
+  };
+  for (const auto& [number, order] : book.live())
+    add(order);
+  book.ended().for_latest(add);
+  numbers.assign(all.begin(), all.end());
+}
+
 } // namespace cafnode::orders

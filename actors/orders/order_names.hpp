@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string_view>
+#include <vector>
 
 /// A user's order ID may look like an exchange's: `1001`, `ETH-7`. In a user's request the user's ID wins
 /// (ledger::number_of); in what the exchange sends it never counts. Pure.
@@ -20,5 +21,8 @@ class ledger;
 
 /// Whether a user's name fits several orders: some exchanges count their IDs per instrument.
 [[nodiscard]] bool is_ambiguous(const ledger& book, std::string_view name);
+
+/// Adds the numbers of the orders after `last` that have direct labels. `numbers` is sorted, and stays so.
+void add_direct_orders(std::vector<std::uint64_t>& numbers, const ledger& book, std::uint64_t last);
 
 } // namespace cafnode::orders

@@ -65,7 +65,7 @@ std::uint64_t planned_at_most(const ledger& book) {
 
 bool is_yet_to_find(const ledger& book, std::string_view label) {
   const auto parts = book.labels().read(label);
-  if (!parts || !book.has_forgotten(label))
+  if (!parts || is_closing_label(label) || !book.has_forgotten(label))
     return false;
   const auto planned = planned_at_most(book);
   return parts->intent > planned && book.last_number() - planned > numbers_after_rollback / 2;

@@ -12,7 +12,7 @@ namespace cafnode::orders {
 template<class Archive>
 void fields(Archive& all, transfer& of) {
   all(of.number, of.at_ms, of.cause, of.occasion, of.holder.pool, of.holder.key, of.holder.instrument, of.change,
-      of.price, of.reference, of.fee, of.fee_currency, of.order_id, of.label);
+      of.price, of.reference);
 }
 
 namespace {

@@ -19,9 +19,6 @@ class position_table;
 
 inline constexpr std::uint64_t transfers_kept = 8'192;
 
-/// The cause of an entry that tells of a fill of an order which no ledger has. It changes no position by itself.
-inline constexpr std::string_view unlogged_fill_cause = "unlogged fill";
-
 /// An empty key stands for what the pool holds beside its keys. So a pool's shares add up to its position.
 struct share_holder {
   std::string pool{};
@@ -42,11 +39,6 @@ struct transfer {
   base::numeric change{};
   base::numeric price{};   // zero: it has none
   std::string reference{}; // the exchange's trade, or the other pool
-  // Only an unlogged fill has the rest.
-  base::numeric fee{};
-  std::string fee_currency{};
-  std::string order_id{};
-  std::string label{};
 };
 
 /// Adds the shares in one instrument of one pool. An empty `instrument` stands for all.

@@ -93,7 +93,7 @@ void fields(Archive& all, fill& of) {
 
 template<class Archive>
 void fields(Archive& all, order_origin& of) {
-  all(of.key, of.lease, of.label, of.is_in_label, of.is_by_operator);
+  all(of.key, of.lease, of.label, of.is_in_label, of.is_by_operator, of.request);
 }
 
 template<class Archive>
@@ -182,12 +182,19 @@ void fields(Archive& all, key_positions& of) {
   all(of.rows);
 }
 
+template<class Archive>
+void fields(Archive& all, request_fills& of) {
+  all(of.rows);
+}
+
 /// One item of a ledger's snapshot.
-using ledger_item = std::variant<ledger_head, intent, intent, stored_legs, key_positions, loss_windows, intent>;
+using ledger_item =
+    std::variant<ledger_head, intent, intent, stored_legs, key_positions, loss_windows, intent, request_fills>;
 
 /// The indexes of its alternatives.
 namespace item_kind {
-inline constexpr std::size_t head = 0, live = 1, ended = 2, legs = 3, key_positions = 4, losses = 5, spared = 6;
+inline constexpr std::size_t head = 0, live = 1, ended = 2, legs = 3, key_positions = 4, losses = 5, spared = 6,
+                             requests = 7;
 } // namespace item_kind
 
 // -- the stream of strategies' orders ---------------------------------------------------------------------------------

@@ -10,10 +10,10 @@ cafnode_module(pool
     offer_messages.hpp order_quota.hpp pool_board.hpp pool_controller.hpp pool_inputs.hpp pool_log.hpp pool_master.hpp
     pool_messages.hpp pool_offer.hpp pool_progress.hpp probe_set.hpp renewal_queue.hpp self_report.hpp session_host.hpp
     spare_set.hpp tenancy.hpp tenure_journal.hpp trip_meter.hpp answer_watch.hpp checkpoint_builder.hpp
-    block_uses.hpp
+    block_uses.hpp lone_count.hpp
   SOURCES health_monitor.cpp key_checker.cpp key_rotation.cpp key_verdict.cpp key_watch.cpp move_desk.cpp
     offer_board.cpp offer_follower.cpp order_quota.cpp pool_board.cpp pool_controller.cpp pool_offer.cpp
     pool_progress.cpp probe_set.cpp renewal_queue.cpp self_report.cpp session_host.cpp spare_set.cpp tenure_journal.cpp
     checkpoint_builder.cpp block_uses.cpp
-  POINTS berth.cpp block_holder.cpp cancel_quota.cpp pool_log.cpp pool_master.cpp tenancy.cpp
+  POINTS berth.cpp block_holder.cpp cancel_quota.cpp pool_log.cpp pool_master.cpp tenancy.cpp lone_count.cpp
   DEPS cafnode::pool_plan cafnode::agent cafnode::session cafnode::migrate)

@@ -53,8 +53,7 @@ berth::berth(keeper_context& context, std::string name, const pool_offer& offer,
   tenure_->client_id = offer.client_id;
   tenure_->positions = at_.picture.state.positions(pool_.account);
   tenure_->budget = std::move(budget);
-  auto& witness = at_.witnesses[pool_.name];
-  tenure_->witness = witness = witness ? witness : std::make_shared<session::witness_book>();
+  tenure_->witness = at_.open_witness(pool_.account);
   tenure_->master = {lease_, at_.inputs.depot.master.way};
   tenure_->forward_fill = at_.forward_fill;
   tenure_->unswept = row.unswept;
@@ -239,8 +238,8 @@ void berth::watch_answers() {
 void berth::report(bool is_due) {
   repeat_cancels_to_new_gate();
   const auto gist = [this] {
-    return std::tuple{said_.is_live, said_.is_swept, said_.is_proven, said_.latency_us,
-                      said_.mean_us, said_.trouble,  said_.is_silent, said_.is_witnessed};
+    return std::tuple{said_.is_live, said_.is_swept,  said_.is_proven,    said_.latency_us,   said_.mean_us,
+                      said_.trouble, said_.is_silent, said_.is_witnessed, said_.awaits_marker};
   };
   const auto before = gist();
   const auto view = record->view();
@@ -248,6 +247,7 @@ void berth::report(bool is_due) {
     said_.trouble.clear(); // an obstacle is no reason for not being live
   watch_answers();
   said_.is_swept = tenure_->is_swept;
+  said_.awaits_marker = tenure_->awaits_marker;
   said_.is_witnessed = !said_.is_swept && said_.is_live && is_block_witnessed(*tenure_, at_.stamp_ms());
   said_.is_proven = said_.is_live && said_.is_swept && record->counters.orders_in_doubt == 0;
   if (said_.is_live)
@@ -261,7 +261,8 @@ void berth::report(bool is_due) {
     measure();
   if (is_stopping)
     return;
-  const auto& block = block_.next(is_due, said_.is_swept && ((said_.is_live && !said_.is_silent) || !is_home()));
+  const auto& block =
+      block_.next(is_due, !tenure_->is_sweeping() && ((said_.is_live && !said_.is_silent) || !is_home()));
   const auto& told = said_.block;
   if (gist() == before && std::tie(block.from_ms, block.instruments, block.keys, block.families) ==
                               std::tie(told.from_ms, told.instruments, told.keys, told.families))

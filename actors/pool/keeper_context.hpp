@@ -33,12 +33,17 @@ struct keeper_context {
   std::uint64_t last_earlier_entry = 0;           // see level_filter
   /// Sends an early fill to the other nodes of its key. A copy can be called from any thread.
   std::function<void(const orders::order_event&)> forward_fill{};
-  by_name<std::shared_ptr<session::witness_book>> witnesses{}; // by pool
 
-  /// Null: this node has had no connection of the pool.
+  /// That of the pool's account. Null: this node has had no session of it.
   [[nodiscard]] const session::witness_book* witness_of(std::string_view pool) const {
-    const auto* found = row_of(witnesses, pool);
+    const auto* row = row_of(tables().pools, pool);
+    const auto* found = row != nullptr ? row_of(picture.witnesses, row->spec.account) : nullptr;
     return found != nullptr ? found->get() : nullptr;
+  }
+
+  [[nodiscard]] std::shared_ptr<session::witness_book> open_witness(const std::string& account) {
+    auto& witness = picture.witnesses[account];
+    return witness = witness ? witness : std::make_shared<session::witness_book>();
   }
 
   [[nodiscard]] const pool_tables& tables() const noexcept { return picture.tables(); }

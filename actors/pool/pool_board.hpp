@@ -10,6 +10,10 @@ namespace cafnode::orders {
 class instrument_book;
 } // namespace cafnode::orders
 
+namespace cafnode::session {
+class witness_book;
+} // namespace cafnode::session
+
 namespace cafnode::pool {
 
 class offer_board;
@@ -28,6 +32,7 @@ struct pool_picture {
   by_name<std::shared_ptr<session::rate_budget>> budgets{};              // this node's quotas, by account
   by_name<venue_terms> venues{};                                         // of the pools that this node offers
   by_name<cancel_times> cancels_timed{};                                 // by pool
+  by_name<std::shared_ptr<session::witness_book>> witnesses{};           // by account
   /// By connection and intent: since when this node knows the order as unwanted, until it knows that it is gone.
   std::map<std::pair<std::string, std::uint64_t>, base::time_point> unwanted{};
   std::shared_ptr<orders::order_records> notes{}; // of the node's own journal; null: no call outlives the keeper

@@ -33,6 +33,18 @@ command::node_report report_of(const cluster::cluster_view& nodes, const consens
   return made;
 }
 
+bool leaves_no_majority(const pool_tables& tables, const cluster::cluster_view& nodes,
+                        const consensus::log_status& log) {
+  const auto voters = std::ranges::count_if(log.seats, [](const auto& seat) { return seat.sits.votes(); });
+  const auto staying = std::ranges::count_if(nodes.rows, [&](const cluster::member_row& row) {
+    const auto* seat = log.find(row.about.node);
+    const auto* logged = row_of(tables.nodes, row.about.node);
+    return !row.is_self && cluster::is_heard(row.state) && row.about.said != cluster::standing::left &&
+           (logged == nullptr || !logged->said.is_stopping) && (voters == 0 || (seat != nullptr && seat->sits.votes()));
+  });
+  return 2 * staying <= voters;
+}
+
 std::vector<linked_node> links_of(const cluster::cluster_view& nodes) {
   std::vector<linked_node> all;
   for (const auto& row : nodes.rows)

@@ -14,7 +14,8 @@ constexpr std::chrono::seconds rest_before_spare{3};
 constexpr std::chrono::seconds spare_setup_max{20};
 constexpr std::chrono::seconds spare_reserved_max{2};
 constexpr std::chrono::seconds surplus_kept_for{30}; // two nodes of equal fitness must not log in by turns
-constexpr std::chrono::minutes wait_after_failed_spare{1};
+constexpr std::chrono::seconds wait_after_failed_spare{60};
+constexpr std::chrono::seconds lone_wait_after_failure{10};
 
 /// The version covers account, key and count.
 bool runs_as(const pool_offer& one, const pool_offer& other) {
@@ -65,23 +66,48 @@ bool spare_set::is_usable(spare& one) {
   if (one.was_live)
     return false;
   if (age < spare_setup_max && one.record->view().closed.cause.empty())
-    return is_account_at_rest(at_.tables(), one.offer.spec);
-  demands_[one.offer.spec.name].start_from = at_.now() + wait_after_failed_spare;
+    return !at_.has_lease() || is_account_at_rest(at_.tables(), one.offer.spec);
+  demands_[one.offer.spec.name].start_from =
+      at_.now() + (at_.has_lease() ? wait_after_failed_spare : lone_wait_after_failure);
   return false;
 }
 
-std::uint32_t spare_set::count_wanted(const pool_offer& offer) const {
+std::optional<pool_spec> spare_set::logged_spec(const pool_offer& offer) const {
   const auto* pool = row_of(at_.tables().pools, offer.spec.name);
-  const auto& proxies = at_.inputs.depot.egress;
-  const bool is_proxied = proxies && !proxies->group_of(offer.each.exchange->egress, offer.each.entry->egress).empty();
-  if (offer.spec.rules.spares == 0 || pool == nullptr || is_proxied)
-    return 0;
+  if (pool == nullptr)
+    return std::nullopt;
   auto spec = pool->spec;
   spec.rules.sessions_max = offer.spec.rules.sessions_max; // the log does not have it
   for (const auto& other : at_.offers)
     if (other.spec.account == spec.account)
       spec.rules.sessions_max = std::min(spec.rules.sessions_max, other.spec.rules.sessions_max);
-  return spares_wanted(at_.tables(), at_.picture.seen, spec, at_.inputs.node, offer.spec.rules.spares);
+  return spec;
+}
+
+/// One pool of the account is enough for that.
+bool spare_set::is_only_session(const pool_offer& offer) const {
+  const auto first = std::ranges::find_if(at_.offers, [&](const pool_offer& other) {
+    const auto spec = other.spec.account == offer.spec.account ? logged_spec(other) : std::nullopt;
+    return spec && at_.tables().can_serve(other.spec, *spec) && lacks_session(at_.tables(), *spec, at_.inputs.node);
+  });
+  return first != at_.offers.end() && first->spec.name == offer.spec.name;
+}
+
+bool spare_set::may_be_taken(const pool_offer& offer) const {
+  const auto& proxies = at_.inputs.depot.egress;
+  return offer.spec.rules.spares != 0 &&
+         (!proxies || proxies->group_of(offer.each.exchange->egress, offer.each.entry->egress).empty());
+}
+
+bool spare_set::may_start(const pool_offer& offer) const {
+  return at_.has_lease() ? is_account_at_rest(at_.tables(), offer.spec) : is_only_session(offer);
+}
+
+std::uint32_t spare_set::count_wanted(const pool_offer& offer) const {
+  const auto spec = may_be_taken(offer) ? logged_spec(offer) : std::nullopt;
+  return std::max(is_only_session(offer) ? 1U : 0U,
+                  spec ? spares_wanted(at_.tables(), at_.picture.seen, *spec, at_.inputs.node, offer.spec.rules.spares)
+                       : 0U);
 }
 
 void spare_set::follow(const pool_offer& offer, demand& pool) {
@@ -93,7 +119,7 @@ void spare_set::follow(const pool_offer& offer, demand& pool) {
     if (one.offer.spec.name == offer.spec.name && ++held > pool.wanted && !one.is_reserved && !one.is_stopping &&
         now - pool.wanted_since >= surplus_kept_for)
       stop(name, one);
-  if (offer.spec.rules.spares == 0 || !at_.has_lease() || !is_account_at_rest(at_.tables(), offer.spec))
+  if (!may_start(offer))
     pool.start_from = std::max(pool.start_from, now + rest_before_spare);
   else if (held < pool.wanted && now >= pool.start_from)
     start(offer);
@@ -104,7 +130,8 @@ void spare_set::start(const pool_offer& offer) {
   for (int number = 1; name.empty() || spares_.contains(name); ++number)
     name = fmt::format("{}-spare-{}", offer.spec.name, number);
   auto wanted = offer.each;
-  wanted.as_spare = {at_.picture.budgets.at(offer.spec.account), offer.client_id};
+  wanted.as_spare = {at_.picture.budgets.at(offer.spec.account), offer.client_id, at_.open_witness(offer.spec.account),
+                     may_be_taken(offer)};
   spares_.emplace(name, spare{offer, sessions_.start(name, std::move(wanted)), at_.now()});
 }
 
@@ -117,12 +144,23 @@ void spare_set::stop(const std::string& name, spare& one) {
 
 std::string spare_set::reserve(const pool_offer& offer) {
   for (auto& [name, one] : spares_)
-    if (!one.is_reserved && !one.is_stopping && runs_as(offer, one.offer) && is_live(*one.record)) {
+    if (!one.is_reserved && !one.is_stopping && may_be_taken(offer) && runs_as(offer, one.offer) &&
+        is_live(*one.record)) {
       one.is_reserved = one.was_live = true;
       one.since = at_.now();
       return name;
     }
   return {};
+}
+
+std::vector<caf::actor> spare_set::gates_for(const pool_spec& pool) const {
+  std::vector<caf::actor> gates;
+  for (const auto& [name, kept] : spares_)
+    if (const auto& own = kept.offer.spec; !kept.is_stopping && !kept.is_reserved && is_live(*kept.record) &&
+                                           own.exchange == pool.exchange && kept.record->gate() &&
+                                           at_.tables().is_one_account(own.identity, pool.identity))
+      gates.push_back(kept.record->gate());
+  return gates;
 }
 
 void spare_set::renew(std::string_view pool) {

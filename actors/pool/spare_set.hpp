@@ -4,10 +4,12 @@
 
 namespace cafnode::pool {
 
-/// The spares of this node (`pool.spares`): sessions that have logged in and subscribed, and carry no orders. A
-/// connection that comes to this node takes the socket of one instead of dialing.
+/// The spares of this node: sessions that have logged in and subscribed, and carry no orders. A node without a
+/// connection of an account keeps one, to hear the account's stream and to cancel and close there. With `pool.spares`,
+/// a connection that comes to this node takes the socket of one instead of dialing.
 ///
-/// A spare is set up only while its account is at rest, and never reconnects: it must not delay a real connection.
+/// A spare must not delay a real connection. So it never reconnects, and is set up only while its account is at rest or
+/// the node has no master.
 class spare_set {
 public:
   spare_set(keeper_context& context, session_host& sessions) : at_{context}, sessions_{sessions} {}
@@ -17,6 +19,9 @@ public:
 
   /// Reserves a live spare that has logged in as this offer does, and gives its name; empty: there is none.
   [[nodiscard]] std::string reserve(const pool_offer& offer);
+
+  /// Of the live spares that log in to the account of this pool.
+  [[nodiscard]] std::vector<caf::actor> gates_for(const pool_spec& pool) const;
 
   /// Stops those of the pool, whose key has changed.
   void renew(std::string_view pool);
@@ -38,6 +43,11 @@ private:
   };
 
   void follow(const pool_offer& offer, demand& pool);
+  /// The pool as the log has it, with this node's bound on sessions. None: the log lacks it.
+  [[nodiscard]] std::optional<pool_spec> logged_spec(const pool_offer& offer) const;
+  [[nodiscard]] bool is_only_session(const pool_offer& offer) const;
+  [[nodiscard]] bool may_be_taken(const pool_offer& offer) const;
+  [[nodiscard]] bool may_start(const pool_offer& offer) const;
   [[nodiscard]] std::uint32_t count_wanted(const pool_offer& offer) const;
   [[nodiscard]] bool is_usable(spare& one);
   void start(const pool_offer& offer);

@@ -29,6 +29,8 @@ public:
 
   void tend_spares() { spares_.tick(); }
 
+  [[nodiscard]] const spare_set& spares() const noexcept { return spares_; }
+
   /// The node has other offers.
   void follow_offers();
 

@@ -6,62 +6,13 @@
 namespace cafnode::risk {
 
 account_view account_board::view(const account_query& query) const {
-  std::unique_lock guard{mutex_};
-  const auto source = source_;
-  guard.unlock();
+  const auto source = *source_.lock();
   return source ? source(query) : account_view{};
-}
-
-void account_board::hear_exchange_time(const std::string& exchange, const orders::clock_reading& reading,
-                                       base::moment now) {
-  const std::lock_guard guard{mutex_};
-  time_.hear_exchange(exchange, reading, now);
-}
-
-void account_board::hear_node_time(const std::string& node, std::int64_t exchange_ms, base::moment now) {
-  const std::lock_guard guard{mutex_};
-  time_.hear_node(node, exchange_ms, now);
-}
-
-std::optional<std::int64_t> account_board::confirmed_ms(base::moment now) const {
-  const std::lock_guard guard{mutex_};
-  return time_.ms(now);
-}
-
-std::optional<std::int64_t> account_board::first_hand_ms(base::moment now) const {
-  const std::lock_guard guard{mutex_};
-  return time_.first_hand_ms(now);
 }
 
 base::moment account_board::dated(base::moment now) const {
   const auto unix_ms = confirmed_ms(now);
   return unix_ms ? orders::dated(now, *unix_ms) : now;
-}
-
-void account_board::want_valuation() {
-  const std::lock_guard guard{mutex_};
-  is_valuation_wanted_ = true;
-}
-
-bool account_board::is_valuation_wanted() const {
-  const std::lock_guard guard{mutex_};
-  return is_valuation_wanted_;
-}
-
-void account_board::set_valuation(dated_valuation made) {
-  const std::lock_guard guard{mutex_};
-  is_valuation_wanted_ = false;
-  valuation_ = std::move(made);
-}
-
-std::optional<dated_valuation> account_board::take_valuation() {
-  const std::lock_guard guard{mutex_};
-  return std::exchange(valuation_, std::nullopt);
-}
-
-void account_board::set_source(viewer source) {
-  const std::lock_guard guard{mutex_};
-  source_ = std::move(source);
 }
 
 std::optional<account_report> account_board::report_of(const std::string& account, base::time_point now) {

@@ -3,11 +3,14 @@
 #include "actors/risk/account_view.hpp"
 #include "actors/risk/confirmed_time.hpp"
 #include "actors/venues/market_data.hpp"
+#include "runtime/base/guarded.hpp"
 #include "runtime/base/time.hpp"
 
+#include <atomic>
 #include <functional>
 #include <map>
 #include <mutex>
+#include <utility>
 
 namespace cafnode::risk {
 
@@ -42,7 +45,8 @@ public:
   /// From memory. It reads all open orders, so call it a few times a second at most, and under no lock of a ledger or
   /// of the pools.
   [[nodiscard]] account_view view(const account_query& query = {}) const;
-  void set_source(viewer source);
+
+  void set_source(viewer source) { *source_.lock() = std::move(source); }
 
   /// Also keeps it wanted. None: it was first asked for a moment ago.
   [[nodiscard]] std::optional<account_report> report_of(const std::string& account, base::time_point now);
@@ -65,17 +69,19 @@ public:
   [[nodiscard]] std::optional<dated_price> delivery_of(const std::string& account, const std::string& instrument) const;
 
   /// Has the guard value all holdings at its next bookkeeping. That asks no exchange for anything.
-  void want_valuation();
-  [[nodiscard]] bool is_valuation_wanted() const;
-  void set_valuation(dated_valuation made);
-  /// Gives each once.
-  [[nodiscard]] std::optional<dated_valuation> take_valuation();
+  void want_valuation() noexcept { is_valuation_wanted_ = true; }
 
-  // The node's one confirmed_time.
-  void hear_exchange_time(const std::string& exchange, const orders::clock_reading& reading, base::moment now);
-  void hear_node_time(const std::string& node, std::int64_t exchange_ms, base::moment now);
-  [[nodiscard]] std::optional<std::int64_t> confirmed_ms(base::moment now) const;
-  [[nodiscard]] std::optional<std::int64_t> first_hand_ms(base::moment now) const;
+  [[nodiscard]] bool take_valuation_wish() noexcept { return is_valuation_wanted_.exchange(false); }
+
+  void set_valuation(dated_valuation made) { *valuation_.lock() = std::move(made); }
+
+  /// Gives each once.
+  [[nodiscard]] std::optional<dated_valuation> take_valuation() { return std::exchange(*valuation_.lock(), {}); }
+
+  [[nodiscard]] base::guarded<confirmed_time>& time() noexcept { return time_; }
+
+  [[nodiscard]] std::optional<std::int64_t> confirmed_ms(base::moment now) const { return time_->ms(now); }
+
   /// Gives `now` with the confirmed time as its wall time. It stays as it is while no time is confirmed.
   [[nodiscard]] base::moment dated(base::moment now) const;
 
@@ -115,12 +121,12 @@ private:
     std::map<std::string, dated_price> deliveries{};   // by instrument
   };
 
-  mutable std::mutex mutex_;
-  confirmed_time time_;
-  viewer source_;
+  base::guarded<confirmed_time> time_;
+  base::guarded<viewer> source_;
+  base::guarded<std::optional<dated_valuation>> valuation_;
+  std::atomic<bool> is_valuation_wanted_ = false;
+  mutable std::mutex mutex_; // of all below
   std::function<void()> wake_;
-  bool is_valuation_wanted_ = false;
-  std::optional<dated_valuation> valuation_;
   std::map<std::string, row> rows_; // by account; bounded by the configuration
 };
 

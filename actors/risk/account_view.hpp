@@ -72,6 +72,11 @@ struct account_reading {
   std::map<std::string, base::numeric, std::less<>> sizes{}; // by instrument; none is zero
   base::time_point asked_at{};
   std::map<std::string, base::numeric, std::less<>> in_other_modes{}; // likewise; no order of ours closes them
+
+  [[nodiscard]] base::numeric size_of(std::string_view instrument) const {
+    const auto* size = entry_of(sizes, instrument);
+    return size != nullptr ? *size : base::numeric{};
+  }
 };
 
 /// What one currency of an account has gained since a reading of this day, by the exchange and by the pools' profit.

@@ -60,12 +60,10 @@ others_positions others_of(const closing_order& order, const holdings& held, con
       others.of_traders += held_on(other.size_of(instrument), order.side);
   if (key.empty())
     return others;
-  auto without_key = closable(pool.size_of(instrument), order.side);
+  const auto without_key = closable(pool.keyless_size(instrument), order.side);
   for (const auto& [holder, size] : pool.sizes)
-    if (holder.first == instrument && !holder.second.empty()) {
-      without_key += -closable(size, order.side);
-      others.of_traders += holder.second == key ? numeric{} : held_on(size, order.side);
-    }
+    if (holder.first == instrument && !holder.second.empty() && holder.second != key)
+      others.of_traders += held_on(size, order.side);
   others.lacking = others.of_traders.is_zero() ? numeric{} : std::max(numeric{}, -without_key - others.outside);
   others.of_traders += std::max(numeric{}, without_key);
   return others;
@@ -91,17 +89,38 @@ closing_limit limit_plain(const closing_order& order, const holdings& held, cons
     return {};
   if (!outside_of(held, pool, instrument, context).is_zero())
     return {"the account does not hold it, and an order would trade against what others hold there", false, true};
-  auto without_key = pool.size_of(instrument);
-  for (const auto& [holder, size] : pool.sizes)
-    without_key += holder.first == instrument && !holder.second.empty() ? -size : numeric{};
-  if (!key_in(context.scope).empty() && closable(without_key, order.side) < numeric{})
+  if (!key_in(context.scope).empty() && closable(pool.keyless_size(instrument), order.side) < numeric{})
     return {"an order without a key may have closed it: correct it with `cafctl position set`"};
   if (context.stated_size != account_size(held, pool.account, instrument))
     return {"others on its account hold the opposite, and the exchange has not confirmed that", true, true};
   return {};
 }
 
+/// Without a log nothing keeps an order from being sent twice, by this node or by others. Only the exchange bounds what
+/// all of them close together, so the account must hold nothing on that side but the scope's position.
+closing_limit limit_alone(const closing_order& order, const holdings& held, const pool_holdings& pool,
+                          const closing_context& context, bool is_only_scope) {
+  const auto& instrument = order.place.second;
+  if (!pool.is_live)
+    return {"this node reaches no master, and has no session of that account"};
+  if (context.stated_size != account_size(held, pool.account, instrument))
+    return {"this node reaches no master, and the exchange has not confirmed what it counts", true, true};
+  if (!order.is_reduce_only || !is_only_scope || pool.alone->traded_by_others.contains(instrument))
+    return {"this node reaches no master, and an order could close what others hold"};
+  // Among several holders, a second order for one would close another's position.
+  if (closable(*context.stated_size, order.side) > room_of(pool, instrument, order.key, order.side, true) &&
+      !pool.alone->has_turn)
+    return {"this node reaches no master, and takes turns with the others", true};
+  return {};
+}
+
 } // namespace
+
+bool has_closing_order(const pool_holdings& pool, const std::string& instrument, std::string_view key) {
+  return std::ranges::any_of(pool.orders, [&](const held_order& order) {
+    return order.is_closing && order.instrument == instrument && order.key == key;
+  });
+}
 
 bool may_have_fired(const held_order& stop, numeric mark) {
   if (stop.has_fired || !stop.trigger || mark.is_zero())
@@ -120,15 +139,17 @@ closing_limit limit_closing(closing_order& order, const holdings& held, const po
   if (of_account < least && context.stated_size)
     of_account = closable(*context.stated_size, order.side);
   order.is_reduce_only = listed.enforces_reduce_only() && of_account >= least;
-  if (auto plain = order.is_reduce_only ? closing_limit{} : limit_plain(order, held, pool, context);
-      !plain.why_not.empty())
-    return plain;
+  // Alone on its side, the scope needs to wait for nothing: the exchange holds the order to what is left of it.
+  const bool is_alone = order.is_reduce_only && others.of_traders.is_zero() && others.outside.is_zero();
+  if (auto limit = pool.alone             ? limit_alone(order, held, pool, context, is_alone)
+                   : order.is_reduce_only ? closing_limit{}
+                                          : limit_plain(order, held, pool, context);
+      !limit.why_not.empty())
+    return limit;
   // A stop may have closed the position unheard, and what the account holds now may be a person's.
   if (!pool.is_live && order.is_reduce_only &&
       context.stated_size != account_size(held, pool.account, instrument) + outside_of(held, pool, instrument, context))
     return {"its connection is not live, and the exchange has not confirmed the position", true, true};
-  // Alone on its side, the scope needs to wait for nothing: the exchange holds the order to what is left of it.
-  const bool is_alone = order.is_reduce_only && others.of_traders.is_zero() && others.outside.is_zero();
   const auto mark = is_alone ? std::nullopt : std::optional{context.mark};
   const auto room = [&](bool counts_all) {
     return std::min(room_of(pool, instrument, order.key, order.side, counts_all, mark),
@@ -137,7 +158,8 @@ closing_limit limit_closing(closing_order& order, const holdings& held, const po
   const bool is_crowded = room(true) < std::min(order.amount, room(false));
   order.amount = std::min(order.amount, room(!is_alone));
   const bool is_witnessed = context.is_witnessed && order.is_reduce_only;
-  if (order.amount < least || !(is_alone || context.knows_all_orders || is_witnessed))
+  if (order.amount < least || has_closing_order(pool, instrument, order.key) ||
+      !(is_alone || context.knows_all_orders || is_witnessed))
     return {"an order that could close it may still be open", true, false, is_crowded, !is_alone};
   if (!is_alone) {
     const auto own = closable(pool.size_of(instrument, key_in(context.scope)), order.side);
@@ -159,7 +181,8 @@ void give_to_key(closing_order& order, const holdings& held, const pool_holdings
   std::multimap<std::pair<bool, bool>, std::string> ranked;
   for (const auto& [holder, size] : pool.sizes)
     if (holder.first == instrument && !holder.second.empty() && closable(size, order.side) >= least)
-      ranked.emplace(std::pair{room_of(pool, instrument, holder.second, order.side, true) < least,
+      ranked.emplace(std::pair{room_of(pool, instrument, holder.second, order.side, true) < least ||
+                                   has_closing_order(pool, instrument, holder.second),
                                !is_certain(held, pool, holder)},
                      holder.second);
   if (!ranked.empty())
@@ -186,14 +209,19 @@ numeric least_order(const venues::instrument_rules& listed, numeric price) {
   return std::max({listed.amount_min, listed.amount_step, numeric::from_units(1), for_value});
 }
 
+numeric slippage_of(const flatten_rule& rule, const venues::instrument_rules& listed) {
+  constexpr auto option_default = numeric::whole(10);
+  return listed.kind != "option"          ? rule.slippage
+         : rule.option_slippage.is_zero() ? std::max(rule.slippage, option_default)
+                                          : rule.option_slippage;
+}
+
 numeric worst_price(const venues::instrument_rules& listed, numeric mark, numeric percent, venues::side side) {
   const auto price =
       mark - closable(multiply_divide(mark, percent, numeric::whole(100), base::rounding::toward_zero), side);
   const bool sells = side == venues::side::sell;
   const auto within = on_tick(listed, price, sells ? base::rounding::away_from_zero : base::rounding::toward_zero);
-  if (listed.kind != "option")
-    return within;
-  // An option's tick is often wider than the slippage, and a limit on the near side of the mark price meets no bid.
+  // A tick can be wider than the slippage, and a limit on the near side of the mark price meets no bid.
   constexpr auto smallest = numeric::from_units(1);
   return sells ? std::min(within, std::max(on_tick(listed, mark - smallest, base::rounding::toward_zero), listed.tick))
                : std::max(within, on_tick(listed, mark + smallest, base::rounding::away_from_zero));
@@ -242,27 +270,35 @@ bool bars_markers(const rule_book& rules, const std::string& pool) {
          !is_being_flattened(rules, all_scope) && !is_being_flattened(rules, scope);
 }
 
-std::string why_not_closing(const rule_book& rules, const std::string& pool, const std::string& key,
-                            const orders::order_terms& terms, const orders::order_records& records) {
-  const auto fits = [&](const std::string& holder) {
-    auto room = closable(records.positions().find(pool, holder, terms.instrument).size(), terms.side);
-    for (const auto* kept : records.ledgers_of(pool)) {
-      for (const auto& [number, one] : kept->book().live())
-        if (one.asked.purpose == orders::purpose::flatten && one.asked.instrument == terms.instrument &&
-            one.asked.side == terms.side && (holder.empty() || one.origin.key == holder))
-          room = room - orders::open_amount(one);
-    }
-    return terms.amount <= room;
+std::string why_not_closing(const rule_book& rules, const checked_request& request,
+                            const orders::order_records& records) {
+  const auto& [pool, origin, terms] = std::tie(request.pool, request.origin, request.terms);
+  const auto size_of = [&](std::string_view key) {
+    return closable(records.positions().find(pool, key, terms.instrument).size(), terms.side);
   };
-  const bool is_for_stop = std::ranges::any_of(rules.stop_targets(), [&](const auto& each) {
-    const auto& rest = each.second.stop;
-    return !each.second.is_over && rest && rest->pool == pool && rest->key == key &&
-           rest->instrument == terms.instrument;
-  });
-  const bool is_for_key = is_for_stop || is_being_flattened(rules, key_scope(key));
-  if (!is_for_key && !is_being_flattened(rules, pool_scope(pool)) && !is_being_flattened(rules, all_scope))
-    return "its flatten has ended";
-  return fits(key) && (is_for_key || fits({})) ? "" : "another order has closed that position, or is closing it";
+  auto pool_room = size_of({});
+  for (const auto* kept : records.ledgers_of(pool))
+    for (const auto& [number, order] : kept->book().live()) {
+      const bool is_closing = order.asked.purpose == orders::purpose::flatten &&
+                              order.asked.instrument == terms.instrument && order.asked.side == terms.side;
+      if (is_closing ? order.origin.key == origin.key : order.first_label() == origin.request)
+        return "an earlier order for that position may still trade";
+      pool_room += is_closing ? -orders::open_amount(order) : numeric{};
+    }
+  auto room = origin.key.empty() ? pool_room : size_of(origin.key);
+  if (!origin.request.empty()) {
+    const auto target = std::ranges::find_if(rules.stop_targets(), [&origin](const auto& named) {
+      return !named.second.is_over && named.second.stop->request() == origin.request;
+    });
+    if (target == rules.stop_targets().end())
+      return "the rest of its stop is not wanted any more";
+    room = std::min(room, amount_left(*target->second.stop, records));
+  } else if (!is_being_flattened(rules, key_scope(origin.key))) {
+    if (!is_being_flattened(rules, pool_scope(pool)) && !is_being_flattened(rules, all_scope))
+      return "its flatten has ended";
+    room = std::min(room, pool_room);
+  }
+  return terms.amount <= room ? "" : "another order has closed that position, or is closing it";
 }
 
 } // namespace cafnode::risk

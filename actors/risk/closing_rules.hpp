@@ -1,8 +1,7 @@
 #pragma once
 
-#include "actors/orders/intent.hpp"
 #include "actors/risk/holdings.hpp"
-#include "actors/risk/loss_gap.hpp"
+#include "actors/risk/order_check.hpp"
 
 // How much of a position the guard may close, and by which kind of order. An exchange holds a reduce-only order only to
 // the account's position, so these rules keep it from what others hold. Pure.
@@ -17,6 +16,7 @@ struct closing_order {
   base::numeric amount{};
   base::numeric price{};
   bool is_reduce_only = true;
+  std::string request{}; // see orders::order_origin
 };
 
 /// What the caller knows beside the holdings.
@@ -39,6 +39,9 @@ struct closing_limit {
 /// Whether it has fired, or the news of that may be on its way. `mark` is zero if there is none.
 [[nodiscard]] bool may_have_fired(const held_order& stop, base::numeric mark);
 
+/// Whether an order of the guard may still trade for that key, or for no key.
+[[nodiscard]] bool has_closing_order(const pool_holdings& pool, const std::string& instrument, std::string_view key);
+
 /// Lowers the order's amount to what may be closed now, and says whether it is reduce-only.
 [[nodiscard]] closing_limit limit_closing(closing_order& order, const holdings& held, const pool_holdings& pool,
                                           const closing_context& context);
@@ -53,7 +56,10 @@ void give_to_key(closing_order& order, const holdings& held, const pool_holdings
 /// The least amount that the exchange takes. Only an order that can open a position needs a least value too.
 [[nodiscard]] base::numeric least_order(const venues::instrument_rules& listed, base::numeric price = {});
 
-/// The last tick within the slippage. An option's limit is at least the first tick beyond the mark price.
+/// In percent. An option's bid is often several percent below its mark price, so options have a bound of their own.
+[[nodiscard]] base::numeric slippage_of(const flatten_rule& rule, const venues::instrument_rules& listed);
+
+/// The last tick within the slippage, and at least the first tick beyond the mark price.
 [[nodiscard]] base::numeric worst_price(const venues::instrument_rules& listed, base::numeric mark,
                                         base::numeric percent, venues::side side);
 
@@ -68,9 +74,9 @@ void give_to_key(closing_order& order, const holdings& held, const pool_holdings
 /// Whether a halt keeps the pool from sending markers for its lists. A flatten trades anyway.
 [[nodiscard]] bool bars_markers(const rule_book& rules, const std::string& pool);
 
-/// Why the log refuses this closing order; empty: it fits. A late or second order could otherwise close what another
-/// key or pool holds, or open the opposite position.
-[[nodiscard]] std::string why_not_closing(const rule_book& rules, const std::string& pool, const std::string& key,
-                                          const orders::order_terms& terms, const orders::order_records& records);
+/// Why the ledger refuses this closing order; empty: it is the next attempt of a request that stands. A late or second
+/// order could otherwise close more than was asked for, or what others hold.
+[[nodiscard]] std::string why_not_closing(const rule_book& rules, const checked_request& request,
+                                          const orders::order_records& records);
 
 } // namespace cafnode::risk

@@ -22,14 +22,6 @@ std::int64_t period_of(std::int64_t at_ms) {
   return (at_ms + 2'000) / price_every_ms;
 }
 
-bool has_same_terms(const contract_terms& left, const contract_terms& right) {
-  const auto tied = [](const contract_terms& of) {
-    return std::tie(of.kind, of.unit_size, of.is_inverse, of.is_spread, of.coin, of.quote_currency, of.profit_currency,
-                    of.expires_ms);
-  };
-  return tied(left) == tied(right);
-}
-
 class booking_finder {
 public:
   booking_finder(const holdings& held, const pool_holdings& pool, const market_sources& market, std::int64_t now_ms)
@@ -77,8 +69,7 @@ private:
     const auto* stored = entry_of(stored_.contracts, instrument);
     // Nodes read the instrument list at different times, so only one of them may change stored terms.
     if (const auto* listed = pool_.rules_of(instrument); listed != nullptr && (pool_.is_here || stored == nullptr))
-      if (auto terms = terms_of(*listed);
-          !terms.profit_currency.empty() && (stored == nullptr || !has_same_terms(*stored, terms)))
+      if (auto terms = terms_of(*listed); !terms.profit_currency.empty() && (stored == nullptr || *stored != terms))
         due_.values.contracts[instrument] = std::move(terms);
     if (const auto terms = positions.is_open ? contract_of(pool_, instrument) : std::nullopt)
       add_price(instrument, *terms, positions);

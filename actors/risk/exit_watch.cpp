@@ -27,33 +27,38 @@ bool is_stop_loss(const held_order& order) {
   return order.trigger && order.trigger->kind == venues::stop_kind::stop_loss;
 }
 
-/// What an exit may close of the account's position; none: nobody else holds that side, so the exchange cuts it in
-/// time. Its `surplus` may take what belongs to no key.
-std::optional<numeric> own_share(const holdings& held, const pool_holdings& pool, const held_order& exit,
-                                 numeric surplus) {
-  numeric own;
-  auto without_key = closable(account_size(held, pool.account, exit.instrument), exit.side);
-  bool do_other_keys_hold = false;
-  for (const auto& other : held.pools)
-    for (auto row = other.sizes.upper_bound({exit.instrument, {}});
-         other.account == pool.account && row != other.sizes.end() && row->first.first == exit.instrument; ++row) {
-      const auto size = closable(row->second, exit.side);
-      own += row->first.second == exit.key ? size : numeric{};
-      without_key += -size;
-      do_other_keys_hold = do_other_keys_hold || (row->first.second != exit.key && size > numeric{});
-    }
-  if (!do_other_keys_hold && without_key + closable(pool.outside_size(exit.instrument), exit.side) <= numeric{})
-    return std::nullopt;
-  return std::max(numeric{}, own) + (do_other_keys_hold ? numeric{} : surplus);
-}
-
-bool is_too_large(const holdings& held, const pool_holdings& pool, const held_order& exit, numeric surplus) {
-  return exit.is_exit && exit.is_wanted && !exit.key.empty() && !pool.is_retired &&
-         exit.amount > own_share(held, pool, exit, surplus).value_or(exit.amount);
+/// Gives each wanted exit of the pool with what it may close, which is none if nobody else holds that side: then the
+/// exchange cuts it in time. Exits without a trigger share their holder's position, the older ones first.
+std::vector<std::pair<const held_order*, std::optional<numeric>>> exits_of(const holdings& held,
+                                                                           const pool_holdings& pool) {
+  std::vector<std::pair<const held_order*, std::optional<numeric>>> exits;
+  for (const auto& order : pool.orders)
+    if (order.is_exit && order.is_wanted && !pool.is_retired)
+      exits.emplace_back(&order, std::nullopt);
+  std::ranges::stable_sort(exits, {}, [](const auto& exit) { return exit.first->placed_ms; });
+  std::map<std::tuple<std::string_view, std::string_view, venues::side>, numeric> taken;
+  std::set<std::string_view> counted; // the two of a pair share one amount
+  for (auto& [exit, share] : exits) {
+    orders::side_holders holders{exit->key, exit->side};
+    holders.add({}, pool.outside_size(exit->instrument));
+    for (const auto& other : held.pools)
+      for (auto row = other.sizes.lower_bound({exit->instrument, {}});
+           other.account == pool.account && row != other.sizes.end() && row->first.first == exit->instrument; ++row)
+        holders.add(row->first.second, row->second);
+    // An exit that was only found at the exchange may be any key's.
+    if (!holders.do_others_hold() || (exit->key.empty() && !exit->is_by_operator))
+      continue;
+    auto& by_older = taken[{exit->key, exit->instrument, exit->side}];
+    share = exit->trigger || counted.contains(exit->partner) ? holders.own()
+                                                             : std::max(numeric{}, holders.own() - by_older);
+    if (!exit->trigger && !counted.contains(exit->partner) && counted.insert(exit->name).second)
+      by_older += exit->amount;
+  }
+  return exits;
 }
 
 bool has_other_size(const pool_holdings& pool, const held_order& exit) {
-  return exit.follows_position && exit.is_wanted && !exit.has_fired && !pool.is_retired &&
+  return exit.follows_position && !exit.has_fired &&
          exit.amount != closable(pool.size_of(exit.instrument, exit.key), exit.side);
 }
 
@@ -73,10 +78,7 @@ bool is_size_sure(const holdings& held, const pool_holdings& pool, const held_or
   const auto* entry = held.rules->positions().find(key_scope(exit.key), pool.name, exit.instrument);
   if (entry == nullptr || entry->cause != position_cause::set)
     return entry == nullptr || entry->is_certain;
-  auto without_key = pool.size_of(exit.instrument) + pool.outside_size(exit.instrument);
-  for (const auto& [holder, size] : pool.sizes)
-    without_key += holder.first == exit.instrument && !holder.second.empty() ? -size : numeric{};
-  return closable(without_key, exit.side) <= numeric{};
+  return closable(pool.keyless_size(exit.instrument) + pool.outside_size(exit.instrument), exit.side) <= numeric{};
 }
 
 /// Newer stops close as much as the lost one, or all stops together close the position.
@@ -105,7 +107,6 @@ struct exit_watch::turn {
   std::map<std::string, base::time_point> since{};
   std::map<std::string, base::time_point> asked{};
   std::map<std::string, failure_state> failures{};
-  std::map<std::string, exit_size> sizes{};
   std::map<std::string, std::optional<numeric>> coverages{};
   std::vector<alert_condition> alerts{};
 
@@ -122,18 +123,10 @@ struct exit_watch::turn {
   }
 };
 
-exit_watch::exit_size exit_watch::size_of(const pool_holdings& pool, const held_order& exit) const {
-  const auto own = std::max(numeric{}, closable(pool.size_of(exit.instrument, exit.key), exit.side));
-  const auto* before = entry_of(sizes_, stop_rest{exit.name, pool.name}.name());
-  const auto most =
-      before != nullptr ? before->surplus + std::max(numeric{}, exit.amount - before->amount) : exit.amount;
-  return {exit.amount, std::clamp(exit.amount - own, numeric{}, most)};
-}
-
-bool exit_watch::needs_all_orders(const holdings& held) const {
+bool exit_watch::needs_all_orders(const holdings& held) {
   return std::ranges::any_of(held.pools, [&](const pool_holdings& pool) {
-    return std::ranges::any_of(pool.orders, [&](const held_order& exit) {
-      return is_too_large(held, pool, exit, size_of(pool, exit).surplus) || has_other_size(pool, exit);
+    return std::ranges::any_of(exits_of(held, pool), [&](const auto& exit) {
+      return exit.second.value_or(exit.first->amount) < exit.first->amount || has_other_size(pool, *exit.first);
     });
   });
 }
@@ -159,36 +152,30 @@ exit_watch::step exit_watch::next(const holdings& held, const mark_source& marks
       continue;
     for (const auto& stop : pool.failed_stops)
       look_at_failure(made, pool, stop);
-    for (const auto& order : pool.orders)
-      if (order.is_exit && order.is_wanted)
-        look_at_exit(made, pool, order);
+    for (const auto& [exit, share] : exits_of(held, pool))
+      look_at_exit(made, pool, *exit, share);
     look_at_coverage(made, pool);
   }
   made.result.alerts = alerts_.next(std::move(made.alerts), now.steady);
   since_ = std::move(made.since);
   asked_ = std::move(made.asked);
   failures_ = std::move(made.failures);
-  sizes_ = std::move(made.sizes);
   coverages_ = std::move(made.coverages);
   return std::move(made.result);
 }
 
 void exit_watch::continue_stop(turn& now, const pool_holdings& pool, const held_order& stop) {
   const auto size = closable(pool.size_of(stop.instrument, stop.key), stop.side);
-  stop_rest rest{stop.name,       pool.name, stop.key,
-                 stop.instrument, stop.side, stop.follows_position ? size : std::min(stop.amount, size)};
-  rest.opened_ms = opening_ms(now.held, pool, {stop.instrument, stop.key});
-  // Other stops of this position may have failed too, and their rests are not closed yet.
-  auto unclaimed = size;
-  const auto claim = [&](const stop_rest& other) {
-    if (other.pool == rest.pool && other.key == rest.key && other.instrument == rest.instrument)
-      unclaimed = std::min(unclaimed, other.kept);
-  };
-  for (const auto& [scope, target] : now.held.rules->standing_targets())
-    if (target->stop)
-      claim(*target->stop);
-  std::ranges::for_each(now.result.rests, claim);
-  rest.kept = std::max(numeric{}, unclaimed - rest.amount);
+  stop_rest rest{.stop = stop.name,
+                 .pool = pool.name,
+                 .key = stop.key,
+                 .instrument = stop.instrument,
+                 .side = stop.side,
+                 .amount = stop.follows_position ? size : std::min(stop.amount, size),
+                 .opened_ms = opening_ms(now.held, pool, {stop.instrument, stop.key}),
+                 .label = stop.label,
+                 .traded = stop.traded,
+                 .partner = stop.partner};
   if (size > numeric{} && !now.held.rules->stop_targets().contains(rest.name()) && is_due(now, "rest " + rest.name()))
     now.result.rests.push_back(std::move(rest));
 }
@@ -229,7 +216,8 @@ void exit_watch::look_at_failure(turn& now, const pool_holdings& pool, const fai
               ": place a new one, close the position, or cancel that stop to do without it");
 }
 
-void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_order& exit) {
+void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_order& exit,
+                              std::optional<numeric> share) {
   has_work_ = true;
   const auto name = stop_rest{exit.name, pool.name}.name();
   const auto size = closable(pool.size_of(exit.instrument, exit.key), exit.side);
@@ -246,15 +234,13 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
     now.raise(pool, exit,
               fmt::format("is not guarded: its stop {} {}", exit.name,
                           exit.has_fired ? "has fired, and rests at its limit" : "is not at the exchange"));
-  const auto surplus = (now.sizes[name] = size_of(pool, exit)).surplus;
-  const bool is_large = is_too_large(now.held, pool, exit, surplus);
+  const bool is_large = share && *share < exit.amount;
   if (!(is_large || has_other_size(pool, exit)) || !pool.is_complete || CAFNODE_MUTANT(exit_not_trimmed))
     return;
   if (now.held.rules->unconfirmed_past() != nullptr) // positions from the past must not cost anybody a stop
     return;
   const auto entries = entries_before(pool, exit);
-  const auto own =
-      exit.follows_position ? std::max(numeric{}, size) : own_share(now.held, pool, exit, surplus).value_or(numeric{});
+  const auto own = exit.follows_position ? std::max(numeric{}, size) : share.value_or(numeric{});
   auto wanted = exit.follows_position && own > exit.amount ? own : std::min(exit.amount, own + entries);
   if (const auto* listed = pool.rules_of(exit.instrument)) {
     wanted = wanted.rounded_to(listed->amount_step, base::rounding::toward_zero);

@@ -8,7 +8,7 @@ namespace cafnode::risk {
 /// What the fills after that time have added to a holder's position in a pool, as far as they are remembered.
 using fill_source = std::function<base::numeric(const std::string& pool, const holder_name&, std::int64_t after_ms)>;
 
-/// Compares the protective stops and the pairs of exits with their holders' positions. Pure.
+/// Compares the stops and the other exits that can rest with their holders' positions. Pure.
 class exit_watch {
 public:
   static constexpr std::chrono::milliseconds settles_in{500}; // a fill can be known a moment after the next order
@@ -31,7 +31,7 @@ public:
   };
 
   /// Whether `next` needs all open orders, and not only the exits.
-  [[nodiscard]] bool needs_all_orders(const holdings& held) const;
+  [[nodiscard]] static bool needs_all_orders(const holdings& held);
 
   [[nodiscard]] step next(const holdings& held, const mark_source& marks, const fill_source& fills, base::moment now);
 
@@ -46,31 +46,25 @@ private:
   /// `unguarded`: its position was seen open. `dismissed` is for good.
   enum class failure_state : std::uint8_t { waiting, unguarded, dismissed };
 
-  /// An exit that was always larger than its key's position guards an earlier holding with the rest.
-  struct exit_size {
-    base::numeric amount{};
-    base::numeric surplus{};
-  };
-
-  [[nodiscard]] exit_size size_of(const pool_holdings& pool, const held_order& exit) const;
-
   /// Whether a condition of that name has held for so long, without a step between in which it did not.
   bool has_lasted(turn& now, const std::string& name, base::duration span);
   /// Whether it may be asked for now, for the first time or again.
   bool is_due(turn& now, const std::string& name);
   void continue_stop(turn& now, const pool_holdings& pool, const held_order& stop);
   void look_at_failure(turn& now, const pool_holdings& pool, const failed_stop& stop);
-  void look_at_exit(turn& now, const pool_holdings& pool, const held_order& exit);
+  void look_at_exit(turn& now, const pool_holdings& pool, const held_order& exit, std::optional<base::numeric> share);
   void look_at_coverage(turn& now, const pool_holdings& pool);
 
   std::map<std::string, base::time_point> since_; // of the conditions of the last step
   std::map<std::string, base::time_point> asked_;
   std::map<std::string, failure_state> failures_; // by stop
-  std::map<std::string, exit_size> sizes_;        // by exit
   /// By position: the amount of its stops, if they have once covered all of it.
   std::map<std::string, std::optional<base::numeric>> coverages_;
   alert_states alerts_{{}};
   bool has_work_ = false;
 };
+
+/// The `note` of an exit that the guard has cancelled.
+inline constexpr std::string_view beyond_holder_note = "not_reducing: its holder has no position left for it to close";
 
 } // namespace cafnode::risk

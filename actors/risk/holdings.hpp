@@ -32,12 +32,16 @@ struct held_order {
   base::numeric filled{};
   std::int64_t placed_ms = 0;
   bool is_wanted = true;
-  bool is_exit = false; // protective, or one of a pair
+  bool is_exit = false; // a reduce-only order of a key or an operator, which can rest
   bool has_fired = false;
   bool rests = false;      // the exchange has it for sure, with no edit under way
   bool is_stalled = false; // a protective market stop, of which the exchange has made a limit order that rests
   bool is_closing = false; // the guard's
   bool follows_position = false;
+  bool is_by_operator = false;
+  std::string partner{};
+  std::string label{};    // the first of a protective stop
+  base::numeric traded{}; // of its request
 };
 
 /// A protective stop that has ended unasked, and may have left something.
@@ -47,6 +51,14 @@ struct failed_stop {
   std::string reason{};
   bool is_by_person = false; // somebody has cancelled it at the exchange
   bool is_filled = false;    // for less than it was placed with: the exchange may have cut it to the account's position
+};
+
+/// What a node without a master has heard on an account's stream.
+struct lone_view {
+  bool has_heard_all = false;        // since before the log's last entry
+  bool has_turn = false;             // no other node without a master sends at this moment
+  std::int64_t others_traded_ms = 0; // of the latest order or edit by a node that has a master; 0: there was none
+  std::set<std::string, std::less<>> traded_by_others{}; // the instruments in which such orders have fills
 };
 
 /// What one pool has at one moment. A single node's connection counts as a pool.
@@ -71,8 +83,8 @@ struct pool_holdings {
   bool is_witnessed = false;
   /// In a cluster: the only keys whose orders may be missing. Orders without a key may be missing too.
   std::optional<std::set<std::string, std::less<>>> unswept_keys{};
-  /// While the node is out of touch with the log: what the fills of its own connections add to `sizes`, by instrument.
-  rule_book::by_name<base::numeric> unlogged{};
+  /// The node has had no master for a while, and `sizes` has the fills that it has heard since.
+  std::optional<lone_view> alone{};
   bool is_live = true; // false: none of its connections is, so `sizes` may lack fills
 
   /// Whether all orders and fills of this key are here; of the whole pool, if `key` is empty.
@@ -81,6 +93,8 @@ struct pool_holdings {
   }
 
   [[nodiscard]] base::numeric size_of(const std::string& instrument, std::string_view key = {}) const;
+  /// The pool less its keys.
+  [[nodiscard]] base::numeric keyless_size(const std::string& instrument) const;
   [[nodiscard]] base::numeric outside_size(std::string_view instrument) const;
   /// Null: it is not known.
   [[nodiscard]] const venues::instrument_rules* rules_of(std::string_view instrument) const;
@@ -96,11 +110,16 @@ struct holdings {
   std::int64_t started_ms = 0;                    // when this node did
   std::uint64_t entry = 0;                        // the latest of the pools' log
   rule_book::by_name<account_reading> readings{}; // by account; the guard adds them
+  std::map<std::uint64_t, base::numeric> rests{}; // by target: what fills have left of a stop's rest; with all orders
 };
 
 /// The fresh mark price of an instrument at an exchange.
 using mark_source =
     std::function<std::optional<base::numeric>(const std::string& exchange, const std::string& instrument)>;
+
+/// The best price that an order on that side would meet; zero: none is known.
+using quote_source =
+    std::function<base::numeric(const std::string& exchange, const std::string& instrument, venues::side side)>;
 
 enum class which_orders : std::uint8_t { none, stops, all };
 
@@ -115,6 +134,12 @@ void add_orders(pool_holdings& to, const orders::ledger& book, which_orders whic
 /// What all pools of the account count.
 [[nodiscard]] base::numeric account_size(const holdings& held, const std::string& account,
                                          const std::string& instrument);
+/// The names of the account's pools, this one first.
+[[nodiscard]] std::vector<std::string> pools_beside(const holdings& held, const pool_holdings& pool);
+/// Whether the exchange has said that the pool's account holds just what is counted, in its pools and outside.
+[[nodiscard]] bool is_confirmed_by(const account_reading* reading, const holdings& held, const pool_holdings& pool);
+/// What the fills of its request have left of a stop's rest.
+[[nodiscard]] base::numeric amount_left(const stop_rest& rest, const orders::order_records& records);
 /// Gives each pool the `outside` of its account.
 void add_outside(holdings& held);
 /// When a trade opened that position; 0: that is not known, or an operator has set it.

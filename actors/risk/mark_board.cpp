@@ -23,7 +23,7 @@ mark_board::reading mark_board::ask(const instrument& which, base::time_point no
   auto& known = found->second;
   known.last_asked = std::max(known.last_asked, now);
   if (known.mark && now - known.set_at <= fresh_for)
-    return {.mark = known.mark, .age = now - known.set_at, .unasked_for = unasked_for};
+    return {.mark = known.mark, .age = now - known.set_at, .unasked_for = unasked_for, .best = known.best};
   return {std::nullopt,
           now - known.first_asked < first_within,
           now - known.first_asked < new_for,
@@ -32,11 +32,12 @@ mark_board::reading mark_board::ask(const instrument& which, base::time_point no
           unasked_for};
 }
 
-void mark_board::set(const instrument& which, base::numeric mark, base::time_point now) {
+void mark_board::set(const instrument& which, base::numeric mark, base::time_point now, best_prices best) {
   orders::expect_trading_thread();
   if (const auto found = rows_.find(which); found != rows_.end()) {
     found->second.mark = mark;
     found->second.set_at = now;
+    found->second.best = best;
   }
 }
 

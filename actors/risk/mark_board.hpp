@@ -26,6 +26,8 @@ public:
 
   using instrument = std::pair<std::string, std::string>; // exchange and name
 
+  using best_prices = std::pair<base::numeric, base::numeric>; // bid and ask; zero: the ticker has none
+
   struct reading {
     std::optional<base::numeric> mark;       // none: there is no fresh one
     bool is_coming = false;                  // it was first asked for a moment ago
@@ -33,11 +35,12 @@ public:
     std::optional<base::numeric> old_mark{}; // the latest, where there is no fresh one
     base::duration age{};                    // of either
     base::duration unasked_for{};            // until now; the most there is for a new one
+    best_prices best{};                      // with a fresh mark price
   };
 
   /// Also keeps the instrument wanted.
   reading ask(const instrument& which, base::time_point now);
-  void set(const instrument& which, base::numeric mark, base::time_point now);
+  void set(const instrument& which, base::numeric mark, base::time_point now, best_prices best = {});
   /// Those that somebody has asked for lately.
   [[nodiscard]] std::vector<instrument> wanted(base::time_point now) const;
 
@@ -58,6 +61,7 @@ private:
     std::optional<base::numeric> mark{};
     base::time_point set_at{};
     base::time_point renewal{}; // its place in `renewals_`
+    best_prices best{};
 
     friend bool operator==(const row&, const row&) = default;
   };

@@ -8,17 +8,9 @@ namespace {
 
 using base::numeric;
 
-numeric keyless_size(const pool_holdings& pool, const std::string& instrument) {
-  numeric size;
-  for (auto row = pool.sizes.lower_bound({instrument, {}}); row != pool.sizes.end() && row->first.first == instrument;
-       ++row)
-    size += row->first.second.empty() ? row->second : -row->second;
-  return size;
-}
-
 bool is_offset(const pool_holdings& pool, const std::string& instrument) {
   const auto side = pool.outside_size(instrument) > numeric{} ? venues::side::buy : venues::side::sell;
-  return pool.outside.contains(instrument) && closable(keyless_size(pool, instrument), side) > numeric{};
+  return pool.outside.contains(instrument) && closable(pool.keyless_size(instrument), side) > numeric{};
 }
 
 } // namespace
@@ -30,10 +22,6 @@ bool may_have_closed_outside(const pool_holdings& pool) {
 std::vector<command::position_moved>
 find_operator_closes(const holdings& held, const pool_holdings& pool, const std::vector<pool_fill>& fills,
                      std::int64_t since_ms, const std::function<bool(const orders::told_fill&)>& is_reduce_only) {
-  std::vector<std::string> pools{pool.name};
-  for (const auto& other : held.pools)
-    if (other.account == pool.account && other.name != pool.name)
-      pools.push_back(other.name);
   std::vector<command::position_moved> closes;
   std::map<std::string, numeric> sizes_after; // without a key, by instrument: right after the fill in hand
   for (auto at = fills.rbegin(); at != fills.rend(); ++at) {
@@ -44,7 +32,7 @@ find_operator_closes(const holdings& held, const pool_holdings& pool, const std:
         entry_of(held.rules->positions().outside(), account_instrument{pool.account, fill.instrument});
     if (fill.what.at_ms < std::max(since_ms, outside != nullptr ? outside->traded_ms : 0))
       continue;
-    auto& size = sizes_after.try_emplace(fill.instrument, keyless_size(pool, fill.instrument)).first->second;
+    auto& size = sizes_after.try_emplace(fill.instrument, pool.keyless_size(fill.instrument)).first->second;
     const auto opened = std::min(fill.what.amount, -closable(size, fill.side));
     size += -fill.what.position_change(fill.side);
     command::position_moved close{.account = pool.account,
@@ -54,11 +42,11 @@ find_operator_closes(const holdings& held, const pool_holdings& pool, const std:
                                   .change = closable(opened, fill.side),
                                   .since_ms = fill.what.at_ms,
                                   .at_ms = fill.what.at_ms,
-                                  .pools = pools,
+                                  .pools = pools_beside(held, pool),
                                   .price = fill.what.price,
                                   .changes_rows = true};
     if (opened > numeric{} && closable(pool.outside_size(fill.instrument), fill.side) > numeric{} &&
-        fill.purpose == orders::purpose::user && !held.rules->positions().knows(close) && is_reduce_only(fill))
+        fill.purpose != orders::purpose::hedge && !held.rules->positions().knows(close) && is_reduce_only(fill))
       closes.insert(closes.begin(), std::move(close));
   }
   return closes;

@@ -222,6 +222,7 @@ checked_request changing(request_kind kind, std::string pool, const orders::inte
   request.terms.amount = one.amount;
   request.terms.price = one.price;
   request.terms.trigger = one.trigger();
+  request.has_partner = !one.partner.empty();
   return request;
 }
 
@@ -248,9 +249,12 @@ std::optional<numeric> valid_mark(std::optional<numeric> mark, const venues::ins
 }
 
 checked_request placing(std::string pool, const orders::command::place& what) {
-  return {request_kind::place, std::move(pool),   what.origin,
-          what.terms,          what.terms.amount, what.terms.purpose == orders::purpose::hedge,
-          what.evidence};
+  checked_request request{
+      request_kind::place, std::move(pool), what.origin, what.terms, {}, what.terms.purpose == orders::purpose::hedge,
+      what.evidence};
+  request.terms.amount = request.growth = what.cut_amount.value_or(what.terms.amount);
+  request.has_partner = !what.partner.empty();
+  return request;
 }
 
 checked_request editing(std::string pool, const orders::intent& one, numeric amount, numeric price,
@@ -404,6 +408,27 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
                                     worst.to_string(), terms.side == venues::side::buy ? "long" : "short",
                                     scope_words(scope), limit->to_string())};
   });
+}
+
+bool is_held_to_holder(const checked_request& request) noexcept {
+  const auto& terms = request.terms;
+  return terms.reduce_only && !terms.trigger && terms.purpose == orders::purpose::user && !request.growth.is_zero();
+}
+
+std::optional<orders::exit_room> room_for(const rule_book& rules, const checked_request& request,
+                                          const std::string& account, orders::account_books books) {
+  const auto& instrument = request.terms.instrument;
+  // A row that is only a guess may lack what the account holds beyond the pools.
+  if (const auto* row = rules.positions().find(key_scope(request.origin.key), request.pool, instrument);
+      row == nullptr || !row->restricts())
+    books.outside = rules.positions().outside_size({account, instrument}, {books.pools.begin(), books.pools.end()});
+  return orders::room_for_exit(books, request.origin.key, request.terms, request.has_partner);
+}
+
+verdict check_holder(const checked_request& request, const std::optional<orders::exit_room>& room) {
+  if (!room || request.growth <= room->most)
+    return std::nullopt;
+  return risk_refusal{refusal_reason::not_reducing, beyond_holder_text(request.origin.key, request.terms, *room)};
 }
 
 verdict check_rate(const rule_book& rules, const checked_request& request, rate_meters& rates) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/orders/command.hpp"
+#include "actors/orders/exit_room.hpp"
 #include "actors/orders/exposure_book.hpp"
 #include "actors/risk/loss_gap.hpp"
 #include "actors/risk/rate_meters.hpp"
@@ -57,6 +58,7 @@ struct checked_request {
   /// An edit of nothing but the amount, which lowers that of a reduce-only order or is for a stop that follows its
   /// position. No rule stops it.
   bool only_resizes = false;
+  bool has_partner = false; // it is one of a pair
 };
 
 /// Those of the request's key, then those of its pool.
@@ -113,6 +115,12 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
 [[nodiscard]] verdict check_prices(const rule_book& rules, const checked_request& request);
 [[nodiscard]] verdict check_position(const rule_book& rules, const checked_request& request,
                                      const exposure_source& exposure);
+/// Whether it is a new exit or a larger one, and no stop. A stop may wait for its entry, so exit_watch looks after it.
+[[nodiscard]] bool is_held_to_holder(const checked_request& request) noexcept;
+/// For such a request; it adds the account's `outside` to `books`. None: no other holder's position is at stake.
+[[nodiscard]] std::optional<orders::exit_room> room_for(const rule_book& rules, const checked_request& request,
+                                                        const std::string& account, orders::account_books books);
+[[nodiscard]] verdict check_holder(const checked_request& request, const std::optional<orders::exit_room>& room);
 /// Counts the request if it passes.
 [[nodiscard]] verdict check_rate(const rule_book& rules, const checked_request& request, rate_meters& rates);
 /// Counts a request that was sent unchecked, against a reserve.

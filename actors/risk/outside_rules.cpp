@@ -140,13 +140,13 @@ public:
         apply({holder_of(row), place_.second, trade, with_sign_of(trade.change, share)}, cause);
   }
 
-  /// The pool's fill has made its position without a key the opposite of `outside`. Both shrink.
-  void offset(const std::string& pool, const account_trade& trade) {
-    const auto amount = std::min(
-        {trade.change.magnitude(), along(outside(), trade.change), along(-keyless_rows()[{pool, {}}], trade.change)});
+  /// Gives the pool some of `outside`. After an operator's exit, that is at most what makes the pool flat again.
+  void transfer(const std::string& pool, const account_trade& trade, position_cause cause) {
+    auto amount = std::min(trade.change.magnitude(), along(outside(), trade.change));
+    if (cause == position_cause::operator_close)
+      amount = std::min(amount, along(-keyless_rows()[{pool, {}}], trade.change));
     if (!amount.is_zero())
-      apply({{pool_scope(pool), pool}, place_.second, trade, with_sign_of(trade.change, amount)},
-            position_cause::operator_close);
+      apply({{pool_scope(pool), pool}, place_.second, trade, with_sign_of(trade.change, amount)}, cause);
   }
 
 private:
@@ -277,8 +277,8 @@ std::vector<row_change> book_move(position_book& book, const command::position_m
   auto* entry = rows.open_entry();
   if (entry == nullptr || what.pools.empty())
     return changes;
-  if (what.cause == position_cause::operator_close) {
-    rows.offset(what.pools.front(), trade);
+  if (is_transfer(what.cause)) {
+    rows.transfer(what.pools.front(), trade, what.cause);
     return changes;
   }
   if (what.at_ms > entry->read_ms) { // else a reading has brought it to `outside` already

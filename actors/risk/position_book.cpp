@@ -35,8 +35,8 @@ bool is_same_move(const position_book::move& known, const command::position_move
 } // namespace
 
 std::string_view to_string(position_cause cause) noexcept {
-  constexpr std::array<std::string_view, 8> words{"liquidation", "deleveraging", "settlement", "difference",
-                                                  "settlement",  "set",          "difference", "set"};
+  constexpr std::array<std::string_view, 9> words{
+      "liquidation", "deleveraging", "settlement", "difference", "settlement", "set", "difference", "set", "set"};
   const auto place = static_cast<std::size_t>(cause);
   return place < words.size() ? words.at(place) : "difference";
 }
@@ -45,8 +45,9 @@ std::string position_name(std::string_view instrument, std::string_view pool) {
   return fmt::format("{} in {}", instrument, pool);
 }
 
-bool position_book::knows(const command::position_moved& what) const {
-  return std::ranges::any_of(moves_, [&what](const move& each) { return is_same_move(each, what); });
+const position_book::move* position_book::find_move(const command::position_moved& what) const {
+  const auto found = std::ranges::find_if(moves_, [&what](const move& each) { return is_same_move(each, what); });
+  return found == moves_.end() ? nullptr : &*found;
 }
 
 std::int64_t position_book::remembered_since_ms() const noexcept {

@@ -79,7 +79,11 @@ public:
     std::int64_t at_ms = 0;
   };
 
-  [[nodiscard]] bool knows(const command::position_moved& what) const;
+  /// Null: it was not taken.
+  [[nodiscard]] const move* find_move(const command::position_moved& what) const;
+
+  [[nodiscard]] bool knows(const command::position_moved& what) const { return find_move(what) != nullptr; }
+
   /// Moves from before this time may have been taken and forgotten; 0: none has been forgotten.
   [[nodiscard]] std::int64_t remembered_since_ms() const noexcept;
   /// False: it is known already.

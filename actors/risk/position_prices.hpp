@@ -10,6 +10,7 @@ struct heard_marks {
   mark_source fresh;
   /// However old it is.
   std::function<std::optional<dated_price>(const std::string& exchange, const std::string& instrument)> latest;
+  quote_source best{};
 };
 
 /// Whether a position of this kind of instrument is an amount of coins. That of an option is not.

@@ -447,7 +447,7 @@ void book_position(const std::vector<pool_profits>& pools, const command::any& w
     for (const auto& pool : pools)
       book_set(*pool.book, *set);
   const auto* moved = std::get_if<command::position_moved>(&what);
-  if (moved == nullptr || moved->cause == position_cause::operator_close)
+  if (moved == nullptr || is_transfer(moved->cause))
     return;
   const auto undivided = moved->changes_rows ? numeric{} : moved->change.magnitude();
   numeric of_all;

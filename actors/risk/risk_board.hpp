@@ -70,6 +70,11 @@ public:
 
   [[nodiscard]] bool is_clustered() const noexcept { return is_clustered_; }
 
+  /// The node's process is about to end. Any thread, for both.
+  void note_stop() noexcept { is_stopping_ = true; }
+
+  [[nodiscard]] bool is_stopping() const noexcept { return is_stopping_; }
+
   /// Null: there is none. Any thread, for both.
   [[nodiscard]] std::shared_ptr<const loss_gaps> gaps() const;
   void publish_gaps(loss_gaps gaps);
@@ -119,6 +124,7 @@ private:
   std::vector<command::outside_changed> outside_reports_; // one for each account
   base::time_point outside_due_{};
   std::atomic<bool> is_clustered_{false};
+  std::atomic<bool> is_stopping_{false};
   std::atomic<base::time_point> loss_check_until_{base::time_point::max()};
   std::shared_ptr<const loss_gaps> gaps_;
   std::map<std::string_view, std::vector<std::string>> alerts_; // by the kind of their events

@@ -43,7 +43,7 @@ std::string change_text(const command::set_limits& what) {
   if (what.loss)
     text += ", daily loss " +
             (what.loss->amount.is_zero() ? "off" : what.loss->amount.to_string() + " " + what.loss->currency);
-  return text;
+  return what.option_slippage ? text + ", option slippage " + what.option_slippage->to_string() : text;
 }
 
 scope_limits changed_by(scope_limits limits, const command::set_limits& what) {
@@ -58,6 +58,7 @@ scope_limits changed_by(scope_limits limits, const command::set_limits& what) {
   if (has_none(row))
     limits.instruments.erase(what.instrument);
   limits.rate = what.rate.value_or(limits.rate);
+  limits.option_slippage = what.option_slippage.value_or(limits.option_slippage);
   if (what.loss) {
     const auto slippage = limits.loss ? limits.loss->flatten_slippage : std::nullopt;
     limits.loss = what.loss->amount.is_zero() ? std::nullopt : what.loss;
@@ -153,6 +154,16 @@ halt_rule stricter_of(const halt_rule& older, halt_rule newer) {
   newer.keeps_orders = newer.keeps_orders && older.keeps_orders;
   newer.past_mark = newer.past_mark != 0 ? newer.past_mark : older.past_mark;
   return newer;
+}
+
+flatten_rule target_of(const command::flatten& wanted, const rule_book& rules, std::uint64_t number, std::string node) {
+  const auto* limits = entry_of(rules.limits(), wanted.scope);
+  return {.number = number,
+          .slippage = wanted.slippage,
+          .node = std::move(node),
+          .is_attended = true,
+          .closes_account = wanted.closes_account,
+          .option_slippage = wanted.option_slippage.value_or(limits ? limits->option_slippage : base::numeric{})};
 }
 
 command::halt halt_for_past(std::string reason, std::uint64_t mark, std::int64_t at_ms) {
@@ -292,7 +303,7 @@ rule_result rule_book::editor::take(const command::set_limits& what) {
   auto rows = next.instruments.size();
   for (const auto& [scope, each] : book_.limits_)
     rows += scope == what.scope ? 0 : each.instruments.size();
-  if (next.instruments.empty() && next.rate == 0 && !next.loss)
+  if (next.instruments.empty() && next.rate == 0 && !next.loss && next.option_slippage.is_zero())
     book_.limits_.erase(what.scope);
   else if (rows > limit_rows_max || (known == book_.limits_.end() && book_.limits_.size() >= scopes_max))
     return {"there is no room for more limits: clear some first"};
@@ -458,7 +469,7 @@ rule_result rule_book::editor::take(const command::position_moved& what) {
   });
   if (what.changes_rows)
     result.changes = book_move(book_.positions_, what);
-  if (what.cause == position_cause::operator_close)
+  if (is_transfer(what.cause))
     return result;
   for (const auto& each : what.holders) {
     const bool is_limited = has_position_limit(book_, each.scope, what.instrument);
@@ -557,8 +568,7 @@ rule_result rule_book::editor::start_flatten(const command::flatten& what, halt_
     return result;
   if (book_.flattens_[what.scope].is_overdue())
     result.news.push_back({happened::protection_restored, what.scope, "a new flatten replaces the overdue one"});
-  book_.flattens_[what.scope] = {++book_.last_flatten_, what.slippage, sender_, true};
-  book_.flattens_[what.scope].closes_account = what.closes_account;
+  book_.flattens_[what.scope] = target_of(what, book_, ++book_.last_flatten_, sender_);
   result.news.push_back({happened::flatten_started, what.scope,
                          fmt::format("its positions are closed within {} % of the mark price: {}",
                                      what.slippage.to_string(), what.reason)});
@@ -597,6 +607,7 @@ rule_result rule_book::editor::note_stop_progress(flatten_rule& target, const co
   const bool was_overdue = target.is_overdue();
   target.node = sender_;
   target.is_over = what.is_over;
+  target.unpriced = what.unpriced;
   if (what.is_over || what.is_overdue)
     target.left = what.left;
   rule_result result;
@@ -623,6 +634,7 @@ rule_result rule_book::editor::take(const command::flatten_progress& what) {
     halt.at_ms = what.at_ms;
   if (std::exchange(rule.node, sender_) != sender_)
     rule.is_attended = false;
+  rule.unpriced = what.unpriced;
   if (!what.is_over && !what.is_overdue)
     return {};
   const bool was_overdue = rule.is_overdue();

@@ -67,7 +67,8 @@ struct scope_limits {
   std::map<std::string, instrument_limits, std::less<>> instruments; // the empty name: any
   std::uint32_t rate = 0;
   std::optional<loss_limit> loss{};
-  bool is_loss_reached = false; // until the scope is resumed, or gets another loss limit
+  bool is_loss_reached = false;    // until the scope is resumed, or gets another loss limit
+  base::numeric option_slippage{}; // percent, for its flattens; zero: the default
 
   /// Those that hold for one instrument; none is zero.
   [[nodiscard]] instrument_limits of(std::string_view instrument) const;
@@ -96,6 +97,8 @@ struct flatten_rule {
   bool closes_account = false;
   std::optional<stop_rest> stop{};
   bool is_suspended = false; // it is over because it rests on a state from the past, and no person has decided on it
+  base::numeric option_slippage{};       // percent; zero: the default
+  std::vector<position_left> unpriced{}; // its node lacks market data for these, so one that has it takes over
 
   [[nodiscard]] bool is_overdue() const noexcept { return !is_over && !left.empty(); }
 };
@@ -227,6 +230,9 @@ private:
   std::uint64_t last_flatten_ = 0; // of both
   by_name<std::uint64_t> resumed_; // by scope, of those in `changed_`: the version that its latest resume made
 };
+
+[[nodiscard]] flatten_rule target_of(const command::flatten& wanted, const rule_book& rules, std::uint64_t number = 0,
+                                     std::string node = {});
 
 [[nodiscard]] inline bool has_read_only_key(const rule_book& rules) {
   return std::ranges::any_of(rules.keys(),

@@ -2,111 +2,35 @@
 
 #include "actors/orders/written.hpp"
 #include "actors/risk/rule_fields.hpp"
+#include "runtime/base/stored_fields.hpp"
 
 namespace cafnode::risk {
 
-template<class Archive>
-void fields(Archive& all, position_holder& of) {
-  all(of.scope, of.pool);
-}
-
-template<class Archive>
-void fields(Archive& all, foreign_trade& of) {
-  all(of.instrument, of.id, of.change, of.price, of.at_ms);
-}
-
-template<class Archive>
-void fields(Archive& all, position_reading& of) {
-  all(of.instrument, of.beside, of.complete_ms, of.at_ms, of.is_confirmed, of.has_ended);
-}
+CAFNODE_STORED(position_holder, of.scope, of.pool)
+CAFNODE_STORED(foreign_trade, of.instrument, of.id, of.change, of.price, of.at_ms)
+CAFNODE_STORED(position_reading, of.instrument, of.beside, of.complete_ms, of.at_ms, of.is_confirmed, of.has_ended)
 
 namespace command {
 
-template<class Archive>
-void fields(Archive& all, set_limits& of) {
-  all(of.scope, of.instrument, of.limits, of.rate, of.clears, of.read, of.loss);
-}
-
-template<class Archive>
-void fields(Archive& all, create_key& of) {
-  all(of.key, of.limits, of.read);
-}
-
-template<class Archive>
-void fields(Archive& all, revoke_key& of) {
-  all(of.name);
-}
-
-template<class Archive>
-void fields(Archive& all, halt& of) {
-  all(of.scope, of.rule, of.read, of.is_waived);
-}
-
-template<class Archive>
-void fields(Archive& all, resume& of) {
-  all(of.scope, of.read);
-}
-
-template<class Archive>
-void fields(Archive& all, hold_lease& of) {
-  all(of.key, of.session, of.timeout_ms, of.may_create);
-}
-
-template<class Archive>
-void fields(Archive& all, release_lease& of) {
-  all(of.number);
-}
-
-template<class Archive>
-void fields(Archive& all, position_moved& of) {
-  all(of.account, of.instrument, of.cause, of.id, of.change, of.since_ms, of.at_ms, of.pools, of.holders, of.price,
-      of.fee, of.fee_currency, of.changes_rows, of.step);
-}
-
-template<class Archive>
-void fields(Archive& all, outside_changed& of) {
-  all(of.account, of.pools, of.is_shared, of.trades, of.readings);
-}
-
-template<class Archive>
-void fields(Archive& all, set_position& of) {
-  all(of.scope, of.pool, of.instrument, of.size, of.was, of.by, of.reason, of.at_ms, of.read, of.price);
-}
-
-template<class Archive>
-void fields(Archive& all, flatten& of) {
-  all(of.scope, of.slippage, of.reason, of.at_ms, of.closes_account);
-}
-
-template<class Archive>
-void fields(Archive& all, close_for_stop& of) {
-  all(of.rest, of.slippage);
-}
-
-template<class Archive>
-void fields(Archive& all, flatten_progress& of) {
-  all(of.number, of.at_ms, of.is_over, of.left, of.is_overdue);
-}
-
-template<class Archive>
-void fields(Archive& all, loss_reached& of) {
-  all(of.scope, of.limit, of.loss, of.at_ms, of.admits_exits);
-}
-
-template<class Archive>
-void fields(Archive& all, book_profit& of) {
-  all(of.pool, of.instrument, of.at_ms, of.mark, of.funding, of.currency, of.is_fee);
-}
-
-template<class Archive>
-void fields(Archive& all, book_values& of) {
-  all(of.pool, of.values);
-}
-
-template<class Archive>
-void fields(Archive& all, pool_replaced& of) {
-  all(of.account, of.from, of.to, of.at_ms);
-}
+CAFNODE_STORED(set_limits, of.scope, of.instrument, of.limits, of.rate, of.clears, of.read, of.loss, of.option_slippage)
+CAFNODE_STORED(create_key, of.key, of.limits, of.read)
+CAFNODE_STORED(revoke_key, of.name)
+CAFNODE_STORED(halt, of.scope, of.rule, of.read, of.is_waived)
+CAFNODE_STORED(resume, of.scope, of.read)
+CAFNODE_STORED(hold_lease, of.key, of.session, of.timeout_ms, of.may_create)
+CAFNODE_STORED(release_lease, of.number)
+CAFNODE_STORED(position_moved, of.account, of.instrument, of.cause, of.id, of.change, of.since_ms, of.at_ms, of.pools,
+               of.holders, of.price, of.fee, of.fee_currency, of.changes_rows, of.step)
+CAFNODE_STORED(outside_changed, of.account, of.pools, of.is_shared, of.trades, of.readings)
+CAFNODE_STORED(set_position, of.scope, of.pool, of.instrument, of.size, of.was, of.by, of.reason, of.at_ms, of.read,
+               of.price)
+CAFNODE_STORED(flatten, of.scope, of.slippage, of.reason, of.at_ms, of.closes_account, of.option_slippage)
+CAFNODE_STORED(close_for_stop, of.rest, of.slippage)
+CAFNODE_STORED(flatten_progress, of.number, of.at_ms, of.is_over, of.left, of.is_overdue, of.unpriced)
+CAFNODE_STORED(loss_reached, of.scope, of.limit, of.loss, of.at_ms, of.admits_exits)
+CAFNODE_STORED(book_profit, of.pool, of.instrument, of.at_ms, of.mark, of.funding, of.currency, of.is_fee)
+CAFNODE_STORED(book_values, of.pool, of.values)
+CAFNODE_STORED(pool_replaced, of.account, of.from, of.to, of.at_ms)
 
 } // namespace command
 

@@ -43,7 +43,13 @@ enum class position_cause : std::uint8_t {
   set,            // by an operator
   trade,          // by others, which may have closed the position
   operator_close, // an operator's reduce-only order has closed what was held outside the pools
+  taken_over,     // a flatten of the account has given a pool what was held outside, in order to close it
 };
+
+/// Whether it only moves a holding from outside into a pool, and the account has traded nothing.
+[[nodiscard]] constexpr bool is_transfer(position_cause cause) noexcept {
+  return cause == position_cause::operator_close || cause == position_cause::taken_over;
+}
 
 /// Whose position is meant: that of a key in a pool, or that of the pool itself.
 struct position_holder {
@@ -127,8 +133,13 @@ struct stop_rest {
   std::string instrument{};
   venues::side side = venues::side::sell;
   base::numeric amount{};
-  base::numeric kept{};       // of the position: the stop was not for that. It grows with what its holder opens
+  base::numeric kept{};       // of the position, which it leaves alone; only stored rests that lack a label have some
   std::int64_t opened_ms = 0; // when the position was: a later one is not this stop's
+  std::string label{};        // the stop's first
+  base::numeric traded{};     // of its request before this rest; see fill_sums::add_to_request
+  std::string partner{};      // the ID of the other exit of its pair
+
+  [[nodiscard]] std::string request() const { return label.empty() ? name() : label; }
 
   [[nodiscard]] std::string scope() const { return key.empty() ? pool_scope(pool) : key_scope(key); }
 
@@ -163,7 +174,8 @@ struct set_limits {
   std::optional<std::uint32_t> rate{}; // orders and edits per second, over all instruments; 0: no limit
   bool clears = false;                 // first drops the instrument's limits; without an instrument, all of the scope
   read_version read{};
-  std::optional<loss_limit> loss{}; // an amount of zero lifts it
+  std::optional<loss_limit> loss{};               // an amount of zero lifts it
+  std::optional<base::numeric> option_slippage{}; // percent; zero: the default
 };
 
 /// A revoked key's name can be used again. Its limits, halt and positions stay.
@@ -254,7 +266,8 @@ struct flatten {
   base::numeric slippage{}; // percent from the mark price
   std::string reason{};
   std::int64_t at_ms = 0;
-  bool closes_account = false; // also what the accounts hold outside their pools
+  bool closes_account = false;                    // also what the accounts hold outside their pools
+  std::optional<base::numeric> option_slippage{}; // none: as the scope's limits say
 };
 
 /// Has the sending node close that rest. Refused if it is known.
@@ -269,7 +282,8 @@ struct flatten_progress {
   std::int64_t at_ms = 0;
   bool is_over = false;
   std::vector<position_left> left{};
-  bool is_overdue = false; // `left` raises the alert, and the work goes on
+  bool is_overdue = false;               // `left` raises the alert, and the work goes on
+  std::vector<position_left> unpriced{}; // see flatten_rule
 };
 
 /// Refused if that is known already, or if the scope has another limit by now.

@@ -1,6 +1,8 @@
 #include "actors/risk/target_run.hpp"
 
 #include "actors/orders/instrument_table.hpp"
+#include "actors/orders/stop_rules.hpp"
+#include "actors/risk/outside_takeover.hpp"
 #include "actors/risk/unlisted_positions.hpp"
 #include "runtime/base/points.hpp"
 
@@ -23,30 +25,19 @@ venues::side closing_side(numeric size) {
   return size > numeric{} ? venues::side::sell : venues::side::buy;
 }
 
-numeric size_in(const account_reading& reading, const std::string& instrument) {
-  const auto* size = entry_of(reading.sizes, instrument);
-  return size != nullptr ? *size : numeric{};
-}
-
 /// An account of spot pairs has no list of positions.
 bool has_positions(const holdings& held, const pool_holdings& pool) {
   const auto* table = entry_of(held.tables, pool.exchange);
   return table == nullptr || std::ranges::any_of((*table)->all(), &venues::instrument_rules::enforces_reduce_only);
 }
 
-/// What a stop has left, together with the earlier stops of its position that are still being closed.
-numeric claimed_with(const flatten_rule& rule, const rule_book& rules) {
-  auto sum = rule.stop->amount;
-  for (const auto& [name, other] : rules.stop_targets())
-    if (!other.is_over && other.number < rule.number && other.stop->pool == rule.stop->pool &&
-        other.stop->key == rule.stop->key && other.stop->instrument == rule.stop->instrument)
-      sum += other.stop->amount;
-  return sum;
-}
-
-bool has_closing_order(const pool_holdings& pool, const std::string& instrument, std::string_view key) {
-  return std::ranges::any_of(
-      pool.orders, [&](const held_order& order) { return order.is_closing && is_of_holder(order, instrument, key); });
+/// Short is negative. A position that was opened after the stop had failed is not that stop's.
+numeric rest_of_stop(const flatten_rule& rule, const holdings& held, const pool_holdings& pool, numeric size) {
+  const auto& stop = *rule.stop;
+  const auto* left = entry_of(held.rests, rule.number);
+  if (left == nullptr || (stop.opened_ms != 0 && opening_ms(held, pool, {stop.instrument, stop.key}) > stop.opened_ms))
+    return {};
+  return closable(std::clamp(closable(size, stop.side) - stop.kept, numeric{}, *left), stop.side);
 }
 
 /// Null: the stop's own order is settled, so all its fills are known.
@@ -67,6 +58,7 @@ struct target_run::leg {
   obstacle why = obstacle::none;
   std::string text{};
   bool is_crowded = false;
+  bool lacks_data = false;
   std::optional<numeric> stops_passed_at{}; // the mark price, if stops that may have fired are among what crowds it
 
   void block(obstacle kind, std::string reason) {
@@ -81,6 +73,7 @@ struct target_run::turn {
   const mark_source& marks;
   const std::set<position_place>& busy;
   base::time_point at;
+  try_budget& budget;
   target_step step{};
   std::vector<leg> legs{};
   obstacle slowest = obstacle::none; // `none` also with what a target leaves alone
@@ -100,22 +93,29 @@ void target_run::anchor::follow(numeric mark, venues::side side, base::time_poin
 }
 
 target_step target_run::next(const flatten_rule& rule, const holdings& given, const mark_source& marks,
-                             const std::set<position_place>& busy, base::time_point now) {
+                             const std::set<position_place>& busy, base::time_point now, try_budget& budget) {
   constexpr std::chrono::seconds list_awaited_for{1};
+  const auto alone = as_seen_alone(rule, given);
+  const auto& known = alone ? *alone : given;
   const auto assumed =
-      now - changed_ >= list_awaited_for ? with_assumed_rules(given, scope_, rule, marks) : std::nullopt;
-  const auto& held = assumed ? *assumed : given;
-  turn made{rule, held, marks, busy, now};
+      now - changed_ >= list_awaited_for ? with_assumed_rules(known, scope_, rule, marks) : std::nullopt;
+  const auto& held = assumed ? *assumed : known;
+  turn made{rule, held, marks, busy, now, budget};
   waited_ += now - std::exchange(waits_since_, std::nullopt).value_or(now);
   halt_entry_ = rule.stop ? 0 : std::min(halt_entry_, held.entry);
+  bool may_send = held.is_current || alone;
   for (const auto& pool : held.pools)
-    if (rule.stop ? pool.name == rule.stop->pool : reaches(scope_, pool.name))
+    if (rule.stop ? pool.name == rule.stop->pool : reaches(scope_, pool.name)) {
+      may_send = take_over_outside(made, pool) && may_send;
       look_at_pool(made, pool);
+    }
+  for (auto& planned : made.legs)
+    if (!may_send)
+      planned.block(obstacle::own_orders, held.is_current ? "it waits for what the account holds outside"
+                                                          : "this node does not reach a master");
   send_orders(made);
-  if (!held.is_current) {
+  if (!held.is_current && !alone) {
     note_progress(now);
-    for (auto& each : made.step.left)
-      each.why = "this node does not reach a master";
     return {.left = std::move(made.step.left)};
   }
   pace_readings(made);
@@ -130,6 +130,58 @@ target_step target_run::next(const flatten_rule& rule, const holdings& given, co
   if (made.step.is_overdue && CAFNODE_MUTANT(target_given_up))
     return {.left = std::move(made.step.left), .is_over = !made.is_busy};
   return std::move(made.step);
+}
+
+/// The log's orders say nothing any more: the halt cancels them, and their fills are heard. None: the node has a
+/// master, or may close nothing without one. The rest of a stop needs one, since only the log can bound a part of a
+/// position.
+std::optional<holdings> target_run::as_seen_alone(const flatten_rule& rule, const holdings& given) {
+  const auto do_others_trade = [this](const pool_holdings& pool) {
+    return pool.alone && reaches(scope_, pool.name) && pool.alone->others_traded_ms > alone_after_ms_;
+  };
+  if (rule.stop || std::ranges::none_of(given.pools, [](const auto& pool) { return pool.alone.has_value(); }) ||
+      std::ranges::any_of(given.pools, do_others_trade))
+    return std::nullopt;
+  auto held = given;
+  std::set<std::string> accounts;
+  for (auto& pool : held.pools) {
+    pool.orders.clear();
+    const auto* reading = entry_of(held.readings, pool.account);
+    const auto* table = entry_of(held.tables, pool.exchange);
+    if (!rule.closes_account || !reaches(scope_, pool.name) || reading == nullptr || reading->asked_at < began_ ||
+        table == nullptr)
+      continue;
+    pool.alone->traded_by_others.clear();
+    const auto [taken, is_first] = taken_alone_.try_emplace(pool.account);
+    for (const auto& [instrument, size] : is_first ? reading->sizes : decltype(reading->sizes){})
+      taken->second.sizes[instrument] = size - account_size(given, pool.account, instrument);
+    for (const auto& [instrument, size] : taken->second.sizes)
+      if (const auto* listed = accounts.contains(pool.account) ? nullptr : (*table)->find(instrument)) {
+        pool.sizes[{instrument, {}}] += size;
+        pool.listed.try_emplace(instrument, *listed);
+      }
+    accounts.insert(pool.account);
+  }
+  return held;
+}
+
+bool target_run::take_over_outside(turn& now, const pool_holdings& pool) const {
+  if (pool.is_retired || !has_positions(now.held, pool) || !is_taking_over(now.rule, *now.held.rules, pool.account))
+    return true;
+  const bool is_confirmed = now.held.is_current ? is_confirmed_by(reading_of(now, pool.account), now.held, pool)
+                                                : taken_alone_.contains(pool.account);
+  const bool is_late = now.at - began_ >= data_awaited_for;
+  if (!is_confirmed)
+    now.step.readings.insert(pool.account);
+  bool is_taken = is_confirmed || is_late;
+  for (auto& move : now.held.is_current ? find_takeovers(now.rule, now.held, pool, now.marks, is_confirmed)
+                                        : std::vector<command::position_moved>{}) {
+    is_taken = is_taken && move.change.is_zero();
+    if (is_late || (is_confirmed && move.price.is_zero() == move.change.is_zero()))
+      now.step.takeovers.push_back(std::move(move));
+  }
+  now.is_busy = now.is_busy || !is_taken;
+  return is_taken;
 }
 
 void target_run::note_progress(base::time_point now) {
@@ -170,32 +222,11 @@ void target_run::look_at_pool(turn& now, const pool_holdings& pool) {
     compare_with_exchange(now, pool);
 }
 
-/// `before` and `size` are the position at the last step and now.
-numeric target_run::rest_of_stop(turn& now, const pool_holdings& pool, numeric before, numeric size) {
-  const auto& stop = *now.rule.stop;
-  const auto held = std::max(numeric{}, closable(size, stop.side));
-  const auto change = held - std::max(numeric{}, closable(before, stop.side));
-  numeric guarded;
-  for (const auto& order : pool.orders)
-    if (order.is_exit && order.name != stop.stop && order.key == stop.key && order.instrument == stop.instrument &&
-        order.side == stop.side)
-      guarded += order.amount;
-  // What another exit has closed was never this stop's.
-  const auto by_other_exits = std::max(numeric{}, std::min(std::exchange(guarded_, guarded) - guarded, -change));
-  kept_ = kept_ ? std::clamp(*kept_ + std::max(numeric{}, change) - by_other_exits, numeric{}, held)
-                : std::max(stop.kept, held - claimed_with(now.rule, *now.held.rules));
-  const auto opened_ms = opening_ms(now.held, pool, {stop.instrument, stop.key});
-  if (opened_ms > stop.opened_ms && stop.opened_ms != 0)
-    return {};
-  now.step.kept = *kept_ != stop.kept ? kept_ : std::nullopt;
-  return closable(std::clamp(held - *kept_, numeric{}, stop.amount), stop.side);
-}
-
 /// Short is negative. What is too small for any order of a spot pair counts as closed: a fee in the coin leaves such.
 numeric target_run::open_size(turn& now, const pool_holdings& pool, const std::string& instrument) {
   auto& known = positions_[{pool.name, instrument}];
   const auto whole = size_to_close(now.held, scope_, pool, instrument);
-  const auto size = now.rule.stop ? rest_of_stop(now, pool, known.size, whole) : whole;
+  const auto size = now.rule.stop ? rest_of_stop(now.rule, now.held, pool, whole) : whole;
   if (known.size != whole) {
     known = {whole, known.mark, known.narrowed};
     note_progress(changed_ = readings_due_ = now.at);
@@ -214,8 +245,9 @@ void target_run::look_at(turn& now, const pool_holdings& pool, const std::string
   auto& known = positions_[{pool.name, instrument}];
   now.is_busy = now.is_busy || now.busy.contains({pool.name, instrument});
   if (size.is_zero())
-    return now.rule.stop ? void() : end_orders(now, pool, instrument, known);
+    return now.rule.stop ? end_partner(now, pool, known) : end_orders(now, pool, instrument, known);
   closing_order order{{pool.name, instrument}, std::string{key_in(scope_)}, closing_side(size), size.magnitude()};
+  order.request = now.rule.stop ? now.rule.stop->request() : std::string{};
   plan_order(now, now.legs.emplace_back(leg{&pool, &known, size, std::move(order)}));
 }
 
@@ -224,8 +256,10 @@ void target_run::plan_order(turn& now, leg& planned) const {
   auto& known = *planned.known;
   auto& order = planned.order;
   const auto* listed = pool.rules_of(order.place.second);
+  planned.lacks_data = listed == nullptr;
   if (listed == nullptr)
-    return planned.block(obstacle::market, std::string{no_instrument_text});
+    return planned.block(obstacle::market,
+                         "the node has not read it in the exchange's instrument list, so nothing was sent");
   if (listed->is_spread || (!listed->enforces_reduce_only() && listed->kind != "spot"))
     return planned.block(obstacle::lasting,
                          "combinations have no reduce-only orders: resume, and close it with an order");
@@ -234,14 +268,17 @@ void target_run::plan_order(turn& now, leg& planned) const {
   const auto fresh = now.marks(pool.exchange, listed->name).value_or(numeric{});
   if (fresh > numeric{} && !known.mark)
     known.mark = anchor{fresh, fresh, now.at};
+  planned.lacks_data = !known.mark || (now.rule.is_automatic && fresh.is_zero());
   if (!known.mark)
-    return planned.block(obstacle::market, std::string{no_mark_text});
+    return planned.block(obstacle::market,
+                         "there is no fresh mark price to measure the slippage from, so nothing was sent");
   if (fresh > numeric{} && now.rule.is_automatic)
     known.mark->follow(fresh, order.side, now.at);
   planned.mark = known.mark->price;
-  order.price = worst_price(*listed, planned.mark, now.rule.slippage, order.side);
+  order.price = worst_price(*listed, planned.mark, slippage_of(now.rule, *listed), order.side);
   if (known.narrowed > 1) { // the band moves with the market
-    const auto percent = quotient(now.rule.slippage, numeric::whole(known.narrowed), base::rounding::toward_zero);
+    const auto percent =
+        quotient(slippage_of(now.rule, *listed), numeric::whole(known.narrowed), base::rounding::toward_zero);
     const auto inside = worst_price(*listed, fresh > numeric{} ? fresh : planned.mark, percent, order.side);
     order.price = order.side == venues::side::sell ? std::max(order.price, inside) : std::min(order.price, inside);
   }
@@ -250,7 +287,7 @@ void target_run::plan_order(turn& now, leg& planned) const {
   const auto* reading = reading_of(now, pool.account);
   auto limit = limit_closing(
       order, now.held, pool,
-      {scope_, knows_all_of(pool), reading != nullptr ? std::optional{size_in(*reading, listed->name)} : std::nullopt,
+      {scope_, knows_all_of(pool), reading != nullptr ? std::optional{reading->size_of(listed->name)} : std::nullopt,
        fresh, pool.is_witnessed && pool.entry_read >= halt_entry_ && !CAFNODE_MUTANT(guard_waits_for_sweep)});
   planned.is_crowded = limit.is_crowded;
   planned.stops_passed_at = limit.counts_stops ? std::optional{fresh} : std::nullopt;
@@ -261,8 +298,6 @@ void target_run::plan_order(turn& now, leg& planned) const {
                   : limit.needs_reading ? obstacle::market
                                         : obstacle::own_orders,
                   std::move(limit.why_not));
-  else if (now.rule.stop && has_closing_order(pool, listed->name, order.key)) // a second one would close what is kept
-    planned.block(obstacle::own_orders, "an order that could close it may still be open");
   // The stop's own order is for the same amount, so the two must never be live together.
   if (const auto* stop = planned.why == obstacle::none ? order_of_stop(now.rule, pool) : nullptr) {
     planned.block(obstacle::own_orders, "the stop's own order may still be open");
@@ -271,6 +306,28 @@ void target_run::plan_order(turn& now, leg& planned) const {
       known.cancels_due = now.at + known.pause;
     }
   }
+}
+
+/// A try that may meet a price goes first, while that price or its own limit is new.
+bool target_run::takes_turn(turn& now, const leg& planned) {
+  auto& known = *planned.known;
+  const auto& [pool, order] = std::tie(*planned.pool, planned.order);
+  const auto best = now.budget.best ? now.budget.best(pool.exchange, order.place.second, order.side) : numeric{};
+  // Only the tickers of options always have the best prices.
+  const bool may_meet = best.is_zero() ? pool.rules_of(order.place.second)->kind != "option"
+                                       : closable(best - order.price, order.side) >= numeric{};
+  const bool is_new = known.tried_at != std::pair{order.price, best};
+  if (!(may_meet && (is_new || known.is_outage || known.tries < try_budget::free_tries)) &&
+      !CAFNODE_MUTANT(fruitless_tries_unpaced)) {
+    auto& due = now.budget.due[pool.account];
+    if (now.at < std::max(due, known.turn_due))
+      return false;
+    due = now.at + try_budget::try_every;
+    known.turn_due = now.at + try_budget::try_every * std::ssize(now.legs); // each of the others gets a turn first
+  }
+  known.tried_at = {order.price, best};
+  ++known.tries;
+  return true;
 }
 
 void target_run::send_orders(turn& now) {
@@ -285,7 +342,10 @@ void target_run::send_orders(turn& now) {
     return planned.pool->rules_of(planned.order.place.second)->base_currency;
   };
   const auto is_under_way = [&now](const leg& planned) {
-    return now.busy.contains(planned.order.place) || has_closing_order(*planned.pool, planned.order.place.second, {});
+    return now.busy.contains(planned.order.place) ||
+           std::ranges::any_of(planned.pool->orders, [&planned](const held_order& order) {
+             return order.is_closing && order.instrument == planned.order.place.second;
+           });
   };
   balance_.clear();
   for (const auto& planned : now.legs)
@@ -309,7 +369,7 @@ void target_run::send_orders(turn& now) {
     }
     cancel_obstacles(now, planned);
     if (planned.why == obstacle::none) {
-      if (now.at >= known.due && !now.busy.contains(order.place)) {
+      if (now.at >= known.due && !now.busy.contains(order.place) && takes_turn(now, planned)) {
         if (known.due == base::time_point{}) // a first order is sent, however late it became possible
           note_progress(now.at);
         known.due = now.at + known.pause;
@@ -322,9 +382,12 @@ void target_run::send_orders(turn& now) {
                     !known.failure.empty()
                         ? known.failure
                         : fmt::format("it has not traded at {} or better, within {} % or a tick of the mark price {}",
-                                      order.price.to_string(), now.rule.slippage.to_string(),
+                                      order.price.to_string(),
+                                      slippage_of(now.rule, *planned.pool->rules_of(order.place.second)).to_string(),
                                       planned.mark.to_string()));
     }
+    if (planned.lacks_data && now.at - changed_ >= data_awaited_for && now.step.unpriced.size() < left_max)
+      now.step.unpriced.push_back({order.place.first, order.place.second});
     now.leave({order.place.first, order.place.second, planned.size, std::move(planned.text)}, planned.why);
   }
 }
@@ -350,10 +413,26 @@ void target_run::cancel_obstacles(turn& now, const leg& planned) const {
       if (other.side == order.side ? is_own && planned.is_crowded : is_retried && would_trade) {
         now.step.cancels.emplace_back(pool.name, other.name);
         if (!is_own)
-          now.step.in_the_way.insert(other.name);
+          now.step.notes[other.name] = in_the_way_note;
         known.cancels_due = now.at + known.pause;
       }
     }
+}
+
+/// The orders that have closed a stop's rest end the other exit of its pair, as the stop's own fills would have.
+void target_run::end_partner(turn& now, const pool_holdings& pool, position& known) {
+  const auto& stop = *now.rule.stop;
+  const auto* left = entry_of(now.held.rests, now.rule.number);
+  const auto partner = std::ranges::find(pool.orders, stop.partner, &held_order::name);
+  if (partner == pool.orders.end() || !partner->is_wanted || left == nullptr || *left == stop.amount ||
+      (partner->amount > stop.traded + stop.amount && closable(known.size, stop.side) > numeric{}))
+    return;
+  if (now.at >= known.cancels_due) {
+    known.cancels_due = now.at + pause_max;
+    now.step.cancels.emplace_back(pool.name, partner->name);
+    now.step.notes[partner->name] = orders::partner_filled_note;
+  }
+  now.leave({pool.name, stop.instrument, {}, "the other exit of its pair is still open"}, obstacle::own_orders);
 }
 
 /// Of a position that is closed. Its protective stops stay while they may guard something that the nodes do not count.
@@ -375,9 +454,7 @@ void target_run::end_orders(turn& now, const pool_holdings& pool, const std::str
   // Any other order could still open a position that needs its stop.
   const auto other = std::ranges::find(orders, false, &held_order::is_stop);
   if (other == orders.end() && !(known.mark && !key.empty())) {
-    auto without_key = pool.size_of(instrument);
-    for (const auto& [holder, size] : pool.sizes)
-      without_key += holder.first == instrument && !holder.second.empty() ? -size : numeric{};
+    const auto without_key = pool.keyless_size(instrument);
     const auto* entry = now.held.rules->positions().find(scope_, pool.name, instrument);
     if (!key.empty() && entry != nullptr && entry->cause == position_cause::set && guards(-entry->change) &&
         guards(without_key))
@@ -387,7 +464,7 @@ void target_run::end_orders(turn& now, const pool_holdings& pool, const std::str
                   obstacle::lasting);
     const auto* reading = reading_of(now, pool.account);
     const auto rest = reading != nullptr
-                          ? size_in(*reading, instrument) - account_size(now.held, pool.account, instrument)
+                          ? reading->size_of(instrument) - account_size(now.held, pool.account, instrument)
                           : numeric{};
     if (reading == nullptr || guards(rest)) // it reads on, since the exchange's list may lag behind a fill
       now.step.readings.insert(pool.account);
@@ -396,7 +473,7 @@ void target_run::end_orders(turn& now, const pool_holdings& pool, const std::str
                   obstacle::market);
     if (guards(rest))
       return keep(rest, "the account holds it beyond what these nodes count, so it stays, with its protective stops",
-                  now.rule.closes_account || rest != pool.outside_size(instrument) ? obstacle::market : obstacle::none);
+                  rest != pool.outside_size(instrument) ? obstacle::market : obstacle::none);
   }
   if (knows_all_of(pool) && now.at >= known.cancels_due) {
     known.cancels_due = now.at + 2 * pause_max;
@@ -428,15 +505,17 @@ void target_run::compare_with_exchange(turn& now, const pool_holdings& pool) con
   }
   for (const auto& [instrument, size] : reading->sizes) {
     const auto rest = size - account_size(now.held, pool.account, instrument);
-    const bool is_known = rest == pool.outside_size(instrument) && !now.rule.closes_account;
-    if (rest.is_zero() || is_left(instrument) || (is_known && scope_ != all_scope))
+    const bool is_known = rest == pool.outside_size(instrument);
+    if (rest.is_zero() || is_left(instrument) || (is_known && scope_ != all_scope && !now.rule.closes_account))
       continue;
     if (!is_known)
       now.step.readings.insert(pool.account);
     now.leave({pool.name, instrument, rest,
-               now.rule.closes_account ? "the account holds it beyond what these nodes count, and it has not traded yet"
-                                       : "the account holds it beyond what these nodes count: `flatten --account` "
-                                         "closes that too"},
+               !now.rule.closes_account
+                   ? "the account holds it beyond what these nodes count: `flatten --account` closes that too"
+               : is_known
+                   ? "others have opened it since this flatten began"
+                   : "the account holds it beyond what these nodes count, and no comparison has explained that yet"},
               is_known ? obstacle::none : obstacle::market);
   }
   for (const auto& [instrument, size] : reading->in_other_modes)
@@ -462,6 +541,7 @@ void target_run::narrow(const position_place& place) {
   if (auto& known = positions_[place]; known.narrowed < narrowed_max) {
     known.narrowed *= 2;
     known.pause = pause_min;
+    known.tries = 0;
   }
 }
 

@@ -3,7 +3,6 @@
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/risk/position_rules.hpp"
-#include "actors/risk/unlogged_fills.hpp"
 
 #include <fmt/format.h>
 
@@ -81,14 +80,6 @@ orders::transfer transfer_pattern(const command::any& what) {
   return pattern;
 }
 
-/// Takes what only the history needs of a move, before the rules know that move.
-void note_move(orders::order_records& records, const rule_book& rules, const command::position_moved& moved) {
-  if (moved.cause == position_cause::expiry) // a ledger has just dropped the instrument
-    orders::date_transfers(records, moved.at_ms);
-  if (auto fill = unlogged_fill_in(moved); fill && !rules.positions().knows(moved))
-    orders::add_transfer(records, std::move(*fill));
-}
-
 } // namespace
 
 /// The rules know no ledger, so a command about a position gets what it needs of them.
@@ -136,8 +127,9 @@ rule_result trading_state::apply(command::any what, const std::string& sender) {
     return {};
   }
   add_holdings(what);
-  if (const auto* moved = std::get_if<command::position_moved>(&what))
-    note_move(records_, rules_, *moved);
+  if (const auto* moved = std::get_if<command::position_moved>(&what);
+      moved != nullptr && moved->cause == position_cause::expiry) // a ledger has just dropped the instrument
+    orders::date_transfers(records_, moved->at_ms);
   const auto last_position = rules_.positions().last();
   auto result = rules_.apply(what, sender);
   const bool has_moved_pool = std::holds_alternative<command::pool_replaced>(what) && result.refusal.empty();

@@ -26,7 +26,7 @@ cafnode_module(session
     account_stops.hpp login_check.hpp client_path.hpp connection_sockets.hpp standby_connection.hpp
     path_calls.hpp renewal_turn.hpp exit_priority.hpp connection_key.hpp gate/cancel_explainer.hpp
     kept_refusal.hpp obstacle_watch.hpp position_news.hpp gate/marker_sender.hpp
-    gate/unlogged_orders.hpp gate/stop_monitor.hpp
+    gate/unlogged_orders.hpp gate/stop_monitor.hpp gate/holder_check.hpp
     ahead_permit.hpp demand_meter.hpp gate/early_news.hpp machine_maker.hpp restart_scope.hpp
     sibling_messages.hpp witness_book.hpp time_sharer.hpp
   SOURCES
@@ -47,7 +47,7 @@ cafnode_module(session
     gate/admission_queue.cpp gate/block_sweeper.cpp gate/cancel_queue.cpp gate/edit_table.cpp gate/gate_core.cpp
     gate/in_flight_table.cpp gate/reconciler.cpp gate/rollback_checker.cpp connection_sockets.cpp
     position_news.cpp gate/position_monitor.cpp gate/marker_sender.cpp
-    gate/early_news.cpp gate/risk_check.cpp time_sharer.cpp
+    gate/early_news.cpp gate/risk_check.cpp gate/holder_check.cpp time_sharer.cpp
   DEPS cafnode::base cafnode::conf cafnode::venues cafnode::orders cafnode::process cafnode::supervision cafnode::net
        cafnode::host cafnode::observe cafnode::risk cafnode::egress cafnode::machine_runner
   PRIVATE_DEPS cafnode::api_structs fmt::fmt)

@@ -37,7 +37,7 @@ supervision::supervisor_plan connection_plan(std::shared_ptr<session_context> co
   plan.flags.budgets = {{.reasons = {process::reason_code::peer_unavailable, process::reason_code::refused}}};
   plan.children.push_back(child<exchange_client>("exchange_client", context, where));
   plan.children.push_back(child<heartbeat_manager>("heartbeat_manager", context, where));
-  if (config.has_orders)
+  if (config.has_orders || config.is_spare)
     plan.children.push_back(child<order_gate>("order_gate", context, where));
   plan.events = std::move(events);
   plan.seed = restarts.seed;

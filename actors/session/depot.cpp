@@ -279,7 +279,8 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   };
   outside.notices = inputs_.notices;
   outside.tenure = wanted.tenure;
-  outside.risk = inputs_.risk;
+  outside.risk = wanted.as_spare ? nullptr : inputs_.risk;
+  outside.witness = wanted.tenure ? wanted.tenure->witness : wanted.as_spare ? wanted.as_spare->witness : nullptr;
   outside.records = wanted.tenure ? wanted.tenure->records : inputs_.records;
   outside.master = wanted.tenure ? wanted.tenure->master : inputs_.master;
   outside.dials = shared_by(dials_, {exchange.name, address},

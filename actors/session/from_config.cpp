@@ -33,6 +33,7 @@ session_config session_config_of(const wanted_connection& wanted) {
   session.exchange = exchange.name;
   session.path = wanted.path;
   session.has_orders = wanted.entry->auth.method != conf::auth_method::none && !wanted.as_spare;
+  session.is_spare = wanted.as_spare.has_value();
   session.cancel_on_disconnect = exchange.cancel_on_disconnect;
   session.heartbeat = {exchange.heartbeat.answer_deadline, exchange.heartbeat.silence_limit,
                        exchange.heartbeat.interval, venue.keep_alive == venues::keep_alive::answers};

@@ -26,6 +26,8 @@ struct label_block {
 
   std::vector<std::string> families{}; // it covers all instruments whose names begin so; `instruments` has one of each
   std::map<std::string, std::uint32_t, std::less<>> spare_codes{}; // in the labels of keys whose usual one is another's
+  /// Of a lost home's: the orders that a sweep without a marker has found. A later sweep must not count them again.
+  std::vector<std::uint64_t> found{};
 
   [[nodiscard]] bool names(std::string_view key) const noexcept { return std::ranges::count(keys, key) != 0; }
 

@@ -93,7 +93,8 @@ venues::machine_config machine_config_of(const wanted_connection& wanted) {
   venues::machine_config machine;
   machine.auth = auth_of(wanted.entry->auth.method);
   machine.heartbeat_interval = std::chrono::duration_cast<std::chrono::seconds>(exchange.heartbeat.interval);
-  machine.cancel_on_disconnect = exchange.cancel_on_disconnect;
+  // Some exchanges cancel only once the last socket that has asked for it is gone.
+  machine.cancel_on_disconnect = exchange.cancel_on_disconnect && (!wanted.as_spare || wanted.as_spare->may_be_taken);
   machine.cancel_after = exchange.cancel_after;
   machine.channels = std::move(live.channels);
   machine.answer_deadline = live.answer_deadline;

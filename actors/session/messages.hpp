@@ -147,13 +147,11 @@ struct close_connection {
 /// Compare what is known of the open orders with what the exchange says of them, at once. Operator to gate.
 struct look_now {};
 
-/// A reduce-only, immediate-or-cancel order for an account's position, which no ledger and no log records. It gets no
-/// answer: the exchange's list of positions shows what it has done. Position guard to gate.
+/// A reduce-only, immediate-or-cancel order of a node without a master. Its closing label brings it into the log later.
+/// Position guard to gate.
 struct close_unlogged {
-  std::string instrument;
-  venues::side side = venues::side::sell;
-  base::numeric amount;
-  base::numeric price;
+  venues::order_request order;
+  on_outcome finish; // it is dropped without a call if no answer comes
 };
 
 /// The market has passed this stop's trigger, and nothing was heard of it. Position guard to gate.

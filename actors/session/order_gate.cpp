@@ -5,6 +5,7 @@
 #include "actors/session/cancels_committed.hpp"
 #include "actors/session/exits_only.hpp"
 #include "actors/session/gate/admission_queue.hpp"
+#include "actors/session/gate/holder_check.hpp"
 #include "actors/session/gate/outcomes.hpp"
 #include "actors/session/gate/position_monitor.hpp"
 #include "actors/session/gate/reconciler.hpp"
@@ -75,9 +76,24 @@ bool drop_orders_in_gaps(const gate::gate_core& core, gate::ledger_writer& write
   return !cancels.empty();
 }
 
+/// Orders from before the node has joined its cluster may still rest. True: there were some.
+bool drop_entries_beside_pools(const gate::gate_core& core, gate::ledger_writer& writer) {
+  if (!gate::is_beside_pools(core.context))
+    return false;
+  std::vector<orders::command::unwanted> cancels;
+  for (const auto& [number, order] : core.book().live())
+    if (const auto why = order.is_wanted && !order.asked.reduce_only
+                             ? gate::check_beside_pools(core, risk::restoring({}, order))
+                             : std::nullopt)
+      cancels.push_back({number, why->note()});
+  for (const auto& cancel : cancels)
+    writer.drop(cancel.intent, cancel.note);
+  return !cancels.empty();
+}
+
 void set_listening(const gate::gate_core& core, bool is_listening) {
-  if (const auto& tenure = core.context.outside.tenure; tenure && tenure->witness)
-    tenure->witness->set_listening(tenure->ledger, is_listening, core.context.exchange.ms(core.now()));
+  if (const auto& witness = core.context.outside.witness)
+    witness->set_listening(core.context.config.name, is_listening, core.context.exchange.ms(core.now()));
 }
 
 } // namespace
@@ -287,14 +303,15 @@ void order_gate::attend() {
 }
 
 void order_gate::look() {
-  if (is_replaced(*context_, *this))
+  if (is_replaced(*context_, *this) || context_->config.is_spare)
     return;
   look_timer_ = after(look_every, [this] { look(); });
   parts_->barrier.note_published();
   refresh_counters(); // credits come back while nothing happens
   parts_->positions.learn_found_trades();
   hurry_instruments(context_->outside);
-  if (drop_orders_in_gaps(parts_->core, parts_->writer))
+  const bool had_entries = drop_entries_beside_pools(parts_->core, parts_->writer);
+  if (drop_orders_in_gaps(parts_->core, parts_->writer) || had_entries)
     attend();
   if (!parts_->core.tends_exits() || !parts_->reconciler.is_announced())
     return;

@@ -2,13 +2,11 @@
 
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
-#include "actors/orders/marker.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/outside_rules.hpp"
 #include "actors/risk/position_rules.hpp"
 #include "actors/risk/risk_board.hpp"
-#include "actors/risk/unlogged_fills.hpp"
 #include "runtime/base/points.hpp"
 
 #include <algorithm>
@@ -66,12 +64,6 @@ void add_pools_of_account(const session_context& context, std::vector<std::strin
   for (const auto& connection : context.positions->connections())
     if (auto pool = pool_of(context, connection); std::ranges::count(pools, pool) == 0)
       pools.push_back(std::move(pool));
-}
-
-bool do_pools_hold(const session_context& context, std::string_view instrument) {
-  return std::ranges::any_of(context.positions->connections(), [&](const std::string& connection) {
-    return !records_of(context).positions().find(pool_of(context, connection), {}, instrument).size().is_zero();
-  });
 }
 
 void report_outside(const session_context& context, risk::command::outside_changed what) {
@@ -219,19 +211,7 @@ void report_forced_trade(const session_context& context, const venues::fill_repo
                    .step = step.value_or(base::numeric{})});
 }
 
-void report_unlogged_fill(const session_context& context, const venues::fill_report& trade) {
-  const auto& board = context.outside.risk;
-  if (!board || !orders::is_closing_label(trade.label) ||
-      (trade.lacks & (venues::field_amount | venues::field_side)) != 0)
-    return;
-  auto move = risk::move_for_unlogged_fill(context.config.account, trade);
-  const auto is_same = [&move](const position_moved& waiting) { return waiting.id == move.id; };
-  if (!board->rules()->positions().knows(move) && std::ranges::none_of(board->position_reports(), is_same))
-    board->report_position(std::move(move));
-}
-
 void report_foreign_trade(const session_context& context, const venues::fill_report& trade) {
-  report_unlogged_fill(context, trade);
   if (trade.forced != venues::forced_by::none || (trade.lacks & (venues::field_amount | venues::field_side)) != 0 ||
       trade.is_of_other_position || context.orders->book().labels().read(trade.label) ||
       CAFNODE_MUTANT(foreign_trade_unreported))
@@ -240,8 +220,7 @@ void report_foreign_trade(const session_context& context, const venues::fill_rep
   if (!step || !context.positions->take_if_foreign(trade))
     return;
   auto moved = difference_by(trade);
-  if (context.config.gate.exclusive_account ||
-      (orders::is_closing_label(trade.label) && do_pools_hold(context, trade.instrument))) {
+  if (context.config.gate.exclusive_account) {
     moved.price = trade.price;
     moved.fee = trade.fee;
     moved.fee_currency = trade.fee_currency;

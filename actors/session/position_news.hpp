@@ -21,9 +21,6 @@ void report_forced_trade(const session_context& context, const venues::fill_repo
 /// Does nothing unless this trade from the account's stream is of somebody else's order.
 void report_foreign_trade(const session_context& context, const venues::fill_report& trade);
 
-/// Does nothing unless this trade is of an order with which a node has closed the account's position.
-void report_unlogged_fill(const session_context& context, const venues::fill_report& trade);
-
 /// Reports what the account holds beside our fills, where the rules have something else. `rows` are the account's as
 /// they are now. `listed` is the list that was just compared, or null. The list of trades has just confirmed the
 /// instrument `explained`, which may be empty.

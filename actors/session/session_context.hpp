@@ -52,6 +52,7 @@ struct session_config {
   std::string exchange;   // "deribit"
   std::string path;       // of its supervisor: "tokyo/deribit/alpha"
   bool has_orders = true; // false without credentials: market data only, nothing to reconcile
+  bool is_spare = false;  // it has no orders, and a gate that cancels and closes for others
   bool cancel_on_disconnect = true;
   heartbeat_limits heartbeat;
   gate_limits gate;
@@ -107,6 +108,7 @@ struct session_outside {
   mastery master = {};
   std::shared_ptr<session::tenure> tenure = {}; // null: it is of no pool
   std::shared_ptr<risk::risk_board> risk = {};  // null: there are no limits
+  std::shared_ptr<witness_book> witness = {};   // of its account; null: it is neither of a pool nor a spare
 
   /// Makes what the three makers above do, also through a proxy. Null: it always dials directly.
   std::shared_ptr<connection_sockets> sockets = {};

@@ -40,7 +40,7 @@ struct tenure {
   std::uint64_t epoch = 0;
   std::shared_ptr<orders::account_positions> positions;
   std::shared_ptr<rate_budget> budget;   // this node's share
-  std::shared_ptr<witness_book> witness; // of the pool on this node; may be null
+  std::shared_ptr<witness_book> witness; // of the account on this node; may be null
   mastery master;
   std::function<void(const orders::order_event&)> forward_fill; // takes an early fill to other nodes; may be empty
   label_block unswept;                                          // of those who had it before

@@ -12,7 +12,7 @@ void time_sharer::operator()(const orders::clock_reading& reading) {
   constexpr std::int64_t confirmed_every_ms = 1'000; // it takes a lock, and most answers are to orders
   if (risk && std::abs(reading.exchange_ms - confirmed_ms) >= confirmed_every_ms) {
     confirmed_ms = reading.exchange_ms;
-    risk->accounts().hear_exchange_time(exchange, reading, clock->now());
+    risk->accounts().time()->hear_exchange(exchange, reading, clock->now());
   }
   // Without the time of its request, which is zero then, a slow answer looks like a step back.
   if (reading.asked == base::time_point{} || !steps->shows_step_back(reading) || CAFNODE_MUTANT(clock_step_not_shared))

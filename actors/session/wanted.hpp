@@ -13,10 +13,14 @@ namespace cafnode::session {
 class rate_budget;
 struct tenure;
 
+class witness_book;
+
 /// What a pool's spare has from its pool.
 struct spare_terms {
   std::shared_ptr<rate_budget> budget; // this node's quota
   std::string client_id;               // no other one logs in
+  std::shared_ptr<witness_book> witness{};
+  bool may_be_taken = true; // by a connection that comes to this node, so it logs in as that would
 };
 
 /// What one connection is to be: values only, nothing that runs.

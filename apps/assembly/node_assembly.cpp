@@ -225,11 +225,11 @@ base::result<cluster::cluster_log*, join_fault> assembled_node::join(cluster_par
   agent.board = boards_.nodes;
   agent.on_change = std::bind_front(&cluster_events::on_member, wiring.events);
   agent.exchange_time = [risk = depot_.risk, clock = depot_.clock] {
-    return risk->accounts().first_hand_ms(clock->now());
+    return risk->accounts().time()->first_hand_ms(clock->now());
   };
   agent.on_exchange_time = [risk = depot_.risk, clock = depot_.clock](const std::string& node,
                                                                       std::int64_t exchange_ms) {
-    risk->accounts().hear_node_time(node, exchange_ms, clock->now());
+    risk->accounts().time()->hear_node(node, exchange_ms, clock->now());
   };
   if (parts.runs_pools) {
     auto offers = pool::offers_of(first_config_);
@@ -266,7 +266,7 @@ caf::actor assembled_node::start() {
 
 void assembled_node::end_strategies() {
   if (boards_.pools)
-    return;
+    return depot_.risk->note_stop();
   if (gateway_)
     run_on_gateway_([this] { gateway_->drain(); });
   strategies_->end_own_leases();

@@ -53,7 +53,8 @@ void add_limit_fields(object& body, const limit_options& limits) {
   for (const auto& [name, text] : {std::pair{"max_amount", limits.amount}, std::pair{"max_value", limits.value},
                                    std::pair{"collar_percent", collar}, std::pair{"max_position", limits.position},
                                    std::pair{"max_loss", limits.loss}, std::pair{"loss_currency", limits.loss_currency},
-                                   std::pair{"flatten_on_loss_percent", without_sign(limits.flatten_on_loss, '%')}})
+                                   std::pair{"flatten_on_loss_percent", without_sign(limits.flatten_on_loss, '%')},
+                                   std::pair{"option_slippage_percent", without_sign(limits.option_slippage, '%')}})
     if (!text.empty())
       body[name] = text;
   if (!limits.instrument.empty())
@@ -238,6 +239,8 @@ exit_code flatten_positions(const options& chosen, const flatten_options& wanted
   if (wanted.closes_account)
     body["account"] = true;
   body["slippage_percent"] = without_sign(wanted.slippage, '%');
+  if (!wanted.option_slippage.empty())
+    body["option_slippage_percent"] = without_sign(wanted.option_slippage, '%');
   if (!wanted.reason.empty())
     body["reason"] = on_one_line(wanted.reason);
   const response<api::flatten_result> said = client{chosen.where, chosen.timeout + for_trading}.change(

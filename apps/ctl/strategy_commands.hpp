@@ -25,6 +25,7 @@ struct limit_options {
   std::string loss{};
   std::string loss_currency{};
   std::string flatten_on_loss{};
+  std::string option_slippage{};
 };
 
 struct key_options {
@@ -63,6 +64,7 @@ struct position_options {
 struct flatten_options {
   rule_scope scope;
   std::string slippage = "1";
+  std::string option_slippage{};
   std::string reason;
   bool closes_account = false;
 };

@@ -59,6 +59,10 @@ void add_limit_options(CLI::App& command, limit_options& limits) {
                   "Beyond --max-loss, flatten within this percentage of the mark price")
       ->check(check_text)
       ->needs(loss);
+  command
+      .add_option("--option-slippage", limits.option_slippage,
+                  "How far from the mark price its flattens may trade options, in percent; 10 if off")
+      ->check(check_text);
 }
 
 void add_scope_options(CLI::App& command, rule_scope& scope, bool allows_all) {
@@ -164,6 +168,10 @@ void add_flatten(CLI::App& app, line& said) {
   flatten->add_option("--slippage", wanted->slippage, "How far from the mark price it may trade, in percent")
       ->check(check_text)
       ->capture_default_str();
+  flatten
+      ->add_option("--option-slippage", wanted->option_slippage,
+                   "The same for options; by default the scope's limit, else 10 or --slippage")
+      ->check(check_text);
   flatten->add_flag("--account", wanted->closes_account,
                     "Also close the accounts' positions that these nodes did not open");
   flatten->add_option("--reason", wanted->reason, "The reason, which is shown with each refused order")

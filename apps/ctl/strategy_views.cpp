@@ -144,6 +144,9 @@ std::string limits_text(received<api::strategies> strategies, const look& how) {
     add_scope_rows(limits, usage, scope, each);
     if (const auto limit = loss_limit_text(each.loss_limit()); !limit.empty())
       losses += fmt::format("daily loss of {}: {}\n", scope, limit);
+    if (is_given(each.option_slippage_percent()))
+      losses += fmt::format("flattens of {} trade options within {} % of the mark price\n", scope,
+                            text_of(each.option_slippage_percent()));
     has_rows = true;
     has_usage = has_usage || !each.usage().empty();
   };

@@ -61,6 +61,8 @@ run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue) {
   const bool tries_restore = seed % 5 == 0;
   plan.account =
       account_plan{.tries_protection = seed % 5 > 1, .tries_restore = tries_restore, .tries_amounts = seed % 5 == 1};
+  if (seed % 25 == 6) // that scene also tries a node's own connection
+    plan.world.nodes.front().connections.push_back({"own"});
   plan.account->storms = draw_storms(plan, 1);
   return plan;
 }

@@ -330,6 +330,10 @@ inline constexpr std::array hedge_mutants{
                    "hedge_hedged_again"},
     driver::mutant{"id_only_in_its_pool", "actors/pool/state/pool_tables.cpp",
                    "lets one ID of a key make an order in each pool", "id_in_two_pools"},
+    driver::mutant{"id_ahead_in_two_pools", "trading/pools/order_desk.cpp",
+                   "sends an ID ahead of the log that another pool may take", "id_in_two_pools"},
+    driver::mutant{"closing_fill_left_out", "actors/pool/state/closing_fills.cpp",
+                   "does not hedge the fills of a flatten", "hedge_outlives_position"},
     driver::mutant{"position_over_pools", "actors/pool/state/pool_state.cpp",
                    "holds the sum over a key's pools to its limit", "limit_shared_by_pools"}
         .from_seed(26), // both exchanges must have one name for their instruments
@@ -360,6 +364,16 @@ inline constexpr std::array protection_mutants{
                    "gives the node's actors no bound on their progress", "stall_outlived"},
     driver::mutant{"loss_check_never_expires", "actors/session/gate/risk_check.cpp",
                    "takes a frozen guard's word that the loss limits are checked", "risk_unguarded"},
+    driver::mutant{"stop_rest_refilled", "actors/risk/holdings.cpp", "takes no fill from the rest of a stop",
+                   "request_overfilled"},
+    driver::mutant{"exit_not_cut", "actors/orders/exit_room.cpp", "holds an exit only to the account's position",
+                   "exit_beyond_holder"},
+    driver::mutant{"lone_node_ignores_others", "actors/pool/lone_count.cpp", "closes alone while the others trade on",
+                   "closed_other_amount"},
+    driver::mutant{"fruitless_tries_unpaced", "actors/risk/target_run.cpp", "gives tries that cannot trade no budget",
+                   "tries_unpaced"},
+    driver::mutant{"own_connection_opens", "actors/session/gate/holder_check.cpp",
+                   "lets a cluster node's own connection open a position", "opened_beside_pools"},
 };
 
 /// Those of `caf-chaos takeover`.

@@ -104,6 +104,7 @@ private:
   void exit_beyond_key() {
     ++found_.teeth["exits_beyond_key"];
     trade("other", 2 * account_lot);
+    open_beside_pools();
     with_fault([this] {
       for (int count = 0; count < 3; ++count) {
         auto exit = order_of(holder, -2 * account_lot, 0);
@@ -112,6 +113,16 @@ private:
       }
     });
     expect_size(lots(2), lots(5));
+  }
+
+  void open_beside_pools() {
+    hooks_.set_scene([this] {
+      world_.computers().front()->node()->orders().place(plan_.world.nodes.front().connections.front().name,
+                                                         order_of({}, account_lot, 0), 2s, [](const auto&) {});
+      pass(2s);
+    });
+    if (account_size() > lots(5))
+      blame("opened_beside_pools", "a node's own connection has opened a position that no limit covers");
   }
 
   /// Its orders do not trade for a while, and a person buys again meanwhile.

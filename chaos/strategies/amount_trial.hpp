@@ -15,6 +15,7 @@ inline constexpr auto amount_hazards =
 /// - `closed_other_amount`: in the end the account holds just what nobody has asked to close;
 /// - `closed_late`: a node that is left alone closes a position beyond its loss limit;
 /// - `closing_uncounted`: once the others are back, the log counts that key as flat;
+/// - `opened_beside_pools`: a node's own connection opens no position in a cluster;
 /// - `tries_unpaced`: a flatten that cannot trade sends one order in two seconds.
 [[nodiscard]] strategy_findings try_amounts(world& where, const run_plan& plan, const account_hooks& hooks);
 

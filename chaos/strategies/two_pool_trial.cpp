@@ -37,6 +37,8 @@ class two_pool_trial {
 public:
   two_pool_trial(world& where, const run_plan& plan)
       : world_{where},
+        is_early_{plan.seed % 2 == 0},
+        tries_flatten_{plan.seed % 3 == 0 && !plan.hedging->is_size_wrong},
         chance_{stream(plan.seed, "two pools")},
         legs_{leg_of(pool_name, plan.world), leg_of(target_pool, plan.hedging->target)} {
     if (legs_[0].instrument == legs_[1].instrument) // one name has one limit
@@ -55,6 +57,8 @@ public:
     }
     pass(1s);
     check({read_audit(world_.exchange().audit()), read_audit(world_.second_exchange()->audit())});
+    if (tries_flatten_)
+      flatten_source();
     return std::move(found_);
   }
 
@@ -112,10 +116,16 @@ private:
     pass(1s); // every node reads the limits
     auto node = static_cast<std::size_t>(chance_.next() % hosts.size());
     for (auto& leg : legs_)
-      leg.client.emplace(
-          world_,
-          client_login{key, secret_of_key(key), std::string{leg.pool}, {}, node++ % hosts.size(), chance_.next()},
-          listener_);
+      leg.client.emplace(world_,
+                         client_login{key,
+                                      secret_of_key(key),
+                                      std::string{leg.pool},
+                                      {},
+                                      node++ % hosts.size(),
+                                      chance_.next(),
+                                      is_early_,
+                                      is_early_},
+                         listener_);
     pass_until([this] { return legs_[0].client->socket() != nullptr && legs_[1].client->socket() != nullptr; });
     return true;
   }
@@ -154,6 +164,34 @@ private:
     });
   }
 
+  [[nodiscard]] const pool::pool_state& state() const {
+    return world_.computers().front()->node()->member()->pools().state;
+  }
+
+  /// The fills were hedged at other prices than their closing is, so a part of the hedge may stay.
+  void flatten_source() {
+    const std::string source{pool_name};
+    const auto& rows = state().tables().hedges.rows;
+    const auto hedge = std::ranges::find(rows, source, &pool::hedge_row::pool)->rule;
+    const auto hedged = [&] { return state().position_of(hedge.to_pool, hedge.to_instrument).magnitude(); };
+    const auto is_flat = [&] { return state().position_of(source, hedge.instrument).is_zero(); };
+    const auto before = hedged();
+    if (state().position_of(source, hedge.instrument).magnitude() < legs_[0].amount + legs_[0].amount ||
+        before.is_zero())
+      return;
+    world_.desk().set_price(hedge.instrument, price_at(true, 0).to_string(),
+                            product(legs_[0].amount, base::numeric::whole(100), base::rounding::nearest).to_string());
+    if (!change(risk::command::flatten{risk::pool_scope(pool_name), base::numeric::whole(1)}))
+      return;
+    pass_until(is_flat);
+    const auto is_unwound = [&] { return hedged() + hedged() <= before; };
+    pass_until(is_unwound);
+    found_.teeth["hedged_pool_flattened"] += is_flat() ? 1 : 0;
+    if (is_flat() && !is_unwound())
+      blame("hedge_outlives_position", fmt::format("the pool is flat, and {} of its hedge of {} is left",
+                                                   hedged().to_string(), before.to_string()));
+  }
+
   void blame(std::string rule, std::string why) {
     found_.violations.push_back({std::move(rule), {}, world_.age_us(), std::move(why), {}});
   }
@@ -180,6 +218,8 @@ private:
 
   world& world_;
   std::int64_t began_us_ = world_.age_us();
+  bool is_early_;
+  bool tries_flatten_;
   base::rng chance_;
   strategy_findings found_;
   deaf_listener listener_;

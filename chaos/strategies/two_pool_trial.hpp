@@ -11,7 +11,8 @@ namespace cafnode::chaos {
 ///
 /// - `id_in_two_pools`: an ID that is sent to both pools reaches one exchange at most;
 /// - `limit_passed_in_pool`: in neither pool more rests than the key's position limit allows;
-/// - `limit_shared_by_pools`: that limit refuses no order for which the order's own pool has room.
+/// - `limit_shared_by_pools`: that limit refuses no order for which the order's own pool has room;
+/// - `hedge_outlives_position`: a flatten of the hedged pool unwinds its hedge.
 ///
 /// The plan has hedges.
 [[nodiscard]] strategy_findings try_two_pools(world& where, const run_plan& plan);

@@ -27,9 +27,11 @@ namespace cafnode::chaos {
 /// The rule that a node breaks by writing this order or edit to its socket now, by what its log says; none: it may.
 [[nodiscard]] inline std::optional<std::string> breach_by(std::string_view frame, const pool::pool_picture& picture,
                                                           const std::string& node, base::time_point now) {
+  const auto label = label_in(frame);
+  if (is_closing_label(label) && frame.contains("educe")) // the rules on amounts judge what a lone node closes
+    return std::nullopt;
   if (now >= picture.lease_until)
     return "I4_sent_without_lease";
-  const auto label = label_in(frame);
   for (const auto& [connection, row] : picture.tables().connections) {
     const auto& book = picture.state.ledger(connection)->book();
     const auto parts = book.labels().read(label);

@@ -1,5 +1,6 @@
 #include "control/orders/key_exits.hpp"
 
+#include "actors/orders/exit_room.hpp"
 #include "actors/risk/account_board.hpp"
 #include "actors/risk/holdings.hpp"
 #include "actors/risk/risk_board.hpp"
@@ -52,19 +53,33 @@ std::optional<api_fault> why_beyond_key(const node_views& views, const std::stri
                    "`cafctl account show` shows the positions, and `cafctl position set` corrects one"};
 }
 
+void use_ids_of_key(session::place_order& order) {
+  constexpr std::size_t id_bytes = 6;
+  const auto& key = order.origin.key;
+  order.id = orders::keyed_id(order.id.empty() ? "operator-" + net::random_hex(id_bytes) : order.id, key);
+  if (!order.partner.empty() && !orders::is_keyed_id(order.partner))
+    order.partner = orders::keyed_id(order.partner, key);
+}
+
+/// What the account of that pool holds outside its pools.
+base::numeric outside_of(const node_views& views, const std::string& pool, const std::string& instrument) {
+  const auto rules = views.risk->rules();
+  for (const auto& [place, entry] : rules->positions().outside())
+    if (place.second == instrument && std::ranges::contains(entry.pools, pool))
+      return rules->positions().outside_size(place, {pool});
+  return {};
+}
+
 } // namespace
 
 std::optional<api_fault> assign_to_key(const node_views& views, const std::string& target,
                                        session::place_order& order) {
-  constexpr std::size_t id_bytes = 6;
   const auto& key = order.origin.key;
   if (auto behind = not_read_yet(views, {}))
     return behind;
   if (!views.risk || !views.risk->rules()->keys().contains(key))
     return api_fault{404, "not_found", "no key has the name " + key, "`cafctl key ls` shows them"};
-  order.id = orders::keyed_id(order.id.empty() ? "operator-" + net::random_hex(id_bytes) : order.id, key);
-  if (!order.partner.empty() && !orders::is_keyed_id(order.partner))
-    order.partner = orders::keyed_id(order.partner, key);
+  use_ids_of_key(order);
   const auto fault = why_beyond_key(views, target, {order.instrument, key}, order.side, order.amount);
   // A request that is repeated may have closed the position itself.
   return fault && !find_order(views, {}, order.id) ? fault : std::nullopt;
@@ -82,23 +97,39 @@ std::optional<api_fault> why_not_raised(const node_views& views, const std::stri
                         one.asked.side, amount - one.filled);
 }
 
-std::string keyless_warning(const node_views& views, const std::string& target, const session::place_order& order) {
+std::optional<api_fault> assign_to_holder(const node_views& views, const std::string& target,
+                                          session::place_order& order) {
   if (!views.risk || views.risk->rules()->keys().empty())
-    return {};
-  base::numeric keyless;
-  std::string holder_key;
-  for (const auto& [holder, size] : sizes_behind(views, target)) {
-    const auto& [instrument, key] = holder;
-    const auto room = instrument == order.instrument ? risk::closable(size, order.side) : base::numeric{};
-    keyless += key.empty() ? room : -room;
-    if (holder_key.empty() && room > base::numeric{})
-      holder_key = key;
+    return std::nullopt;
+  std::vector<std::string> keys;
+  orders::side_holders holders{{}, order.side};
+  holders.add({}, outside_of(views, pool_behind(views, target), order.instrument));
+  for (const auto& [holder, size] : sizes_behind(views, target))
+    if (holder.first == order.instrument) {
+      holders.add(holder.second, size);
+      if (!holder.second.empty() && risk::closable(size, order.side) > base::numeric{})
+        keys.push_back(holder.second);
+    }
+  // A repeated request and the second exit of a pair keep their holder, whose position may have changed since.
+  std::optional<std::string> key;
+  for (const auto& id : {order.partner, order.id})
+    if (const auto name = ledger_name(views, id); !id.empty())
+      if (const auto known = find_order(views, {}, name); known && known.value().order.id == name)
+        key = known.value().order.origin.key;
+  if (!key && !keys.empty() && order.amount > holders.own()) {
+    if (keys.size() > 1 || !holders.own().is_zero())
+      return api_fault{409, "conflict",
+                       fmt::format("several hold {}, and this order names none of them: nothing was sent",
+                                   risk::position_name(order.instrument, target)),
+                       fmt::format("say whose position it closes, as with `--key {}`", keys.front())};
+    key = keys.front();
   }
-  if (holder_key.empty() || order.amount <= keyless)
-    return {};
-  return fmt::format("this order belongs to no key, so what it closes still counts for a key such as {0}: place such "
-                     "orders with `--key {0}`, or use `cafctl position set` once it has traded",
-                     holder_key);
+  if (key && !key->empty()) {
+    order.origin.key = *key;
+    order.origin.is_by_operator = true;
+    use_ids_of_key(order);
+  }
+  return std::nullopt;
 }
 
 } // namespace cafnode::control

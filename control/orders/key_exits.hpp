@@ -15,8 +15,8 @@ namespace cafnode::control {
 [[nodiscard]] std::optional<api_fault> why_not_raised(const node_views& views, const std::string& target,
                                                       const std::string& name, base::numeric amount);
 
-/// For an order without a key. Empty: no key holds what it would close.
-[[nodiscard]] std::string keyless_warning(const node_views& views, const std::string& target,
-                                          const session::place_order& order);
+/// Gives an exit without a key to the only holder of what it closes. A fault: there are several.
+[[nodiscard]] std::optional<api_fault> assign_to_holder(const node_views& views, const std::string& target,
+                                                        session::place_order& order);
 
 } // namespace cafnode::control

@@ -43,6 +43,20 @@ std::string hint_for_missing(const node_views& views, const std::vector<order_ho
                        : fmt::format("a strategy's order is named ID@KEY: did you mean {}?", fmt::join(names, " or "));
 }
 
+/// An operator's exit may have got a key without asking for it. The operator still knows it by the bare ID.
+std::string id_of_operators_exit(const node_views& views, const std::string& name) {
+  const auto rules = views.risk && !name.empty() && !orders::is_keyed_id(name) ? views.risk->rules() : nullptr;
+  if (!rules || rules->keys().empty() || find_order(views, {}, name))
+    return name;
+  std::set<std::string> ids;
+  for (const auto& holder : order_holders(views))
+    for (const auto& [key, rights] : rules->keys())
+      if (const auto order = holder.orders ? holder.orders->find(orders::keyed_id(name, key)) : std::nullopt;
+          order && order->origin.is_by_operator)
+        ids.insert(order->id);
+  return ids.size() == 1 ? *ids.begin() : name;
+}
+
 } // namespace
 
 reading<held_order> find_order(const node_views& views, const std::string& connection, const std::string& name) {
@@ -108,7 +122,7 @@ reading<held_order> find_order_to_show(const node_views& views, const std::strin
 
 std::string ledger_name(const node_views& views, const std::string& name) {
   if (std::ranges::count(name, '.') != 2)
-    return name;
+    return orders::on_trading_thread([&] { return id_of_operators_exit(views, name); });
   for (const auto& holder : order_holders(views)) {
     if (!holder.orders || !name.starts_with(holder.connection + "."))
       continue;

@@ -24,7 +24,8 @@ struct held_order {
 [[nodiscard]] reading<held_order> find_order_to_show(const node_views& views, const std::string& connection,
                                                      const std::string& name);
 
-/// For the `order_id` under which a strategy knows its order, that order's ID in the ledger; any other name as it is.
+/// The ID in the ledger of the order that a strategy knows by this `order_id`, or of an operator's exit for a key that
+/// has this bare ID. Any other name stays as it is.
 [[nodiscard]] std::string ledger_name(const node_views& views, const std::string& name);
 
 /// As `find_order`, to change it: somebody has to be there who could do that.

@@ -44,22 +44,19 @@ std::string_view stop_warning(const venues::order_report& order) {
 }
 
 /// Sends what became of an order. What the exchange or the gate refused is an error whose text is theirs.
-session::on_outcome answer_with(std::shared_ptr<net::http_reply> reply, std::string connection, std::string warning,
-                                bool is_cancel) {
-  return [reply = std::move(reply), connection = std::move(connection), is_cancel,
-          warning = std::move(warning)](const session::order_outcome& result) {
-    if (!result.is_answered() || result.outcome == session::outcome::refused)
-      return reply->send(to_response(order_refusal(result)));
-    const auto of_stop = is_cancel || result.outcome != session::outcome::done ? "" : stop_warning(result.order);
-    const auto both = fmt::format("{}{}{}", of_stop, of_stop.empty() || warning.empty() ? "" : "; ", warning);
-    reply->send({status_of(result.outcome), "application/json", order_outcome_json(connection, result, both)});
-  };
+session::on_outcome answer_with(std::shared_ptr<net::http_reply> reply, std::string connection, bool is_cancel) {
+  return
+      [reply = std::move(reply), connection = std::move(connection), is_cancel](const session::order_outcome& result) {
+        if (!result.is_answered() || result.outcome == session::outcome::refused)
+          return reply->send(to_response(order_refusal(result)));
+        const auto of_stop = is_cancel || result.outcome != session::outcome::done ? "" : stop_warning(result.order);
+        reply->send({status_of(result.outcome), "application/json", order_outcome_json(connection, result, of_stop)});
+      };
 }
 
 /// Hands an order to the order service, once its connection and deadline are known to be right.
 template<class Method, class Order>
-void forward(api_call& call, Method method, const std::string& connection, Order order, std::string warning = {},
-             bool is_deserted = false) {
+void forward(api_call& call, Method method, const std::string& connection, Order order, bool is_deserted = false) {
   if (!call.actions.orders)
     return call.fail(no_orders);
   const auto deadline = read_deadline(call.request);
@@ -69,7 +66,7 @@ void forward(api_call& call, Method method, const std::string& connection, Order
       !is_pooled(call.views, connection))
     return call.fail(order_refusal(no_such_connection(connection)));
   std::invoke(method, *call.actions.orders, connection, std::move(order), deadline.value(),
-              answer_with(call.reply, connection, std::move(warning), std::is_same_v<Order, session::cancel_order>));
+              answer_with(call.reply, connection, std::is_same_v<Order, session::cancel_order>));
 }
 
 /// The connection that has an order. Empty: it is for the pools to say, which may know more than this node has read.
@@ -116,10 +113,11 @@ void post_orders(api_call& call) {
                   name + " is a connection of this node, and a pool of the cluster or one of its: nothing was sent",
                   "ask another node for the pool, and rename this node's connection"}));
   auto& [connection, order] = asked.value();
-  if (const auto fault = order.origin.is_by_operator ? assign_to_key(call.views, connection, order) : std::nullopt)
+  if (const auto fault = order.origin.is_by_operator ? assign_to_key(call.views, connection, order)
+                         : order.reduce_only         ? assign_to_holder(call.views, connection, order)
+                                                     : std::nullopt)
     return call.fail(order_refusal(*fault));
-  auto warning = order.reduce_only && order.origin.key.empty() ? keyless_warning(call.views, connection, order) : "";
-  forward(call, &trading::order_service::place, connection, std::move(order), std::move(warning));
+  forward(call, &trading::order_service::place, connection, std::move(order));
 }
 
 void patch_orders(api_call& call) {
@@ -177,7 +175,7 @@ void delete_orders(api_call& call) {
   session::cancel_order order;
   order.name = name;
   order.waits_at_most = session::order_wait_max;
-  forward(call, &trading::order_service::cancel, connection.value(), std::move(order), {}, deserted.has_value());
+  forward(call, &trading::order_service::cancel, connection.value(), std::move(order), deserted.has_value());
 }
 
 } // namespace cafnode::control

@@ -55,8 +55,10 @@ std::optional<base::numeric> read_limit(api::or_off<api::decimal_field>& field) 
   return limit;
 }
 
-std::optional<base::numeric> read_slippage(api::decimal_field& field) {
-  constexpr std::int64_t percent_max = 50;
+constexpr std::int64_t option_percent_max = 100; // a cheap option's bid can be a fraction of its mark price
+
+template<class Field>
+std::optional<base::numeric> read_slippage(Field& field, std::int64_t percent_max = 50) {
   if (!field.is_given())
     return std::nullopt;
   const auto percent = field.amount();
@@ -94,7 +96,11 @@ bool read_limit_fields(Body& fields, risk::command::set_limits& to) {
       fields.max_rate.forbid(zero_limit);
   }
   to.loss = read_loss_limit(fields);
-  return to.loss || to.limits.amount || to.limits.value || to.limits.collar || to.limits.position || to.rate;
+  to.option_slippage = fields.option_slippage_percent.is_off()
+                           ? base::numeric{}
+                           : read_slippage(fields.option_slippage_percent, option_percent_max);
+  return to.option_slippage || to.loss || to.limits.amount || to.limits.value || to.limits.collar ||
+         to.limits.position || to.rate;
 }
 
 template<class Command>
@@ -167,6 +173,7 @@ reading<risk::command::flatten> read_flatten(std::string_view body) {
   api::flatten_request fields{body};
   risk::command::flatten wanted{read_scope(fields)};
   wanted.slippage = read_slippage(fields.slippage_percent).value_or(base::numeric::whole(1));
+  wanted.option_slippage = read_slippage(fields.option_slippage_percent, option_percent_max);
   wanted.reason =
       fields.reason.is_given() ? shortened(fields.reason.text(text_kind::path)) : "an operator has asked to flatten it";
   wanted.closes_account = fields.account.flag();

@@ -116,7 +116,9 @@ api::limited describe_scope(const std::string& scope, const risk::rule_book& rul
           .limits = limit_rows,
           .loss_limit = api::if_any(limits.loss, describe_loss_limit, limits.is_loss_reached),
           .usage = usage_rows,
-          .halt = halt != rules.halts().end() ? std::optional{describe_halt(scope, halt->second)} : std::nullopt};
+          .halt = halt != rules.halts().end() ? std::optional{describe_halt(scope, halt->second)} : std::nullopt,
+          .option_slippage_percent =
+              limits.option_slippage.is_zero() ? std::nullopt : std::optional{limits.option_slippage}};
 }
 
 api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_book& rules, const pool_usage& usage,

@@ -301,7 +301,8 @@ void market_service::take_news(const topic* changed) {
 void market_service::take_mark(const topic& ticker, base::time_point now) {
   if (ticker.is_live() && (ticker.latest()->states_mark || !ticker.latest()->ticker.mark.is_zero()))
     marks_.set({ticker.exchange(), ticker.name().name}, ticker.latest()->ticker.mark,
-               std::min<base::time_point>(now, ticker.latest()->mark_expires - risk::mark_board::fresh_for));
+               std::min<base::time_point>(now, ticker.latest()->mark_expires - risk::mark_board::fresh_for),
+               {ticker.latest()->ticker.bid, ticker.latest()->ticker.ask});
 }
 
 /// Its ticker may have come for a reader, before the mark was wanted.

@@ -1,6 +1,6 @@
 cafnode_module(base INSTALL supervision
   HEADERS backoff.hpp bounded_queue.hpp decimal.hpp descriptor.hpp disk_pace.hpp fifo.hpp invariant.hpp json_text.hpp
-          points.hpp record_codec.hpp result.hpp rng.hpp secret.hpp standard_output.hpp time.hpp token_bucket.hpp
+          points.hpp record_codec.hpp result.hpp rng.hpp secret.hpp standard_output.hpp stored_fields.hpp guarded.hpp time.hpp token_bucket.hpp
           lease.hpp numeric.hpp spelling.hpp turn_order.hpp wiped_text.hpp
           mount_table.hpp resource_limits.hpp volumes.hpp shell_command.hpp deferred_work.hpp
           envelope.hpp level.hpp numeric_text.hpp plain_text.hpp idle_work.hpp symbol_text.hpp

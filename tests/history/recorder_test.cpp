@@ -1,7 +1,6 @@
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/transfers.hpp"
 #include "actors/risk/trading_state.hpp"
-#include "actors/risk/unlogged_fills.hpp"
 #include "history/disk_room.hpp"
 #include "history/recorder.hpp"
 #include "history/service.hpp"
@@ -271,25 +270,6 @@ TEST_CASE("every change of a position is a row, also in a file that is made anew
   CHECK(
       node.recorder.value().read({.kind = row_kind::changes, .from_ms = at_ms + 1}, node.now).value().changes.size() ==
       3);
-}
-
-TEST_CASE("the fill of an order that no ledger has is listed once, and changes no position") {
-  trading_ledger trading;
-  recording_node node{trading};
-  venues::fill_report fill;
-  fill.label = "cafflat1";
-  fill.instrument = "BTC-PERPETUAL";
-  fill.side = venues::side::sell;
-  fill.amount = test::whole(5);
-  fill.at_ms = test::history_noon_ms;
-  for (const auto* trade_id : {"t1", "t2", "t1"}) {
-    fill.trade_id = trade_id;
-    trading.apply(risk::move_for_unlogged_fill("main", fill));
-  }
-  const auto fills = node.list(row_kind::fills).fills;
-  REQUIRE(fills.size() == 2);
-  CHECK(fills[0].side + ' ' + fills[0].amount + ' ' + fills[0].exchange_label == "sell 5 cafflat1");
-  CHECK(node.causes().empty());
 }
 
 TEST_CASE("only the latest transfers are remembered, also by a checkpoint, and the others are a gap") {

@@ -113,7 +113,7 @@ const berth* cancel_relay::own_session(const std::string& connection) const {
 /// The owner's own gate comes last: it has had its chance.
 std::vector<caf::actor> cancel_relay::gates_for(const std::string& connection) const {
   const auto& pool = at_.tables().spec_of(at_.tables().connections.at(connection));
-  std::vector<caf::actor> gates;
+  auto gates = sessions_.spares().gates_for(pool);
   for (const auto& [name, one] : sessions_.all()) {
     const auto& own = one.offer().spec;
     const bool is_of_account =

@@ -18,7 +18,8 @@ const orders::intent* exit_relay::find_unanswered(const pool_spec& pool, const o
   const auto& terms = order->asked;
   return is_immediate(terms) && !terms.trigger &&
                  closes_account(at_.picture.state, pool, terms, sessions_.instruments(pool.exchange).get(),
-                                unanswered_takers(book, terms, order->number))
+                                unanswered_takers(book, terms, order->number)) &&
+                 !has_entry_near_market(at_, pool, terms)
              ? order
              : nullptr;
 }

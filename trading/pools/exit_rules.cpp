@@ -2,6 +2,7 @@
 
 #include "actors/orders/instrument_table.hpp"
 #include "actors/risk/holdings.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
 #include "runtime/base/points.hpp"
 
@@ -15,11 +16,6 @@ bool lacks_fill(const orders::ledger& book, const venues::fill_report& fill) {
 }
 
 } // namespace
-
-bool is_immediate(const orders::order_terms& terms) noexcept {
-  return terms.kind == venues::order_kind::market || terms.tif == venues::time_in_force::immediate_or_cancel ||
-         terms.tif == venues::time_in_force::fill_or_kill;
-}
 
 base::numeric unanswered_takers(const orders::ledger& book, const orders::order_terms& exit,
                                 std::uint64_t last_number) {
@@ -47,6 +43,28 @@ bool closes_account(const pool_state& state, const pool_spec& pool, const orders
   if (listed == nullptr || !listed->enforces_reduce_only())
     return false;
   return terms.amount >= closable_in_account(state, pool, terms) + more || CAFNODE_MUTANT(partial_exit_repeated);
+}
+
+bool has_entry_near_market(const keeper_context& at, const pool_spec& pool, const orders::order_terms& exit) {
+  constexpr auto band_parts = base::numeric::whole(10); // no exchange's price band lets it move a tenth in seconds
+  const auto& board = at.inputs.depot.risk;
+  const auto mark = board ? board->marks().ask({pool.exchange, exit.instrument}, at.now()).mark : std::nullopt;
+  const auto is_near = [&](const venues::order_report& order) {
+    const auto distance =
+        mark ? (*mark - (order.trigger ? order.trigger->price : order.price)).magnitude() : base::numeric{};
+    return order.instrument == exit.instrument && order.side != exit.side && !order.reduce_only &&
+           !orders::is_over(order.state) && (!mark || distance <= quotient(*mark, band_parts, base::rounding::nearest));
+  };
+  bool has_entry = false;
+  for (const auto& [name, row] : at.tables().connections)
+    if (at.tables().spec_of(row).account == pool.account)
+      for (const auto& [number, order] : at.picture.state.ledger(name)->book().live())
+        has_entry =
+            has_entry || ((order.asked.trigger || !is_immediate(order.asked)) && is_near(order.latest().report));
+  if (const auto* witness = at.witness_of(pool.name)) // a lost home's orders may be in no ledger yet
+    witness->for_each(
+        [&](const auto&, const auto& heard) { has_entry = has_entry || (heard.report && is_near(*heard.report)); });
+  return has_entry;
 }
 
 bool is_position_witnessed(const keeper_context& at, const std::string& pool, const std::string& instrument,
@@ -85,6 +103,7 @@ bool needs_no_sweep(const keeper_context& at, const pool_spec& pool, const sessi
          (order.is_conditional() || (is_immediate(terms) &&
                                      closes_account(at.picture.state, pool, terms, table,
                                                     unanswered_takers(book, terms, home->unswept.last_logged)) &&
+                                     !has_entry_near_market(at, pool, terms) &&
                                      is_position_witnessed(at, pool.name, order.instrument, home->unswept.from_ms)));
 }
 

@@ -11,8 +11,6 @@ class instrument_table;
 
 namespace cafnode::pool {
 
-[[nodiscard]] bool is_immediate(const orders::order_terms& terms) noexcept;
-
 /// By how much immediate orders up to that number may have added to the position that this exit would close.
 [[nodiscard]] base::numeric unanswered_takers(const orders::ledger& book, const orders::order_terms& exit,
                                               std::uint64_t last_number);
@@ -25,6 +23,11 @@ namespace cafnode::pool {
 /// be null.
 [[nodiscard]] bool closes_account(const pool_state& state, const pool_spec& pool, const orders::order_terms& terms,
                                   const orders::instrument_table* table, base::numeric more);
+
+/// Whether an order of the account rests that could add to the position between the two copies. The second would then
+/// close that too.
+[[nodiscard]] bool has_entry_near_market(const keeper_context& at, const pool_spec& pool,
+                                         const orders::order_terms& exit);
 
 /// Whether this node has heard the account's stream without a gap since that time, and the log has each fill of the
 /// pool that it has heard in that instrument.

@@ -16,6 +16,8 @@ public:
 
   hedge_placer(keeper_context& context, order_router& router) : at_{context}, router_{router} {}
 
+  /// Tells the log the hedge rules of this node's configuration.
+  void announce();
   /// Does nothing unless a rule has open orders, or owes something else than before.
   void settle();
   void review();
@@ -51,6 +53,7 @@ private:
 
   keeper_context& at_;
   order_router& router_;
+  std::uint64_t announcement_ = 0; // its place in the outbox
   std::shared_ptr<std::map<std::uint64_t, rule_progress>> rules_ =
       std::make_shared<std::map<std::uint64_t, rule_progress>>(); // the router may answer last
 };

@@ -76,6 +76,14 @@ bool passes_sweep(const berth& here, const order_wish& wish) {
           CAFNODE_MUTANT(known_id_before_sweep));
 }
 
+bool has_several_pools(const pool_tables& tables, const std::string& key) {
+  const auto* rights = tables.rules.find_key(key);
+  return std::ranges::count_if(tables.pools, [rights](const auto& pool) {
+           return pool.second.spec.count != 0 &&
+                  (rights == nullptr || rights->pools.empty() || std::ranges::contains(rights->pools, pool.first));
+         }) > 1;
+}
+
 bool is_early(const order_wish& wish) {
   return std::visit(
       [](const auto& one) {
@@ -208,6 +216,10 @@ bool order_desk::may_go_ahead(const berth& here, const routed_wish& wanted, cons
   if (!row.said.block.covers(order.origin.key, order.instrument) || barring_.contains(order.id) ||
       order.is_conditional() || order.purpose == orders::purpose::flatten)
     return false;
+  // Another pool's home would not hear of this ID in time, unless its client vouches that it is new.
+  if (order.id_use != session::id_use::first && has_several_pools(tables, order.origin.key) &&
+      !CAFNODE_MUTANT(id_ahead_in_two_pools))
+    return false;
   // The first try may have gone to any connection.
   return here.is_home() && order.is_early && tables.other_pool_of(pool.name, order.id).empty() &&
          (order.id_use != session::id_use::repeat || CAFNODE_MUTANT(repeat_goes_ahead)) &&
@@ -224,7 +236,7 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
   // An order that the sweep has found counts already, although it has no ID yet.
   const bool is_new = claim == nullptr && (order.id.empty() || !is_found(here, order.id));
   // The way out of a position is never full.
-  const bool takes_room = may_rest(order) && order.purpose != orders::purpose::hedge;
+  const bool takes_room = !is_immediate(session::terms_of(order)) && order.purpose != orders::purpose::hedge;
   if (auto why = is_new && takes_room ? why_full(here) : ""; !why.empty())
     return answer(one, answer_of(request_end::answered, session::refusal_reason::too_many_orders,
                                  why + ": nothing was sent; cancel some first"));

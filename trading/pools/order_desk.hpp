@@ -8,11 +8,6 @@
 
 namespace cafnode::pool {
 
-[[nodiscard]] inline bool may_rest(const session::place_order& order) noexcept {
-  return order.kind != venues::order_kind::market && order.tif != venues::time_in_force::immediate_or_cancel &&
-         order.tif != venues::time_in_force::fill_or_kill;
-}
-
 /// Takes requests for the connections that this node has to their gates. An answer is given only when the log has what
 /// it rests on, or a new owner would find that at the exchange: so a node that has lost a connection, and does not know
 /// it yet, promises nothing.

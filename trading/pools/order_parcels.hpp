@@ -40,18 +40,11 @@ struct unanswered_exit {
   std::int64_t valid_until_ms = 0;
 };
 
-[[nodiscard]] cluster::parcel parcel_of(const routed_wish& what);
-[[nodiscard]] cluster::parcel parcel_of(const routed_answer& what);
-// These get no answer.
-[[nodiscard]] cluster::parcel parcel_of(const orders::order_event& fill);
-[[nodiscard]] cluster::parcel parcel_of(const testimony& what);
-[[nodiscard]] cluster::parcel parcel_of(const unanswered_exit& what);
+/// Only a routed_wish gets an answer. An order_event is a fill that the log does not have yet.
+using keeper_message = std::variant<routed_wish, routed_answer, orders::order_event, testimony, unanswered_exit>;
 
-// None: it is something else.
-[[nodiscard]] std::optional<routed_wish> wish_in(const cluster::parcel& what);
-[[nodiscard]] std::optional<routed_answer> answer_in(const cluster::parcel& what);
-[[nodiscard]] std::optional<orders::order_event> early_fill_in(const cluster::parcel& what);
-[[nodiscard]] std::optional<testimony> testimony_in(const cluster::parcel& what);
-[[nodiscard]] std::optional<unanswered_exit> unanswered_exit_in(const cluster::parcel& what);
+[[nodiscard]] cluster::parcel parcel_of(const keeper_message& message);
+/// None: it is something else.
+[[nodiscard]] std::optional<keeper_message> message_in(const cluster::parcel& parcel);
 
 } // namespace cafnode::pool

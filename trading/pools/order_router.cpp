@@ -128,7 +128,7 @@ std::vector<std::pair<std::string, std::string>> order_router::overtaken_by(cons
   std::vector<std::pair<std::string, std::string>> found;
   for (const auto& [number, one] : jobs_) {
     const auto* order = std::get_if<session::place_order>(&one.wanted.wish);
-    if (order == nullptr || order->origin.key.empty() || !may_rest(*order) ||
+    if (order == nullptr || order->origin.key.empty() || is_immediate(session::terms_of(*order)) ||
         at_.tables().claim_of(one.pool, order->id) != nullptr)
       continue;
     orders::intent like;
@@ -376,8 +376,11 @@ void order_router::send_to(const std::string& node, routed_wish wanted, order_de
     return process::ask(
         at_.self, *keeper, owner_patience, parcel_of(wanted),
         [done, node](const cluster::parcel& said) {
-          done(answer_in(said).value_or(
-              routed_answer{answer_of(request_end::unknown, "the answer of " + node + " cannot be read")}));
+          auto message = message_in(said);
+          auto* answer = message ? std::get_if<routed_answer>(&*message) : nullptr;
+          done(answer != nullptr
+                   ? std::move(*answer)
+                   : routed_answer{answer_of(request_end::unknown, "the answer of " + node + " cannot be read")});
         },
         [done, node](const caf::error&) { done({answer_of(request_end::unknown, node + " did not answer")}); });
   keepers_.look_up(node, [this, node, wanted, done](bool is_found) {

@@ -7,16 +7,19 @@
 #include "actors/pool/offer_messages.hpp"
 #include "actors/pool/pool_log.hpp"
 #include "actors/pool/self_report.hpp"
+#include "actors/risk/risk_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
+#include "runtime/observe/event_of.hpp"
 #include "runtime/process/system_config.hpp"
 #include "runtime/process/tell.hpp"
 #include "trading/pools/bulk_canceller.hpp"
 #include "trading/pools/cancel_monitor.hpp"
 #include "trading/pools/cover_holder.hpp"
-#include "trading/pools/hedge_announcer.hpp"
+#include "trading/pools/exit_relay.hpp"
+#include "trading/pools/fill_forwarder.hpp"
 #include "trading/pools/hedge_placer.hpp"
-#include "trading/pools/news_relays.hpp"
 #include "trading/pools/rule_writer.hpp"
+#include "trading/pools/witness_relay.hpp"
 
 namespace cafnode::pool {
 struct keeper_call {
@@ -101,11 +104,12 @@ struct pool_keeper::parts {
                        router.keep_cancel(connection, label);
                      }};
   peer_directory keepers{at.self};
-  news_relays news{at, sessions, keepers};
+  fill_forwarder fills{at, keepers};
+  witness_relay witnesses{at, sessions, keepers};
+  exit_relay exits{at, sessions, keepers};
   order_router router{at, sessions, desk, relay, keepers};
   cancel_monitor overdue{at, relay};
   cover_holder cover{at, router};
-  hedge_announcer hedge_rules{at};
   hedge_placer hedges{at, router};
   offer_follower offers{at, sessions};
   bulk_canceller cancels{at, router, relay};
@@ -152,11 +156,20 @@ caf::behavior pool_keeper::behave() {
       [this, asked](const rule_request& wanted) { return asked(parts_->rules, wanted); },
       [this](const cluster::parcel& what) {
         auto promise = make_response_promise();
-        if (auto wanted = wish_in(what))
+        auto message = message_in(what).value_or(routed_answer{});
+        if (auto* wanted = std::get_if<routed_wish>(&message)) {
           parts_->desk.serve(std::move(*wanted),
                              [promise](const routed_answer& answer) mutable { promise.deliver(parcel_of(answer)); });
-        else if (!parts_->news.receive(what))
+        } else if (auto* fill = std::get_if<orders::order_event>(&message); fill != nullptr && fill->fill) {
+          parts_->fills.receive(std::move(*fill));
+        } else if (const auto* told = std::get_if<testimony>(&message)) {
+          parts_->witnesses.receive(*told);
+          parts_->exits.note_witness(*told);
+        } else if (const auto* exit = std::get_if<unanswered_exit>(&message)) {
+          parts_->exits.receive(*exit);
+        } else {
           promise.deliver(cluster::not_known(what));
+        }
         return promise;
       },
   };
@@ -197,7 +210,7 @@ void pool_keeper::review() {
   // The controller decides a moment later, so each change of the tables is looked at.
   const bool is_second = (may_decide || has_pools()) && look();
   parts_->desk.review();
-  parts_->hedge_rules.settle();
+  parts_->hedges.announce();
   parts_->hedges.review();
   parts_->router.review();
   parts_->cancels.review();
@@ -217,7 +230,9 @@ void pool_keeper::tick() {
   parts_->relay.tick();
   parts_->router.store_kept_cancels();
   parts_->overdue.tick();
-  parts_->news.tick();
+  parts_->fills.tick();
+  parts_->witnesses.tick();
+  parts_->exits.tick();
   parts_->rules.tick();
   parts_->offers.tick();
   parts_->sessions.tend_spares();
@@ -225,12 +240,15 @@ void pool_keeper::tick() {
     report();
   may_decide_ |= has_pools;
   had_lease_ = at.has_lease();
+  for (const auto& [account, witness] : at.picture.witnesses)
+    witness->set_alone(!had_lease_);
   at.needs_review = true;
   settle();
   tell_if_cut_off();
   if (at.out.backlog() > backlog_max)
     stop(process::make_reason(process::reason_code::peer_unavailable, "the log has been away for too long"));
-  if (stopping_ && (at.now() >= stopping_->second || !parts_->sessions.can_hand_over()))
+  if (stopping_ &&
+      (at.now() >= stopping_->second || (!parts_->sessions.can_hand_over() && !parts_->rules.is_ending_leases())))
     stop(stopping_->first);
 }
 
@@ -276,6 +294,7 @@ void pool_keeper::report() {
   auto made = report_of(*inputs_->nodes->latest(), log, inputs_->cores);
   made.stamp_ms = at.stamp_ms();
   made.is_draining |= stopping_.has_value();
+  made.is_stopping = inputs_->depot.risk && inputs_->depot.risk->is_stopping();
   made.commit_us = static_cast<std::uint32_t>(at.out.commit_time() / std::chrono::microseconds{1});
   reached_ = reaches.size();
   made.reaches = std::move(reaches);
@@ -340,15 +359,11 @@ void pool_keeper::tell_if_cut_off() {
   for (const auto& name : picture.offered)
     if (const auto* pool = row_of(picture.tables().pools, name);
         is_cut_off || pool == nullptr || pool->grade <= pool_grade::healthy)
-      inputs_->tell({0,
-                     now(),
-                     std::string{is_cut_off ? happened::degraded : happened::recovered},
-                     name,
-                     !silent.empty() ? "the master " + silent + " does not run the pools, so no connection fails over"
-                     : is_cut_off    ? inputs_->node + " does not reach a master, and places no orders"
-                                     : inputs_->node + " reaches a master again",
-                     {},
-                     {}},
+      inputs_->tell(observe::event_of(now(), is_cut_off ? happened::degraded : happened::recovered, name,
+                                      !silent.empty() ? "the master " + silent +
+                                                            " does not run the pools, so no connection fails over"
+                                      : is_cut_off ? inputs_->node + " does not reach a master, and places no orders"
+                                                   : inputs_->node + " reaches a master again"),
                     true);
 }
 

@@ -1,9 +1,11 @@
 #include "trading/pools/rule_writer.hpp"
 
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/pool/self_report.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/risk/rule_codec.hpp"
 #include "runtime/base/points.hpp"
+#include "runtime/cluster/master/master_board.hpp"
 #include "trading/pools/cancel_relay.hpp"
 
 #include <fmt/format.h>
@@ -234,6 +236,9 @@ void rule_writer::tick() {
   cancel_unwritten(write_local_halts());
   if (!at_.picture.has_caught_up || at_.tables().rules.version() == 0)
     return;
+  if (board->is_stopping() &&
+      leaves_no_majority(at_.tables(), *at_.inputs.nodes->latest(), at_.inputs.master->latest()))
+    end_leases_with_node();
   if (at_.out.committed() >= timers_sent_)
     for (const auto& each : board->leases().due(at_.tables().rules, at_.inputs.node, at_.now()))
       timers_sent_ = at_.out.push(command::rule{0, risk::written(each)});
@@ -305,6 +310,19 @@ void rule_writer::cancel_unwritten(bool has_halts) {
     const auto why = has_halts ? risk::check_resting(rules, pool, one) : std::nullopt;
     return why && why->reason == refusal_reason::halted ? std::optional{why->note()} : std::nullopt;
   });
+}
+
+/// Nobody will time a lease any more. A node that is cut off cannot tell that of the leases which others hold.
+void rule_writer::end_leases_with_node() {
+  const auto why = [this](const std::string&, const orders::intent& order) -> std::optional<std::string> {
+    const auto* lease = row_of(at_.tables().rules.leases(), order.origin.lease);
+    if (lease == nullptr || !(at_.has_lease() || std::ranges::contains(lease->holders, at_.inputs.node)))
+      return std::nullopt;
+    return risk::risk_refusal{refusal_reason::not_master, at_.inputs.node + " has stopped, and left no majority"}
+        .note();
+  };
+  if (relay_.withdraw_where(why) != 0)
+    leases_ended_at_ = at_.now();
 }
 
 /// Any node may have to restore any order or close any position, and should have its mark price by then.

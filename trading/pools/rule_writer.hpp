@@ -39,6 +39,11 @@ public:
   /// Whether the node has to join the log's tables although it has no pools.
   [[nodiscard]] bool has_work() const;
 
+  /// The node stops and leaves no majority, and orders that it has withdrawn for that may still rest.
+  [[nodiscard]] bool is_ending_leases() const noexcept {
+    return leases_ended_at_ && (leases_ended_at_ >= ticked_at_ || !at_.picture.unwanted.empty());
+  }
+
 private:
   struct job {
     rule_request wanted;
@@ -68,6 +73,7 @@ private:
   /// True: one of them has waited for the log too long.
   [[nodiscard]] bool write_local_halts();
   void cancel_unwritten(bool has_halts);
+  void end_leases_with_node();
   void write_position_reports();
   void keep_marks_wanted() const;
 
@@ -86,6 +92,7 @@ private:
   base::time_point heard_at_{}; // when the latest entry was read
   base::time_point ticked_at_{};
   base::time_point awake_since_{};
+  std::optional<base::time_point> leases_ended_at_; // when it has last withdrawn an order for its stop
 };
 
 } // namespace cafnode::pool

@@ -37,8 +37,10 @@ session::witnessed witness_relay::news_for(const std::string& connection, const 
   witness.for_each([&](const std::string& label, const session::witness_book::heard_order& heard) {
     const auto parts = news.reports.size() + news.fills.size() < news_max ? book.labels().read(label) : std::nullopt;
     const auto* logged = parts ? book.find_attempt(label) : nullptr;
-    const bool is_unlogged = parts && parts->direct_mark != 0 && !row.unswept.keys.empty() &&
-                             parts->intent > row.unswept.last_logged && book.number_of(label) == 0;
+    const bool is_of_lost_home =
+        parts && parts->direct_mark != 0 && !row.unswept.keys.empty() && parts->intent > row.unswept.last_logged;
+    const bool is_unlogged =
+        (is_of_lost_home || (parts && orders::is_closing_label(label))) && book.number_of(label) == 0;
     if ((logged == nullptr && !is_unlogged) || (logged != nullptr && logged->report.trigger))
       return;
     const auto& report = heard.report;
@@ -62,8 +64,9 @@ void witness_relay::tick() {
   auto before = std::exchange(handed_, {});
   for (const auto& [name, row] : at_.tables().connections) {
     const bool needs_witness = !row.unswept.keys.empty() || row.said.is_silent || !row.said.is_live;
-    const auto* witness = needs_witness && !row.node.empty() ? at_.witness_of(row.pool) : nullptr;
-    if (witness == nullptr || !at_.picture.has_caught_up || CAFNODE_MUTANT(witness_silent))
+    const auto* witness = row.node.empty() ? nullptr : at_.witness_of(row.pool);
+    if (witness == nullptr || !(needs_witness || (row.number == 1 && witness->has_closing_orders())) ||
+        !at_.picture.has_caught_up || CAFNODE_MUTANT(witness_silent))
       continue;
     handed_.insert(before.extract(name));
     auto& last = handed_[name];

@@ -7,8 +7,8 @@
 namespace cafnode::pool {
 
 /// Hands what this node has heard of a connection's orders to its owner, while that owner has taken over from a lost
-/// home or does not hear the exchange. It does so again until the log has it. The owner of a silent connection is also
-/// told whether the exchange answers here.
+/// home or does not hear the exchange, and after a node without a master has closed a position. It does so again until
+/// the log has it. The owner of a silent connection is also told whether the exchange answers here.
 class witness_relay {
 public:
   static constexpr std::chrono::milliseconds repeated_after{500};

@@ -61,6 +61,16 @@ std::uint32_t spares_wanted(const pool_tables& tables, const lookout& seen, cons
   return std::min({inherited, most, CAFNODE_MUTANT(spares_unbounded) ? most : session_allowance(tables, pool, node)});
 }
 
+bool lacks_session(const pool_tables& tables, const pool_spec& pool, const std::string& node) {
+  const auto* own = row_of(tables.nodes, node);
+  const auto& regions = pool.rules.regions;
+  const auto is_of_account_here = [&](const auto& connection) {
+    return connection.second.node == node && tables.spec_of(connection.second).account == pool.account;
+  };
+  return own != nullptr && pool.count != 0 && (regions.empty() || std::ranges::contains(regions, own->is.region)) &&
+         std::ranges::none_of(tables.connections, is_of_account_here) && session_allowance(tables, pool, node) != 0;
+}
+
 bool is_account_at_rest(const pool_tables& tables, const pool_spec& pool) {
   return std::ranges::all_of(tables.connections, [&](const auto& each) {
     const auto& row = each.second;

@@ -10,6 +10,10 @@ namespace cafnode::pool {
 [[nodiscard]] std::uint32_t spares_wanted(const pool_tables& tables, const lookout& seen, const pool_spec& pool,
                                           const std::string& node, std::uint32_t most);
 
+/// Whether `node` needs a spare of this pool to have any session of the account. With it the node can cancel and close
+/// when it is the only one left.
+[[nodiscard]] bool lacks_session(const pool_tables& tables, const pool_spec& pool, const std::string& node);
+
 /// Whether every connection of the pool's account is live and reconciled, so that a spare's set-up delays none.
 [[nodiscard]] bool is_account_at_rest(const pool_tables& tables, const pool_spec& pool);
 

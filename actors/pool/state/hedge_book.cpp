@@ -125,13 +125,12 @@ void hedge_book::take(const std::string& sender, const hedge_command::any& what)
       what);
 }
 
-bool hedge_book::count_fill(const std::string& pool, const orders::told_fill& fill) {
+bool hedge_book::count_fill(const std::string& pool, const orders::told_fill& fill, base::numeric change) {
   auto* row = active_row(tables_.hedges, pool, fill.instrument);
   if (row == nullptr)
     return false;
-  const auto opposite = -fill.what.position_change(fill.side);
   const auto sum =
-      add_converted({row->owed, row->dust}, row->rule.size, opposite, fill.what.price, orders::order_amount_max);
+      add_converted({row->owed, row->dust}, row->rule.size, -change, fill.what.price, orders::order_amount_max);
   if (!sum) {
     tell(happened::cover_failed, *row,
          fmt::format("a fill of {} {} at {} has no size in {}: hedge it by hand", fill.what.amount.to_string(),

@@ -17,8 +17,8 @@ public:
       : tables_{tables}, state_{state}, events_{events} {}
 
   void take(const std::string& sender, const hedge_command::any& what);
-  /// For a fill that is not a hedge's own. False: the pool has no rule for its instrument.
-  bool count_fill(const std::string& pool, const orders::told_fill& fill);
+  /// For a fill that is not a hedge's own, of which `change` counts. False: the pool has no rule for its instrument.
+  bool count_fill(const std::string& pool, const orders::told_fill& fill, base::numeric change);
   /// For a fill of a hedge order in `pool`: what its fee has taken of the base coin is owed again.
   void count_hedge_fee(const std::string& pool, const orders::told_fill& fill);
   /// After all commands of a batch.

@@ -71,6 +71,7 @@ struct node_report {
   std::vector<queue_wait> waits{};
   node_outlook outlook{};
   std::vector<rate_demand> demands{}; // those above 0
+  bool is_stopping = false;           // its process is about to end, so it will not vote either
 
   [[nodiscard]] std::uint32_t demand_of(std::string_view account) const noexcept {
     const auto found = std::ranges::find(demands, account, &rate_demand::account);
@@ -128,6 +129,7 @@ struct connection_report {
   bool is_silent = false; // see answer_watch
   bool is_witnessed =
       false; // the lost home's block is over, and this node has heard the account's stream all through it
+  bool awaits_marker = false; // a halt has left the sweep without its proof
 };
 
 /// A command of the connection's ledger, as a journal has it.

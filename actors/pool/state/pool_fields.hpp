@@ -19,8 +19,8 @@ namespace cafnode::session {
 
 template<class Archive>
 void fields(Archive& all, label_block& of) {
-  all(of.from_ms, of.until_ms, of.instruments, of.keys, of.asked, of.at_ms, of.last_logged, of.families,
-      of.spare_codes);
+  all(of.from_ms, of.until_ms, of.instruments, of.keys, of.asked, of.at_ms, of.last_logged, of.families, of.spare_codes,
+      of.found);
 }
 
 } // namespace cafnode::session
@@ -109,13 +109,13 @@ template<class Archive>
 void fields(Archive& all, node_report& of) {
   std::uint32_t retired = 0;
   all(of.stamp_ms, of.is_draining, of.cpu_permille, of.memory_permille, of.lateness_us, of.clock_error_us, of.commit_us,
-      of.voter_trip_us, of.master_lease_us, of.reaches, retired, of.waits, of.outlook, of.demands);
+      of.voter_trip_us, of.master_lease_us, of.reaches, retired, of.waits, of.outlook, of.demands, of.is_stopping);
 }
 
 template<class Archive>
 void fields(Archive& all, connection_report& of) {
   all(of.connection, of.epoch, of.is_live, of.is_swept, of.is_proven, of.trouble, of.latency_us, of.mean_us, of.p99_us,
-      of.block, of.is_silent, of.is_witnessed);
+      of.block, of.is_silent, of.is_witnessed, of.awaits_marker);
 }
 
 } // namespace command
@@ -145,7 +145,7 @@ void fields(Archive& all, connection_row& of) {
   bool retired = false;
   all(of.pool, of.number, of.traits, of.remembered, of.epoch, of.node, of.heir, of.before, of.cause, of.why,
       of.hindrance, of.was_released, of.is_starting, of.said, of.unswept, retired, of.inherited, of.planned,
-      of.given_up, of.halted_until_ms, of.records, of.reserves, of.lost_reserves, of.alarms);
+      of.given_up, of.halted_until_ms, of.records, of.reserves, of.lost_reserves, of.alarms, of.unproven);
 }
 
 template<class Archive>

@@ -2,6 +2,7 @@
 #include "actors/pool/state/pool_state.hpp"
 
 #include "actors/orders/account_positions.hpp"
+#include "actors/orders/order_names.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/state/forecast_events.hpp"
 #include "actors/pool/state/hedge_book.hpp"
@@ -65,6 +66,7 @@ pool_news pool_state::apply(const batch& what, const verdicts& rules) {
     for (const auto& each : what.commands)
       std::visit([this](const auto& one) { take(one); }, each);
   hedge_book{is_, *this, news_.events}.finish(what);
+  rules.finish_entry(*this, is_);
   widen_stream();
   return std::exchange(news_, {});
 }
@@ -294,6 +296,10 @@ void pool_state::take(const command::release& what) {
 
 void pool_state::hand_over(const std::string& name, connection_row& row, std::string node, bool is_released) {
   news_.has_only_orders = false;
+  if (!row.unproven.instruments.empty()) {
+    orders::add_direct_orders(row.unproven.found, ledger(name)->book(), row.unproven.last_logged);
+    row.unswept = std::exchange(row.unproven, {});
+  }
   if (!is_released && !row.said.block.keys.empty())
     inherit_block(name, row);
   if (!is_released)
@@ -331,6 +337,12 @@ void pool_state::take(const command::connection_report& what) {
   if (what.is_live) // its gate has taken them over
     is_.extension.edits.drop_if(
         [&](const std::string& connection, std::uint64_t) { return connection == what.connection; });
+  if (!what.awaits_marker) {
+    row->unproven = {};
+  } else if (what.is_swept && !row->unswept.instruments.empty()) {
+    row->unproven = row->unswept;
+    orders::add_direct_orders(row->unproven.found, ledger(what.connection)->book(), row->unproven.last_logged);
+  }
   if (what.is_swept)
     row->unswept = {};
   reserve_book{*this, *row}.follow_report(what.connection);

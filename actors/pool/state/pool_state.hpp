@@ -128,7 +128,7 @@ private:
   void take_rollback(connection_row& row, std::uint64_t given_up);
   void note_inherited(const std::string& name, connection_row& row) const;
   bool claim(const std::string& pool, const std::string& id, claim_row as);
-  void count_fill(const connection_row& row, orders::told_fill fill);
+  void count_fill(const connection_row& row, orders::told_fill fill, bool is_for_stop);
   void cover_loss(const std::string& name, const connection_row& row);
   void owe(cover_row cover);
 

@@ -107,35 +107,6 @@ std::optional<orders::intent> lost_stray(const connection_row& row, const orders
   return is_lost && !order->note.starts_with(orders::lost_note) ? order : std::nullopt;
 }
 
-/// Whether this fill closes a position whose hedge is flattened too. A hedge order for it would open a new position.
-bool is_hedge_flattened(const pool_tables& tables, const std::string& pool, const orders::told_fill& fill) {
-  if (fill.purpose != orders::purpose::flatten)
-    return false;
-  auto target = pool;
-  for (const auto& each : hedge_rules_of(tables.hedges, pool))
-    target = each.instrument == fill.instrument ? each.to_pool : target;
-  return tables.rules.flattens().contains(risk::all_scope) ||
-         tables.rules.flattens().contains(risk::pool_scope(target));
-}
-
-/// A flatten also closes what still waited for its hedge order, so the resume must not place that order.
-void drop_owed_hedges(pool_tables& tables) {
-  const auto is_flat = [&tables](const std::string& pool) {
-    return std::ranges::any_of(tables.rules.flattens(), [&pool](const auto& each) {
-      return risk::key_in(each.first).empty() && risk::reaches(each.first, pool) && each.second.is_over &&
-             !each.second.is_suspended && std::ranges::count(each.second.left, pool, &risk::position_left::pool) == 0;
-    });
-  };
-  for (auto& [number, cover] : tables.covers)
-    cover.is_wanted = cover.is_wanted && !is_flat(cover.pool);
-  for (auto& row : tables.hedges.rows)
-    if (is_flat(row.pool) && is_flat(row.rule.to_pool)) {
-      row.owed = {};
-      for (const auto& each : row.open) // it comes back unfilled, or is undone
-        row.owed += -each.amount;
-    }
-}
-
 /// The lost entries may have revoked a key, lowered a limit or ended a flatten.
 risk::rule_result halt_old_log(pool_tables& tables, const verdicts& rules, const std::string& sender,
                                std::string reason) {
@@ -269,8 +240,10 @@ void pool_state::take_request(connection_row& row, const command::record& from, 
   end_if_unwanted(row, connection, done, block != nullptr && block->is_ahead);
   if (request && request->evidence && block != nullptr)
     reserve_book{*this, row}.refill(risk::draws_of(*request, block->growth), request->evidence->at_ms);
-  if (done.fill)
-    count_fill(row, std::move(*done.fill));
+  if (done.fill) {
+    const auto order = book.peek(done.intent);
+    count_fill(row, std::move(*done.fill), order && !order->origin.request.empty());
+  }
 }
 
 /// The log cannot refuse what went ahead of it. It cancels the order if that may not rest by now, or was only found.
@@ -389,7 +362,7 @@ void pool_state::take(const command::rule& what) {
       replaced != nullptr && !result.news.empty() && result.news.back().kind == risk::happened::halted)
     halt_blocks(is_, risk::pool_scope(replaced->to));
   if (std::holds_alternative<risk::command::flatten_progress>(*wanted))
-    drop_owed_hedges(is_);
+    verdicts_->follow_flatten(is_);
   news_.ruled.emplace_back(what.ticket, result.refusal);
   enforce(result);
 }
@@ -571,24 +544,28 @@ void pool_state::take(const command::split& what) {
 
 // -- cover ------------------------------------------------------------------------------------------------------------
 
-void pool_state::count_fill(const connection_row& row, orders::told_fill fill) {
+void pool_state::count_fill(const connection_row& row, orders::told_fill fill, bool is_for_stop) {
   auto& pool = is_.pools.at(row.pool);
   const auto& rules = pool.spec.rules;
   pool.last_prices[fill.instrument] = fill.what.price;
   if (auto* part =
           fill.id.find(own_id_sign) != std::string::npos ? row_of(is_.claims, row.pool + "/" + fill.id) : nullptr)
     part->filled = part->filled + fill.what.amount;
-  const bool is_due = fill.intent > row.given_up && !is_hedge_flattened(is_, row.pool, fill) &&
+  // The rest of a stop counts as that stop would have.
+  const bool is_flattening = fill.purpose == orders::purpose::flatten && !is_for_stop;
+  const auto change =
+      is_flattening ? verdicts_->count_closing(*this, is_, row.pool, fill) : fill.what.position_change(fill.side);
+  const bool is_due = fill.intent > row.given_up && !change.is_zero() &&
                       (fill.purpose != orders::purpose::hedge || CAFNODE_MUTANT(hedge_hedged_again)) &&
                       !CAFNODE_MUTANT(fill_uncovered);
   if (fill.purpose == orders::purpose::hedge)
     hedge_book{is_, *this, news_.events}.count_hedge_fee(row.pool, fill);
-  if (is_due && !hedge_book{is_, *this, news_.events}.count_fill(row.pool, fill) &&
+  if (is_due && !hedge_book{is_, *this, news_.events}.count_fill(row.pool, fill, change) &&
       rules.cover == conf::pool_cover::each_fill) {
-    auto terms = against(rules.cover_instrument.empty() ? fill.instrument : rules.cover_instrument,
-                         fill.what.position_change(fill.side));
+    auto terms = against(rules.cover_instrument.empty() ? fill.instrument : rules.cover_instrument, change);
     terms.kind = venues::order_kind::market;
-    terms.reduce_only = terms.instrument == fill.instrument;
+    const bool has_closed_cover = is_flattening && !rules.cover_instrument.empty() && !orders::is_keyed_id(fill.id);
+    terms.reduce_only = terms.instrument == fill.instrument && !has_closed_cover;
     cover_row cover{row.pool, std::move(terms)};
     if (!cover.terms.reduce_only) {
       cover.fill_instrument = fill.instrument;

@@ -87,6 +87,7 @@ struct connection_row {
   risk::reserves reserves{};                          // of a home
   risk::reserves lost_reserves{};                     // of its lost owners, until all that they may have sent is known
   std::vector<orders::command::alarm_found> alarms{}; // that its owner has not raised yet
+  session::label_block unproven{};                    // was swept without a marker, so its next owner sweeps it again
 
   [[nodiscard]] bool takes_orders() const noexcept { return said.is_live && said.is_swept && heir.empty(); }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/orders/fill_feed.hpp"
 #include "actors/risk/order_check.hpp"
 
 namespace cafnode::pool {
@@ -30,6 +31,15 @@ public:
                                                     const orders::intent& order) const = 0;
   /// Comes before the rule book's own verdict, and may adapt the change to that. Gives why it is refused, if it is.
   [[nodiscard]] virtual std::string prepare_change(const risk::rule_book& rules, risk::command::any& change) const = 0;
+  /// Books a flatten's fill, and gives how much of its change of the position is hedged or covered.
+  [[nodiscard]] virtual base::numeric count_closing(const pool_state& state, pool_tables& tables,
+                                                    const std::string& pool, const orders::told_fill& fill) const = 0;
+
+  /// After the progress of a flatten, and after all commands of an entry. Both may drop hedges and cover.
+  virtual void follow_flatten(pool_tables& /*tables*/) const {}
+
+  virtual void finish_entry(const pool_state& /*state*/, pool_tables& /*tables*/) const {}
+
   /// Whether a log that was recovered, or found to be a copy, halts all trading.
   [[nodiscard]] virtual bool halts_old_log() const = 0;
 };

@@ -116,10 +116,7 @@ std::optional<order_outcome> admission_queue::why_not_taken(std::int64_t asked_m
 admission_queue::priority admission_queue::priority_of(const place_order& wanted) const {
   if (!risk_.reduces(wanted.reduce_only, wanted.instrument))
     return priority::ordinary;
-  const bool is_immediate = wanted.kind == venues::order_kind::market ||
-                            wanted.tif == venues::time_in_force::immediate_or_cancel ||
-                            wanted.tif == venues::time_in_force::fill_or_kill;
-  return is_immediate && !wanted.trigger ? priority::reduces_at_once : priority::reduces;
+  return orders::is_immediate(terms_of(wanted)) && !wanted.trigger ? priority::reduces_at_once : priority::reduces;
 }
 
 admission_queue::priority admission_queue::priority_of(const turn& one) const {
@@ -177,6 +174,8 @@ bool admission_queue::answer_if_known(const place_order& wanted, caf::response_p
 
 void admission_queue::ask(place_order&& wanted, caf::response_promise promise) {
   const auto asked = core_.now();
+  if (core_.context.config.is_spare)
+    return promise.deliver(refusal_of(refusal_reason::not_permitted, "a spare takes no orders: name its pool"));
   if (!sweeper_.name_stray(wanted))
     return promise.deliver(refusal_of(
         refusal_reason::id_taken,
@@ -497,7 +496,7 @@ risk_check::preview admission_queue::look_at_risk(const turn& next) const {
     return {risk::risk_refusal{refusal_reason::not_live, "the exchange has not told the account's positions yet"},
             true};
   if (const auto* order = std::get_if<new_order>(&next))
-    return risk_.look(risk_.placing(order->wanted));
+    return risk_.look(risk_.placing(order->wanted), core_.now().steady - order->asked.steady < risk_check::young_for);
   const auto* one = core_.find_live(std::get<std::uint64_t>(next));
   const auto* edit = edits_.find(std::get<std::uint64_t>(next));
   return one != nullptr && edit != nullptr ? risk_.look(risk_.editing(*one, *edit)) : risk_check::preview{};
@@ -526,6 +525,10 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
   orders::command::place what{wanted.id, terms_of(wanted), orders::checked_ms(context.exchange, order.asked),
                               core_.valid_until_ms(order.asked), wanted.origin};
   what.origin.is_in_label = !what.origin.key.empty();
+  what.origin.is_by_operator |=
+      wanted.reduce_only && wanted.origin.key.empty() && wanted.purpose == orders::purpose::user;
+  if (seen.passed && seen.request.terms.amount != wanted.amount)
+    what.cut_amount = seen.request.terms.amount;
   what.is_first = wanted.id_use == id_use::first;
   const auto refuse = [&](refusal_reason reason, std::string why) {
     core_.policy.unsent(core_.now().steady);

@@ -2,6 +2,7 @@
 
 #include "actors/orders/answer_worth.hpp"
 #include "actors/orders/instrument_book.hpp"
+#include "actors/orders/order_names.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
 #include "runtime/base/points.hpp"
@@ -20,9 +21,6 @@ constexpr std::size_t closed_pages_max = 20;     // of one instrument, with thos
 constexpr std::int64_t repeated_for_ms = 30'000; // after the block's end, a sweep without a marker
 
 constexpr std::int64_t marker_worth_ms = 2'000; // a lag up to this is waited out: a marker costs an order's credits
-
-/// After more orders the ledger may have forgotten what the first sweep has found, and would count it twice.
-constexpr std::uint64_t remembered_min = 500;
 
 constexpr std::chrono::milliseconds halt_look_pause{250};
 constexpr std::chrono::milliseconds terms_wait{25};
@@ -99,8 +97,6 @@ bool is_worth_repeating(const gate_core& core, const label_block& block) {
 /// closed orders.
 void block_sweeper::sweep() {
   const auto& tenure = core_.context.outside.tenure;
-  if (tenure && unproven_after_ != 0 && core_.book().last_number() > unproven_after_ + remembered_min)
-    tenure->awaits_marker = false;
   if (!tenure || !tenure->is_sweeping() || !core_.tends_exits())
     return;
   if (tenure->is_swept && are_markers_halted(core_.context)) {
@@ -124,8 +120,9 @@ void block_sweeper::sweep() {
     if (!is_unproven || !is_worth_repeating(core_, block)) {
       tenure->is_swept = true;
       tenure->awaits_marker = is_unproven;
-      unproven_after_ = core_.book().last_number();
     }
+    if (is_unproven)
+      orders::add_direct_orders(tenure->unswept.found, core_.book(), block.last_logged);
     return is_unproven ? begin_again() : void();
   }
   const bool is_hasty = CAFNODE_MUTANT(sweep_without_lag);

@@ -69,8 +69,7 @@ private:
   reading trades_;                 // it lists the open orders first
   reading closed_;
   orders::refused_questions refusals_;
-  std::uint64_t unproven_after_ = 0; // the ledger's last order when a sweep had ended without a marker
-  std::size_t waits_ = 0;            // for the terms of the orders that were found
+  std::size_t waits_ = 0; // for the terms of the orders that were found
   process::timer timer_;
   process::timer named_timer_;
 };

@@ -213,13 +213,21 @@ void raise_repriced(const gate_core& core, const venues::order_report& report) {
                                   report.price.to_string()));
 }
 
-/// Keeps an order's report or fill if it is another connection's.
+/// While the node has the log, the reports of the connection's own orders tell nobody anything new.
 template<class News>
 void witness(const gate_core& core, const News& news) {
-  const auto& tenure = core.context.outside.tenure;
-  if (tenure && tenure->witness && !news.label.empty() && core.book().find_attempt(news.label) == nullptr &&
-      !core.book().labels().read(news.label))
-    tenure->witness->hear(news, core.context.exchange.ms(core.now()));
+  const auto& witness = core.context.outside.witness;
+  if (!witness || news.label.empty())
+    return;
+  const auto& book = core.book();
+  const bool is_own = book.find_attempt(news.label) != nullptr || book.labels().read(news.label);
+  if (is_own && std::is_same_v<News, venues::order_report> && !witness->is_alone())
+    return;
+  const auto order = is_own ? book.peek(book.number_of(news.label)) : nullptr;
+  const auto is_planned = [&news](const orders::attempt& attempt) {
+    return attempt.planned_ms != 0 && attempt.report.label == news.label;
+  };
+  witness->hear(news, core.context.exchange.ms(core.now()), order && std::ranges::any_of(order->attempts, is_planned));
 }
 
 orders::command::any record_of_report(const venues::order_report& report, std::int64_t asked_ms, std::string&& key) {
@@ -304,10 +312,10 @@ bool ledger_writer::take(venues::order_report report, std::string_view source, s
 }
 
 void ledger_writer::learn_streamed(const venues::order_report& report) {
-  if (learn(report, "stream"))
-    return;
-  witness(core_, report);
-  if (core_.context.positions != nullptr)
+  const bool is_news = learn(report, "stream");
+  if (const auto& heard = core_.context.outside.witness; !is_news || (heard && heard->is_alone()))
+    witness(core_, report);
+  if (!is_news && core_.context.positions != nullptr)
     core_.context.positions->give_to_deserted(report);
 }
 
@@ -540,6 +548,8 @@ bool ledger_writer::is_bygone(const std::string& label) const {
   if (!tenure || book.find_attempt(label) != nullptr || !book.has_forgotten(label))
     return false;
   const auto parts = *book.labels().read(label);
+  if (orders::is_closing_label(label) || std::ranges::count(tenure->unswept.found, parts.intent) != 0)
+    return true;
   if (!tenure->is_sweeping() || tenure->unswept.keys.empty())
     return !tenure->is_sweeping() || parts.intent <= tenure->planned;
   return parts.direct_mark == 0 || parts.intent <= tenure->unswept.last_logged;

@@ -160,10 +160,8 @@ bool position_monitor::take(const order_news& news) {
     all.has_ended = ended(core_.context.outside, all.at_ms, core_.now(), held_since_);
     take_listing(all);
   } else if (trades != nullptr) {
-    for (const auto& each : trades->fills) {
+    for (const auto& each : trades->fills)
       report_forced_trade(core_.context, each, core_.now());
-      report_unlogged_fill(core_.context, each);
-    }
     if (const auto found = shared.traded(key_of(core_), *trades, core_.now().steady))
       publish(*found);
     learn_found_trades();
@@ -251,8 +249,11 @@ bool position_monitor::take_search_page(const venues::fills_listed* page) {
   if (page == nullptr)
     return false;
   for (const auto& each : page->fills)
-    if (asked_search_->is_wanted(each.instrument, each.at_ms))
+    if (asked_search_->is_wanted(each.instrument, each.at_ms)) {
       report_forced_trade(core_.context, each, core_.now());
+      core_.context.positions->hand_on_closing(each);
+    }
+  learn_found_trades();
   const auto next_ms = page->has_more && page->next_ms() <= searched_until_ms_ ? page->next_ms() : 0;
   if (next_ms != 0 && next_ms <= asked_.since_ms)
     return false;

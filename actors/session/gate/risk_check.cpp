@@ -3,9 +3,11 @@
 #include "actors/orders/account_positions.hpp"
 #include "actors/orders/instrument_book.hpp"
 #include "actors/orders/kept_ledger.hpp"
+#include "actors/risk/closing_rules.hpp"
 #include "actors/risk/reserve_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "actors/session/asked_again.hpp"
+#include "actors/session/gate/holder_check.hpp"
 #include "actors/session/tenure.hpp"
 #include "actors/venues/combination_name.hpp"
 #include "runtime/base/points.hpp"
@@ -53,8 +55,12 @@ const std::string& risk_check::pool() const {
 }
 
 risk::checked_request risk_check::placing(const place_order& wanted) const {
-  return {risk::request_kind::place, pool(),        wanted.origin,
-          terms_of(wanted),          wanted.amount, wanted.purpose == orders::purpose::hedge};
+  return {.pool = pool(),
+          .origin = wanted.origin,
+          .terms = terms_of(wanted),
+          .growth = wanted.amount,
+          .is_hedge = wanted.purpose == orders::purpose::hedge,
+          .has_partner = !wanted.partner.empty()};
 }
 
 risk::checked_request risk_check::editing(const orders::intent& one, const waiting_edit& edit) const {
@@ -94,7 +100,23 @@ bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_reques
   return evidence.is_reducing ? read.is_new : read.is_coming;
 }
 
-risk_check::preview risk_check::look(risk::checked_request request) const {
+std::optional<risk_check::preview> risk_check::hold_to_holder(const risk::rule_book& rules,
+                                                              risk::checked_request& request, bool is_young) const {
+  if (auto refused = is_beside_pools(core_.context) ? check_beside_pools(core_, request) : std::nullopt)
+    return preview{std::move(refused)};
+  const auto room = room_for(core_, rules, request);
+  auto refused = risk::check_holder(request, room);
+  if (!refused)
+    return std::nullopt;
+  const bool can_be_cut = request.kind == risk::request_kind::place && !request.has_partner && !room->most.is_zero();
+  const bool may_wait = is_young && (room->may_grow || (core_.context.outside.tenure && !can_be_cut));
+  if (may_wait || !can_be_cut)
+    return preview{std::move(refused), may_wait};
+  request.terms.amount = request.growth = room->most;
+  return std::nullopt;
+}
+
+risk_check::preview risk_check::look(risk::checked_request request, bool is_young) const {
   const auto& outside = core_.context.outside;
   if (!outside.risk)
     return {.request = std::move(request)};
@@ -108,6 +130,8 @@ risk_check::preview risk_check::look(risk::checked_request request) const {
                            (origin.lease > rules->last_lease() || !rules->keys().contains(origin.key));
     return {std::move(refused), is_behind};
   }
+  if (auto held_back = hold_to_holder(*rules, request, is_young))
+    return std::move(*held_back);
   if (const auto gaps = outside.risk->gaps())
     if (auto refused =
             risk::check_gaps(*rules, *gaps, request, std::bind_front(&orders::ledger::exposure_of, &core_.book())))
@@ -180,6 +204,9 @@ risk_check::clearance risk_check::clear(preview& seen, bool may_go_ahead) const 
   if (!board)
     return {};
   const auto rules = board->rules();
+  if (seen.request.terms.purpose == orders::purpose::flatten && seen.request.kind == risk::request_kind::place)
+    if (auto why = risk::why_not_closing(*rules, seen.request, context.orders->records()); !why.empty())
+      return {risk::risk_refusal{refusal_reason::not_reducing, std::move(why)}};
   if (rules != seen.passed)
     add_evidence(*rules, seen.request);
   const auto exposure = [&context](std::string_view key, std::string_view instrument) {

@@ -11,6 +11,8 @@ class risk_check {
 public:
   /// How soon to look again at a request that waits.
   static constexpr std::chrono::milliseconds retry_after{10};
+  /// A fill reaches every node of a cluster within this time.
+  static constexpr std::chrono::milliseconds young_for{500};
 
   struct preview {
     risk::verdict refusal{};
@@ -38,8 +40,9 @@ public:
   /// Whether the exchange holds such an order to reducing.
   [[nodiscard]] bool reduces(bool is_reduce_only, std::string_view instrument) const;
 
-  /// Before any budget is taken. Counts nothing.
-  [[nodiscard]] preview look(risk::checked_request request) const;
+  /// Before any budget is taken. Counts nothing. It cuts a new exit to what its holder has. A request that `is_young`
+  /// may wait for a fill that its user knows of already.
+  [[nodiscard]] preview look(risk::checked_request request, bool is_young = false) const;
   /// Right before the request is written down. What `look` has checked in this turn is checked again only if the rules
   /// have changed.
   [[nodiscard]] clearance clear(preview& seen, bool may_go_ahead = false) const;
@@ -52,6 +55,9 @@ public:
 private:
   [[nodiscard]] const std::string& pool() const;
   [[nodiscard]] clearance clear_in_pool(preview& seen, bool may_go_ahead) const;
+  /// None: the request goes on, perhaps cut.
+  [[nodiscard]] std::optional<preview> hold_to_holder(const risk::rule_book& rules, risk::checked_request& request,
+                                                      bool is_young) const;
   /// True: a mark price is missing, and is worth waiting for.
   bool add_evidence(const risk::rule_book& rules, risk::checked_request& request) const;
 

@@ -1,11 +1,27 @@
 #include "actors/session/gate/unlogged_orders.hpp"
 
-#include "actors/orders/marker.hpp"
+#include "actors/orders/refused_questions.hpp"
+#include "actors/session/gate/outcomes.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace cafnode::session::gate {
+
+namespace {
+
+order_outcome outcome_of(const unlogged_orders::answer& taken) {
+  if (!taken.was_sent)
+    return refusal_for(gate_verdict::not_live);
+  if (taken.failure == nullptr)
+    return as_done();
+  const auto disposition = taken.failure->disposition;
+  return orders::is_final_refusal(disposition) || disposition == venues::disposition::back_off
+             ? refusal_of(reason_of(*taken.failure), taken.failure->text)
+             : failure_of(request_end::unknown, refusal_reason::none, taken.failure->text);
+}
+
+} // namespace
 
 bool unlogged_orders::admit(const std::string& instrument) {
   return core_.policy.admit_cancel(true, core_.now().steady, {venues::endpoint_place, instrument}) ==
@@ -17,28 +33,20 @@ std::int64_t unlogged_orders::next_label_ms() {
 }
 
 void unlogged_orders::send(venues::order_request order, std::int64_t valid_until_ms, std::uint64_t epoch,
-                           permission_check stopped) {
+                           permission_check stopped, on_outcome finish) {
   order.valid_until_ms = valid_until_ms;
   const auto token = core_.next_token();
   auto slot = core_.policy.take_slot();
   slot.set_deadline(core_.now().steady + core_.context.config.gate.valid_for);
-  sent_.emplace(token, sent_order{order, std::move(slot)});
+  sent_.emplace(token, sent_order{order, std::move(slot), std::move(finish)});
   core_.send({token, std::move(order), epoch, std::move(stopped)});
 }
 
 void unlogged_orders::close(const close_unlogged& wanted) {
-  if (!core_.can_cancel || !admit(wanted.instrument)) // the guard asks again
-    return;
-  venues::order_request order;
-  order.instrument = wanted.instrument;
-  order.side = wanted.side;
-  order.amount = wanted.amount;
-  order.price = wanted.price;
-  order.tif = venues::time_in_force::immediate_or_cancel;
-  order.reduce_only = true;
-  order.label = orders::closing_label(core_.book().labels(), next_label_ms());
-  const auto now = core_.now();
-  send(std::move(order), core_.context.exchange.ms(now + core_.context.config.gate.valid_for), 0, {});
+  if (!core_.can_cancel || !admit(wanted.order.instrument))
+    return wanted.finish(refusal_for(core_.can_cancel ? gate_verdict::over_rate : gate_verdict::not_live));
+  send(wanted.order, core_.context.exchange.ms(core_.now() + core_.context.config.gate.valid_for), 0, {},
+       wanted.finish);
 }
 
 void unlogged_orders::repeat(const repeat_exit& exit) {
@@ -63,6 +71,8 @@ std::optional<unlogged_orders::answer> unlogged_orders::take(const order_news& n
   core_.policy.answered();
   if (taken.failure != nullptr && taken.failure->disposition == venues::disposition::back_off)
     core_.policy.drain(now);
+  if (const auto& finish = sent.mapped().finish)
+    finish(outcome_of(taken));
   return taken;
 }
 

@@ -7,8 +7,8 @@
 
 namespace cafnode::session::gate {
 
-/// Sends the immediate orders that its ledger does not record: markers, those that close an account's position, and
-/// the exits of a silent connection. Their answers matter only to the rate budget.
+/// Sends the immediate orders that its ledger does not record: markers, the closing orders of a node without a
+/// master, and the exits of a silent connection.
 class unlogged_orders {
 public:
   struct answer {
@@ -22,7 +22,8 @@ public:
   /// Takes the credits that cancels leave: lost orders may hold all others. False: there are none.
   [[nodiscard]] bool admit(const std::string& instrument);
   /// Sends an order that was admitted. `stopped` may be empty.
-  void send(venues::order_request order, std::int64_t valid_until_ms, std::uint64_t epoch, permission_check stopped);
+  void send(venues::order_request order, std::int64_t valid_until_ms, std::uint64_t epoch, permission_check stopped,
+            on_outcome finish = {});
   /// Needs no lease, since a reduce-only order cannot open a position however many nodes send it.
   void close(const close_unlogged& wanted);
   void repeat(const repeat_exit& exit);
@@ -39,6 +40,7 @@ private:
   struct sent_order {
     venues::order_request order;
     rate_slot slot;
+    on_outcome finish{}; // may be empty
   };
 
   gate_core& core_;

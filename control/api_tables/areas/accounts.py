@@ -114,7 +114,9 @@ FLATTEN_REQUEST = Object(
     *HALT_SCOPE,
     optional("slippage_percent", DECIMAL, "how far from the mark price it may trade: at most 50, by default 1"),
     optional("reason", TEXT, "it is cut after 200 bytes"),
-    optional("account", BOOLEAN, "also close what the accounts hold outside their pools; not with `key`"))
+    optional("account", BOOLEAN, "also close what the accounts hold outside their pools; not with `key`"),
+    optional("option_slippage_percent", DECIMAL,
+             "the same for options: at most 100; by default the scope's limit, else 10 or `slippage_percent`"))
 
 POSITION_LEFT = Object(
     "position_left", "What a flatten has not closed.",

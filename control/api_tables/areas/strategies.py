@@ -74,7 +74,8 @@ LIMITED = Object(
     Field("limits", ListOf(LIMITS)),
     Field("loss_limit", OrNull(LOSS_LIMIT)),
     Field("usage", ListOf(USAGE)),
-    Field("halt", OrNull(HALT), "the halt of exactly this key or pool; null if there is none"))
+    Field("halt", OrNull(HALT), "the halt of exactly this key or pool; null if there is none"),
+    optional("option_slippage_percent", DECIMAL, "how far from the mark price its flattens may trade options"))
 
 STRATEGY_SESSION = Object(
     "strategy_session", "A session of a strategy that holds a [lease](../guides/risk.md#leases).",
@@ -189,7 +190,9 @@ NEW_LIMITS = (
              "the most orders and edits per second, always over all instruments: 1 to 1,000,000"),
     optional("max_loss", Either(DECIMAL, OFF), "the largest loss of a day, always over all instruments"),
     optional("loss_currency", TEXT, "the currency of `max_loss`, which needs it"),
-    optional("flatten_on_loss_percent", DECIMAL, f"{FLATTEN_ON_LOSS}; only with `max_loss`"))
+    optional("flatten_on_loss_percent", DECIMAL, f"{FLATTEN_ON_LOSS}; only with `max_loss`"),
+    optional("option_slippage_percent", Either(DECIMAL, OFF),
+             "how far from the mark price its flattens may trade options: at most 100, by default 10"))
 KEY_OR_POOL = (optional("key", TEXT, "the name of a key"),
                optional("pool", TEXT, "the name of a pool, or of a connection of the node's own"))
 HALT_SCOPE = (*KEY_OR_POOL, optional("all", BOOLEAN, "all trading"))

@@ -152,9 +152,9 @@ SCENARIO("a lasting refusal of a repeated edit is final if no try before it has 
 
 SCENARIO("an answer crosses nodes with its reason") {
   routed_answer answer{superseded_edit(), 3, 4};
-  const auto parcel = parcel_of(answer);
-  CHECK(answer_in(parcel)->answer.reason == session::refusal_reason::superseded);
-  CHECK(answer_in(parcel)->ticket == 4);
+  const auto read = std::get<routed_answer>(message_in(parcel_of(answer)).value());
+  CHECK(read.answer.reason == session::refusal_reason::superseded);
+  CHECK(read.ticket == 4);
 }
 
 } // namespace cafnode::pool

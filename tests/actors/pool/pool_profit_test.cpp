@@ -42,11 +42,12 @@ TEST_CASE_FIXTURE(strategy_rig, "the log takes closing orders only during a flat
   CHECK(!passes("q-1", "early", 30));
   rule(risk::command::flatten{"key:maker", whole(1)});
   CHECK(passes("q-1", "first", 20));
-  CHECK(!passes("q-2", "second", 20));
-  CHECK(passes("q-2", "rest", 10));
+  CHECK(!passes("q-2", "second", 10)); // one attempt is live at a time
+  fill("q-1", "first@maker", 20);
+  CHECK(!passes("q-2", "too much", 20));
 }
 
-TEST_CASE_FIXTURE(hedge_rig, "a flatten unwinds the hedge, unless the hedge is flattened too") {
+TEST_CASE_FIXTURE(hedge_rig, "what a hedge owes is the sum of the fills, those of a flatten included") {
   use({rule_of("amount")});
   fill("q-1", "x", 30);
   end(sell(20), 20);
@@ -58,9 +59,7 @@ TEST_CASE_FIXTURE(hedge_rig, "a flatten unwinds the hedge, unless the hedge is f
   say("a1", command::rule{1, risk::written(risk::command::flatten{scope, whole(1)})});
   write("q-1", as_closing(order("close"), 30));
   fill("q-1", "close", 30);
-  CHECK(balance().owed == whole(scope == "all" ? -10 : 20));
-  say("a1", command::rule{2, risk::written(risk::command::flatten_progress{1, 1, true})});
-  CHECK(balance().owed == whole(scope == "all" ? 0 : 20));
+  CHECK(balance().owed == whole(20));
 }
 
 } // namespace cafnode::pool

@@ -1,4 +1,3 @@
-#include "actors/risk/account_close.hpp"
 #include "actors/risk/exit_watch.hpp"
 #include "tests/actors/risk/holdings_rig.hpp"
 
@@ -41,36 +40,13 @@ struct exit_rig : holdings_rig {
   exit_watch watch;
 };
 
-struct account_rig : holdings_rig {
-  account_rig() {
-    prices["LINEAR"] = "100";
-    held.is_current = false;
-    trade("LINEAR", "5", "100");
-  }
-
-  /// The exchange answers each reading with that size.
-  std::vector<closing_order> orders_at(const char* size) {
-    if (!closing.next(held, {"x/main"}, marks(), now += 3s).readings.empty())
-      held.readings["x/main"] = {dec(size).is_zero() ? rule_book::by_name<base::numeric>{}
-                                                     : rule_book::by_name<base::numeric>{{"LINEAR", dec(size)}},
-                                 now};
-    return closing.next(held, {"x/main"}, marks(), now).orders;
-  }
-
-  base::time_point now{};
-  account_close closing{"all", dec("1"), false, now};
-};
-
 } // namespace
 
-TEST_CASE_FIXTURE(exit_rig, "a stop takes an earlier holding only with what it always had beyond its position") {
+TEST_CASE_FIXTURE(exit_rig, "a key's stop takes nothing of what the account holds outside") {
   pool().outside["LINEAR"] = dec("50");
   pool().orders.at(0).amount = dec("7");
   step();
-  CHECK(step().resizes.empty());
-  trade("LINEAR", "-5", "100");
-  step();
-  CHECK(step().resizes.at(0).amount == dec("2"));
+  CHECK(step().resizes.at(0).amount == dec("5"));
 }
 
 TEST_CASE_FIXTURE(exit_rig, "a stop that is silent beyond its trigger is looked up a few times") {
@@ -152,8 +128,7 @@ TEST_CASE_FIXTURE(exit_rig, "a stop that has failed is an alert, and a target on
   CHECK(step().alerts.raised.empty());
   prices["LINEAR"] = "89";
   const auto passed = step();
-  CHECK((passed.rests.at(0).amount == dec("5") && passed.rests.at(0).kept.is_zero() &&
-         passed.alerts.cleared.size() == 1));
+  CHECK((passed.rests.at(0).amount == dec("5") && passed.alerts.cleared.size() == 1));
 }
 
 TEST_CASE_FIXTURE(exit_rig, "the guard does not fight a person's cancel, and keeps a stop's limit") {
@@ -181,7 +156,7 @@ TEST_CASE_FIXTURE(exit_rig, "two stops that fail together close both their amoun
   pool().failed_stops.push_back(second);
   prices["LINEAR"] = "80";
   const auto rests = step().rests;
-  CHECK((rests.at(0).kept == dec("3") && rests.at(1).kept == dec("1")));
+  CHECK((rests.at(0).amount == dec("2") && rests.at(1).amount == dec("2")));
 }
 
 TEST_CASE_FIXTURE(exit_rig, "a position that outgrows its stop is an alert, and a cancel that was asked for is none") {
@@ -220,21 +195,6 @@ TEST_CASE_FIXTURE(exit_rig, "a stop for a part of a position is no alert") {
   CHECK(step(exit_watch::missing_max).alerts.raised.empty());
 }
 
-TEST_CASE_FIXTURE(account_rig, "without a log an account is closed by the exchange's word, once") {
-  pool().unlogged["LINEAR"] = dec("1");
-  const auto order = orders_at("6").at(0);
-  CHECK((order.amount == dec("6") && order.price == dec("99") && order.is_reduce_only));
-  CHECK(closing.next(held, {"x/main"}, marks(), now + 1min).orders.empty()); // it needs a new reading
-  CHECK(orders_at("0").empty());
-  CHECK(orders_at("4").empty());
-}
-
-TEST_CASE_FIXTURE(account_rig, "without a log a position that our fills do not explain is left alone") {
-  CHECK(orders_at("30").empty());
-  CHECK(orders_at("-2").empty());
-  CHECK(orders_at("3").at(0).amount == dec("3"));
-}
-
 TEST_CASE_FIXTURE(exit_rig, "no stop is cut to a position of a state from the past") {
   auto rules = *held.rules;
   accept(rules, halt_for_past("restored", 1, 1));
@@ -249,13 +209,19 @@ TEST_CASE_FIXTURE(exit_rig, "no stop is cut to a position of a state from the pa
   CHECK(step().resizes.size() == 1);
 }
 
-TEST_CASE_FIXTURE(account_rig, "closing an account spares what is outside unless asked, and strips no hedge") {
-  pool().outside["LINEAR"] = dec("2");
-  CHECK(orders_at("7").empty());
-  closing = {"all", dec("1"), true, now};
-  CHECK(orders_at("7").at(0).amount == dec("7"));
-  trade("SPOT", "-5", "100");
-  CHECK(orders_at("7").empty());
+TEST_CASE_FIXTURE(exit_rig, "beside another key, resting exits share their holder's position, the older ones first") {
+  trade("LINEAR", "5", "100", "b");
+  auto exit = pool().orders.at(0);
+  exit.trigger.reset();
+  exit.is_stop = exit.stops_loss = false;
+  exit.amount = dec("3");
+  pool().orders = {exit, exit};
+  pool().orders.at(0).name = "newer@a";
+  pool().orders.at(0).placed_ms = 1;
+  step();
+  const auto resizes = step().resizes;
+  REQUIRE(resizes.size() == 1);
+  CHECK((resizes[0].name == "newer@a" && resizes[0].amount == dec("2")));
 }
 
 } // namespace cafnode::risk

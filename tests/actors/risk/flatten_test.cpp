@@ -14,7 +14,19 @@ struct flatten_rig : holdings_rig {
     pool().orders = {{"a", "LINEAR", venues::side::sell, dec("5"), "stop@a", true, true}};
   }
 
-  target_step step(base::duration later = 200ms) { return run.next(rule, as_read(), marks(), busy, now += later); }
+  target_step step(base::duration later = 200ms) {
+    return run.next(rule, as_read(), marks(), busy, now += later, budget);
+  }
+
+  void fail_stop(const char* amount, std::int64_t opened_ms = 0) {
+    rule.stop = stop_rest{"stop@a", "p", "a", "LINEAR", venues::side::sell, dec(amount), {}, opened_ms};
+    held.rests[rule.number] = dec(amount);
+  }
+
+  void fill_rest(const std::string& amount) {
+    trade("LINEAR", "-" + amount, "129");
+    held.rests[rule.number] += -dec(amount);
+  }
 
   void state(rule_book::by_name<base::numeric> sizes) { held.readings["x/main"] = {std::move(sizes), now}; }
 
@@ -28,6 +40,7 @@ struct flatten_rig : holdings_rig {
   target_run run{"key:a", now};
   flatten_rule rule{1, dec("1"), "node", true};
   std::set<position_place> busy;
+  try_budget budget;
 };
 
 rule_book book_with_flattening_key() {
@@ -120,8 +133,8 @@ TEST_CASE_FIXTURE(flatten_rig, "an overdue flatten goes on, with a pause that ha
       ++sent;
       run.answered(order.place, "overloaded", false, now);
     }
-  CHECK(sent > 1h / target_run::pause_max - 10);
-  CHECK(sent < 1h / target_run::pause_max + 10);
+  CHECK(sent > 1h / try_budget::try_every - 10);
+  CHECK(sent < 1h / try_budget::try_every + 10);
   CHECK((step().is_overdue && !step().is_over));
 }
 
@@ -429,48 +442,82 @@ TEST_CASE_FIXTURE(flatten_rig, "the account's own bid is cancelled once a closin
   CHECK(step().cancels == decltype(first.cancels){{"p", "near"}});
 }
 
-TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop closes its amount, and no later position") {
+TEST_CASE_FIXTURE(flatten_rig, "only the fills of its own orders use the rest of a stop up") {
   pool().orders.clear();
-  rule.stop = stop_rest{"stop@a", "p", "a", "LINEAR", venues::side::sell, dec("3"), dec("2")};
+  fail_stop("3");
   CHECK(step().orders.at(0).amount == dec("3"));
-  trade("LINEAR", "-1", "129");
+  fill_rest("1");
   CHECK(step().orders.at(0).amount == dec("2"));
   trade("LINEAR", "10", "129");
   CHECK(step().orders.at(0).amount == dec("2"));
-  trade("LINEAR", "-2", "129");
-  CHECK(step().is_over);
-}
-
-TEST_CASE_FIXTURE(flatten_rig, "two failed stops of one position each close their own part") {
-  pool().orders.clear();
-  change_rules(
-      command::close_for_stop{{"first@a", "p", "a", "LINEAR", venues::side::sell, dec("3"), dec("2")}, dec("1")});
-  change_rules(command::close_for_stop{{"second@a", "p", "a", "LINEAR", venues::side::sell, dec("2")}, dec("1")});
-  rule = held.rules->stop_targets().at("second@a in p");
-  CHECK(step().orders.at(0).amount == dec("2"));
-  trade("LINEAR", "-3", "129"); // by the first one's order
-  CHECK(step().orders.at(0).amount == dec("2"));
-  trade("LINEAR", "-2", "129");
-  CHECK(step().is_over);
-}
-
-TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop is not closed by another stop's fill, and ends with its position") {
-  rule.stop = stop_rest{"first@a", "p", "a", "LINEAR", venues::side::sell, dec("2"), dec("3"), now_ms};
-  pool().orders.at(0).amount = dec("3");
-  pool().orders.at(0).is_exit = true;
-  CHECK(step().orders.at(0).amount == dec("2"));
-  pool().orders.clear();
   trade("LINEAR", "-3", "129");
-  const auto after_fill = step();
-  CHECK((after_fill.orders.at(0).amount == dec("2") && after_fill.kept == dec("0")));
-  trade("LINEAR", "-2", "129");
+  run = {"key:a", now}; // as after a restart
+  CHECK(step().orders.at(0).amount == dec("2"));
+  fill_rest("2");
+  CHECK(step().is_over);
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop ends with its position, and leaves a later one alone") {
+  pool().orders.clear();
+  fail_stop("3", now_ms);
+  trade("LINEAR", "-4", "129");
+  CHECK(step().orders.at(0).amount == dec("1"));
+  trade("LINEAR", "-1", "129");
   now_ms += 1;
   trade("LINEAR", "2", "129");
   CHECK(step().is_over);
 }
 
+TEST_CASE_FIXTURE(flatten_rig, "the fills of a stop's rest end the other exit of its pair") {
+  pool().orders = {{"a", "LINEAR", venues::side::sell, dec("2"), "profit@a"}};
+  fail_stop("2");
+  rule.stop->partner = "profit@a";
+  CHECK(step().cancels.empty());
+  fill_rest("2");
+  const auto filled = step();
+  CHECK((filled.cancels.at(0).second == "profit@a" && !filled.is_over));
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "tries that cannot trade share one budget, and a price that comes is met at once") {
+  trade("SWAP", "500", "100");
+  prices["SWAP"] = "130";
+  auto best = dec("100");
+  budget.best = [&best](const auto&, const auto&, auto) { return best; };
+  std::map<std::string, int> tries;
+  for (const auto end = now + 20s; now < end;)
+    for (const auto& order : step(100ms).orders) {
+      ++tries[order.place.second];
+      run.answered(order.place, "", false, now);
+    }
+  CHECK(tries == decltype(tries){{"LINEAR", 5}, {"SWAP", 5}});
+  best = dec("130");
+  CHECK(step(target_run::pause_max).orders.size() == 2);
+}
+
+TEST_CASE_FIXTURE(flatten_rig, "a node without a master closes only a confirmed position that nobody shares") {
+  held.is_current = false;
+  pool().alone = lone_view{.has_turn = true};
+  CHECK(step().orders.empty());
+  state({{"LINEAR", dec("5")}});
+  SUBCASE("it is alone") {
+    CHECK(step().orders.at(0).amount == dec("5"));
+    return;
+  }
+  SUBCASE("the account holds more") {
+    state({{"LINEAR", dec("7")}});
+  }
+  SUBCASE("another key holds that side") {
+    trade("LINEAR", "2", "100", "b");
+    state({{"LINEAR", dec("7")}});
+  }
+  SUBCASE("the others trade on") {
+    pool().alone->others_traded_ms = 1;
+  }
+  CHECK(step().orders.empty());
+}
+
 TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop waits for its order in doubt") {
-  rule.stop = stop_rest{"stop@a", "p", "a", "LINEAR", venues::side::sell, dec("2"), dec("3")};
+  fail_stop("2");
   pool().orders = {
       {.key = "a", .instrument = "LINEAR", .side = venues::side::sell, .amount = dec("2"), .is_closing = true}};
   CHECK((step().orders.empty() && !step().is_over));
@@ -525,13 +572,13 @@ TEST_CASE("the stops that the rules remember have a bound, and no standing one i
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "the rest of a stop is closed only once the stop's own order is settled") {
-  rule.stop = stop_rest{"stop@a", "p", "a", "LINEAR", venues::side::sell, dec("2"), dec("3")};
+  fail_stop("2");
   pool().orders = {{"a", "LINEAR", venues::side::sell, dec("2"), "stop@a"}};
   const auto first = step();
   CHECK((first.orders.empty() && first.cancels.size() == 1));
   pool().orders.at(0).is_wanted = false;
   CHECK(step().orders.empty());
-  trade("LINEAR", "-1", "129");
+  fill_rest("1");
   pool().orders.clear();
   CHECK(step().orders.at(0).amount == dec("1"));
 }
