@@ -15,7 +15,7 @@ constexpr std::chrono::seconds spare_setup_max{20};
 constexpr std::chrono::seconds spare_reserved_max{2};
 constexpr std::chrono::seconds surplus_kept_for{30}; // two nodes of equal fitness must not log in by turns
 constexpr std::chrono::seconds wait_after_failed_spare{60};
-constexpr std::chrono::seconds lone_wait_after_failure{10};
+constexpr std::chrono::seconds wait_after_failed_session{10}; // where the node has no other of that account
 
 /// The version covers account, key and count.
 bool runs_as(const pool_offer& one, const pool_offer& other) {
@@ -68,7 +68,7 @@ bool spare_set::is_usable(spare& one) {
   if (age < spare_setup_max && one.record->view().closed.cause.empty())
     return !at_.has_lease() || is_account_at_rest(at_.tables(), one.offer.spec);
   demands_[one.offer.spec.name].start_from =
-      at_.now() + (at_.has_lease() ? wait_after_failed_spare : lone_wait_after_failure);
+      at_.now() + (is_only_session(one.offer) ? wait_after_failed_session : wait_after_failed_spare);
   return false;
 }
 

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <string_view>
 #include <utility>
 
@@ -122,7 +123,8 @@ void find_missed_heartbeats(const case_file& all, findings& out) {
 /// Each absence counts, also one that has ended: a run gains nothing by waiting.
 void find_away(const case_file& all, findings& out) {
   const auto is_live = [](const std::pair<std::int64_t, bool>& phase) { return phase.second; };
-  for (const auto& [connection, phases] : all.phases())
+  const auto is_configured = [](const auto& named) { return !named.first.contains("-spare-"); }; // those come and go
+  for (const auto& [connection, phases] : all.phases() | std::views::filter(is_configured))
     for (auto lost = std::ranges::find_if_not(phases, is_live); lost != phases.end();) {
       const auto back = std::find_if(lost, phases.end(), is_live);
       const auto back_us = back != phases.end() ? back->first : all.told().rest_us;

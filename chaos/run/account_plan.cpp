@@ -4,6 +4,9 @@
 #include "chaos/run/direct_plan.hpp"
 #include "chaos/run/pool_plan.hpp"
 
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+
 namespace cafnode::chaos {
 
 namespace {
@@ -61,8 +64,12 @@ run_plan draw_protection_plan(std::uint64_t seed, conf::venue venue) {
   const bool tries_restore = seed % 5 == 0;
   plan.account =
       account_plan{.tries_protection = seed % 5 > 1, .tries_restore = tries_restore, .tries_amounts = seed % 5 == 1};
-  if (seed % 25 == 6) // that scene also tries a node's own connection
-    plan.world.nodes.front().connections.push_back({"own"});
+  if (seed % 25 == 6) { // that scene also tries a node's own connection, which needs an account of its own
+    plan.world.nodes.front().connections.push_back({"own", 1});
+    auto settings = boost::json::parse(plan.world.exchange_settings).as_object();
+    settings["accounts"] = 2;
+    plan.world.exchange_settings = boost::json::serialize(settings);
+  }
   plan.account->storms = draw_storms(plan, 1);
   return plan;
 }

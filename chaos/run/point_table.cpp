@@ -36,7 +36,7 @@ void point_table::without_points(const std::function<void()>& scene) {
 bool point_table::is_on(std::string_view mutant) {
   const bool on = !mutant_.empty() && mutant == mutant_;
   reached_ += on ? 1 : 0;
-  return on;
+  return on || (do_own_connections_open_ && mutant == "own_connection_opens");
 }
 
 } // namespace cafnode::chaos

@@ -34,6 +34,9 @@ public:
   /// That point fires at every pass, also in silence.
   void force(std::string point) { forced_ = std::move(point); }
 
+  /// The nodes' own connections open positions although they are in a cluster, whose real ones only close.
+  void let_own_connections_open() noexcept { do_own_connections_open_ = true; }
+
   /// From now on no point fires, so that a life can come to rest; the mutant stays on.
   void silence() noexcept { silent_ = true; }
 
@@ -53,6 +56,7 @@ private:
   std::string mutant_;
   std::string forced_;
   bool silent_;
+  bool do_own_connections_open_ = false;
   std::map<std::string, point_record, std::less<>> points_;
   std::size_t reached_ = 0;
 };

@@ -65,6 +65,8 @@ std::uint64_t fingerprint_of(world& where) {
 }
 
 std::unique_ptr<world> made_with(point_table& points, const run_plan& plan) {
+  if (plan.world.cluster && !plan.world.pool) // the master's lease is tried with all kinds of orders, not only exits
+    points.let_own_connections_open();
   if (!plan.takes_rare_branches)
     points.silence();
   points.force(plan.sure_branch);

@@ -121,20 +121,21 @@ private:
                                                          order_of({}, account_lot, 0), 2s, [](const auto&) {});
       pass(2s);
     });
-    if (account_size() > lots(5))
+    if (!world_.desk().books(account_name(1), std::string{market_.instrument}).size.is_zero())
       blame("opened_beside_pools", "a node's own connection has opened a position that no limit covers");
   }
 
   /// Its orders do not trade for a while, and a person buys again meanwhile.
   void flatten_account() {
     ++found_.teeth["account_flattened"];
-    const auto purchase = taking(true, 2 * account_lot);
+    auto purchase = taking(true, 2 * account_lot);
     hooks_.trade_by_hand(purchase);
     pass(20s);
     offer_at(world_, plan_, fallen_price); // the nodes' mark price stays
     flatten_at(some_host(), true);
     pass(10s);
     const auto before = orders_in_log();
+    purchase.ticks_away += 2 * (price_ - fallen_price);
     hooks_.trade_by_hand(purchase);
     pass(20s);
     if (const auto tries = orders_in_log() - before; tries > 12)

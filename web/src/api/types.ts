@@ -966,6 +966,7 @@ export interface Limited {
   loss_limit: LossLimit | null;
   usage: Usage[];
   halt: Halt | null;
+  option_slippage_percent?: string;
 }
 
 export interface Limits {
