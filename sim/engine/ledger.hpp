@@ -60,7 +60,6 @@ struct account {
   std::map<std::size_t, position> positions;
   std::map<std::size_t, position> spot_trades{}; // what they add up to; the coins are in the wallets
   std::map<std::size_t, numeric> leverages{};
-  bool has_used_stops = false;
 };
 
 /// The price each instrument is valued at, by its index.

@@ -42,8 +42,12 @@ void matching::take(order& taker, numeric limit, base::moment now) {
       cancel(*maker, cancel_reason::self_trade, now);
     if (rule == self_match::cancel_taker || rule == self_match::cancel_both)
       return cancel(taker, cancel_reason::self_trade, now, false);
+    const auto most =
+        taker.reduce_only ? reducible(*accounts_.of(taker.account), taker.on, taker.direction) : taker.left();
+    if (most.is_zero()) // an edit has made it larger than the position
+      return cancel(taker, cancel_reason::reduce_only, now, false);
     if (rule == self_match::usual)
-      fill(taker, *maker, std::min(taker.left(), maker->left()), now);
+      fill(taker, *maker, std::min({most, taker.left(), maker->left()}), now);
   }
 }
 
@@ -153,8 +157,8 @@ std::string matching::next_trade_id(const instrument& on) {
 }
 
 void matching::fill(order& taker, order& maker, numeric amount, base::moment now) {
-  // A stop may have closed the position while this order rested.
-  if (maker.reduce_only && accounts_.of(maker.account)->has_used_stops) {
+  // Another order may have closed the position while this one rested.
+  if (maker.reduce_only) {
     amount = std::min(amount, reducible(*accounts_.of(maker.account), maker.on, maker.direction));
     if (amount.is_zero())
       return cancel(maker, cancel_reason::reduce_only, now);

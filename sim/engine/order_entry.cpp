@@ -94,7 +94,6 @@ order& order_entry::create(const order_request& asked, base::moment now) {
 void order_entry::work(order& placed, base::moment now) {
   auto& at = floor_.at(placed.on);
   if (is_trigger(placed.type)) {
-    accounts_.of(placed.account)->has_used_stops = true;
     placed.state = order_state::untriggered;
     engine_.announce(order_event::placed, placed);
     return;
