@@ -107,13 +107,6 @@ void collect_names(found_cluster& cluster) {
     cluster.terms.pools.push_back(each.name);
 }
 
-/// Empty: the first node is master, or nobody is.
-std::string other_master(const found_cluster& cluster) {
-  const auto& first = cluster.nodes.front();
-  const auto master = std::ranges::find(first.members, "MASTER", &seen_node::role);
-  return master == first.members.end() || master->name == first.node.name ? std::string{} : master->name;
-}
-
 } // namespace
 
 setup_failure setup_failure_of(const stage_failure& why) {
@@ -215,10 +208,9 @@ set_up<remote_options> remote_options_of(const run_options& options, const scrip
   if (!pool)
     return base::failure{pool.fault()};
   out.has_workload = has_workload(made);
-  if (const auto master = other_master(cluster);
-      out.has_workload && !pool.value() && !master.empty() && !cluster.terms.is_one_node)
-    return bad_usage(fmt::format(
-        "there is no pool, and a node's own connections take orders only at the master: give --addr of {}", master));
+  if (out.has_workload && !pool.value() && cluster.nodes.front().members.size() > 1)
+    return bad_usage("there is no pool, and in a cluster a node's own connections open no positions: add a pool, or "
+                     "give --no-workload");
   auto refused = why_not_permitted(out.entry, "operate", "--token-file");
   if (!refused && out.has_workload)
     refused = why_not_permitted(out.trader, "trade", "--trade-token-file");

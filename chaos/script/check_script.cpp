@@ -3,6 +3,7 @@
 #include "chaos/plan/catalogue.hpp"
 #include "chaos/script/map_reader.hpp"
 #include "chaos/script/node_targets.hpp"
+#include "chaos/script/remote_rules.hpp"
 #include "chaos/script/script_venue.hpp"
 #include "chaos/script/words.hpp"
 #include "chaos/ways/way_map.hpp"
@@ -260,6 +261,9 @@ void check_script(const script& made, const layout& there, std::string_view worl
   if (world == simulation && made.stage.proxies > 0)
     sink.add(fault_code::contradiction, {}, "stage.proxies", "a script has proxies on real processes only",
              "leave out --world simulation");
+  if (!made.is_on_running_cluster && made.stage.nodes > 1 && !made.stage.pool && has_workload(made))
+    sink.add(fault_code::contradiction, {}, "workload", "in a cluster, a node's own connections open no positions",
+             "add `pool: {}` to the stage");
   each_fault(made, [&](const script_fault& one) {
     all.check(one);
     if (auto why = why_not_on(made.stage.venue, one.what))

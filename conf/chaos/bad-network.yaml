@@ -4,7 +4,6 @@ name: bad-network
 description: All that a network does to the links of a cluster. Nobody who can be heard is called down, and all heals.
 
 stage: {nodes: 3, distances: metro}
-workload: {rate: 2/s}
 
 invariants:
   - {connection: all, is: live}

@@ -4,7 +4,6 @@ name: lose-a-node
 description: Three regions at their real distances. A node stands still, is cut off, is killed and leaves; each is said.
 
 stage: {nodes: 3, distances: continents}
-workload: {rate: 2/s}
 
 invariants:
   - {connection: all, is: live}   # of node-1, whatever becomes of the others

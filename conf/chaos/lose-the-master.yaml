@@ -1,10 +1,9 @@
 apiVersion: caf-node/v1
 kind: Chaos
 name: lose-the-master
-description: Three voters in one city. Under orders the master is killed, stands still and is cut off; another one acts.
+description: Three voters in one city. The master is killed, stands still and is cut off; another one acts.
 
 stage: {nodes: 3, distances: metro, placement: metro}
-workload: {rate: 4/s}   # at node-1, which is preferred, and refuses orders while it is not master
 
 steps:
   - wait: 2s

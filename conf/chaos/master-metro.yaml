@@ -4,7 +4,6 @@ name: master-metro
 description: Three voters in Tokyo, learners on two other continents. All that can befall a master.
 
 stage: {nodes: 5, distances: continents, placement: metro}
-workload: {rate: 2/s}
 
 steps:
   - id: blinks

@@ -4,7 +4,6 @@ name: master-spread
 description: A voter on each of three continents. All that can befall a master.
 
 stage: {nodes: 3, distances: continents, placement: spread}
-workload: {rate: 2/s}
 
 steps:
   - id: blinks

@@ -81,7 +81,8 @@ SCENARIO("the simulation has every fault that the catalogue says it has") {
     CAPTURE(kind.type);
     constexpr std::array venues{conf::venue::deribit, conf::venue::bybit, conf::venue::okx};
     const auto has_it = [&kind](conf::venue each) { return !why_not_on(each, {std::string{kind.type}, {}}); };
-    virtual_stage on{{.nodes = 2, .venue = *std::ranges::find_if(venues, has_it)}, 1};
+    virtual_stage on{
+        {.nodes = kind.type.starts_with("others_") ? 1U : 2U, .venue = *std::ranges::find_if(venues, has_it)}, 1};
     on.wait_until(2'000'000);
     user_operation rests;
     rests.ticks_away = 4000;
