@@ -16,8 +16,9 @@ session::order_outcome as_not_begun(const std::optional<session::order_outcome>&
   said.text =
       fmt::format("this node has halted and cancels what it can reach, but the log has not taken the flatten: {}",
                   said.text.substr(0, said.text.find("; nothing was changed")));
-  said.hint = "the flatten stands until a resume. Meanwhile this node closes each position that the exchange confirms "
-              "and that nobody else shares: check at the exchange. --account closes what others hold too";
+  said.hint =
+      "the flatten stands until a resume. Meanwhile this node closes each position that the exchange confirms "
+      "and that nobody else shares: check at the exchange. Where several keys hold a position, flatten its pool";
   return said;
 }
 

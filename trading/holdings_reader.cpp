@@ -7,6 +7,7 @@
 #include "actors/risk/forced_shares.hpp"
 #include "actors/risk/retired_pools.hpp"
 #include "actors/session/depot.hpp"
+#include "actors/session/witness_book.hpp"
 #include "runtime/base/mirror_map.hpp"
 
 namespace cafnode::trading {
@@ -292,6 +293,9 @@ void holdings_reader::read_pools(copy& into, risk::which_orders which) const {
           unswept_keys.insert(each.unswept.keys.begin(), each.unswept.keys.end());
           made.is_witnessed = made.is_witnessed && (each.unswept.instruments.empty() || each.said.is_witnessed);
         }
+      // The log may still lack what a node has closed without a master.
+      if (const auto* witness = pool::row_of(picture.witnesses, row.spec.account))
+        made.is_live = made.is_live && !(*witness)->has_closing_orders();
     }
   });
 }

@@ -90,7 +90,16 @@ risk::holdings target_runner::read() const {
   for (auto& pool : held.pools) {
     if (auto reading = inputs_.strategies->board()->accounts().latest_positions(pool.account))
       held.readings.try_emplace(pool.account, std::move(*reading));
-    pool.is_live = pool.alone ? gate_of(inputs_, held, pool.account) != nullptr : pool.is_live;
+    if (!pool.alone)
+      continue;
+    pool.is_live = gate_of(inputs_, held, pool.account) != nullptr;
+    // The stream may be late, so only a reading of this turn shows what the node before has closed.
+    const auto* reading = risk::entry_of(held.readings, pool.account);
+    if (pool.alone->has_turn &&
+        (reading == nullptr || reading->asked_at < inputs_.clock->now().steady - pool.alone->turn_age)) {
+      pool.alone->has_turn = false;
+      ask_for({pool.account});
+    }
   }
   return held;
 }
@@ -115,7 +124,7 @@ bool target_runner::may_judge_alone(const std::string& scope, base::moment now) 
   return std::ranges::all_of(held.pools, [&](const risk::pool_holdings& pool) {
     if (!risk::reaches(scope, pool.name) || pool.sizes.empty())
       return pool.alone.has_value();
-    if (!pool.alone || pool.alone->others_traded_ms > quiet_ms || !pool.alone->traded_by_others.empty())
+    if (!pool.alone || pool.alone->others_traded_ms > quiet_ms)
       return false;
     if (!pool.alone->has_heard_all)
       ask_for({pool.account});
@@ -230,15 +239,31 @@ void target_runner::advance_unlogged(const risk::holdings& held, base::moment no
     }
     if (held.is_current)
       continue;
-    const auto asked_ms = base::to_unix_ms(inputs_.strategies->board()->accounts().dated(now).wall) -
-                          (base::to_unix_ms(now.wall) - flatten.wanted.at_ms);
-    if (!flatten.alone)
-      flatten.alone = std::make_shared<target_memory::run>(
-          risk::target_run{scope, now.steady, asked_ms - others_quiet_for.count()});
-    auto rule = risk::target_of(flatten.wanted, *held.rules);
-    rule.is_automatic = flatten.is_for_loss;
-    advance(flatten.alone, rule, held, now);
+    advance_alone(flatten, held, now);
   }
+}
+
+void target_runner::advance_alone(target_memory::unlogged_flatten& flatten, const risk::holdings& held,
+                                  base::moment now) {
+  const auto& scope = flatten.wanted.scope;
+  const auto dated_ms = base::to_unix_ms(inputs_.strategies->board()->accounts().dated(now).wall);
+  const auto asked_ms = dated_ms - (base::to_unix_ms(now.wall) - flatten.wanted.at_ms);
+  std::int64_t others_ms = 0;
+  for (const auto& pool : held.pools)
+    others_ms = std::max(others_ms, pool.alone && risk::reaches(scope, pool.name) ? pool.alone->others_traded_ms : 0);
+  if (others_ms > asked_ms && !std::exchange(flatten.is_overtaken, true) && inputs_.tell)
+    inputs_.tell(observe::event_of(now, risk::happened::flatten_failed, scope,
+                                   inputs_.node + " reaches no master, and the other nodes trade on: flatten there"));
+  if (flatten.is_overtaken || others_ms > dated_ms - others_quiet_for.count())
+    return;
+  if (!flatten.alone)
+    flatten.alone = std::make_shared<target_memory::run>(risk::target_run{scope, now.steady, asked_ms});
+  auto rule = risk::target_of(flatten.wanted, *held.rules);
+  rule.is_automatic = flatten.is_for_loss;
+  // What is outside is taken over once, so neither the log nor a restart gets that part of the request.
+  rule.closes_account = rule.closes_account || flatten.alone->decisions.has_taken_alone();
+  advance(flatten.alone, rule, held, now);
+  flatten.wanted.closes_account = rule.closes_account && !flatten.alone->decisions.has_taken_alone();
 }
 
 void target_runner::advance(const std::shared_ptr<target_memory::run>& run, const risk::flatten_rule& rule,

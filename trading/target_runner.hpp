@@ -26,6 +26,7 @@ struct target_memory {
     base::time_point writes_from{};
     std::shared_ptr<run> alone{}; // null: it has not run without a master yet
     bool is_for_loss = false;     // it ends when a master is back, whose guard judges the limit anew
+    bool is_overtaken = false;    // nodes that have a master have traded since
   };
 
   std::map<std::uint64_t, std::shared_ptr<run>> runs{}; // by number
@@ -42,7 +43,7 @@ public:
   static constexpr std::chrono::milliseconds request_max{4'000};
   static constexpr std::size_t closing_orders_max = 64; // without an answer
 
-  /// Without a master it closes nothing if the others have traded within this time before it was asked, or since.
+  /// Without a master it closes nothing if the others have traded within this time, or since it was asked.
   static constexpr std::chrono::milliseconds others_quiet_for{10'000};
 
   /// After a restart an older flatten is given up: nobody waits for it any more, and its scope may have new positions.
@@ -84,6 +85,7 @@ private:
                const risk::holdings& held, base::moment now);
   void take_over(const risk::flatten_rule& rule, const risk::holdings& held, base::moment now) const;
   void advance_unlogged(const risk::holdings& held, base::moment now);
+  void advance_alone(target_memory::unlogged_flatten& flatten, const risk::holdings& held, base::moment now);
   void store_unlogged();
   void give_up(const std::string& scope, std::string_view why, base::moment now) const;
   void send_order(const risk::closing_order& wanted, std::uint64_t number, const risk::holdings& held,

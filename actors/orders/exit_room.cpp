@@ -71,6 +71,8 @@ std::optional<exit_room> room_for_exit(const account_books& account, std::string
   }
   if ((!holders.do_others_hold() && open.all_entries == open.own_entries) || CAFNODE_MUTANT(exit_not_cut))
     return std::nullopt;
+  if (exit.trigger)
+    return exit_room{holders.own(), holders.own() + open.own_entries};
   const auto taken = has_partner          ? numeric{}
                      : is_immediate(exit) ? open.own_exits.immediate_exits
                                           : open.own_exits.immediate_exits + open.own_exits.resting_exits;
@@ -78,11 +80,12 @@ std::optional<exit_room> room_for_exit(const account_books& account, std::string
 }
 
 std::string beyond_holder_text(std::string_view key, const order_terms& exit, const exit_room& room) {
-  return fmt::format("{} holds {} of {} on that side{}, and this order would close what others hold. `cafctl position "
-                     "set` gives a holding to a key",
+  return fmt::format("{} holds {} of {} on that side{}, and this order would close what others hold{}",
                      key.empty() ? "the operator" : fmt::format("the key {}", key), room.held.to_string(),
                      exit.instrument,
-                     room.most == room.held ? "" : ", of which its other exits leave " + room.most.to_string());
+                     room.most >= room.held ? "" : ", of which its other exits leave " + room.most.to_string(),
+                     room.most >= room.held ? ". `cafctl position set` gives a holding to a key"
+                                            : ": cancel or edit one of those exits");
 }
 
 } // namespace cafnode::orders

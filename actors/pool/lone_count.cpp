@@ -73,7 +73,8 @@ lone_count count_alone(const pool_picture& picture, const std::string& node, std
     count.profits[name] = row.profits;
   for (const auto& [account, witness] : picture.witnesses)
     count.accounts[account] = {.has_heard_all = witness->has_heard_all_since(cut_ms - unlogged_before_cut_ms),
-                               .has_turn = has_turn(tables, node, now_ms)};
+                               .has_turn = has_turn(tables, node, now_ms),
+                               .turn_age = std::chrono::milliseconds{now_ms % turn_ms}};
   for (const auto& [connection, row] : tables.connections) {
     const auto& account = tables.spec_of(row).account;
     const auto* witness = row_of(picture.witnesses, account);
@@ -86,9 +87,8 @@ lone_count count_alone(const pool_picture& picture, const std::string& node, std
         return;
       const auto others_ms = traded_by_others_ms(book, label, heard, cut_ms);
       view.others_traded_ms = std::max(view.others_traded_ms, others_ms);
-      if (others_ms == 0)
-        add_fills(count, picture.state, connection, label, heard);
-      else if (!heard.fills.empty())
+      add_fills(count, picture.state, connection, label, heard);
+      if (others_ms != 0 && !heard.fills.empty())
         view.traded_by_others.insert(heard.fills.front().instrument);
     });
   }

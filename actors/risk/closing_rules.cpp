@@ -149,7 +149,7 @@ closing_limit limit_closing(closing_order& order, const holdings& held, const po
   // A stop may have closed the position unheard, and what the account holds now may be a person's.
   if (!pool.is_live && order.is_reduce_only &&
       context.stated_size != account_size(held, pool.account, instrument) + outside_of(held, pool, instrument, context))
-    return {"its connection is not live, and the exchange has not confirmed the position", true, true};
+    return {"fills may be missing, and the exchange has not confirmed the position", true, true};
   const auto mark = is_alone ? std::nullopt : std::optional{context.mark};
   const auto room = [&](bool counts_all) {
     return std::min(room_of(pool, instrument, order.key, order.side, counts_all, mark),
@@ -209,11 +209,13 @@ numeric least_order(const venues::instrument_rules& listed, numeric price) {
   return std::max({listed.amount_min, listed.amount_step, numeric::from_units(1), for_value});
 }
 
-numeric slippage_of(const flatten_rule& rule, const venues::instrument_rules& listed) {
+numeric slippage_of(const flatten_rule& rule, const venues::instrument_rules& listed, const scope_limits* of_pool) {
   constexpr auto option_default = numeric::whole(10);
-  return listed.kind != "option"          ? rule.slippage
-         : rule.option_slippage.is_zero() ? std::max(rule.slippage, option_default)
-                                          : rule.option_slippage;
+  if (listed.kind != "option")
+    return rule.slippage;
+  const auto given =
+      rule.option_slippage.is_zero() && of_pool != nullptr ? of_pool->option_slippage : rule.option_slippage;
+  return given.is_zero() ? std::max(rule.slippage, option_default) : given;
 }
 
 numeric worst_price(const venues::instrument_rules& listed, numeric mark, numeric percent, venues::side side) {

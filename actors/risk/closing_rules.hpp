@@ -57,7 +57,9 @@ void give_to_key(closing_order& order, const holdings& held, const pool_holdings
 [[nodiscard]] base::numeric least_order(const venues::instrument_rules& listed, base::numeric price = {});
 
 /// In percent. An option's bid is often several percent below its mark price, so options have a bound of their own.
-[[nodiscard]] base::numeric slippage_of(const flatten_rule& rule, const venues::instrument_rules& listed);
+/// Where the flatten states none, that of their pool holds. `of_pool` may be null.
+[[nodiscard]] base::numeric slippage_of(const flatten_rule& rule, const venues::instrument_rules& listed,
+                                        const scope_limits* of_pool);
 
 /// The last tick within the slippage, and at least the first tick beyond the mark price.
 [[nodiscard]] base::numeric worst_price(const venues::instrument_rules& listed, base::numeric mark,

@@ -28,16 +28,20 @@ bool is_stop_loss(const held_order& order) {
 }
 
 /// Gives each wanted exit of the pool with what it may close, which is none if nobody else holds that side: then the
-/// exchange cuts it in time. Exits without a trigger share their holder's position, the older ones first.
+/// exchange cuts it in time. A holder's stop-losses share its position, the nearest first. So do its other exits,
+/// the oldest first.
 std::vector<std::pair<const held_order*, std::optional<numeric>>> exits_of(const holdings& held,
                                                                            const pool_holdings& pool) {
   std::vector<std::pair<const held_order*, std::optional<numeric>>> exits;
   for (const auto& order : pool.orders)
     if (order.is_exit && order.is_wanted && !pool.is_retired)
       exits.emplace_back(&order, std::nullopt);
-  std::ranges::stable_sort(exits, {}, [](const auto& exit) { return exit.first->placed_ms; });
-  std::map<std::tuple<std::string_view, std::string_view, venues::side>, numeric> taken;
-  std::set<std::string_view> counted; // the two of a pair share one amount
+  std::ranges::stable_sort(exits, {}, [](const auto& exit) {
+    const auto& order = *exit.first;
+    return std::pair{is_stop_loss(order) ? -closable(order.trigger->price, order.side) : numeric{}, order.placed_ms};
+  });
+  std::map<std::tuple<std::string_view, std::string_view, venues::side, bool>, numeric> taken;
+  std::set<std::pair<std::string_view, bool>> counted; // the two of a pair share one amount
   for (auto& [exit, share] : exits) {
     orders::side_holders holders{exit->key, exit->side};
     holders.add({}, pool.outside_size(exit->instrument));
@@ -48,11 +52,11 @@ std::vector<std::pair<const held_order*, std::optional<numeric>>> exits_of(const
     // An exit that was only found at the exchange may be any key's.
     if (!holders.do_others_hold() || (exit->key.empty() && !exit->is_by_operator))
       continue;
-    auto& by_older = taken[{exit->key, exit->instrument, exit->side}];
-    share = exit->trigger || counted.contains(exit->partner) ? holders.own()
-                                                             : std::max(numeric{}, holders.own() - by_older);
-    if (!exit->trigger && !counted.contains(exit->partner) && counted.insert(exit->name).second)
-      by_older += exit->amount;
+    auto& by_others = taken[{exit->key, exit->instrument, exit->side, is_stop_loss(*exit)}];
+    const bool is_second = counted.contains({exit->partner, is_stop_loss(*exit)});
+    share = is_second ? holders.own() : std::max(numeric{}, holders.own() - by_others);
+    if (!is_second && counted.emplace(exit->name, is_stop_loss(*exit)).second)
+      by_others += exit->amount;
   }
   return exits;
 }
@@ -240,7 +244,8 @@ void exit_watch::look_at_exit(turn& now, const pool_holdings& pool, const held_o
   if (now.held.rules->unconfirmed_past() != nullptr) // positions from the past must not cost anybody a stop
     return;
   const auto entries = entries_before(pool, exit);
-  const auto own = exit.follows_position ? std::max(numeric{}, size) : share.value_or(numeric{});
+  const auto own =
+      exit.follows_position ? std::clamp(size, numeric{}, share.value_or(size.magnitude())) : share.value_or(numeric{});
   auto wanted = exit.follows_position && own > exit.amount ? own : std::min(exit.amount, own + entries);
   if (const auto* listed = pool.rules_of(exit.instrument)) {
     wanted = wanted.rounded_to(listed->amount_step, base::rounding::toward_zero);

@@ -55,8 +55,9 @@ struct failed_stop {
 
 /// What a node without a master has heard on an account's stream.
 struct lone_view {
-  bool has_heard_all = false;        // since before the log's last entry
-  bool has_turn = false;             // no other node without a master sends at this moment
+  bool has_heard_all = false; // since before the log's last entry
+  bool has_turn = false;      // no other node without a master sends at this moment
+  base::duration turn_age{};
   std::int64_t others_traded_ms = 0; // of the latest order or edit by a node that has a master; 0: there was none
   std::set<std::string, std::less<>> traded_by_others{}; // the instruments in which such orders have fills
 };

@@ -412,7 +412,8 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
 
 bool is_held_to_holder(const checked_request& request) noexcept {
   const auto& terms = request.terms;
-  return terms.reduce_only && !terms.trigger && terms.purpose == orders::purpose::user && !request.growth.is_zero();
+  return terms.reduce_only && !terms.follows_position && terms.purpose == orders::purpose::user &&
+         !request.growth.is_zero();
 }
 
 std::optional<orders::exit_room> room_for(const rule_book& rules, const checked_request& request,
@@ -426,7 +427,7 @@ std::optional<orders::exit_room> room_for(const rule_book& rules, const checked_
 }
 
 verdict check_holder(const checked_request& request, const std::optional<orders::exit_room>& room) {
-  if (!room || request.growth <= room->most)
+  if (!room || (request.terms.trigger ? request.terms.amount : request.growth) <= room->most)
     return std::nullopt;
   return risk_refusal{refusal_reason::not_reducing, beyond_holder_text(request.origin.key, request.terms, *room)};
 }

@@ -70,10 +70,8 @@ public:
 
   [[nodiscard]] bool is_clustered() const noexcept { return is_clustered_; }
 
-  /// The node's process is about to end. Any thread, for both.
-  void note_stop() noexcept { is_stopping_ = true; }
-
-  [[nodiscard]] bool is_stopping() const noexcept { return is_stopping_; }
+  /// Whether the node's process is about to end. Any thread.
+  [[nodiscard]] std::atomic<bool>& is_stopping() noexcept { return is_stopping_; }
 
   /// Null: there is none. Any thread, for both.
   [[nodiscard]] std::shared_ptr<const loss_gaps> gaps() const;

@@ -55,11 +55,17 @@ struct target_run::leg {
   numeric size{};
   closing_order order{};
   numeric mark{}; // zero: there is none
+  numeric slippage{};
   obstacle why = obstacle::none;
   std::string text{};
   bool is_crowded = false;
   bool lacks_data = false;
   std::optional<numeric> stops_passed_at{}; // the mark price, if stops that may have fired are among what crowds it
+
+  [[nodiscard]] std::string why_unfilled() const {
+    return fmt::format("it has not traded at {} or better, within {} % or a tick of the mark price {}",
+                       order.price.to_string(), slippage.to_string(), mark.to_string());
+  }
 
   void block(obstacle kind, std::string reason) {
     why = kind;
@@ -275,10 +281,10 @@ void target_run::plan_order(turn& now, leg& planned) const {
   if (fresh > numeric{} && now.rule.is_automatic)
     known.mark->follow(fresh, order.side, now.at);
   planned.mark = known.mark->price;
-  order.price = worst_price(*listed, planned.mark, slippage_of(now.rule, *listed), order.side);
+  planned.slippage = slippage_of(now.rule, *listed, entry_of(now.held.rules->limits(), pool_scope(pool.name)));
+  order.price = worst_price(*listed, planned.mark, planned.slippage, order.side);
   if (known.narrowed > 1) { // the band moves with the market
-    const auto percent =
-        quotient(slippage_of(now.rule, *listed), numeric::whole(known.narrowed), base::rounding::toward_zero);
+    const auto percent = quotient(planned.slippage, numeric::whole(known.narrowed), base::rounding::toward_zero);
     const auto inside = worst_price(*listed, fresh > numeric{} ? fresh : planned.mark, percent, order.side);
     order.price = order.side == venues::side::sell ? std::max(order.price, inside) : std::min(order.price, inside);
   }
@@ -379,12 +385,7 @@ void target_run::send_orders(turn& now) {
         now.step.orders.push_back(order);
       }
       planned.block(known.is_outage ? obstacle::own_orders : obstacle::market,
-                    !known.failure.empty()
-                        ? known.failure
-                        : fmt::format("it has not traded at {} or better, within {} % or a tick of the mark price {}",
-                                      order.price.to_string(),
-                                      slippage_of(now.rule, *planned.pool->rules_of(order.place.second)).to_string(),
-                                      planned.mark.to_string()));
+                    known.failure.empty() ? planned.why_unfilled() : known.failure);
     }
     if (planned.lacks_data && now.at - changed_ >= data_awaited_for && now.step.unpriced.size() < left_max)
       now.step.unpriced.push_back({order.place.first, order.place.second});

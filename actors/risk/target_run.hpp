@@ -60,7 +60,9 @@ public:
   /// Without a master, the next order waits for a reading of the account from after that time.
   void await_reading(base::time_point from) { changed_ = readings_due_ = std::max(changed_, from); }
 
-  /// Before that: the price was outside the exchange's band. The next order goes half as far from the mark price.
+  [[nodiscard]] bool has_taken_alone() const noexcept { return !taken_alone_.empty(); }
+
+  /// Before `answered`: the price was outside the exchange's band. The next order goes half as far from the mark price.
   void narrow(const position_place& place);
 
 private:

@@ -266,7 +266,7 @@ caf::actor assembled_node::start() {
 
 void assembled_node::end_strategies() {
   if (boards_.pools)
-    return depot_.risk->note_stop();
+    return depot_.risk->is_stopping().store(true);
   if (gateway_)
     run_on_gateway_([this] { gateway_->drain(); });
   strategies_->end_own_leases();

@@ -10,6 +10,7 @@
 #include "runtime/net/signing.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace cafnode::control {
 
@@ -121,7 +122,7 @@ std::optional<api_fault> assign_to_holder(const node_views& views, const std::st
       return api_fault{409, "conflict",
                        fmt::format("several hold {}, and this order names none of them: nothing was sent",
                                    risk::position_name(order.instrument, target)),
-                       fmt::format("say whose position it closes, as with `--key {}`", keys.front())};
+                       fmt::format("say whose position it closes: `--key {}`", fmt::join(keys, "` or `--key "))};
     key = keys.front();
   }
   if (key && !key->empty()) {

@@ -43,18 +43,20 @@ std::string hint_for_missing(const node_views& views, const std::vector<order_ho
                        : fmt::format("a strategy's order is named ID@KEY: did you mean {}?", fmt::join(names, " or "));
 }
 
-/// An operator's exit may have got a key without asking for it. The operator still knows it by the bare ID.
-std::string id_of_operators_exit(const node_views& views, const std::string& name) {
+/// An operator's exit may have got a key without asking for it. The operator still knows it by the bare ID. Those that
+/// are over count only if none is live.
+std::set<std::string> ids_of_operators_exits(const node_views& views, const std::string& name) {
   const auto rules = views.risk && !name.empty() && !orders::is_keyed_id(name) ? views.risk->rules() : nullptr;
   if (!rules || rules->keys().empty() || find_order(views, {}, name))
-    return name;
-  std::set<std::string> ids;
+    return {};
+  std::set<std::string> live;
+  std::set<std::string> over;
   for (const auto& holder : order_holders(views))
     for (const auto& [key, rights] : rules->keys())
       if (const auto order = holder.orders ? holder.orders->find(orders::keyed_id(name, key)) : std::nullopt;
           order && order->origin.is_by_operator)
-        ids.insert(order->id);
-  return ids.size() == 1 ? *ids.begin() : name;
+        (orders::is_settled(*order) ? over : live).insert(order->id);
+  return live.empty() ? over : live;
 }
 
 } // namespace
@@ -120,9 +122,19 @@ reading<held_order> find_order_to_show(const node_views& views, const std::strin
   return found;
 }
 
+std::optional<api_fault> why_ambiguous(const node_views& views, const std::string& name) {
+  const auto ids = orders::on_trading_thread([&] { return ids_of_operators_exits(views, name); });
+  if (ids.size() < 2)
+    return std::nullopt;
+  return api_fault{409, "conflict", fmt::format("several keys have an order {}: nothing was sent", name),
+                   fmt::format("did you mean {}?", fmt::join(ids, " or "))};
+}
+
 std::string ledger_name(const node_views& views, const std::string& name) {
-  if (std::ranges::count(name, '.') != 2)
-    return orders::on_trading_thread([&] { return id_of_operators_exit(views, name); });
+  if (std::ranges::count(name, '.') != 2) {
+    const auto ids = orders::on_trading_thread([&] { return ids_of_operators_exits(views, name); });
+    return ids.size() == 1 ? *ids.begin() : name;
+  }
   for (const auto& holder : order_holders(views)) {
     if (!holder.orders || !name.starts_with(holder.connection + "."))
       continue;

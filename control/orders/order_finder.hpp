@@ -27,6 +27,8 @@ struct held_order {
 /// The ID in the ledger of the order that a strategy knows by this `order_id`, or of an operator's exit for a key that
 /// has this bare ID. Any other name stays as it is.
 [[nodiscard]] std::string ledger_name(const node_views& views, const std::string& name);
+/// For a name that `ledger_name` has left as it is: an operator has placed it for several keys.
+[[nodiscard]] std::optional<api_fault> why_ambiguous(const node_views& views, const std::string& name);
 
 /// As `find_order`, to change it: somebody has to be there who could do that.
 [[nodiscard]] reading<held_order> find_order_in_care(const node_views& views, const std::string& connection,

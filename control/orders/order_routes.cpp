@@ -126,6 +126,8 @@ void patch_orders(api_call& call) {
     return call.fail(order_refusal(read.fault()));
   auto asked = read.value();
   asked.name = ledger_name(call.views, asked.name);
+  if (const auto fault = why_ambiguous(call.views, asked.name))
+    return call.fail(order_refusal(*fault));
   if (asked.connection.empty()) {
     const auto found = connection_with(call.views, asked.name);
     if (!found)
@@ -161,6 +163,8 @@ void delete_orders(api_call& call) {
     return call.fail(
         order_refusal(bad_request("which order?", "DELETE /api/v1/orders?id=ID, its label or the exchange's id")));
   const auto name = ledger_name(call.views, id.value());
+  if (const auto fault = why_ambiguous(call.views, name))
+    return call.fail(order_refusal(*fault));
   if (const auto fault = why_not_of_key(call, connection.value(), name))
     return call.fail(order_refusal(*fault));
   const auto deserted = deserted_connection_with(call.views, connection.value(), name);

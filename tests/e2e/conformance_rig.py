@@ -100,7 +100,6 @@ class Rig(egress_rig.Rig):
     def __init__(self, binaries, venue, market, is_cluster):
         super().__init__(binaries, market, is_cluster)
         self.venue, self.by, self.allowed_alarms, self.more_markets = venue, TOKYO, (), []
-        self.closes_unlogged = False  # a flatten without a majority trades by no order of a ledger
         pool = {"account": "main", "count": 3, "pool": {"lost_after": "2s", "durability": "quorum"}}
         self.exchange = exchange_entry("first", venue, market, [{"name": "orders", **(pool if is_cluster else {})}])
         self.config = {"apiVersion": "caf-node/v1", "kind": "Node", "exchanges": [self.exchange]}
@@ -198,8 +197,7 @@ class Rig(egress_rig.Rig):
         def has_all_fills():
             fills[:] = [sorted((str(each["trade_id"]), Decimal(each[amount])) for each in listed) for listed, amount in
                         ((self.get("/fills?limit=10000", self.by)["fills"], "amount"),
-                         ([fill for each in markets for fill in each.log("order_filled")
-                           if not (self.closes_unlogged and fill["label"].startswith("cafflat"))], "fill_amount"))]
+                         ([fill for each in markets for fill in each.log("order_filled")], "fill_amount"))]
             return fills[0] == fills[1]
         fills = []
         wait_for(("the node's fills are the exchange's", fills), has_all_fills)

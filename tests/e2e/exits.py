@@ -16,14 +16,15 @@ def metric(nodes, name, series):
 
 async def a_close_passes_the_limits_that_refuse_other_orders(binaries):
     with trading_nodes(binaries) as nodes:
-        holder = await Socket.open(nodes.url(), "holder", nodes.key("holder"), lease_ms=30_000)
-        await holder.place("long", None, 100, type="market")
-        closer = await Socket.open(nodes.url(), "closer", nodes.key("closer", "--max-position 5 --max-rate 1"),
-                                   lease_ms=30_000)
-        await closer.refused("limit_position", "order.place", **SELL)
+        closer = await Socket.open(nodes.url(), "closer", nodes.key("closer"), lease_ms=30_000)
+        await closer.place("long", None, 100, type="market")
+        nodes.ctl("limit set --key closer --max-position 5 --max-rate 1")
+        await closer.refused("limit_position", "order.place", **{**SELL, "amount": 200})
         for _ in range(3):
             closed = await closer.call("order.place", **SELL, reduce_only=True)
             expect(closed["order"]["status"] == "filled", f"it trades: {closed}")
+        other = await Socket.open(nodes.url(), "other", nodes.key("other"), lease_ms=30_000)
+        await other.refused("not_reducing", "order.place", **SELL, reduce_only=True)
         nodes.ctl("halt --all")
         await closer.refused("halted", "order.place", **SELL, reduce_only=True)
 

@@ -18,15 +18,14 @@ from real_cluster import ALL, FRANKFURT, SINGAPORE, TOKYO
 from real_processes import check, expect, failed, wait_for
 
 BYBIT = VENUES["bybit-linear"]
-INSIDE_SPREAD = "0.00001"  # a slippage within which nobody bids, until the market rises
 BLIND_BID = "order place orders buy 0.001 BTCUSDT --price 50000"
 ROUNDING = Decimal("0.0000001")  # the simulator rounds each fill to eight places
 
 
-def move(rig: Rig, price: int) -> None:
+def move(rig: Rig, price: int, has_bids: bool = True) -> None:
     prefix = "spot/" if rig.venue == VENUES["bybit-spot"] else ""
     rig.market.tell("POST", "/market", action="price", instrument=prefix + rig.venue.instrument, price=str(price),
-                    liquidity=str(1000 * rig.venue.lot))
+                    **({"liquidity": str(1000 * rig.venue.lot)} if has_bids else {"gap": True}))
 
 
 def lots_held(rig: Rig) -> Decimal:
@@ -39,7 +38,7 @@ def holding(rig: Rig, name: str = "orders", by: str = TOKYO) -> Any:
                  for row in each["positions"]), {})
 
 
-def buy_with_stop(rig: Rig, key: str, lots: int, flags: str = "--lease off") -> None:
+def buy_with_stop(rig: Rig, key: str, lots: int, flags: str = "--lease off", takes_bids: bool = False) -> None:
     """A strategy of that key buys, protects its position, leaves a bid, and goes silent."""
     async def trade() -> None:
         socket = await Socket.open(f"ws://127.0.0.1:{rig.gateways[rig.by]}/v1", key, rig.key(key, flags))
@@ -47,6 +46,8 @@ def buy_with_stop(rig: Rig, key: str, lots: int, flags: str = "--lease off") -> 
         await socket.call("order.place", id="entry", side="buy", price="60100", **terms)
         await socket.call("order.place", id="stop", side="sell", trigger_price="40000", protective=True, **terms)
         await socket.call("order.place", id="bid", side="buy", price="50000", **terms)
+        if takes_bids:
+            move(rig, 60_000, has_bids=False)
         await socket.wire.close()
     asyncio.run(trade())
 
@@ -197,11 +198,13 @@ def a_flatten_says_what_is_left(binaries: Path, _: object) -> None:
         for slippage in ("0", "-1", "51", "much"):
             expect(rig.request("POST", "/flatten", {"all": True, "slippage_percent": slippage})[0] == 400, slippage)
         rig.ctl("flatten --key nobody", 5)
-        said = rig.ctl(f"flatten --key maker --slippage {INSIDE_SPREAD}%", 1)
-        expect("0.01 BTCUSDT in orders" in said and "60000 or better" in said, said)
+        move(rig, 60_000, has_bids=False)
+        said = rig.ctl("flatten --key maker --slippage 0.00001%", 1)
+        expect("0.01 BTCUSDT in orders" in said and "59999.9 or better" in said, said)
         expect(lots_held(rig) == 10 and stops_at(rig) == 1 and rig.events("flatten_failed"), "the rest has no stop")
         expect("the flatten of key maker has failed: 0.01" in refusal(rig, "status"), "the status hides it")
         expect_logged_as_error(rig, "flatten_failed")
+        move(rig, 60_000)
         rig.ctl("flatten --key maker")
         expect(rig.get("/status")["state"] == "ok", "it is degraded although it is flat")
         expect(lots_held(rig) == 0 and not market.ask("/orders"), "something is left")
@@ -284,7 +287,6 @@ def a_restarted_node_flattens_a_key_that_had_a_lease(binaries: Path, _: object) 
 
 def a_cluster_flattens_once_and_keeps_it_for_a_majority(binaries: Path, _: object) -> None:
     with trading(binaries, BYBIT, is_cluster=True) as (rig, market):
-        rig.closes_unlogged = True
         move(rig, 60_000)
         buy_with_stop(rig, "maker", 10)
         buy_with_stop(rig, "other", 50)
@@ -316,7 +318,7 @@ def a_flatten_outlives_its_node(binaries: Path, _: object) -> None:
     with trading(binaries, BYBIT, is_cluster=True) as (rig, market):
         move(rig, 60_000)
         buy_with_stop(rig, "other", 50)
-        buy_with_stop(rig, "maker", 10, f"--lease 3s --flatten-on-lease-end {INSIDE_SPREAD}")
+        buy_with_stop(rig, "maker", 10, "--lease 3s --flatten-on-lease-end 0.1", takes_bids=True)
         wait_for("it tries to close", lambda: any(each["side"] == "sell" for each in market.log("order_placed")))
         rig.kill()
         rig.by = SINGAPORE
@@ -457,8 +459,8 @@ def an_operator_closes_for_a_key(binaries: Path, _: object) -> None:
 def an_automatic_flatten_follows_the_market(binaries: Path, _: object) -> None:
     with trading(binaries, BYBIT) as (rig, market):
         move(rig, 60_000)
-        buy_with_stop(rig, "maker", 10, f"--lease 1s --flatten-on-lease-end {INSIDE_SPREAD}")
-        wait_for("it tries to close", lambda: "60000" in rig.ctl("order export --csv").partition("flatten-")[2])
+        buy_with_stop(rig, "maker", 10, "--lease 1s --flatten-on-lease-end 0.1", takes_bids=True)
+        wait_for("it tries to close", lambda: "59940" in rig.ctl("order export --csv").partition("flatten-")[2])
         expect("the flatten of key maker is running" in refusal(rig, "status"), "the status hides it")
         prices = itertools.count(50_000)
 

@@ -8,6 +8,7 @@ import signal
 import subprocess
 import threading
 
+import yaml
 from master import end, ends_with, says
 from real_cluster import ALL, FRANKFURT, ROOT, SINGAPORE, TOKYO, ground
 from real_processes import check, exchange, expect, wait_for
@@ -26,6 +27,19 @@ class pooled(ground):
     def start(self, name, file="pool.yaml"):
         super().start(name, "--allow-chaos", config=self.plan.folder / file, cluster_preferred=None)
 
+    def buy_alone(self, name, file):
+        """Before the cluster, the node's connection `own` buys 10."""
+        text = (self.plan.folder / file).read_text()
+        config = yaml.safe_load(text)
+        for entry in config["exchanges"]:
+            entry["connections"] = [each for each in entry["connections"] if "pool" not in each]
+        config["exchanges"] = [entry for entry in config["exchanges"] if entry["connections"]]
+        (self.plan.folder / "alone.yaml").write_text(json.dumps(config))
+        ground.start(self, name, config=self.plan.folder / "alone.yaml", cluster_preferred=None, cluster_identity=None,
+                     cluster_port=None, seed=None)
+        self.place(name, "entry", "own", more="--market")
+        end(self, name, signal.SIGTERM)
+
     def json(self, name, line):
         code, said = self.ask(name, *line.split(), "-o", "json")
         expect(code == 0, f"{line} ended with {code}: {said}")
@@ -38,9 +52,9 @@ class pooled(ground):
         """The ids of the open orders at the exchange."""
         return sorted(each["order_id"] for each in self.market.ask("/orders"))
 
-    def place(self, by, name, target="quotes", amount=10, more="--price 50000"):
+    def place(self, by, name, target="quotes", amount=10, more="--price 50000", side="buy"):
         """A new cluster has no credits yet; the id makes it safe to ask again."""
-        line = f"order place --id {name} {target} buy {amount} BTC-PERPETUAL {more} -o json"
+        line = f"order place --id {name} {target} {side} {amount} BTC-PERPETUAL {more} -o json"
 
         def is_placed():
             said[:] = self.ask(by, *line.split())
@@ -125,9 +139,17 @@ def a_roll_gives_own_orders_back(binaries, other):
     auth: {{client_id: sim-key, client_secret: {{from: env, name: CAF_DERIBIT_CLIENT_SECRET}}}}
     connections: [{{name: own}}]
 """
-    with healthy(binaries, ("exchanges:\n", "exchanges:\n" + entry)) as one:
-        master = one.json(TOKYO, "master show")["master"]
-        one.place(master, "mine", "own")
+    with exchange(binaries) as market, pooled(binaries, market) as one:
+        one.write("pool.yaml", ("exchanges:\n", "exchanges:\n" + entry))
+        one.buy_alone(TOKYO, "pool.yaml")
+        for name in ALL:
+            one.start(name)
+        for name in ALL:
+            says(one, name, "pool ls", "healthy")
+        wait_for("Tokyo is master", lambda: one.ask(TOKYO, "master", "transfer", TOKYO) and
+                 one.json(TOKYO, "master show")["master"] == TOKYO)
+        one.place(TOKYO, "mine", "own", more="--price 61000 --reduce-only", side="sell")
+        ends_with(one, TOKYO, "order place own buy 10 BTC-PERPETUAL --price 50000", 1, "only closes what it holds")
         roll = subprocess.Popen([binaries / "cafctl", "--addr", one.plan.folder / f"{TOKYO}.sock", "node", "roll",
                                  "--with", "echo {node}"], stdout=subprocess.PIPE, text=True)
         for name in (line.strip() for line in roll.stdout if line.strip() in ALL):

@@ -154,9 +154,9 @@ def a_node_without_a_majority_closes_the_account(binaries: Path, _: object) -> N
             rig.start(name)
         wait_for("the log has it", lambda: rig.events("flatten_done", rig.by))
         expect(holding(rig, "maker", rig.by)["size"] == "0" and stops_at(rig) == 0, "the key still counts it")
-        expect_books_agree(rig, rig.by)  # the trade is no fill of an order, but its loss and its fee count
+        expect_books_agree(rig, rig.by)
         fills = [each["label"].startswith("cafflat") for each in market.log("order_filled")]
-        expect(len(rig.get("/fills", rig.by)["fills"]) == fills.count(False) and any(fills), f"the fills are {fills}")
+        expect(len(rig.get("/fills", rig.by)["fills"]) == len(fills) and any(fills), f"the fills are {fills}")
         for name in ALL:
             wait_for(f"the history of {name} has them all",
                      lambda: len(rig.get("/history/fills", name)["fills"]) == len(fills))

@@ -35,18 +35,19 @@ def filters_and_refusals(binaries, _):
     with exchange(binaries) as market, pooled(binaries, market) as one:
         one.write("pool.yaml")
         one.write("own.yaml", ("    connections:\n", "    connections:\n" + OWN))
+        one.buy_alone(FRANKFURT, "own.yaml")
         for name in ALL:
             one.start(name, "own.yaml" if name == FRANKFURT else "pool.yaml")
         for name in ALL:
             says(one, name, "pool ls", "healthy")
         place_on_each(one)
-        one.place(FRANKFURT, "mine", "own")
+        one.place(FRANKFURT, "mine", "own", more="--price 61000 --reduce-only", side="sell")
         for by, target in ((TOKYO, "quotes"), (FRANKFURT, "own")):
             order = {"connection": target, "instrument": "BTC-PERPETUAL", "side": "buy", "amount": "10"}
             status, said = call(one, by, "POST", "orders", {**order, "price": "50000.01"})
             expect((status, said["error"]["details"]["reason"], said["error"]["details"]["sent"])
                    == (422, "off_tick", "no"), f"{target} says {said}")
-        ends_with(one, TOKYO, "order cancel --all --side sell", 0, "no live order matches")
+        ends_with(one, TOKYO, "order cancel --all --pool quotes --side sell", 0, "no live order matches")
         ends_with(one, TOKYO, "order cancel --all --instrument ETH_USDC-PERPETUAL", 0, "no live order matches")
         for typo in ("BTC-PERPETAUL", "BTC-PERP", "BTCPERP", "BTC"):
             ends_with(one, TOKYO, f"order cancel --all --instrument {typo}", 7, "there are orders on BTC-PERPETUAL")

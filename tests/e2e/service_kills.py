@@ -9,7 +9,7 @@ from typing import Any
 from conformance_rig import EARLY, FAR, Rig, trading
 from conformance_venues import VENUES
 from gateway_rig import check_async, eventually
-from losses import INSIDE_SPREAD, lots_held, move
+from losses import lots_held, move
 from real_cluster import SINGAPORE
 from real_processes import PATIENCE_SECONDS, expect, wait_for
 
@@ -166,12 +166,12 @@ async def a_loss_limit_and_a_flatten_outlive_their_guard(binaries: Path) -> None
         rig.place("entry", 60_100, 10)
         rig.ctl("limit set --pool orders --max-loss 15 --loss-currency USDT")
         kill(rig, "trading/position_guard")
-        move(rig, 58_000)
+        move(rig, 58_000, has_bids=False)
         wait_for("the limit acts", lambda: rig.events("loss_limit_reached"))
 
-        flatten = threads.submit(rig.ask, rig.by, "flatten", "--all", "--slippage", INSIDE_SPREAD)
+        flatten = threads.submit(rig.ask, rig.by, "flatten", "--all", "--slippage", "0.1")
         wait_for("it tries to close", closing_prices)
-        move(rig, 57_000)
+        move(rig, 57_000, has_bids=False)
         wait_for("the node has the lower mark", lambda: Decimal(rig.ticker()["mark"]) == 57_000)
         kill(rig, "trading/position_guard")
         expect("goes on" in flatten.result()[1], f"the operator hears: {flatten.result()}")
@@ -179,7 +179,7 @@ async def a_loss_limit_and_a_flatten_outlive_their_guard(binaries: Path) -> None
         wait_for("it tries again", lambda: len(closing_prices()) > tries)
         move(rig, 58_100)
         wait_for("it is flat", lambda: rig.events("flatten_done") and lots_held(rig) == 0)
-        expect(set(closing_prices()) == {58_000}, f"the restart has moved the worst price: {closing_prices()}")
+        expect(set(closing_prices()) == {57_942}, f"the restart has moved the worst price: {closing_prices()}")
 
 
 async def a_half_applied_push_is_undone(binaries: Path) -> None:

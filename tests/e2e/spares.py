@@ -24,7 +24,7 @@ def a_takeover_takes_a_spare(binaries, _):
         wait_for("a likely new owner has a spare", lambda: any(live_spares(one, name) for name in others))
         target = next(name for name in others if live_spares(one, name))
         says(one, target, "pool show quotes", "spares    1 live on this node, of 1 at most")
-        ends_with(one, target, "order place quotes-spare-1 buy 10 BTC-PERPETUAL --price 50000", 6)
+        ends_with(one, target, "order place quotes-spare-1 buy 10 BTC-PERPETUAL --price 50000", 1, "name its pool")
         before = one.book()
         ends_with(one, target, f"conn move quotes-1 {target}", 0)
         says(one, target, "event tail -n 500", "takes the socket of quotes-spare-1")

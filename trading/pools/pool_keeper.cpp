@@ -9,17 +9,14 @@
 #include "actors/pool/self_report.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "runtime/cluster/master/master_board.hpp"
-#include "runtime/observe/event_of.hpp"
 #include "runtime/process/system_config.hpp"
 #include "runtime/process/tell.hpp"
 #include "trading/pools/bulk_canceller.hpp"
 #include "trading/pools/cancel_monitor.hpp"
 #include "trading/pools/cover_holder.hpp"
-#include "trading/pools/exit_relay.hpp"
-#include "trading/pools/fill_forwarder.hpp"
 #include "trading/pools/hedge_placer.hpp"
+#include "trading/pools/news_relays.hpp"
 #include "trading/pools/rule_writer.hpp"
-#include "trading/pools/witness_relay.hpp"
 
 namespace cafnode::pool {
 struct keeper_call {
@@ -104,9 +101,7 @@ struct pool_keeper::parts {
                        router.keep_cancel(connection, label);
                      }};
   peer_directory keepers{at.self};
-  fill_forwarder fills{at, keepers};
-  witness_relay witnesses{at, sessions, keepers};
-  exit_relay exits{at, sessions, keepers};
+  news_relays news{{at, keepers}, {at, sessions, keepers}, {at, sessions, keepers}};
   order_router router{at, sessions, desk, relay, keepers};
   cancel_monitor overdue{at, relay};
   cover_holder cover{at, router};
@@ -157,19 +152,11 @@ caf::behavior pool_keeper::behave() {
       [this](const cluster::parcel& what) {
         auto promise = make_response_promise();
         auto message = message_in(what).value_or(routed_answer{});
-        if (auto* wanted = std::get_if<routed_wish>(&message)) {
+        if (auto* wanted = std::get_if<routed_wish>(&message))
           parts_->desk.serve(std::move(*wanted),
                              [promise](const routed_answer& answer) mutable { promise.deliver(parcel_of(answer)); });
-        } else if (auto* fill = std::get_if<orders::order_event>(&message); fill != nullptr && fill->fill) {
-          parts_->fills.receive(std::move(*fill));
-        } else if (const auto* told = std::get_if<testimony>(&message)) {
-          parts_->witnesses.receive(*told);
-          parts_->exits.note_witness(*told);
-        } else if (const auto* exit = std::get_if<unanswered_exit>(&message)) {
-          parts_->exits.receive(*exit);
-        } else {
+        else if (!parts_->news.receive(message))
           promise.deliver(cluster::not_known(what));
-        }
         return promise;
       },
   };
@@ -230,9 +217,9 @@ void pool_keeper::tick() {
   parts_->relay.tick();
   parts_->router.store_kept_cancels();
   parts_->overdue.tick();
-  parts_->fills.tick();
-  parts_->witnesses.tick();
-  parts_->exits.tick();
+  parts_->news.fills.tick();
+  parts_->news.witnesses.tick();
+  parts_->news.exits.tick();
   parts_->rules.tick();
   parts_->offers.tick();
   parts_->sessions.tend_spares();
@@ -356,14 +343,13 @@ void pool_keeper::tell_if_cut_off() {
                                                                                    : begun_ + first_master_max);
   if (std::exchange(is_cut_off_, is_cut_off) == is_cut_off)
     return;
+  const auto cause = !silent.empty() ? "the master " + silent + " does not run the pools, so no connection fails over"
+                     : is_cut_off    ? inputs_->node + " does not reach a master, and places no orders"
+                                     : inputs_->node + " reaches a master again";
   for (const auto& name : picture.offered)
     if (const auto* pool = row_of(picture.tables().pools, name);
         is_cut_off || pool == nullptr || pool->grade <= pool_grade::healthy)
-      inputs_->tell(observe::event_of(now(), is_cut_off ? happened::degraded : happened::recovered, name,
-                                      !silent.empty() ? "the master " + silent +
-                                                            " does not run the pools, so no connection fails over"
-                                      : is_cut_off ? inputs_->node + " does not reach a master, and places no orders"
-                                                   : inputs_->node + " reaches a master again"),
+      inputs_->tell({0, now(), std::string{is_cut_off ? happened::degraded : happened::recovered}, name, cause, {}, {}},
                     true);
 }
 

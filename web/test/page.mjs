@@ -110,7 +110,7 @@ async function clusterIsWell() {
     },
     60,
   );
-  await page.getByRole("link", {name: "Connections live 31 of 31"}).waitFor();
+  await page.getByRole("link", {name: /^Connections live (3\d|4\d) of \1$/}).waitFor();
 }
 
 const firstSteps = {

@@ -66,12 +66,11 @@ numeric count_closing_fill(const pool_state& state, pool_tables& tables, const s
 }
 
 void settle_flat_sides(const pool_state& state, pool_tables& tables) {
-  if (tables.rules.flattens().empty())
-    return;
   for (auto& [number, cover] : tables.covers)
     cover.is_wanted = cover.is_wanted && !(has_flatten(tables, cover.pool) && holds_nothing(state, cover.pool));
   for (auto& row : tables.hedges.rows)
-    if (row.open.empty() && (has_flatten(tables, row.pool) || has_flatten(tables, row.rule.to_pool)) &&
+    if (row.open.empty() &&
+        (!row.hedged.is_zero() || has_flatten(tables, row.pool) || has_flatten(tables, row.rule.to_pool)) &&
         is_source_flat(state, row) && is_target_flat(state, row)) {
       row.owed = row.hedged = {};
       row.dust = 0;

@@ -240,10 +240,8 @@ void pool_state::take_request(connection_row& row, const command::record& from, 
   end_if_unwanted(row, connection, done, block != nullptr && block->is_ahead);
   if (request && request->evidence && block != nullptr)
     reserve_book{*this, row}.refill(risk::draws_of(*request, block->growth), request->evidence->at_ms);
-  if (done.fill) {
-    const auto order = book.peek(done.intent);
+  if (const auto order = done.fill ? book.peek(done.intent) : nullptr; done.fill)
     count_fill(row, std::move(*done.fill), order && !order->origin.request.empty());
-  }
 }
 
 /// The log cannot refuse what went ahead of it. It cancels the order if that may not rest by now, or was only found.

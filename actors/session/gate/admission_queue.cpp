@@ -89,6 +89,16 @@ std::optional<order_outcome> add_conditions(const gate_core& core, const place_o
   return check_conditions(core.context, wanted);
 }
 
+orders::command::place placement_of(gate_core& core, const place_order& wanted, base::moment asked) {
+  orders::command::place what{wanted.id, terms_of(wanted), orders::checked_ms(core.context.exchange, asked),
+                              core.valid_until_ms(asked), wanted.origin};
+  what.origin.is_in_label = !what.origin.key.empty();
+  what.origin.is_by_operator |=
+      wanted.reduce_only && wanted.origin.key.empty() && wanted.purpose == orders::purpose::user;
+  what.is_first = wanted.id_use == id_use::first;
+  return what;
+}
+
 } // namespace
 
 // -- requests ---------------------------------------------------------------------------------------------------------
@@ -522,14 +532,9 @@ void admission_queue::send(new_order& order, risk_check::preview& seen) {
   const auto& wanted = order.wanted;
   auto& context = core_.context;
   auto& promise = order.promise;
-  orders::command::place what{wanted.id, terms_of(wanted), orders::checked_ms(context.exchange, order.asked),
-                              core_.valid_until_ms(order.asked), wanted.origin};
-  what.origin.is_in_label = !what.origin.key.empty();
-  what.origin.is_by_operator |=
-      wanted.reduce_only && wanted.origin.key.empty() && wanted.purpose == orders::purpose::user;
+  auto what = placement_of(core_, wanted, order.asked);
   if (seen.passed && seen.request.terms.amount != wanted.amount)
     what.cut_amount = seen.request.terms.amount;
-  what.is_first = wanted.id_use == id_use::first;
   const auto refuse = [&](refusal_reason reason, std::string why) {
     core_.policy.unsent(core_.now().steady);
     promise.deliver(refusal_of(reason, std::move(why)));

@@ -109,7 +109,8 @@ std::optional<risk_check::preview> risk_check::hold_to_holder(const risk::rule_b
   if (!refused)
     return std::nullopt;
   const bool can_be_cut = request.kind == risk::request_kind::place && !request.has_partner && !room->most.is_zero();
-  const bool may_wait = is_young && (room->may_grow || (core_.context.outside.tenure && !can_be_cut));
+  const bool may_wait =
+      is_young && (room->may_grow || (core_.context.outside.tenure && (!can_be_cut || request.terms.trigger)));
   if (may_wait || !can_be_cut)
     return preview{std::move(refused), may_wait};
   request.terms.amount = request.growth = room->most;

@@ -209,6 +209,22 @@ TEST_CASE_FIXTURE(exit_rig, "no stop is cut to a position of a state from the pa
   CHECK(step().resizes.size() == 1);
 }
 
+TEST_CASE_FIXTURE(exit_rig, "beside another key, two stop-losses share their holder's position, the nearest first") {
+  auto nearer = pool().orders.at(0);
+  nearer.name = "nearer@a";
+  nearer.placed_ms = 1;
+  nearer.amount = dec("3");
+  nearer.trigger = venues::trigger{dec("95")};
+  pool().orders.push_back(nearer);
+  step();
+  CHECK(step().resizes.empty());
+  trade("LINEAR", "5", "100", "b");
+  step();
+  const auto resizes = step().resizes;
+  REQUIRE(resizes.size() == 1);
+  CHECK((resizes[0].name == "stop@a" && resizes[0].amount == dec("2")));
+}
+
 TEST_CASE_FIXTURE(exit_rig, "beside another key, resting exits share their holder's position, the older ones first") {
   trade("LINEAR", "5", "100", "b");
   auto exit = pool().orders.at(0);

@@ -307,7 +307,7 @@ TEST_CASE_FIXTURE(flatten_rig, "an automatic flatten follows the market once a s
     step(1s);
   }
   prices["LINEAR"] = "10";
-  CHECK(step(1s).orders.at(0).price == dec("10"));
+  CHECK(step(1s).orders.at(0).price == dec("9.5"));
 }
 
 TEST_CASE_FIXTURE(flatten_rig, "an operator's flatten does not follow the market") {
