@@ -56,8 +56,9 @@ public:
       await_answers();
     }
     pass(1s);
-    check({read_audit(world_.exchange().audit()), read_audit(world_.second_exchange()->audit())});
-    if (tries_flatten_)
+    const std::array logs{read_audit(world_.exchange().audit()), read_audit(world_.second_exchange()->audit())};
+    check(logs);
+    if (tries_flatten_ && logs[0].liquidations.empty()) // a hedge follows fills, and a liquidation is none
       flatten_source();
     return std::move(found_);
   }
