@@ -234,6 +234,8 @@ numeric target_run::open_size(turn& now, const pool_holdings& pool, const std::s
   const auto whole = size_to_close(now.held, scope_, pool, instrument);
   const auto size = now.rule.stop ? rest_of_stop(now.rule, now.held, pool, whole) : whole;
   if (known.size != whole) {
+    if (known.tries != 0)
+      now.budget.traded[pool.account] = now.at;
     known = {whole, known.mark, known.narrowed};
     note_progress(changed_ = readings_due_ = now.at);
     reading_pause_ = pause_min;
@@ -323,15 +325,20 @@ bool target_run::takes_turn(turn& now, const leg& planned) {
   const bool may_meet = best.is_zero() ? pool.rules_of(order.place.second)->kind != "option"
                                        : closable(best - order.price, order.side) >= numeric{};
   const bool is_new = known.tried_at != std::pair{order.price, best};
-  if (!(may_meet && (is_new || known.is_outage || known.tries < try_budget::free_tries)) &&
+  const bool was_refused = !known.failure.empty();
+  // Once the exchange has taken one closing order again, the others do not wait for their turns.
+  const bool is_taken_again = was_refused && now.budget.traded[pool.account] > known.sent_at;
+  if (!(may_meet && (is_new || known.is_outage || is_taken_again || known.tries < try_budget::free_tries)) &&
       !CAFNODE_MUTANT(fruitless_tries_unpaced)) {
     auto& due = now.budget.due[pool.account];
     if (now.at < std::max(due, known.turn_due))
       return false;
-    due = now.at + try_budget::try_every;
-    known.turn_due = now.at + try_budget::try_every * std::ssize(now.legs); // each of the others gets a turn first
+    const base::duration slot = may_meet && was_refused ? base::duration{pause_max} : try_budget::try_every;
+    due = now.at + slot;
+    known.turn_due = now.at + slot * std::ssize(now.legs); // each of the others gets a turn first
   }
   known.tried_at = {order.price, best};
+  known.sent_at = now.at;
   ++known.tries;
   return true;
 }

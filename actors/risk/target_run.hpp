@@ -22,8 +22,9 @@ struct try_budget {
   static constexpr std::chrono::seconds try_every{2};
   static constexpr int free_tries = 5; // of an order that may meet a price, before it counts among those
 
-  quote_source best{};                           // may be empty
-  std::map<std::string, base::time_point> due{}; // by account
+  quote_source best{};                              // may be empty
+  std::map<std::string, base::time_point> due{};    // by account
+  std::map<std::string, base::time_point> traded{}; // likewise: when a position that was being closed last changed
 };
 
 /// The `note` of another trader's order that the guard has cancelled.
@@ -88,6 +89,7 @@ private:
     base::numeric last_order{};                         // its amount
     std::pair<base::numeric, base::numeric> tried_at{}; // its limit, and the best price then
     int tries = 0;
+    base::time_point sent_at{};
     base::time_point turn_due{}; // in the budget
   };
 

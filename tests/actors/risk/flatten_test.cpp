@@ -133,8 +133,8 @@ TEST_CASE_FIXTURE(flatten_rig, "an overdue flatten goes on, with a pause that ha
       ++sent;
       run.answered(order.place, "overloaded", false, now);
     }
-  CHECK(sent > 1h / try_budget::try_every - 10);
-  CHECK(sent < 1h / try_budget::try_every + 10);
+  CHECK(sent > 1h / target_run::pause_max - 10);
+  CHECK(sent < 1h / target_run::pause_max + 10);
   CHECK((step().is_overdue && !step().is_over));
 }
 
