@@ -115,7 +115,7 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
 [[nodiscard]] verdict check_prices(const rule_book& rules, const checked_request& request);
 [[nodiscard]] verdict check_position(const rule_book& rules, const checked_request& request,
                                      const exposure_source& exposure);
-/// Whether it is a new exit or a larger one, and no stop. A stop may wait for its entry, so exit_watch looks after it.
+/// Whether it is a new exit or a larger one. A stop that follows its position is sized by exit_watch.
 [[nodiscard]] bool is_held_to_holder(const checked_request& request) noexcept;
 /// For such a request; it adds the account's `outside` to `books`. None: no other holder's position is at stake.
 [[nodiscard]] std::optional<orders::exit_room> room_for(const rule_book& rules, const checked_request& request,

@@ -330,13 +330,17 @@ bool target_run::takes_turn(turn& now, const leg& planned) {
   const bool is_taken_again = was_refused && now.budget.traded[pool.account] > known.sent_at;
   if (!(may_meet && (is_new || known.is_outage || is_taken_again || known.tries < try_budget::free_tries)) &&
       !CAFNODE_MUTANT(fruitless_tries_unpaced)) {
-    auto& due = now.budget.due[pool.account];
-    if (now.at < std::max(due, known.turn_due))
+    // Refused orders have a line of their own, so that a stop's rest never waits behind options without bids.
+    const bool is_urgent = may_meet && was_refused;
+    auto& due = now.budget.due[{pool.account, is_urgent}];
+    if (!known.turn_due) {
+      known.turn_due = std::max(due, now.at);
+      due = *known.turn_due + (is_urgent ? try_budget::retry_every : try_budget::try_every);
+    }
+    if (now.at < *known.turn_due)
       return false;
-    const base::duration slot = may_meet && was_refused ? base::duration{pause_max} : try_budget::try_every;
-    due = now.at + slot;
-    known.turn_due = now.at + slot * std::ssize(now.legs); // each of the others gets a turn first
   }
+  known.turn_due.reset();
   known.tried_at = {order.price, best};
   known.sent_at = now.at;
   ++known.tries;

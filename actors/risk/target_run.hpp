@@ -20,11 +20,12 @@ struct target_step {
 /// The tries of an account that cannot trade share one small budget, so that they leave its rate to others.
 struct try_budget {
   static constexpr std::chrono::seconds try_every{2};
+  static constexpr std::chrono::milliseconds retry_every{500}; // for those that were refused, but may meet a price
   static constexpr int free_tries = 5; // of an order that may meet a price, before it counts among those
 
-  quote_source best{};                              // may be empty
-  std::map<std::string, base::time_point> due{};    // by account
-  std::map<std::string, base::time_point> traded{}; // likewise: when a position that was being closed last changed
+  quote_source best{};                                            // may be empty
+  std::map<std::pair<std::string, bool>, base::time_point> due{}; // the next free turn, by account and urgency
+  std::map<std::string, base::time_point> traded{}; // by account: when a position that was being closed last changed
 };
 
 /// The `note` of another trader's order that the guard has cancelled.
@@ -90,7 +91,7 @@ private:
     std::pair<base::numeric, base::numeric> tried_at{}; // its limit, and the best price then
     int tries = 0;
     base::time_point sent_at{};
-    base::time_point turn_due{}; // in the budget
+    std::optional<base::time_point> turn_due{}; // in the budget
   };
 
   enum class obstacle : std::uint8_t { none, lasting, market, own_orders };

@@ -494,6 +494,16 @@ TEST_CASE_FIXTURE(flatten_rig, "tries that cannot trade share one budget, and a 
   CHECK(step(target_run::pause_max).orders.size() == 2);
 }
 
+TEST_CASE_FIXTURE(flatten_rig, "targets that share the budget each get their turn") {
+  budget.best = [](const auto&, const auto&, auto) { return dec("100"); };
+  std::vector<target_run> runs(3, run);
+  std::vector<int> tries(3);
+  for (const auto end = now + 60s; now < end; now += 100ms)
+    for (std::size_t place = 0; place < runs.size(); ++place)
+      tries[place] += static_cast<int>(runs[place].next(rule, as_read(), marks(), busy, now, budget).orders.size());
+  CHECK(tries == std::vector{10, 10, 10});
+}
+
 TEST_CASE_FIXTURE(flatten_rig, "a node without a master closes only a confirmed position that nobody shares") {
   held.is_current = false;
   pool().alone = lone_view{.has_turn = true};
