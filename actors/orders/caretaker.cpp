@@ -18,6 +18,8 @@ constexpr std::int64_t trades_wait_max_ms = 5'000; // after an order's look-up, 
 constexpr std::int64_t short_lag_ms = 1'500;
 constexpr std::chrono::milliseconds long_lag_pause_max{8'000};
 
+constexpr std::chrono::milliseconds closing_pause_max{1'000};
+
 lane lane_of(const step& what) noexcept {
   return what.act == step::act::cancel        ? lane::cancels
          : what.act == step::act::place_again ? lane::orders
@@ -75,6 +77,12 @@ bool is_alike(const step& one, const step& other) noexcept {
   // Each try to place an order again has a label of its own.
   return one.act == other.act && one.ask.kind == other.ask.kind && one.ask.is_old == other.ask.is_old &&
          (one.act == step::act::place_again || one.label == other.label);
+}
+
+/// Whether a position that is to be closed waits for this step. A closing order waits until the exit before it is gone.
+bool keeps_position_open(const intent& order, const step& what) noexcept {
+  return order.asked.reduce_only &&
+         (what.act == step::act::cancel || (what.act == step::act::place_again && order.has_fired));
 }
 
 /// Whether queries spend the weight of the whole address, which all its connections and their cancel timers need too.
@@ -519,7 +527,9 @@ void caretaker::go_on(const errand& after, const ledger& book, base::moment now)
     of->second.pauses.reset();
   if (repeats || alternates) {
     const auto dear_ms = is_dear && repeats ? dear_repeat_ms(known.traded_ms, known.looked_up_ms) : 0;
-    const base::duration pause = of->second.pauses.next(chance_);
+    base::duration pause = of->second.pauses.next(chance_);
+    if (repeats && keeps_position_open(found->second, after.what))
+      pause = std::min<base::duration>(pause, closing_pause_max);
     of->second.last = after.what;
     of->second.rests_until = now.steady + std::max(pause, until(dear_ms, now));
   } else if (after.what.ask.kind == question_kind::fills_of_order && next && next->ask.kind == question_kind::by_id &&

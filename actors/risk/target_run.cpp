@@ -542,9 +542,10 @@ void target_run::answered(const position_place& place, std::string failure, bool
   if (known.size.is_zero() || known.due == base::time_point{}) // its fill came first
     return;
   known.failure = std::move(failure.erase(std::min(failure.size(), failure_bytes_max)));
-  known.is_outage = is_outage;
+  if (std::exchange(known.is_outage, is_outage) != is_outage) // one obstacle says nothing about the other
+    known.pause = pause_min;
   known.has_failed = true;
-  known.due = now + known.pause;
+  known.due = std::max(now + pause_min, known.sent_at + known.pause); // far nodes need long for the answer
   known.pause = std::min<base::duration>(2 * known.pause, pause_max);
 }
 
