@@ -160,6 +160,27 @@ void add_fills(run_plan& plan, hedge_plan& hedging, base::rng& chance) {
   }
 }
 
+/// Each actor that carries a hedge is struck at some step between a fill and the end of its hedge order.
+void add_actor_faults(run_plan& plan) {
+  auto chance = stream(plan.seed, "hedge actors");
+  const auto target = "**/" + std::string{target_pool} + "-1/";
+  const std::array<std::string, 6> actors{"**/keeper",
+                                          "**/controller",
+                                          "**/" + pool_connection(0) + "/order_gate",
+                                          "services/trading/order_dispatcher",
+                                          target + "order_gate",
+                                          target + "exchange_client"};
+  for (const auto faults = plan.faults; const auto& fill : faults) {
+    if (fill.what.type != "others_fill" || !chance.chance(1, 12))
+      continue;
+    const auto at = fill.at + 1us * chance.between(0, one_of(chance, std::array{2'000, 20'000, 200'000}));
+    if (chance.chance(1, 2))
+      plan.faults.push_back({at, {"kill_actor", one_of(chance, actors)}});
+    else
+      plan.faults.push_back({at, {"freeze_actor", one_of(chance, actors), {}, 1ms * chance.between(100, 7'000)}});
+  }
+}
+
 } // namespace
 
 run_plan draw_hedge_plan(std::uint64_t seed, std::optional<conf::venue> from, std::optional<conf::venue> to) {
@@ -176,6 +197,7 @@ run_plan draw_hedge_plan(std::uint64_t seed, std::optional<conf::venue> from, st
   link_pools(plan, hedging.target, chance);
   add_fills(plan, hedging, chance);
   add_checks(plan, hedging);
+  add_actor_faults(plan);
   plan.hedging = std::move(hedging);
   return plan;
 }

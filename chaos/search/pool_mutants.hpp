@@ -387,6 +387,9 @@ inline constexpr std::array takeover_mutants{
     driver::mutant{"partial_exit_repeated", "trading/pools/exit_rules.cpp",
                    "sends an exit for a part of the position twice", "exit_twice"}
         .on("bybit"),
+    driver::mutant{"exit_repeated_beside_entry", "trading/pools/exit_rules.cpp",
+                   "sends an exit twice while an entry can fill between the copies", "exit_twice"}
+        .on("bybit"),
     driver::mutant{"witness_silent", "trading/pools/witness_relay.cpp",
                    "keeps what it has heard of unlogged orders to itself", "cancel_slow"}
         .on("bybit"),

@@ -30,6 +30,14 @@ account_driver::account_driver(world& where, const run_plan& plan, const account
       market_{market_of(plan.world)},
       chance_{stream(plan.seed, "account")} {}
 
+base::numeric account_driver::lots(std::int64_t count) const {
+  return market_.amount_of(base::numeric::whole(count * account_lot));
+}
+
+base::numeric account_driver::account_size() {
+  return world_.desk().books(account_name(0), std::string{market_.instrument}).size;
+}
+
 void account_driver::pass(base::duration span) {
   for (const auto end = world_.time().now() + span; world_.time().now() < end;) {
     for (const auto& host : world_.computers())

@@ -37,6 +37,10 @@ protected:
 
   account_driver(world& where, const run_plan& plan, const account_hooks& hooks);
 
+  [[nodiscard]] base::numeric lots(std::int64_t count) const;
+  /// What the exchange's books have of the market's instrument.
+  [[nodiscard]] base::numeric account_size();
+
   void pass(base::duration span);
   bool pass_until(base::duration most, const std::function<bool()>& holds, base::duration step = tick);
   void move_price(std::int64_t to);

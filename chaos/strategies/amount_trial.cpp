@@ -41,14 +41,6 @@ private:
   static constexpr const char* holder = "holder";
   static constexpr std::int64_t fallen_price = 58'000;
 
-  [[nodiscard]] numeric lots(std::int64_t count) const {
-    return market_.amount_of(numeric::whole(count * account_lot));
-  }
-
-  [[nodiscard]] numeric account_size() {
-    return world_.desk().books(account_name(0), std::string{market_.instrument}).size;
-  }
-
   void send(session::place_order order) {
     if (auto* node = some_host().node())
       node->orders().place(std::string{pool_name}, std::move(order), 3s, [](const auto&) {});

@@ -90,10 +90,6 @@ private:
     return planned < 0 ? -amount : amount;
   }
 
-  [[nodiscard]] numeric account_size() {
-    return world_.desk().books(account_name(0), std::string{market_.instrument}).size;
-  }
-
   /// Its bid may trade. The rules of pools hold the nodes' fills to the exchange's.
   [[nodiscard]] numeric others_size() {
     for (const auto& host : world_.computers())

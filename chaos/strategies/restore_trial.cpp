@@ -50,10 +50,6 @@ public:
   }
 
 private:
-  [[nodiscard]] base::numeric account_size() {
-    return world_.desk().books(account_name(0), std::string{market_.instrument}).size;
-  }
-
   void await(const char* rule, const char* why, base::duration most, const std::function<bool()>& holds) {
     if (!pass_until(most, holds))
       blame(rule, why);

@@ -42,22 +42,16 @@ public:
       move_away();
     else if (scene == 5)
       exit_in_part();
-    else
+    else if (scene == 6)
       flatten_beside_other_key();
+    else
+      exit_beside_entry();
     client_->log_out();
     serve(1s);
     return std::move(found_);
   }
 
 private:
-  [[nodiscard]] base::numeric lots(std::int64_t count) const {
-    return market_.amount_of(base::numeric::whole(count * account_lot));
-  }
-
-  [[nodiscard]] base::numeric account_size() {
-    return world_.desk().books(account_name(0), std::string{market_.instrument}).size;
-  }
-
   [[nodiscard]] std::size_t resting() { return world_.desk().open_orders(account_name(0)).size(); }
 
   bool serve_until(base::time_point end, const std::function<bool()>& holds) {
@@ -181,6 +175,25 @@ private:
     serve(25s);
     if (account_size() != lots(3)) // it may have ended with its connection
       expect_size(2);
+  }
+
+  /// The entry fills while the exchange holds the first copy of the exit, which then finds a position again.
+  void exit_beside_entry() {
+    send("next-entry", 3, price_ - 500);
+    serve(3s);
+    hooks_.strike({std::string{simulated(plan_.world.venue).late_execution}, {}, {{"ms", "1900"}}, 200ms});
+    strike_home("net_cut", 300ms);
+    send("exit", -3);
+    serve(200ms);
+    strike_home("kill_node", 4s);
+    serve(1'500ms);
+    move_price(price_ - 1'000);
+    serve(25s);
+    base::numeric sold;
+    for (const auto& [id, order] : read_audit(world_.exchange().audit()).orders)
+      sold += order.account == account_name(0) && !order.buys ? order.filled : base::numeric{};
+    if (sold > lots(3))
+      blame("exit_twice", fmt::format("an exit for {} has sold {}", lots(3).to_string(), sold.to_string()));
   }
 
   void flatten_beside_other_key() {

@@ -130,8 +130,8 @@ foreach(venue IN ITEMS deribit bybit okx binance)
   add_test(NAME many_${venue}_accounts COMMAND caf-chaos accounts --venue ${venue} --first 7 --seeds 200)
   add_test(NAME some_${venue}_protection COMMAND caf-chaos protection --venue ${venue} --seeds 4)
   add_test(NAME many_${venue}_protection COMMAND caf-chaos protection --venue ${venue} --first 5 --seeds 200)
-  add_test(NAME some_${venue}_takeover COMMAND caf-chaos takeover --venue ${venue} --seeds 7)
-  add_test(NAME many_${venue}_takeover COMMAND caf-chaos takeover --venue ${venue} --first 8 --seeds 200)
+  add_test(NAME some_${venue}_takeover COMMAND caf-chaos takeover --venue ${venue} --seeds 8)
+  add_test(NAME many_${venue}_takeover COMMAND caf-chaos takeover --venue ${venue} --first 9 --seeds 200)
   set_tests_properties(some_${venue}_accounts some_${venue}_protection some_${venue}_takeover
                        PROPERTIES LABELS chaos TIMEOUT 600)
   set_tests_properties(many_${venue}_accounts many_${venue}_protection many_${venue}_takeover

@@ -99,12 +99,12 @@ bool needs_no_sweep(const keeper_context& at, const pool_spec& pool, const sessi
       was_heard = was_heard || (parts && parts->direct_mark == mark);
     });
   // A stop never goes ahead of the log. An exit that can rest could rest beside the lost home's copy.
-  return !was_heard &&
-         (order.is_conditional() || (is_immediate(terms) &&
-                                     closes_account(at.picture.state, pool, terms, table,
-                                                    unanswered_takers(book, terms, home->unswept.last_logged)) &&
-                                     !has_entry_near_market(at, pool, terms) &&
-                                     is_position_witnessed(at, pool.name, order.instrument, home->unswept.from_ms)));
+  return !was_heard && (order.is_conditional() ||
+                        (is_immediate(terms) &&
+                         closes_account(at.picture.state, pool, terms, table,
+                                        unanswered_takers(book, terms, home->unswept.last_logged)) &&
+                         (!has_entry_near_market(at, pool, terms) || CAFNODE_MUTANT(exit_repeated_beside_entry)) &&
+                         is_position_witnessed(at, pool.name, order.instrument, home->unswept.from_ms)));
 }
 
 } // namespace cafnode::pool
