@@ -29,6 +29,26 @@ async def a_close_passes_the_limits_that_refuse_other_orders(binaries):
         await closer.refused("halted", "order.place", **SELL, reduce_only=True)
 
 
+async def an_operators_exit_names_its_holder(binaries):
+    with trading_nodes(binaries) as nodes:
+        def place_stop(name):
+            line = f"order place quotes sell 100 {BTC} --trigger-price 50000 --protective --id {name}"
+            return nodes.ask(TOKYO, *line.split())
+
+        async def buy_for(key):
+            strategy = await Socket.open(nodes.url(), key, nodes.key(key), lease_ms=30_000)
+            await strategy.call("orders.subscribe")
+            await strategy.place("long", None, 100, type="market")
+            await strategy.notice("fill")
+        await buy_for("first")
+        code, said = place_stop("stop")
+        expect(code == 0 and "stop@first" in nodes.ask(TOKYO, "order", "ls")[1], f"it is the only holder's: {said}")
+        nodes.ctl("order cancel stop")
+        await buy_for("second")
+        code, said = place_stop("other")
+        expect(code != 0 and "`--key first` or `--key second`" in said, f"among several it needs a key: {said}")
+
+
 async def a_cancel_is_timed_and_a_late_one_fails_the_status(binaries):
     with trading_nodes(binaries) as nodes:
         bot = await Socket.open(nodes.url(), "bot", nodes.key("bot"), lease_ms=30_000)
@@ -54,5 +74,5 @@ async def a_cancel_is_timed_and_a_late_one_fails_the_status(binaries):
 
 
 if __name__ == "__main__":
-    check_async("exits", [a_close_passes_the_limits_that_refuse_other_orders,
+    check_async("exits", [a_close_passes_the_limits_that_refuse_other_orders, an_operators_exit_names_its_holder,
                           a_cancel_is_timed_and_a_late_one_fails_the_status])

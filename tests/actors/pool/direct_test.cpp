@@ -167,6 +167,24 @@ TEST_CASE_FIXTURE(home_rig, "a lost home's reserve stays counted, and its orders
   CHECK(intent_of("old").latest().has_unknown_edit());
 }
 
+TEST_CASE_FIXTURE(home_rig, "a sweep that a halt has left without its marker outlives the next takeover") {
+  lose_home();
+  command::connection_report swept{"q-1", row("q-1").epoch, true, true, true};
+  swept.awaits_marker = true;
+  say(row("q-1").node, swept);
+  REQUIRE_FALSE(row("q-1").unswept.names("maker"));
+  bool is_proven = false;
+  SUBCASE("without the marker") {}
+  SUBCASE("after the marker") {
+    swept.awaits_marker = false;
+    say(row("q-1").node, swept);
+    is_proven = true;
+  }
+  restart_from_checkpoint();
+  lose_home();
+  CHECK(row("q-1").unswept.names("maker") == !is_proven);
+}
+
 TEST_CASE_FIXTURE(home_rig, "a position is not set while the orders of a lost home are looked for") {
   spec.rules.durability = conf::pool_durability::direct;
   ++spec.version;

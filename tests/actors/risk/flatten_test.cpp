@@ -612,4 +612,18 @@ TEST_CASE("an option's closing order reaches the first tick beyond the mark pric
   CHECK(limit("0.01287", "10", venues::side::buy) == "0.014");
 }
 
+TEST_CASE("an option's bound is that of the flatten, else that of its pool, else 10 percent") {
+  venues::instrument_rules option;
+  option.kind = "option";
+  flatten_rule rule;
+  rule.slippage = dec("1");
+  scope_limits of_pool;
+  CHECK(slippage_of(rule, option, &of_pool) == dec("10"));
+  of_pool.option_slippage = dec("4");
+  CHECK(slippage_of(rule, option, &of_pool) == dec("4"));
+  rule.option_slippage = dec("2");
+  CHECK(slippage_of(rule, option, &of_pool) == dec("2"));
+  CHECK(slippage_of(rule, venues::instrument_rules{}, &of_pool) == dec("1"));
+}
+
 } // namespace cafnode::risk
