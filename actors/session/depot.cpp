@@ -110,7 +110,13 @@ seat_use seat_use_of(const wanted_connection& wanted) {
 
 } // namespace
 
-depot::depot(depot_inputs inputs) : inputs_{std::move(inputs)} {}
+depot::depot(depot_inputs inputs) : inputs_{std::move(inputs)} {
+  if (!inputs_.listings)
+    inputs_.listings = std::make_shared<listing_states>();
+  std::erase_if(*inputs_.listings, [this](const auto& listing) {
+    return listing.second->settings().next_turn <= inputs_.clock->now().steady;
+  });
+}
 
 std::optional<std::string> depot::why_not(const wanted_tree& tree) {
   for (const auto& exchange : tree.exchanges) {
@@ -188,7 +194,7 @@ void depot::forget_unwanted() {
   drop_expired(instruments_);
   drop_expired(clocks_);
   // The exchange still counts the requests of connections that a push has just replaced.
-  std::erase_if(listings_, [now = inputs_.clock->now().steady](const auto& each) {
+  std::erase_if(*inputs_.listings, [now = inputs_.clock->now().steady](const auto& each) {
     return each.second.use_count() == 1 && each.second->settings().next_turn <= now;
   });
   drop_expired(trust_);
@@ -271,7 +277,7 @@ session_outside depot::outside_of(const wanted_connection& wanted, const std::sh
   add_sockets(outside, cell, seat, inputs_.egress);
   const auto listing = entry.auth.method == conf::auth_method::none // it may run on another thread
                            ? nullptr
-                           : made_in(listings_[{exchange.name, key_name(entry.auth)}]);
+                           : made_in((*inputs_.listings)[{exchange.name, key_name(entry.auth)}]);
   add_machine_maker(outside, wanted, {cell, listing, inputs_.records, inputs_.clock, seed});
   outside.settings = [cell, version = version_] {
     const auto now = cell->get();

@@ -32,6 +32,9 @@ class listing_state;
 
 namespace cafnode::session {
 
+/// By exchange and key.
+using listing_states = std::map<std::pair<std::string, std::string>, std::shared_ptr<venues::listing_state>>;
+
 /// What connections are made of besides their configuration. All of it outlives the depot.
 struct depot_inputs {
   seat_source seats;
@@ -44,6 +47,8 @@ struct depot_inputs {
   mastery master = {};
   std::shared_ptr<risk::risk_board> risk = {}; // null: there are no limits
   std::shared_ptr<egress::board> egress = {};  // null: nothing uses proxies
+  /// For depots that follow each other, since the exchange still counts the requests of the one before. May be null.
+  std::shared_ptr<listing_states> listings = {};
 };
 
 /// Makes what outlives the processes of connections, once for each name, and keeps it over changes of the
@@ -122,8 +127,6 @@ private:
   std::map<std::pair<std::string, std::string>, std::shared_ptr<login_hold>> logins_; // by exchange and client id
   std::map<std::pair<std::string, std::string>, std::weak_ptr<dial_pace>> dials_;     // by exchange and address
   std::map<std::pair<std::string, std::string>, std::weak_ptr<orders::instrument_book>> instruments_; // likewise
-  std::map<std::pair<std::string, std::string>, std::shared_ptr<venues::listing_state>>
-      listings_;                                                // by exchange and key
   std::map<std::string, std::weak_ptr<net::tls_source>> trust_; // by file of authorities
   std::map<std::string, std::uint32_t> groups_;                 // of exchanges, by path: all are stopped side by side
   std::uint32_t last_group_ = 0;

@@ -66,6 +66,7 @@ struct cluster_wiring {
                                               session::depot_inputs depot) const {
     auto notes = std::exchange(depot.records, nullptr); // the log has their orders
     depot.master.lease = nullptr;                       // any node may trade for a pool
+    depot.listings = std::make_shared<session::listing_states>();
     const auto& address = parts.agent.self.address;
     pool::pool_inputs inputs{config.name,
                              config.region,

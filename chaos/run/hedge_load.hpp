@@ -13,7 +13,8 @@ namespace cafnode::chaos {
 /// What runs with hedges have to go through to prove anything: over a few hundred each is above zero.
 inline constexpr auto hedge_hazards = std::to_array<std::string_view>(
     {"fills", "hedge_orders", "remainders", "owed_again", "taken_over", "hedge_proven_absent", "alarms",
-     "hedges_at_limit", "wrong_size_held", "id_taken_in_other_pool", "both_pools_at_limit", "hedged_pool_flattened"});
+     "hedges_at_limit", "wrong_size_held", "id_taken_in_other_pool", "both_pools_at_limit", "hedged_pool_flattened",
+     "account_at_limit", "other_unit_refused"});
 
 /// From `at` on, gives every node the mark prices that it asks for, but for that of `spared`.
 void supply_hedge_marks(world& where, base::time_point at, std::string_view spared);
