@@ -111,6 +111,9 @@ struct node_views {
   std::shared_ptr<standing_alarms> alarms = std::make_shared<standing_alarms>(); // among `events`
 
   std::shared_ptr<history::service> history = {}; // null: it is not told here
+
+  /// See trading::strategy_pools. May be empty.
+  std::function<std::vector<std::string>()> strategy_pools = {};
 };
 
 } // namespace cafnode::control

@@ -26,6 +26,8 @@ public:
   void follow_flatten(pool::pool_tables& tables) const override;
   [[nodiscard]] std::string prepare_change(const risk::rule_book& rules, risk::command::any& change) const override;
 
+  [[nodiscard]] bool has_limits_by_pool() const override { return true; }
+
   [[nodiscard]] bool halts_old_log() const override { return level_ >= 10; }
 
 private:

@@ -10,6 +10,9 @@
 #include "actors/session/board.hpp"
 #include "trading/held_orders.hpp"
 #include "trading/state_audit.hpp"
+#include "trading/strategy_pools.hpp"
+
+#include <ranges>
 
 namespace cafnode::trading {
 
@@ -251,6 +254,7 @@ void account_service::keep_books(const risk::holdings& held, const risk::heard_m
     return;
   if (held.is_current) {
     mark_retired(*reader_.records(), held);
+    bind_pools(*held.rules);
     if (!confirmed_ms)
       return;
     book_market(held, prices, now);
@@ -266,6 +270,15 @@ void account_service::keep_books(const risk::holdings& held, const risk::heard_m
     for (auto& replaced : risk::find_replaced_pools(held, base::to_unix_ms(now.wall)))
       inputs_.strategies->change(std::move(replaced), books_every, [](const session::order_outcome&) {});
   }
+}
+
+/// A key may have been made before there was any pool, or have been stored without its pools.
+void account_service::bind_pools(const risk::rule_book& rules) const {
+  if (std::ranges::none_of(rules.keys() | std::views::values, risk::lacks_pools))
+    return;
+  if (auto pools = strategy_pools(inputs_.pools.get(), inputs_.sessions.lock().get()); !pools.empty())
+    inputs_.strategies->change(risk::command::bind_pools{std::move(pools)}, books_every,
+                               [](const session::order_outcome&) {});
 }
 
 void account_service::book_operator_closes(const risk::holdings& held, base::moment now) const {
@@ -298,6 +311,26 @@ void account_service::book_market(const risk::holdings& held, const risk::heard_
   }
 }
 
+void account_service::report_unknown_words(const risk::holdings& held, const std::string& account,
+                                           const std::vector<venues::funding_payment>& payments) const {
+  for (const auto& payment : payments) {
+    if (payment.unknown_word.empty())
+      continue;
+    risk::command::position_moved unknown{.account = account,
+                                          .instrument = payment.instrument,
+                                          .cause = risk::position_cause::unknown_word,
+                                          .id = "booking " + payment.id,
+                                          .since_ms = payment.at_ms,
+                                          .at_ms = payment.at_ms,
+                                          .word = payment.unknown_word};
+    for (const auto& pool : held.pools)
+      if (pool.account == account)
+        unknown.pools.push_back(pool.name);
+    if (!held.rules->positions().knows(unknown))
+      inputs_.risk->report_position(std::move(unknown));
+  }
+}
+
 void account_service::book_funding(const risk::holdings& held, base::moment now) const {
   auto& board = inputs_.risk->accounts();
   const bool has_limit = has_loss_limit(*held.rules);
@@ -312,8 +345,10 @@ void account_service::book_funding(const risk::holdings& held, base::moment now)
     board.want_funding(account, since_ms,
                        has_limit || board.is_watched(account, now.steady) ? funding_every : idle_funding_every,
                        now.steady);
-    auto payments = merged_payments(board.take_funding(account));
+    auto payments = board.take_funding(account);
     std::erase_if(payments, [known_ms = since_ms](const auto& each) { return each.at_ms <= known_ms; });
+    report_unknown_words(held, account, payments);
+    payments = merged_payments(payments);
     const auto fills = payments.empty() ? std::vector<risk::pool_fill>{} : latest_fills(pool::pool_state::fills_kept);
     for (const auto& payment : payments)
       for (const auto& each : risk::funding_shares(held, account, payment, fills))

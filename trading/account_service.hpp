@@ -45,6 +45,9 @@ private:
   [[nodiscard]] std::int64_t valuation_ms(const risk::holdings& held) const;
   [[nodiscard]] std::shared_ptr<const risk::rate_table> rates_of(const risk::holdings& held);
   [[nodiscard]] std::vector<risk::pool_fill> latest_fills(std::size_t count) const;
+  void bind_pools(const risk::rule_book& rules) const;
+  void report_unknown_words(const risk::holdings& held, const std::string& account,
+                            const std::vector<venues::funding_payment>& payments) const;
   void book_operator_closes(const risk::holdings& held, base::moment now) const;
   void book_market(const risk::holdings& held, const risk::heard_marks& marks, base::moment now);
   void book_funding(const risk::holdings& held, base::moment now) const;

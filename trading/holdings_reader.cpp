@@ -28,7 +28,8 @@ bool is_forgotten(const risk::holdings& held, const risk::pool_holdings& pool) {
   const bool has_successor = std::ranges::any_of(
       held.pools, [&pool](const auto& other) { return other.account == pool.account && !other.is_retired; });
   return pool.is_retired && pool.orders.empty() &&
-         (has_successor ? pool.sizes.empty() && !risk::has_rules_to_hand_over(held, pool)
+         (has_successor ? pool.sizes.empty() && !risk::has_rules_to_hand_over(held, pool) &&
+                              !risk::is_implied_pool(*held.rules, pool.name)
                         : std::ranges::all_of(pool.sizes, [](const auto& each) { return each.second.is_zero(); }));
 }
 
@@ -203,6 +204,9 @@ std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders w
   kept->begin(base::to_unix_ms((now + (started_ - now.steady)).wall));
   orders::on_trading_thread([&] {
     held.rules = inputs_.risk->rules();
+    for (const auto& report : inputs_.risk->position_reports())
+      if (!report.word.empty() && !held.rules->positions().knows(report))
+        held.unknown_words[{report.account, report.instrument}] = report.word;
     if (inputs_.pools)
       read_pools(*kept, which);
     else
@@ -212,6 +216,8 @@ std::shared_ptr<const risk::holdings> holdings_reader::read(risk::which_orders w
         if (target->stop)
           held.rests[target->number] = risk::amount_left(*target->stop, *ledgers);
   });
+  held.has_unknown_rows = std::ranges::any_of(held.rules->positions().rows(),
+                                              [](const auto& row) { return !row.second.unknown_word.empty(); });
   bool has_changed = kept->drop_other_pools();
   const auto table_of = [&held](const risk::pool_holdings& pool) {
     const auto* table = pool::row_of(held.tables, pool.exchange);

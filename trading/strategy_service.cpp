@@ -22,7 +22,13 @@ strategy_service::strategy_service(std::shared_ptr<own_rules> own, std::shared_p
       orders_{std::move(orders)},
       risk_{std::move(risk)},
       pools_{std::move(pools)},
-      clock_{clock} {}
+      clock_{clock} {
+  if (!pools_)
+    risk_->bind_units() = [rules = std::weak_ptr{own_}](const risk::command::bind_units& what) {
+      if (const auto alive = rules.lock())
+        alive->change(what, [](const session::order_outcome&) {});
+    };
+}
 
 void strategy_service::change(risk::command::any what, milliseconds deadline, session::on_outcome finish) {
   if (process::is_caller_fenced()) // what a replaced guard has found is old, and it hears no answer

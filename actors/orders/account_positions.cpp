@@ -205,6 +205,7 @@ void account_positions::join(const kept_ledger& ledger) {
   if (std::find(ledgers_.begin(), ledgers_.end(), &ledger) != ledgers_.end())
     return;
   ledgers_.push_back(&ledger);
+  connections_of_.reset();
   const bool is_new = members_.insert(ledger.name()).second;
   separate_other_accounts(*records_, ledger.connection(), {members_.begin(), members_.end()});
   if (!is_new)
@@ -488,6 +489,12 @@ std::set<std::string> account_positions::connections() const {
   for (const auto& ledger_name : members_)
     names.insert(pool_of_ledger(*records_, ledger_name));
   return names;
+}
+
+const std::set<std::string>& account_positions::known_connections() {
+  if (const auto stamp = records_->positions().stamp(); std::exchange(connections_of_, stamp) != stamp)
+    connections_ = connections();
+  return connections_;
 }
 
 std::set<std::string> account_positions::expired() const {

@@ -3,6 +3,7 @@
 #include "actors/orders/errand.hpp"
 #include "actors/orders/position_check.hpp"
 #include "actors/venues/event.hpp"
+#include "runtime/base/change_stamp.hpp"
 #include "runtime/base/time.hpp"
 
 #include <chrono>
@@ -114,6 +115,9 @@ public:
   /// The names of all connections that the account has had.
   [[nodiscard]] std::set<std::string> connections() const;
 
+  /// The same, for each order: it is made anew only after a position has changed.
+  [[nodiscard]] const std::set<std::string>& known_connections();
+
   /// Whether the exchange has listed the positions to this process.
   [[nodiscard]] bool was_listed() const noexcept { return was_listed_; }
 
@@ -145,6 +149,8 @@ private:
   std::set<std::string, std::less<>> members_; // names of all ledgers that the account ever had
   std::set<std::string, std::less<>> retired_;
   std::set<std::string, std::less<>> deserted_; // ledgers whose orders other connections cancel
+  std::set<std::string> connections_;
+  std::optional<base::change_stamp> connections_of_; // the position table when `connections_` was made
   position_check check_;
   std::int64_t noted_ms_ = 0;
   bool was_listed_ = false;

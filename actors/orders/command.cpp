@@ -7,7 +7,8 @@ namespace cafnode::orders::command {
 
 template<class Archive>
 void fields(Archive& all, risk_evidence& of) {
-  all(of.at_ms, of.mark, of.is_inverse, of.unit_size, of.is_reducing, of.lacks_instrument);
+  all(of.at_ms, of.mark, of.is_inverse, of.unit_size, of.is_reducing, of.lacks_instrument, of.amount_currency,
+      of.value_currency);
 }
 
 template<class Archive>

@@ -18,6 +18,10 @@ struct risk_evidence {
   numeric unit_size{};           // as of venues::instrument_rules
   bool is_reducing = false;      // the exchange holds the order to reducing
   bool lacks_instrument = false; // `is_inverse` and `unit_size` are not known
+  /// The currencies of the order's amount and of its value. They are empty once the gate has found that the limits
+  /// count in these.
+  std::string amount_currency{};
+  std::string value_currency{};
 };
 
 /// What a request at the home of a direct pool takes from its block.

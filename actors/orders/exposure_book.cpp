@@ -17,6 +17,7 @@ exposure& exposure::operator+=(const exposure& other) noexcept {
   stops_selling += other.stops_selling;
   uses[0] += other.uses[0];
   uses[1] += other.uses[1];
+  is_uncertain = is_uncertain || other.is_uncertain;
   return *this;
 }
 

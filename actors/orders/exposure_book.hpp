@@ -28,6 +28,7 @@ struct exposure {
   numeric stops_buying{}; // the protective stops among those
   numeric stops_selling{};
   std::array<open_uses, 2> uses{}; // of buys, then of sells
+  bool is_uncertain = false;       // a part of `position` is only a guess
 
   [[nodiscard]] const open_uses& uses_of(venues::side side) const noexcept {
     return uses[side == venues::side::buy ? 0 : 1];

@@ -1,5 +1,6 @@
 #include "actors/pool/block_holder.hpp"
 
+#include "actors/orders/instrument_book.hpp"
 #include "actors/pool/state/reserve_book.hpp"
 #include "actors/risk/reserve_rules.hpp"
 #include "runtime/base/points.hpp"
@@ -100,7 +101,11 @@ void block_holder::ask_for_reserves() {
   asked_.asked.clear();
   if (!has_keys() || rules.limits().empty())
     return;
+  const auto* list = row_of(at_.picture.instruments, at_.tables().spec_of(row()).exchange);
+  const auto table = list != nullptr ? (*list)->table() : nullptr;
   for (auto& limit : uses_.limits(rules, row().pool)) {
+    if (const auto* listed = table ? table->find(limit.instrument) : nullptr)
+      limit.unit_size = listed->unit_size;
     limit.amount =
         reserve_due(at_.picture.state, row(), limit, asked_.at_ms + rate_refilled_ms).value_or(base::numeric{});
     if (limit.amount > base::numeric{})

@@ -112,6 +112,9 @@ struct holdings {
   std::uint64_t entry = 0;                        // the latest of the pools' log
   rule_book::by_name<account_reading> readings{}; // by account; the guard adds them
   std::map<std::uint64_t, base::numeric> rests{}; // by target: what fills have left of a stop's rest; with all orders
+  /// What an exchange has booked under an unknown word, by account and instrument, while the rules do not have it yet.
+  std::map<account_instrument, std::string> unknown_words{};
+  bool has_unknown_rows = false; // some position of the rules has such a word
 };
 
 /// The fresh mark price of an instrument at an exchange.

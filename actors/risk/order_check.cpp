@@ -2,6 +2,7 @@
 
 #include "actors/orders/ledger.hpp"
 #include "actors/orders/number_rules.hpp"
+#include "actors/orders/order_records.hpp"
 #include "runtime/base/points.hpp"
 
 #include <fmt/format.h>
@@ -119,11 +120,12 @@ verdict check_certainty(const rule_book& rules, std::string_view pool, const ord
   const auto* row = terms.reduce_only ? nullptr : restriction(rules, origin.key, pool, terms.instrument);
   if (row == nullptr || CAFNODE_MUTANT(liquidation_ignored))
     return std::nullopt;
-  return risk_refusal{refusal_reason::halted,
-                      fmt::format("{} is reduce-only for {}: after a {} its position is uncertain, until an operator "
-                                  "runs `cafctl position set`",
-                                  position_name(row->instrument, pool), scope_words(row->scope),
-                                  to_string(row->cause))};
+  return risk_refusal{
+      refusal_reason::halted,
+      fmt::format("{} is reduce-only for {}: after a {} its position is uncertain, until an operator "
+                  "runs `cafctl position set`",
+                  position_name(row->instrument, pool), scope_words(row->scope),
+                  row->unknown_word.empty() ? std::string{to_string(row->cause)} : "`" + row->unknown_word + "`")};
 }
 
 bool is_market(const checked_request& request) {
@@ -146,6 +148,64 @@ numeric value_at(numeric price, numeric amount, numeric unit_size) {
   const auto coins = orders::in_units(amount, unit_size);
   return coins == numeric::most() ? product(orders::in_units(price, unit_size), amount, base::rounding::away_from_zero)
                                   : product(price, coins, base::rounding::away_from_zero);
+}
+
+/// Whether the limit counts in another unit than the order does.
+bool has_other_unit(const applied_limits& all, const measure& measure, const checked_request& request) {
+  const auto* unit = all.units[measure.place];
+  return unit != nullptr && request.evidence && !request.evidence->amount_currency.empty() && !unit->currency.empty() &&
+         !can_measure(*unit, unit_of(*request.evidence, measure)) && !CAFNODE_MUTANT(limit_unit_ignored);
+}
+
+/// The limit in the order's own terms. None: there is none, or it cannot measure this order.
+std::optional<numeric> measured(const applied_limits& all, const measure& measure, const checked_request& request) {
+  const auto& number = all.limits.*measure.number;
+  const auto* unit = all.units[measure.place];
+  if (!number || unit == nullptr || !request.evidence)
+    return number;
+  if (has_other_unit(all, measure, request) || (request.evidence->lacks_instrument && unit->is_stated()))
+    return std::nullopt;
+  return measure.is_value() ? *number : as_amount(*number, unit, request.evidence->unit_size);
+}
+
+/// "100 USD".
+std::string limit_text(const applied_limits& all, const measure& measure, numeric limit) {
+  const auto* unit = all.units[measure.place];
+  if (unit == nullptr || !unit->is_stated())
+    return limit.to_string();
+  const auto stated = (all.limits.*measure.number).value_or(limit);
+  return fmt::format("{} {}{}", stated.to_string(), unit->currency,
+                     stated == limit ? "" : fmt::format(" ({} contracts)", limit.to_string()));
+}
+
+verdict check_units(const std::string& scope, const applied_limits& all, const checked_request& request) {
+  const auto& instrument = request.terms.instrument;
+  for (const auto& measure : measures) {
+    const auto* unit = all.units[measure.place];
+    if (unit == nullptr || !request.evidence || is_reducing(request))
+      continue;
+    if (request.evidence->lacks_instrument && !measure.is_value())
+      return risk_refusal{refusal_reason::no_instrument_data,
+                          fmt::format("the {} limit of {} needs the unit of {}, and the node has not read it from the "
+                                      "exchange's instrument list",
+                                      measure.name, scope_words(scope), instrument)};
+    if (has_other_unit(all, measure, request))
+      return risk_refusal{measure.reason,
+                          fmt::format("the {0} limit of {1} is in {2}, and {3} is in {4}; `cafctl limit set --{1} "
+                                      "--instrument {3} --max-{0} NUMBER` gives it a limit of its own",
+                                      measure.name, scope_words(scope), unit_text(*unit), instrument,
+                                      unit_text(unit_of(*request.evidence, measure)))};
+  }
+  return std::nullopt;
+}
+
+verdict check_amount(const std::string& scope, const applied_limits& all, const checked_request& request) {
+  const auto limit = measured(all, amount_measure, request);
+  if (!limit || request.terms.amount <= *limit || is_free_stop(request))
+    return std::nullopt;
+  return risk_refusal{refusal_reason::limit_amount,
+                      fmt::format("the amount is {}, and {} allows {}", request.terms.amount.to_string(),
+                                  scope_words(scope), limit_text(all, amount_measure, *limit))};
 }
 
 verdict check_value(const std::string& scope, numeric limit, const checked_request& request, numeric mark) {
@@ -181,7 +241,10 @@ verdict check_collar(const std::string& scope, numeric percent, const checked_re
 numeric reserved_of(const checked_request& request, const std::string& scope, reserve_kind kind) {
   if (!request.reserved || CAFNODE_MUTANT(reserve_not_counted))
     return {};
-  return request.reserved({scope, kind == reserve_kind::requests ? std::string{} : request.terms.instrument, kind});
+  return request.reserved({.scope = scope,
+                           .instrument = kind == reserve_kind::requests ? std::string{} : request.terms.instrument,
+                           .kind = kind,
+                           .unit_size = request.evidence ? request.evidence->unit_size : numeric{}});
 }
 
 /// Null: the scope's loss limit sees this position, or there is no such limit.
@@ -233,7 +296,8 @@ std::array<applied_limits, 2> limits_of(const rule_book& rules, const checked_re
     const auto found = rules.limits().find(scope);
     if (found == rules.limits().end() || scope.name.empty())
       return {};
-    return {&found->first, found->second.of(request.terms.instrument), found->second.rate};
+    const auto& [name, limits] = *found;
+    return {&name, limits.of(request.terms.instrument), limits.rate, limits.units_of(request.terms.instrument)};
   };
   return {of({key_prefix, request.origin.key}), of({pool_prefix, request.pool})};
 }
@@ -316,16 +380,43 @@ verdict check_rules(const rule_book& rules, const checked_request& request) {
       refused->text += "; a protective stop passes once `cafctl halt --reduce-only` has replaced that halt";
     return refused;
   }
-  if (auto refused = check_certainty(rules, request.pool, request.origin, request.terms))
-    return refused;
-  return for_limits(rules, request, [&request](const std::string& scope, const applied_limits& all) -> verdict {
-    const auto limit = all.limits.amount;
-    if (!limit || request.terms.amount <= *limit || is_free_stop(request))
-      return std::nullopt;
-    return risk_refusal{refusal_reason::limit_amount,
-                        fmt::format("the amount is {}, and {} allows {}", request.terms.amount.to_string(),
-                                    scope_words(scope), limit->to_string())};
+  return check_certainty(rules, request.pool, request.origin, request.terms);
+}
+
+void add_other_pool(orders::exposure& held, const rule_book& rules, const orders::order_records& records,
+                    std::string_view pool, std::string_view key, std::string_view instrument) {
+  held += records.exposure_of(pool, key, instrument);
+  const auto& book = rules.positions();
+  if (const auto* row = book.rows().empty() ? nullptr : book.find(key_scope(key), pool, instrument)) {
+    held.buying += std::max(numeric{}, row->doubt);
+    held.selling += std::max(numeric{}, -row->doubt);
+    held.is_uncertain = held.is_uncertain || row->restricts();
+  }
+}
+
+bool are_units_settled(const std::array<applied_limits, 2>& scopes, const orders::command::risk_evidence& evidence) {
+  return std::ranges::all_of(scopes, [&evidence](const applied_limits& all) {
+    return std::ranges::all_of(measures, [&](const measure& measure) {
+      const auto* unit = all.units[measure.place];
+      return unit == nullptr || (!unit->currency.empty() && can_measure(*unit, unit_of(evidence, measure)));
+    });
   });
+}
+
+std::optional<command::bind_units> units_to_bind(const rule_book& rules, const checked_request& request) {
+  if (!request.evidence || request.evidence->amount_currency.empty() || is_reducing(request))
+    return std::nullopt;
+  const auto find_bare_number = [](const std::string&, const applied_limits& all) {
+    const auto is_bare = [](const limit_unit* unit) { return unit != nullptr && unit->currency.empty(); };
+    return std::ranges::any_of(all.units, is_bare) ? verdict{risk_refusal{}} : std::nullopt;
+  };
+  if (!for_limits(rules, request, find_bare_number))
+    return std::nullopt;
+  return command::bind_units{.key = request.origin.key,
+                             .pool = request.pool,
+                             .instrument = request.terms.instrument,
+                             .amount_unit = unit_of(*request.evidence, amount_measure),
+                             .value_unit = unit_of(*request.evidence, value_measure)};
 }
 
 verdict check_gaps(const rule_book& rules, const loss_gaps& gaps, const checked_request& request,
@@ -358,8 +449,13 @@ verdict check_prices(const rule_book& rules, const checked_request& request) {
   const auto& trigger = request.terms.trigger; // that is where the market will be
   const auto mark = trigger ? std::optional{trigger->price} : request.evidence ? request.evidence->mark : std::nullopt;
   return for_limits(rules, request, [&](const std::string& scope, const applied_limits& all) -> verdict {
+    if (auto refused = check_units(scope, all, request))
+      return refused;
+    if (auto refused = check_amount(scope, all, request))
+      return refused;
     const auto& limits = all.limits;
-    const bool can_be_valued = !limits.value || !lacks_instrument(request);
+    const bool can_be_valued =
+        !limits.value || (!lacks_instrument(request) && !has_other_unit(all, value_measure, request));
     if (!can_be_valued && !is_reducing(request))
       return risk_refusal{refusal_reason::no_instrument_data,
                           fmt::format("the value limit of {} needs the contract size of {}, and the node has not read "
@@ -384,11 +480,16 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
     return std::nullopt;
   return for_limits(rules, request, [&](const std::string& scope, const applied_limits& all) -> verdict {
     const auto& terms = request.terms;
-    const auto limit = all.limits.position;
+    const auto limit = measured(all, position_measure, request);
     if (!limit)
       return std::nullopt;
     const auto key = scope.starts_with(key_prefix) ? std::string_view{request.origin.key} : std::string_view{};
     auto held = exposure(key, terms.instrument);
+    if (held.is_uncertain && !terms.reduce_only)
+      return risk_refusal{refusal_reason::halted,
+                          fmt::format("{} is reduce-only for {}: its position in another pool of that account is "
+                                      "uncertain, until an operator runs `cafctl position set`",
+                                      terms.instrument, scope_words(scope))};
     held.position +=
         CAFNODE_MUTANT(position_set_unchecked)
             ? -rules.positions().correction(scope, request.pool, terms.instrument)
@@ -402,11 +503,11 @@ verdict check_position(const rule_book& rules, const checked_request& request, c
       return risk_refusal{refusal_reason::limit_position,
                           fmt::format("{} allows a position of {}, and {} of that is reserved for orders that the "
                                       "pool's home may have sent",
-                                      scope_words(scope), limit->to_string(), kept.to_string())};
+                                      scope_words(scope), limit_text(all, position_measure, *limit), kept.to_string())};
     return risk_refusal{refusal_reason::limit_position,
                         fmt::format("with this and the open orders the position could be {} {}, and {} allows {}",
                                     worst.to_string(), terms.side == venues::side::buy ? "long" : "short",
-                                    scope_words(scope), limit->to_string())};
+                                    scope_words(scope), limit_text(all, position_measure, *limit))};
   });
 }
 

@@ -18,6 +18,7 @@
 
 namespace cafnode::orders {
 class ledger;
+class order_records;
 } // namespace cafnode::orders
 
 namespace cafnode::risk {
@@ -35,12 +36,14 @@ struct applied_limits {
   const std::string* scope = nullptr; // in the rule book; null: it has no limits
   instrument_limits limits{};
   std::uint32_t rate = 0;
+  applied_units units{};
 };
 
 /// The limits of a key and of its pool in one instrument, looked up once for many requests.
 struct resolved_limits {
   std::shared_ptr<const rule_book> rules;
   std::array<applied_limits, 2> scopes;
+  mutable bool has_settled_units = false; // see `are_units_settled`; the evidence then needs no currencies
 };
 
 /// A request that would put an order, or new terms, on the exchange.
@@ -89,12 +92,23 @@ struct risk_refusal {
 
 using verdict = std::optional<risk_refusal>; // none: it passes
 
-/// The exposure of a key in the request's pool, by its position and orders; of all that pool, if `key` is empty.
+/// The position and the orders of a key in the request's pool; of all that pool, if `key` is empty. For a position
+/// limit, a key's exposure also has the other pools of the account: see `add_other_pool`.
 using exposure_source = std::function<orders::exposure(std::string_view key, std::string_view instrument)>;
+
+/// Adds what a key has in that pool. What trades by others may have closed there counts like an open order.
+void add_other_pool(orders::exposure& held, const rule_book& rules, const orders::order_records& records,
+                    std::string_view pool, std::string_view key, std::string_view instrument);
+
+/// Whether each of these limits has a unit that measures such an order.
+[[nodiscard]] bool are_units_settled(const std::array<applied_limits, 2>& scopes,
+                                     const orders::command::risk_evidence& evidence);
+/// A bare number gets its unit from the first order that it limits. None: this request meets no such number.
+[[nodiscard]] std::optional<command::bind_units> units_to_bind(const rule_book& rules, const checked_request& request);
 
 // The checks, by what each needs to know. All are pure. An order that its evidence calls reducing has no position limit
 // and no rate, and needs no mark price: without one it has no collar, and is valued at its own price.
-// Without its contract size it has no value limit.
+// It passes each limit that cannot measure it.
 
 /// The key, its lease and halts: all that can stop an order which has passed the checks, and has not been sent yet.
 [[nodiscard]] verdict check_permission(const rule_book& rules, std::string_view pool,
@@ -102,7 +116,7 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
                                        bool needs_lease = true);
 /// For a key's request that adds risk without being an order, or takes protection away. Any halt refuses it.
 [[nodiscard]] verdict check_unhalted(const rule_book& rules, std::string_view pool, const std::string& key);
-/// The key, its lease, halts, and the size of the order.
+/// The key, its lease, halts, and whether its position is known.
 [[nodiscard]] verdict check_rules(const rule_book& rules, const checked_request& request);
 /// Refuses what adds to a risk that a loss limit cannot see. Orders that rest can be moved and restored, until
 /// `orders_in_gaps` ends them.
@@ -111,7 +125,7 @@ using exposure_source = std::function<orders::exposure(std::string_view key, std
                                  const exposure_source& exposure);
 /// Whether `check_prices` needs a mark price in the request's evidence.
 [[nodiscard]] bool needs_mark(const rule_book& rules, const checked_request& request);
-/// Value and collar.
+/// Units, amount, value and collar.
 [[nodiscard]] verdict check_prices(const rule_book& rules, const checked_request& request);
 [[nodiscard]] verdict check_position(const rule_book& rules, const checked_request& request,
                                      const exposure_source& exposure);

@@ -106,8 +106,11 @@ bool position_book::mark(const position_holder& holder, const command::position_
   row->cause = what.cause;
   row->change = what.change;
   row->at_ms = what.at_ms;
+  if (!what.word.empty())
+    row->unknown_word = what.word;
   if (has_expired) {
     row->correction = row->doubt = {};
+    row->unknown_word.clear();
     drop_plain_rows();
   }
   return true;
@@ -119,6 +122,7 @@ bool position_book::correct(const command::set_position& what, base::numeric by)
     return false;
   row->correction += by;
   row->doubt = {};
+  row->unknown_word.clear();
   row->is_certain = true;
   row->cause = position_cause::set;
   row->change = by;
@@ -166,6 +170,8 @@ std::optional<std::size_t> position_book::replace_pool(const command::pool_repla
       to.cause = from.is_certain ? position_cause::set : from.cause;
     to.is_certain = std::exchange(from.is_certain, true) && to.is_certain;
     to.doubt += std::exchange(from.doubt, {});
+    if (!from.unknown_word.empty())
+      to.unknown_word = std::exchange(from.unknown_word, {});
     from.cause = position_cause::set;
     from.correction += from.change = -size;
     to.correction += to.change = size;

@@ -17,8 +17,9 @@ struct position_entry {
   position_cause cause = position_cause::set; // of its latest change
   base::numeric change{};                     // of the account's position; for `set`, of this position
   std::int64_t at_ms = 0;
-  std::uint64_t number = 0; // of its latest change, among those of all entries
-  base::numeric doubt{};    // what trades by others may have closed of it, as a change
+  std::uint64_t number = 0;   // of its latest change, among those of all entries
+  base::numeric doubt{};      // what trades by others may have closed of it, as a change
+  std::string unknown_word{}; // under which the exchange has booked something; the profit is unknown until it is set
 
   /// Whether its size cannot be trusted at all. A row that is only doubted has one of two known sizes.
   [[nodiscard]] bool restricts() const noexcept { return !is_certain && cause != position_cause::trade; }

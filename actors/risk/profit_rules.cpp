@@ -275,6 +275,11 @@ void book_set(profit_book& book, const command::set_position& what) {
   row.since_ms = what.at_ms;
   row.doubted = {};
   const auto forced = std::exchange(row.forced, {});
+  if (what.is_cost_void) { // after a split, the old cost beside the new price would be a loss that nobody has had
+    row.total.size = row.today.size = {};
+    row.total.cost = row.today.cost = {};
+    row.is_exact = false;
+  }
   if (what.price) {
     if (const auto change = what.size - row.total.size; !change.is_zero())
       add_share(row, row.total.size, change, {.change = change, .price = *what.price, .at_ms = what.at_ms}, true);

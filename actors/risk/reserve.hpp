@@ -24,6 +24,7 @@ struct reserve {
   std::string instrument; // empty for requests, and for a standing one
   reserve_kind kind = reserve_kind::buy;
   base::numeric amount{};
+  base::numeric unit_size{}; // of the instrument, for a limit that counts a currency and not its contracts
 
   [[nodiscard]] bool is_for(const reserve& limit) const noexcept {
     return kind == limit.kind && scope == limit.scope && instrument == limit.instrument;

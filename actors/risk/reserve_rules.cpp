@@ -6,12 +6,24 @@ namespace cafnode::risk {
 
 using base::numeric;
 
+namespace {
+
+/// Null: the instrument's amounts are no contracts, or its limit has no unit.
+const limit_unit* position_unit_of(const rule_book& rules, const reserve& limit) {
+  const auto* limits = limit.unit_size.is_zero() ? nullptr : entry_of(rules.limits(), limit.scope);
+  return limits != nullptr ? limits->units_of(limit.instrument)[position_measure.place] : nullptr;
+}
+
+} // namespace
+
 std::optional<numeric> limit_of(const rule_book& rules, const reserve& limit) {
   const auto found = rules.limits().find(limit.scope);
   if (found == rules.limits().end())
     return std::nullopt;
   if (limit.kind != reserve_kind::requests)
-    return found->second.of(limit.instrument).position;
+    return found->second.of(limit.instrument).position.transform([&](numeric most) {
+      return as_amount(most, position_unit_of(rules, limit), limit.unit_size);
+    });
   return found->second.rate != 0 ? std::optional{numeric::whole(found->second.rate)} : std::nullopt;
 }
 
@@ -25,7 +37,9 @@ bool has_own_position_limit(const rule_book& rules, std::string_view scope, std:
 
 std::optional<reserve> standing_for(const rule_book& rules, const reserve& limit) {
   const bool is_side = limit.kind == reserve_kind::buy || limit.kind == reserve_kind::sell;
-  if (!is_side || has_own_position_limit(rules, limit.scope, limit.instrument))
+  // A standing reserve is one amount for all instruments, which contracts of different sizes cannot share.
+  if (!is_side || has_own_position_limit(rules, limit.scope, limit.instrument) ||
+      needs_conversion(position_unit_of(rules, limit), limit.unit_size))
     return std::nullopt;
   return reserve{limit.scope, {}, reserve_kind::standing};
 }
@@ -37,7 +51,8 @@ reserves draws_of(const checked_request& request, numeric growth) {
   const auto add = [&](const std::string& scope) {
     draws.push_back({scope, {}, reserve_kind::requests, numeric::whole(1)});
     if (growth > numeric{})
-      draws.push_back({scope, request.terms.instrument, side, growth});
+      draws.push_back(
+          {scope, request.terms.instrument, side, growth, request.evidence ? request.evidence->unit_size : numeric{}});
   };
   add(pool_scope(request.pool));
   if (!request.origin.key.empty())
@@ -73,6 +88,8 @@ std::optional<numeric> room_in(const rule_book& rules, std::string_view pool, co
   if (limit.kind == reserve_kind::standing)
     return most;
   auto held = exposure(key_in(limit.scope), limit.instrument);
+  if (held.is_uncertain)
+    return numeric{};
   held.position +=
       rules.positions().doubt_at_worst(limit.scope, pool, limit.instrument, limit.kind == reserve_kind::buy);
   return *most - held.at_worst(limit.kind == reserve_kind::buy ? venues::side::buy : venues::side::sell);

@@ -12,7 +12,7 @@ bool admits_holders(const rule_book& rules, const pool_holdings& retired, const 
   return std::ranges::none_of(retired.sizes, [&](const auto& row) {
     const auto* key = rules.find_key(row.first.second);
     return key != nullptr && !key->is_revoked && !row.second.is_zero() && !key->pools.empty() &&
-           std::ranges::count(key->pools, successor.name) == 0;
+           !key->has_implied_pools && std::ranges::count(key->pools, successor.name) == 0;
   });
 }
 
@@ -64,7 +64,9 @@ std::vector<command::pool_replaced> find_replaced_pools(const holdings& held, st
   std::vector<command::pool_replaced> commands;
   for (const auto& pool : held.pools) {
     const bool has_room = held.rules->positions().has_room_for(2 * pool.sizes.size());
-    const bool is_due = pool.is_retired && (!pool.sizes.empty() || has_rules_to_hand_over(held, pool)) && has_room;
+    const bool is_due =
+        pool.is_retired && has_room &&
+        (!pool.sizes.empty() || has_rules_to_hand_over(held, pool) || is_implied_pool(*held.rules, pool.name));
     if (const auto* successor = is_due ? successor_of(held, pool, now_ms) : nullptr;
         successor != nullptr && successor->is_here && successor->is_read)
       commands.push_back({pool.account, pool.name, successor->name, now_ms});

@@ -92,6 +92,11 @@ public:
   /// `wake` is called after each change, and must return at once. An empty one ends that. Any thread.
   void on_change(const std::string& listener, std::function<void()> wake);
 
+  using binder = std::function<void(const command::bind_units&)>;
+
+  /// Without a cluster: has the node's own rules take the command, and publishes them before it returns.
+  [[nodiscard]] binder& bind_units() noexcept { return bind_units_; }
+
   /// Of the node's own connections.
   [[nodiscard]] rate_meters& own_rates() noexcept { return own_rates_; }
 
@@ -107,6 +112,7 @@ private:
   void change_rules(const std::function<void()>& change);
   void wake_listeners();
 
+  binder bind_units_ = [](const command::bind_units&) {};
   rate_meters own_rates_;
   mark_board marks_;
   lease_timers leases_;

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 namespace cafnode::risk {
 
@@ -26,6 +27,28 @@ void drop_zeros(instrument_limits& limits) {
       (limits.*field).reset();
 }
 
+/// A bare number for any instrument keeps the unit that the one before it has got.
+void change_units(instrument_limits& row, const command::set_limits& what) {
+  for (const auto& measure : measures) {
+    const auto& number = what.limits.*measure.number;
+    const auto& stated = what.limits.*measure.unit;
+    if (number && (number->is_zero() || stated.is_stated() || !what.instrument.empty()))
+      row.*measure.unit = number->is_zero() ? limit_unit{} : stated;
+  }
+}
+
+/// Empty: no bare number would take the place of a limit that states its unit.
+std::string why_unit_is_needed(const scope_limits& before, const command::set_limits& what) {
+  const auto* row = what.instrument.empty() && !what.clears ? entry_of(before.instruments, what.instrument) : nullptr;
+  for (const auto& measure : measures)
+    if (const auto& number = what.limits.*measure.number; row != nullptr && number && !number->is_zero() &&
+                                                          (row->*measure.unit).is_stated() &&
+                                                          !(what.limits.*measure.unit).is_stated())
+      return fmt::format("its {0} limit is in {1}, so write the unit, as in `--max-{0} {2}{1}`: nothing was changed",
+                         measure.name, (row->*measure.unit).currency, number->to_string());
+  return {};
+}
+
 bool has_none(const instrument_limits& limits) {
   return std::ranges::none_of(limit_fields, [&limits](auto field) { return (limits.*field).has_value(); });
 }
@@ -34,10 +57,15 @@ std::string change_text(const command::set_limits& what) {
   auto text =
       (what.instrument.empty() ? "for any instrument" : "for " + what.instrument) + (what.clears ? ", cleared" : "");
   const auto& to = what.limits;
-  for (const auto& [name, limit] : {std::pair{"amount", to.amount}, std::pair{"value", to.value},
-                                    std::pair{"collar", to.collar}, std::pair{"position", to.position}})
+  const auto add = [&text](std::string_view name, const std::optional<base::numeric>& limit, const limit_unit& unit) {
     if (limit)
-      text += fmt::format(", {} {}", name, limit->is_zero() ? "off" : limit->to_string());
+      text += fmt::format(", {} {}{}", name, limit->is_zero() ? "off" : limit->to_string(),
+                          unit.is_stated() ? " " + unit.currency : "");
+  };
+  add("amount", to.amount, to.amount_unit);
+  add("value", to.value, to.value_unit);
+  add("collar", to.collar, {});
+  add("position", to.position, to.position_unit);
   if (what.rate)
     text += ", rate " + (*what.rate == 0 ? "off" : std::to_string(*what.rate));
   if (what.loss)
@@ -53,6 +81,7 @@ scope_limits changed_by(scope_limits limits, const command::set_limits& what) {
   if (what.clears)
     row = {};
   override_with(row, what.limits);
+  change_units(row, what);
   if (what.instrument.empty())
     drop_zeros(row);
   if (has_none(row))
@@ -78,8 +107,16 @@ bool allows_more(const scope_limits& next, const scope_limits& before) {
   const auto is_raised = [&](const auto& row) {
     const auto was = before.of(row.first);
     const auto is = next.of(row.first);
-    return std::ranges::any_of(limit_fields,
-                               [&](auto field) { return was.*field && (!(is.*field) || is.*field > was.*field); });
+    const auto has_other_unit = [&](const measure& measure) {
+      const auto unit_in = [&](const scope_limits& limits) {
+        const auto* unit = limits.units_of(row.first).at(measure.place);
+        return unit != nullptr ? *unit : limit_unit{};
+      };
+      return was.*measure.number && unit_in(before) != unit_in(next);
+    };
+    return std::ranges::any_of(measures, has_other_unit) || std::ranges::any_of(limit_fields, [&](auto field) {
+             return was.*field && (!(is.*field) || is.*field > was.*field);
+           });
   };
   return (before.rate != 0 && (next.rate == 0 || next.rate > before.rate)) ||
          (before.loss && allows_more_loss(next.loss, *before.loss)) ||
@@ -95,6 +132,27 @@ read_version read_version_of(const command::any& what) {
           return std::nullopt;
       },
       what);
+}
+
+std::string move_text(const command::position_moved& what) {
+  if (!what.word.empty())
+    return fmt::format("the exchange has booked `{}`, which the nodes cannot count, so its size and profit are unknown",
+                       what.word);
+  return fmt::format("a {} has changed the account's position by {}", to_string(what.cause), what.change.to_string());
+}
+
+bool restricts_trading(const rule_book& rules, const position_entry& row) {
+  return row.restricts() && (!row.unknown_word.empty() || has_position_limit(rules, row.scope, row.instrument));
+}
+
+/// The successor takes the place in the list, since the first pool gets the orders that name none.
+void follow_rename(strategy_key& key, const command::pool_replaced& what) {
+  const auto from = std::ranges::find(key.pools, what.from);
+  if (!key.has_implied_pools || from == key.pools.end())
+    return;
+  *from = what.to;
+  const auto later = std::ranges::find(key.pools, what.to) + 1;
+  key.pools.erase(std::remove(later, key.pools.end(), what.to), key.pools.end());
 }
 
 void suspend(flatten_rule& target) {
@@ -184,6 +242,18 @@ instrument_limits scope_limits::of(std::string_view instrument) const {
   return found;
 }
 
+applied_units scope_limits::units_of(std::string_view instrument) const {
+  const auto* general = entry_of(instruments, std::string_view{});
+  const auto* own = instrument.empty() ? nullptr : entry_of(instruments, instrument);
+  applied_units units{};
+  for (const auto& measure : measures)
+    if (own != nullptr && own->*measure.number)
+      units[measure.place] = (own->*measure.unit).is_stated() ? &(own->*measure.unit) : nullptr;
+    else if (general != nullptr && general->*measure.number)
+      units[measure.place] = &(general->*measure.unit);
+  return units;
+}
+
 /// Carries out the commands of one node.
 class rule_book::editor {
 public:
@@ -206,6 +276,8 @@ public:
   rule_result take(const command::loss_reached& what);
   rule_result take(const command::book_profit& what);
   rule_result take(const command::book_values& what);
+  rule_result take(const command::bind_pools& what);
+  rule_result take(const command::bind_units& what);
   /// If the key has asked for that, and has no lease left.
   void flatten_deserted(const std::string& key, rule_result& result);
   [[nodiscard]] std::string why_unknown(const std::string& scope) const;
@@ -299,6 +371,8 @@ rule_result rule_book::editor::take(const command::set_limits& what) {
   if (auto why = why_unknown(what.scope); !why.empty())
     return {std::move(why)};
   const auto known = book_.limits_.find(what.scope);
+  if (auto why = known != book_.limits_.end() ? why_unit_is_needed(known->second, what) : ""; !why.empty())
+    return {std::move(why)};
   auto next = changed_by(known == book_.limits_.end() ? scope_limits{} : known->second, what);
   auto rows = next.instruments.size();
   for (const auto& [scope, each] : book_.limits_)
@@ -310,6 +384,26 @@ rule_result rule_book::editor::take(const command::set_limits& what) {
   else
     book_.limits_[what.scope] = std::move(next);
   return {{}, {{happened::limits_changed, what.scope, change_text(what)}}};
+}
+
+rule_result rule_book::editor::take(const command::bind_units& what) {
+  for (const auto& scope : {key_scope(what.key), pool_scope(what.pool)}) {
+    const auto limits = book_.limits_.find(scope);
+    const auto units = limits != book_.limits_.end() ? limits->second.units_of(what.instrument) : applied_units{};
+    for (const auto& measure : measures)
+      if (const auto* unit = units.at(measure.place); unit != nullptr && unit->currency.empty())
+        limits->second.instruments.at({}).*measure.unit = measure.is_value() ? what.value_unit : what.amount_unit;
+  }
+  return {};
+}
+
+rule_result rule_book::editor::take(const command::bind_pools& what) {
+  for (auto& [name, key] : book_.keys_)
+    if (lacks_pools(key)) {
+      key.pools = what.pools;
+      key.has_implied_pools = true;
+    }
+  return {};
 }
 
 /// Forgets the oldest revoked key if it has to.
@@ -472,10 +566,8 @@ rule_result rule_book::editor::take(const command::position_moved& what) {
   if (is_transfer(what.cause))
     return result;
   for (const auto& each : what.holders) {
-    const bool is_limited = has_position_limit(book_, each.scope, what.instrument);
-    const auto text =
-        fmt::format("{}: a {} has changed the account's position by {}", position_name(what.instrument, each.pool),
-                    to_string(what.cause), what.change.to_string());
+    const bool is_limited = !what.word.empty() || has_position_limit(book_, each.scope, what.instrument);
+    const auto text = position_name(what.instrument, each.pool) + ": " + move_text(what);
     if (!book_.positions_.mark(each, what)) { // without a row, a halt has to keep the limit
       if (is_limited &&
           book_.halts_.try_emplace(each.scope, halt_rule{halt_mode::reduce_only, false, text, what.at_ms}).second)
@@ -534,6 +626,8 @@ rule_result rule_book::editor::take(const command::pool_replaced& what) {
   const auto count = what.from == what.to ? std::nullopt : book_.positions_.replace_pool(what);
   if (!count)
     return {"there is no room for the positions of " + what.from};
+  for (auto& [name, key] : book_.keys_)
+    follow_rename(key, what);
   // The old name keeps its limits and its halt, since it may come back.
   const auto from = pool_scope(what.from);
   const auto to = pool_scope(what.to);
@@ -788,13 +882,19 @@ bool has_position_limit(const rule_book& rules, std::string_view scope, std::str
   return found != rules.limits().end() && found->second.of(instrument).position;
 }
 
+bool is_implied_pool(const rule_book& rules, std::string_view pool) {
+  return std::ranges::any_of(rules.keys() | std::views::values, [pool](const strategy_key& key) {
+    return key.has_implied_pools && !key.is_revoked && std::ranges::contains(key.pools, pool);
+  });
+}
+
 const position_entry* restriction(const rule_book& rules, std::string_view key, std::string_view pool,
                                   std::string_view instrument) {
   if (rules.positions().rows().empty())
     return nullptr;
   for (const auto& scope : {key_scope(key), pool_scope(pool)})
     if (const auto* row = rules.positions().find(scope, pool, instrument);
-        row != nullptr && row->restricts() && has_position_limit(rules, scope, instrument))
+        row != nullptr && restricts_trading(rules, *row))
       return row;
   return nullptr;
 }
@@ -802,7 +902,7 @@ const position_entry* restriction(const rule_book& rules, std::string_view key, 
 std::vector<const position_entry*> restrictions(const rule_book& rules) {
   std::vector<const position_entry*> all;
   for (const auto& [name, row] : rules.positions().rows())
-    if (row.restricts() && has_position_limit(rules, row.scope, row.instrument))
+    if (restricts_trading(rules, row))
       all.push_back(&row);
   return all;
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/risk/limit_units.hpp"
 #include "actors/risk/position_book.hpp"
 #include "actors/risk/rule_command.hpp"
 
@@ -70,8 +71,9 @@ struct scope_limits {
   bool is_loss_reached = false;    // until the scope is resumed, or gets another loss limit
   base::numeric option_slippage{}; // percent, for its flattens; zero: the default
 
-  /// Those that hold for one instrument; none is zero.
+  /// Those that hold for one instrument, without their units; none is zero.
   [[nodiscard]] instrument_limits of(std::string_view instrument) const;
+  [[nodiscard]] applied_units units_of(std::string_view instrument) const;
 };
 
 /// While it lasts, the orders that were placed under it may rest and be restored.
@@ -245,12 +247,20 @@ private:
 
 [[nodiscard]] bool has_position_limit(const rule_book& rules, std::string_view scope, std::string_view instrument);
 
-/// The restricting position on which a limit of this key or of this pool rests; null: there is none. While there is
-/// one, only reduce-only orders pass. `key` may be empty.
+/// Whether a key follows this pool when it is renamed.
+[[nodiscard]] bool is_implied_pool(const rule_book& rules, std::string_view pool);
+
+/// Whether it trades, and has no pools yet.
+[[nodiscard]] inline bool lacks_pools(const strategy_key& key) noexcept {
+  return key.may_trade && !key.is_revoked && key.pools.empty();
+}
+
+/// The restricting position of this key or of this pool on which a limit rests, or whose profit is unknown; null: there
+/// is none. While there is one, only reduce-only orders pass. `key` may be empty.
 [[nodiscard]] const position_entry* restriction(const rule_book& rules, std::string_view key, std::string_view pool,
                                                 std::string_view instrument);
 
-/// All restricting positions on which a limit rests.
+/// All such positions.
 [[nodiscard]] std::vector<const position_entry*> restrictions(const rule_book& rules);
 
 } // namespace cafnode::risk

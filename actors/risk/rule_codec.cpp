@@ -20,7 +20,7 @@ CAFNODE_STORED(resume, of.scope, of.read)
 CAFNODE_STORED(hold_lease, of.key, of.session, of.timeout_ms, of.may_create)
 CAFNODE_STORED(release_lease, of.number)
 CAFNODE_STORED(position_moved, of.account, of.instrument, of.cause, of.id, of.change, of.since_ms, of.at_ms, of.pools,
-               of.holders, of.price, of.fee, of.fee_currency, of.changes_rows, of.step)
+               of.holders, of.price, of.fee, of.fee_currency, of.changes_rows, of.step, of.word)
 CAFNODE_STORED(outside_changed, of.account, of.pools, of.is_shared, of.trades, of.readings)
 CAFNODE_STORED(set_position, of.scope, of.pool, of.instrument, of.size, of.was, of.by, of.reason, of.at_ms, of.read,
                of.price)
@@ -31,6 +31,8 @@ CAFNODE_STORED(loss_reached, of.scope, of.limit, of.loss, of.at_ms, of.admits_ex
 CAFNODE_STORED(book_profit, of.pool, of.instrument, of.at_ms, of.mark, of.funding, of.currency, of.is_fee)
 CAFNODE_STORED(book_values, of.pool, of.values)
 CAFNODE_STORED(pool_replaced, of.account, of.from, of.to, of.at_ms)
+CAFNODE_STORED(bind_pools, of.pools)
+CAFNODE_STORED(bind_units, of.key, of.pool, of.instrument, of.amount_unit, of.value_unit)
 
 } // namespace command
 

@@ -44,6 +44,7 @@ enum class position_cause : std::uint8_t {
   trade,          // by others, which may have closed the position
   operator_close, // an operator's reduce-only order has closed what was held outside the pools
   taken_over,     // a flatten of the account has given a pool what was held outside, in order to close it
+  unknown_word,   // the exchange has booked something that the nodes cannot count, so the profit is unknown too
 };
 
 /// Whether it only moves a holding from outside into a pool, and the account has traded nothing.
@@ -90,7 +91,7 @@ struct position_reading {
 struct strategy_key {
   std::string name;
   base::secret secret{};
-  std::vector<std::string> pools{};        // empty: all
+  std::vector<std::string> pools{};        // empty: all; a key that trades gets the first ones that there are
   bool may_trade = true;                   // false: it only looks, at all orders of its pools
   std::int64_t lease_ms = 30'000;          // the longest lease; 0: its orders need none
   std::int64_t restore_within_ms = 30'000; // after a loss; later an order stays cancelled
@@ -100,6 +101,19 @@ struct strategy_key {
   bool may_set_leverage = false;
   std::optional<base::numeric> flatten_slippage{}; // percent; with it, the key is flattened when its last lease ends
   std::optional<base::numeric> leverage_max{};     // that it may set
+  bool has_implied_pools = false;                  // nobody has named its pools, so it follows one that is renamed
+};
+
+/// What a limit counts.
+struct limit_unit {
+  std::string currency{}; // empty: the limit is a bare number, which has no unit yet
+  /// A bare number counts the amounts of its first order, each of which was so much of the currency. Zero: the limit
+  /// states its unit, and counts the currency itself.
+  base::numeric contract{};
+
+  [[nodiscard]] bool is_stated() const noexcept { return !currency.empty() && contract.is_zero(); }
+
+  friend bool operator==(const limit_unit&, const limit_unit&) = default;
 };
 
 /// None: not set. An instrument's own limits override those for any instrument, field by field, and zero is no limit.
@@ -108,6 +122,9 @@ struct instrument_limits {
   std::optional<base::numeric> value{};    // of one order, in the quote currency
   std::optional<base::numeric> collar{};   // percent from the mark price
   std::optional<base::numeric> position{}; // long or short, if all open orders of one side trade
+  limit_unit amount_unit{};
+  limit_unit value_unit{};
+  limit_unit position_unit{};
 };
 
 /// The most that a key or a pool may lose in a day of UTC. Beyond it the scope is reduce-only until it is resumed.
@@ -232,6 +249,7 @@ struct position_moved {
   bool changes_rows = false;
   base::numeric step{};          // of the instrument's amounts, to which shares are rounded; zero: not known
   std::vector<held_size> held{}; // from trading_state, and not stored
+  std::string word{};            // of the exchange, for position_cause::unknown_word
 };
 
 /// What an account holds outside its pools has changed. Every node may report the same.
@@ -258,6 +276,7 @@ struct set_position {
   base::numeric held{};                 // from trading_state, and not stored
   bool has_orders = false;              // likewise
   std::optional<base::numeric> price{}; // at which the difference is booked
+  bool is_cost_void = false;            // an unknown word has changed the position; from trading_state, and not stored
 };
 
 /// Halts the scope, and has the sending node close its positions. It replaces a flatten of that scope which runs.
@@ -322,9 +341,23 @@ struct pool_replaced {
   std::vector<held_size> held{}; // from trading_state, and not stored
 };
 
+/// The keys that trade and have no pools get these.
+struct bind_pools {
+  std::vector<std::string> pools{};
+};
+
+/// The bare numbers among the limits that this order meets get its units.
+struct bind_units {
+  std::string key{}; // empty: the order has none
+  std::string pool{};
+  std::string instrument{};
+  limit_unit amount_unit{};
+  limit_unit value_unit{};
+};
+
 using any = std::variant<set_limits, create_key, revoke_key, halt, resume, hold_lease, release_lease, position_moved,
                          set_position, flatten, flatten_progress, loss_reached, book_profit, book_values,
-                         outside_changed, pool_replaced, close_for_stop>;
+                         outside_changed, pool_replaced, close_for_stop, bind_pools, bind_units>;
 
 } // namespace command
 

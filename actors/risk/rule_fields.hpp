@@ -13,17 +13,19 @@ template<class Archive>
 void fields(Archive& all, strategy_key& of) {
   std::string secret{of.secret.reveal()};
   all(of.name, secret, of.pools, of.may_trade, of.lease_ms, of.restore_within_ms, of.label_is_id, of.created_ms,
-      of.is_revoked, of.may_set_leverage, of.flatten_slippage, of.leverage_max);
+      of.is_revoked, of.may_set_leverage, of.flatten_slippage, of.leverage_max, of.has_implied_pools);
   if constexpr (Archive::is_reading)
     of.secret = base::secret{std::move(secret)};
 }
 
-CAFNODE_STORED(instrument_limits, of.amount, of.value, of.collar, of.position)
+CAFNODE_STORED(limit_unit, of.currency, of.contract)
+CAFNODE_STORED(instrument_limits, of.amount, of.value, of.collar, of.position, of.amount_unit, of.value_unit,
+               of.position_unit)
 CAFNODE_STORED(scope_limits, of.instruments, of.rate, of.loss, of.is_loss_reached, of.option_slippage)
 CAFNODE_STORED(halt_rule, of.mode, of.keeps_orders, of.reason, of.at_ms, of.is_local, of.past_mark)
 CAFNODE_STORED(strategy_lease, of.number, of.key, of.session, of.timeout_ms, of.holders, of.is_orphan)
 CAFNODE_STORED(position_entry, of.scope, of.pool, of.instrument, of.correction, of.is_certain, of.cause, of.change,
-               of.at_ms, of.number, of.doubt)
+               of.at_ms, of.number, of.doubt, of.unknown_word)
 CAFNODE_STORED(outside_entry, of.beside, of.pools, of.read_ms, of.traded_ms, of.latest_ids)
 CAFNODE_STORED(position_book::move, of.account, of.instrument, of.id, of.change, of.at_ms)
 CAFNODE_STORED(position_book, of.rows_, of.moves_, of.last_, of.outside_, of.successors_)
@@ -31,7 +33,7 @@ CAFNODE_STORED(rule_book, of.version_, of.last_lease_, of.keys_, of.limits_, of.
                of.others_changed_, of.positions_, of.flattens_, of.last_flatten_, of.stop_targets_, of.resumed_)
 CAFNODE_STORED(rate_meters::meter, of.spent, of.at_ms)
 CAFNODE_STORED(rate_meters, of.meters_)
-CAFNODE_STORED(reserve, of.scope, of.instrument, of.kind, of.amount)
+CAFNODE_STORED(reserve, of.scope, of.instrument, of.kind, of.amount, of.unit_size)
 CAFNODE_STORED(loss_limit, of.amount, of.currency, of.flatten_slippage)
 CAFNODE_STORED(position_left, of.pool, of.instrument, of.size, of.why)
 CAFNODE_STORED(stop_rest, of.stop, of.pool, of.key, of.instrument, of.side, of.amount, of.kept, of.opened_ms, of.label,

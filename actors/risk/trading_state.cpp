@@ -87,6 +87,8 @@ void trading_state::add_holdings(command::any& what) const {
   const auto& positions = records_.positions();
   if (auto* set = std::get_if<command::set_position>(&what)) {
     set->held = positions.find(set->pool, key_in(set->scope), set->instrument).size();
+    const auto* row = rules_.positions().find(set->scope, set->pool, set->instrument);
+    set->is_cost_void = row != nullptr && !row->unknown_word.empty();
     set->has_orders = has_orders_that_may_trade(records_.ledgers_of(set->pool), key_in(set->scope), set->instrument);
   } else if (auto* moved = std::get_if<command::position_moved>(&what)) {
     moved->holders = holders_of(*moved, rules_, records_);

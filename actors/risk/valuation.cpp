@@ -196,9 +196,27 @@ private:
     });
   }
 
+  /// Empty: the exchange has booked nothing for this position that the nodes cannot count.
+  [[nodiscard]] std::string_view unknown_word_of(const pool_holdings& pool, const holder_name& holder) const {
+    const auto& [instrument, key] = holder;
+    if (const auto* word = held_.unknown_words.empty()
+                               ? nullptr
+                               : entry_of(held_.unknown_words, account_instrument{pool.account, instrument}))
+      return *word;
+    const auto& book = held_.rules->positions();
+    const auto* row = held_.has_unknown_rows
+                          ? book.find(key.empty() ? pool_scope(pool.name) : key_scope(key), pool.name, instrument)
+                          : nullptr;
+    return row != nullptr ? std::string_view{row->unknown_word} : std::string_view{};
+  }
+
   /// None: its profit cannot be computed.
   std::optional<priced_row> price_row(const pool_holdings& pool, const holder_name& holder, numeric size) {
     const auto& instrument = holder.first;
+    if (const auto word = unknown_word_of(pool, holder); !word.empty()) {
+      unvalued_.insert(fmt::format("what `{}` has done to {}", word, position_name(instrument, pool.name)));
+      return std::nullopt;
+    }
     auto terms = contract_of(pool, instrument);
     if (!terms || (terms->is_spread && terms->is_inverse)) {
       unvalued_.insert(terms ? "the prices of the legs of " + instrument

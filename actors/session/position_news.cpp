@@ -191,6 +191,12 @@ void report_uncounted_fill(const session_context& context, const venues::fill_re
 void report_forced_trade(const session_context& context, const venues::fill_report& trade, base::moment now) {
   if (trade.forced == venues::forced_by::none || trade.is_of_other_position || is_before_ledgers(context, trade, now))
     return;
+  if (trade.forced == venues::forced_by::unknown_word) {
+    auto unknown = difference_by(trade);
+    unknown.cause = position_cause::unknown_word;
+    unknown.word = trade.unknown_word;
+    return report(context, std::move(unknown));
+  }
   if (trade.forced == venues::forced_by::settlement && trade.price > base::numeric{} && context.outside.risk)
     context.outside.risk->accounts().add_delivery(context.config.account, {trade.instrument, trade.price, trade.at_ms});
   const auto step =

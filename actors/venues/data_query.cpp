@@ -42,19 +42,21 @@ bool read_candle_rows(const json::tree& rows, std::size_t volume_column, std::ve
   return rows.is_array();
 }
 
+bool read_payment_row(const json::tree& row, const payment_keys& keys, std::vector<funding_payment>& to) {
+  if (whole_in(row[keys.time]) == 0 || row[keys.id].text.empty())
+    return false;
+  const auto& instrument = row[keys.instrument].text;
+  const auto amount = rounded_in(row[keys.amount]);
+  // The payments of one moment may share the exchange's id.
+  if (amount)
+    to.push_back(
+        {row[keys.id].text + '/' + instrument, instrument, row[keys.currency].text, *amount, whole_in(row[keys.time])});
+  return amount || row[keys.amount].text.empty();
+}
+
 bool read_payment_rows(const json::tree& rows, const payment_keys& keys, std::vector<funding_payment>& to) {
-  for (const auto& row : rows.items) {
-    if (whole_in(row[keys.time]) == 0 || row[keys.id].text.empty())
-      return false;
-    const auto& instrument = row[keys.instrument].text;
-    // The payments of one moment may share the exchange's id.
-    if (const auto amount = rounded_in(row[keys.amount]))
-      to.push_back({row[keys.id].text + '/' + instrument, instrument, row[keys.currency].text, *amount,
-                    whole_in(row[keys.time])});
-    else if (!row[keys.amount].text.empty())
-      return false;
-  }
-  return rows.is_array();
+  return rows.is_array() &&
+         std::ranges::all_of(rows.items, [&](const json::tree& row) { return read_payment_row(row, keys, to); });
 }
 
 std::optional<data_call> stats_reading::next() const {
@@ -95,8 +97,12 @@ funding_reading::funding_reading(const data_dialect& dialect, venue_settings own
 std::string_view funding_reading::take(std::string_view answer) {
   if (!dialect_->read_funding(exact_json::parse_or_null(answer), at_, payments_))
     return unreadable_data;
+  if (++pages_ >= dated_pages_max && !at_.page.empty() && at_.listed_until_ms > at_.from_ms) {
+    at_.until_ms = at_.listed_until_ms;
+    at_.page.clear();
+  }
   at_.part += at_.page.empty() ? 1U : 0U;
-  return ++pages_ >= pages_max && next() ? "the list of funding payments has too many pages" : "";
+  return pages_ >= pages_max && next() ? "the list of funding payments has too many pages" : "";
 }
 
 funding_page funding_reading::result() const {

@@ -26,8 +26,9 @@ struct funding_cursor {
   std::int64_t from_ms = 0;
   std::int64_t until_ms = 0;
   std::int64_t now_ms = 0;
-  std::size_t part = 0; // of an exchange that has several lists
-  std::string page{};   // empty: the first
+  std::size_t part = 0;             // of an exchange that has several lists
+  std::string page{};               // empty: the first
+  std::int64_t listed_until_ms = 0; // of a list that begins with the oldest row: the pages so far have all until then
 };
 
 /// One venue's words for this data. A reader gives false if the answer has not the documented shape.
@@ -61,6 +62,7 @@ struct payment_keys {
 };
 
 /// Rows with a blank amount are left out.
+bool read_payment_row(const json::tree& row, const payment_keys& keys, std::vector<funding_payment>& to);
 bool read_payment_rows(const json::tree& rows, const payment_keys& keys, std::vector<funding_payment>& to);
 
 // Each query has `next`, which gives none when it is done; `take`, which says why it has failed or is empty; and
@@ -105,6 +107,7 @@ public:
   static constexpr std::chrono::hours span_max{48};
   static constexpr std::chrono::hours age_max{89 * 24}; // what all exchanges keep
   static constexpr std::size_t pages_max = 32;
+  static constexpr std::size_t dated_pages_max = 8; // of a list that the next reading can take up where this one ends
 
   funding_reading(const data_dialect& dialect, venue_settings own, std::int64_t since_ms, std::int64_t now_ms);
 

@@ -13,7 +13,8 @@ forced_trade_text(std::string_view exchange, const fill_report& fill, std::strin
   constexpr std::size_t shown_max = 100;
   return std::string{to_string(fill.forced)} + ": " + std::string{exchange} + " has " +
          (fill.side == side::buy ? "bought " : "sold ") + fill.amount.to_string() + " " +
-         fill.instrument.substr(0, shown_max) + " at " + fill.price.to_string() + " to close the account's position (" +
+         fill.instrument.substr(0, shown_max) + " at " + fill.price.to_string() +
+         (fill.forced == forced_by::unknown_word ? " for the account (" : " to close the account's position (") +
          std::string{source.substr(0, shown_max)} + ")";
 }
 

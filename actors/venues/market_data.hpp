@@ -78,7 +78,8 @@ struct funding_payment {
   std::string currency;
   base::numeric amount{}; // positive: the account has received it
   std::int64_t at_ms = 0;
-  bool is_fee = false; // no funding: what a liquidation has cost beside the fees of its trades
+  bool is_fee = false;        // no funding: what a liquidation has cost beside the fees of its trades
+  std::string unknown_word{}; // the exchange's, if the nodes do not know this kind of booking
 };
 
 /// The exchange has closed the positions of an instrument that has ended.

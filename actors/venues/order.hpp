@@ -129,12 +129,13 @@ struct trade_context {
 };
 
 /// Why the exchange has traded for the account without an order of its owner.
-enum class forced_by : std::uint8_t { none, liquidation, deleveraging, settlement };
+enum class forced_by : std::uint8_t { none, liquidation, deleveraging, settlement, unknown_word };
 
 [[nodiscard]] constexpr std::string_view to_string(forced_by cause) noexcept {
   return cause == forced_by::liquidation    ? "liquidation"
          : cause == forced_by::deleveraging ? "auto-deleveraging"
          : cause == forced_by::settlement   ? "settlement"
+         : cause == forced_by::unknown_word ? "unknown booking"
                                             : "";
 }
 
@@ -162,6 +163,7 @@ struct fill_report {
   // The terms that its order had as it traded. Zero: the exchange does not say. Not stored.
   numeric order_price{};
   numeric order_amount{};
+  std::string unknown_word{}; // of the exchange, for forced_by::unknown_word; not stored
 };
 
 struct position_report {

@@ -48,11 +48,30 @@ std::string without_sign(std::string_view number, char sign) {
   return std::string{base::trim_blanks(number)};
 }
 
+/// The number and the unit of "100USD" or "0.5 BTC". A unit that begins with a digit needs the blank.
+std::pair<std::string, std::string> number_and_unit(std::string_view text) {
+  text = base::trim_blanks(text);
+  const auto cut = std::min(text.find(' '), text.find_first_not_of("0123456789.,_'+-"));
+  const auto unit = cut != 0 && cut != std::string_view::npos ? base::trim_blanks(text.substr(cut)) : "";
+  const auto is_letter = [](char sign) { return std::isalpha(static_cast<unsigned char>(sign)) != 0; };
+  // One letter without a blank is an exponent or a multiple, which the node judges as a part of the number.
+  if (unit.empty() || std::ranges::count_if(unit, is_letter) < (text[cut] == ' ' ? 1 : 2))
+    return {std::string{text}, {}};
+  return {std::string{text.substr(0, cut)}, std::string{unit}};
+}
+
 void add_limit_fields(object& body, const limit_options& limits) {
+  for (const auto& [name, text] :
+       {std::pair{"amount", limits.amount}, std::pair{"value", limits.value}, std::pair{"position", limits.position}}) {
+    const auto [number, unit] = number_and_unit(text);
+    if (!number.empty())
+      body[fmt::format("max_{}", name)] = number;
+    if (!unit.empty())
+      body[fmt::format("{}_unit", name)] = unit;
+  }
   const auto collar = without_sign(limits.collar, '%');
-  for (const auto& [name, text] : {std::pair{"max_amount", limits.amount}, std::pair{"max_value", limits.value},
-                                   std::pair{"collar_percent", collar}, std::pair{"max_position", limits.position},
-                                   std::pair{"max_loss", limits.loss}, std::pair{"loss_currency", limits.loss_currency},
+  for (const auto& [name, text] : {std::pair{"collar_percent", collar}, std::pair{"max_loss", limits.loss},
+                                   std::pair{"loss_currency", limits.loss_currency},
                                    std::pair{"flatten_on_loss_percent", without_sign(limits.flatten_on_loss, '%')},
                                    std::pair{"option_slippage_percent", without_sign(limits.option_slippage, '%')}})
     if (!text.empty())
@@ -156,6 +175,20 @@ exit_code create_key(const options& chosen, const key_options& wanted) {
 
 exit_code list_keys(const options& chosen) {
   return show_route(chosen, "/api/v1/strategies", keys_text);
+}
+
+exit_code show_key(const options& chosen, const std::string& name) {
+  const auto get_key = [name = base::to_lower(name)](const client& node) -> answer {
+    auto said = node.get("/api/v1/strategies");
+    if (!said)
+      return said;
+    for (const auto key : received<api::strategies>{said.value()}.keys())
+      if (text_of(key.name()) == name)
+        return key.json();
+    return base::failure{
+        ctl_fault{exit_code::not_found, "not_found", "no key has the name " + name, "`cafctl key ls` shows them"}};
+  };
+  return show_document(chosen, get_key, key_text);
 }
 
 exit_code revoke_key(const options& chosen, const std::string& name) {

@@ -89,6 +89,7 @@ struct market_options {
 
 [[nodiscard]] exit_code create_key(const options& chosen, const key_options& wanted);
 [[nodiscard]] exit_code list_keys(const options& chosen);
+[[nodiscard]] exit_code show_key(const options& chosen, const std::string& name);
 [[nodiscard]] exit_code revoke_key(const options& chosen, const std::string& name);
 [[nodiscard]] exit_code change_limits(const options& chosen, const rule_scope& scope, const limit_options& limits,
                                       bool clears);

@@ -34,15 +34,16 @@ void add_limit_options(CLI::App& command, limit_options& limits) {
       ->check(check_text);
   command
       .add_option("--max-amount", limits.amount,
-                  "The largest order, in the instrument's unit; `off` removes this or any other limit")
+                  "The largest order, as in 100USD or 0.5BTC; `off` removes this or any other limit")
       ->check(check_text);
-  command.add_option("--max-value", limits.value, "The largest value of an order, in the quote currency")
+  command
+      .add_option("--max-value", limits.value, "The largest value of an order, in its quote currency, as in 1000USD")
       ->check(check_text);
   command.add_option("--collar", limits.collar, "How far an order's price may be from the mark price, in percent")
       ->check(check_text);
   command
       .add_option("--max-position", limits.position,
-                  "The largest long or short position, in the instrument's unit, counting open orders")
+                  "The largest long or short position in an account, counting open orders, as in 100USD or 0.5BTC")
       ->check(check_text);
   command.add_option("--max-rate", limits.rate, "The most orders and edits per second, over all instruments")
       ->check(check_rate);
@@ -84,8 +85,8 @@ void add_keys(CLI::App& app, line& said) {
   create->add_option("KEY", wanted->name, "The key's name: letters, digits and '-'")->required()->check(check_text);
   create
       ->add_option("--pool", wanted->pools,
-                   "The pools, or a single node's connections, in which it may trade; by default all. Orders go "
-                   "to the first unless they name another")
+                   "The pools, or a single node's connections, in which it may trade; by default all that there "
+                   "are now. Orders go to the first unless they name another")
       ->delimiter(',')
       ->allow_extra_args(false);
   create->add_flag("--read-only", wanted->is_read_only, "The key may not trade, and sees all orders of its pools");
@@ -119,6 +120,12 @@ void add_keys(CLI::App& app, line& said) {
                 *keys, "ls", "List all keys, and the nodes at which their strategies are logged in",
                 [](const line& with) { return list_keys(with.chosen); }, said),
             said);
+  add(
+      *keys, "show", "Show a key's pools, its limits with their units, and how much of them it uses",
+      [](const line& with) { return show_key(with.chosen, with.key); }, said)
+      ->add_option("KEY", said.key, "The key's name")
+      ->required()
+      ->check(check_text);
   auto* revoke = add(
       *keys, "revoke", "Revoke a key: close its sockets, and cancel its orders",
       [](const line& with) { return revoke_key(with.chosen, with.key); }, said);

@@ -54,16 +54,17 @@ void add_scope_rows(table& limits, table& usage, const std::string& scope, recei
     limits.add({{scope, tint::bold}, {"any"}, {"-"}, {"-"}, {"-"}, {"-"}, {text_of(each.max_rate())}});
   for (const auto& row : rows) {
     const bool is_any = !is_given(row.instrument());
-    const auto limit = [](received<api::decimal> figure, const char* unit = "") {
+    const auto limit = [](received<api::decimal> figure, const std::string& unit) {
       const auto text = text_of(figure);
       return cell{text == "0" ? "off" : text == "-" ? text : text + unit};
     };
+    const auto named = [](auto unit) { return is_given(unit) ? " " + text_of(unit) : std::string{}; };
     limits.add({{scope, tint::bold},
                 {is_any ? "any" : text_of(row.instrument())},
-                limit(row.max_amount()),
-                limit(row.max_value()),
+                limit(row.max_amount(), named(row.amount_unit())),
+                limit(row.max_value(), named(row.value_unit())),
                 limit(row.collar_percent(), "%"),
-                limit(row.max_position()),
+                limit(row.max_position(), named(row.position_unit())),
                 {is_any ? text_of(each.max_rate()) : "-"}});
   }
   for (const auto row : each.usage()) {
@@ -80,6 +81,43 @@ void add_scope_rows(table& limits, table& usage, const std::string& scope, recei
                {used == "-" ? used : used + "%", row.used_percent().get() >= nearly_full ? tint::warn : tint::none}});
   }
 }
+
+/// The limits of some keys and pools, and their usage.
+class limit_tables {
+public:
+  void add(const std::string& scope, received<api::limited> limited) {
+    add_scope_rows(limits_, usage_, scope, limited);
+    if (const auto limit = loss_limit_text(limited.loss_limit()); !limit.empty())
+      losses_ += fmt::format("daily loss of {}: {}\n", scope, limit);
+    if (is_given(limited.option_slippage_percent()))
+      losses_ += fmt::format("flattens of {} trade options within {} % of the mark price\n", scope,
+                             text_of(limited.option_slippage_percent()));
+    has_rows_ = true;
+    has_usage_ = has_usage_ || !limited.usage().empty();
+  }
+
+  [[nodiscard]] std::string text(const look& how) const {
+    return (has_rows_ ? limits_.text(how) : "no limits; `cafctl limit set` sets them\n") + losses_ +
+           (has_usage_ ? "\n" + usage_.text(how) : "");
+  }
+
+private:
+  static column right(const char* title) { return {title, align::right}; }
+
+  table limits_{
+      {{"FOR"}, {"INSTRUMENT"}, right("AMOUNT"), right("VALUE"), right("COLLAR"), right("POSITION"), right("RATE")}};
+  table usage_{{{"FOR"},
+                {"INSTRUMENT"},
+                {"POOL"},
+                right("POSITION"),
+                right("BUYING"),
+                right("SELLING"),
+                right("AT WORST"),
+                right("USED")}};
+  std::string losses_;
+  bool has_rows_ = false;
+  bool has_usage_ = false;
+};
 
 std::string market_head(auto data, const look& how) {
   return fmt::format("{} on {}{}\n", tinted(text_of(data.instrument()), tint::bold, how), data.exchange(),
@@ -125,38 +163,24 @@ std::string keys_text(received<api::strategies> strategies, const look& how) {
   return rows.text(how) + halt_lines(strategies.halts(), strategies.restrictions(), how);
 }
 
+std::string key_text(received<api::strategy_key> key, const look& how) {
+  limit_tables tables;
+  tables.add("key " + text_of(key.name()), key);
+  return fmt::format("key    {}{}\npools  {}\n\n{}", text_of(key.name()),
+                     key.revoked().get()          ? " (revoked)"
+                     : key.may_trade().is_false() ? " (read-only)"
+                                                  : "",
+                     key.pools().empty() ? "all" : comma_list(key.pools(), ", "), tables.text(how));
+}
+
 std::string limits_text(received<api::strategies> strategies, const look& how) {
-  const auto right = [](const char* title) { return column{title, align::right}; };
-  table limits{
-      {{"FOR"}, {"INSTRUMENT"}, right("AMOUNT"), right("VALUE"), right("COLLAR"), right("POSITION"), right("RATE")}};
-  table usage{{{"FOR"},
-               {"INSTRUMENT"},
-               {"POOL"},
-               right("POSITION"),
-               right("BUYING"),
-               right("SELLING"),
-               right("AT WORST"),
-               right("USED")}};
-  std::string losses;
-  bool has_rows = false;
-  bool has_usage = false;
-  const auto add = [&](const std::string& scope, received<api::limited> each) {
-    add_scope_rows(limits, usage, scope, each);
-    if (const auto limit = loss_limit_text(each.loss_limit()); !limit.empty())
-      losses += fmt::format("daily loss of {}: {}\n", scope, limit);
-    if (is_given(each.option_slippage_percent()))
-      losses += fmt::format("flattens of {} trade options within {} % of the mark price\n", scope,
-                            text_of(each.option_slippage_percent()));
-    has_rows = true;
-    has_usage = has_usage || !each.usage().empty();
-  };
+  limit_tables tables;
   for (const auto key : strategies.keys())
     if (!key.may_trade().is_false() && !key.revoked().get())
-      add("key " + text_of(key.name()), key);
+      tables.add("key " + text_of(key.name()), key);
   for (const auto pool : strategies.pools())
-    add("pool " + text_of(pool.name()), pool);
-  return (has_rows ? limits.text(how) : "no limits; `cafctl limit set` sets them\n") + losses +
-         (has_usage ? "\n" + usage.text(how) : "") + halt_lines(strategies.halts(), strategies.restrictions(), how);
+    tables.add("pool " + text_of(pool.name()), pool);
+  return tables.text(how) + halt_lines(strategies.halts(), strategies.restrictions(), how);
 }
 
 std::string halt_lines(received<api::list<api::halt>> halts, received<api::list<api::restriction>> restrictions,

@@ -10,6 +10,7 @@ namespace cafnode::ctl {
 
 [[nodiscard]] std::string new_key_text(received<api::new_key> made);
 [[nodiscard]] std::string keys_text(received<api::strategies> strategies, const look& how);
+[[nodiscard]] std::string key_text(received<api::strategy_key> key, const look& how);
 [[nodiscard]] std::string limits_text(received<api::strategies> strategies, const look& how);
 /// One line for each halt and restriction.
 [[nodiscard]] std::string halt_lines(received<api::list<api::halt>> halts,

@@ -334,8 +334,12 @@ inline constexpr std::array hedge_mutants{
                    "sends an ID ahead of the log that another pool may take", "id_in_two_pools"},
     driver::mutant{"closing_fill_left_out", "actors/pool/state/closing_fills.cpp",
                    "does not hedge the fills of a flatten", "hedge_outlives_position"},
-    driver::mutant{"position_over_pools", "actors/pool/state/pool_state.cpp",
-                   "holds the sum over a key's pools to its limit", "limit_shared_by_pools"}
+    driver::mutant{"position_by_pool", "actors/pool/state/pool_tables.cpp",
+                   "gives a key its whole limit in each pool of an account", "limit_passed_in_account"},
+    driver::mutant{"limit_unit_ignored", "actors/risk/order_check.cpp",
+                   "applies a limit to orders that are in another unit", "limit_in_other_unit"},
+    driver::mutant{"position_over_accounts", "actors/pool/state/pool_tables.cpp",
+                   "holds the sum over a key's accounts to its limit", "limit_shared_by_accounts"}
         .from_seed(26), // both exchanges must have one name for their instruments
 };
 

@@ -91,7 +91,7 @@ void rule_operator::tick() {
   auto command = command_of(queue_.front(), market_of(world_.plan()).instrument, world_.age_us());
   if (auto* set = std::get_if<risk::command::set_position>(&command)) {
     const auto& state = at.node()->member()->pools().state;
-    set->was = state.exposure_of(set->pool, risk::key_in(set->scope), set->instrument).position;
+    set->was = state.records()->exposure_of(set->pool, risk::key_in(set->scope), set->instrument).position;
   }
   at.node()->strategies().change(std::move(command), operator_patience, on_answer);
 }

@@ -55,6 +55,12 @@ std::optional<base::numeric> read_limit(api::or_off<api::decimal_field>& field) 
   return limit;
 }
 
+risk::limit_unit read_unit(api::optional_text_field& field, const std::optional<base::numeric>& limit) {
+  if (field.is_given() && limit.value_or(base::numeric{}).is_zero())
+    field.forbid("needs a number in its limit");
+  return {field.text_or_empty(text_kind::instrument)};
+}
+
 constexpr std::int64_t option_percent_max = 100; // a cheap option's bid can be a fraction of its mark price
 
 template<class Field>
@@ -88,6 +94,9 @@ bool read_limit_fields(Body& fields, risk::command::set_limits& to) {
   to.instrument = fields.instrument.text_or_empty(text_kind::instrument);
   to.limits = {read_limit(fields.max_amount), read_limit(fields.max_value), read_limit(fields.collar_percent),
                read_limit(fields.max_position)};
+  to.limits.amount_unit = read_unit(fields.amount_unit, to.limits.amount);
+  to.limits.value_unit = read_unit(fields.value_unit, to.limits.value);
+  to.limits.position_unit = read_unit(fields.position_unit, to.limits.position);
   if (fields.max_rate.is_off()) {
     to.rate = 0;
   } else if (fields.max_rate.is_given()) {

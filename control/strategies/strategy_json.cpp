@@ -1,10 +1,13 @@
 #include "control/strategies/strategy_json.hpp"
 
+#include "actors/orders/account_positions.hpp"
+#include "actors/orders/instrument_book.hpp"
 #include "actors/orders/kept_ledger.hpp"
 #include "actors/orders/order_records.hpp"
 #include "actors/orders/order_stream.hpp"
 #include "actors/pool/pool_board.hpp"
 #include "actors/risk/past_alerts.hpp"
+#include "actors/risk/reserve_rules.hpp"
 #include "actors/risk/risk_board.hpp"
 #include "control/accounts/account_json.hpp"
 #include "control/generated/node.hpp"
@@ -81,7 +84,38 @@ api::halt describe_halt(const std::string& scope, const risk::halt_rule& halt) {
           .local = halt.is_local};
 }
 
-api::limited describe_scope(const std::string& scope, const risk::rule_book& rules, const pool_usage& usage) {
+using pool_accounts = std::map<std::string, std::string>; // by pool
+
+pool_accounts accounts_of_pools(const node_views& views) {
+  pool_accounts accounts;
+  if (views.pools)
+    views.pools->read([&accounts](const pool::pool_picture& picture) {
+      for (const auto& [name, row] : picture.tables().pools)
+        accounts[name] = row.spec.account;
+    });
+  else if (views.records)
+    orders::on_trading_thread([&] {
+      for (const auto* account : views.records->accounts())
+        for (const auto& connection : account->connections())
+          accounts[connection] = account->name();
+    });
+  return accounts;
+}
+
+/// What the scope has of the instrument in the account of that pool.
+orders::exposure in_account(const pool_usage& usage, const pool_accounts& accounts, const std::string& instrument,
+                            const std::string& pool) {
+  const auto* account = risk::entry_of(accounts, pool);
+  orders::exposure sum;
+  for (auto row = usage.lower_bound({instrument, {}}); row != usage.end() && row->first.first == instrument; ++row)
+    if (const auto* other = risk::entry_of(accounts, row->first.second);
+        row->first.second == pool || (account != nullptr && other != nullptr && *other == *account))
+      sum += row->second;
+  return sum;
+}
+
+api::limited describe_scope(const node_views& views, const std::string& scope, const risk::rule_book& rules,
+                            const pool_usage& usage, const pool_accounts& accounts) {
   const auto found = rules.limits().find(scope);
   const auto limits = found == rules.limits().end() ? risk::scope_limits{} : found->second;
   api::list<api::limits> limit_rows;
@@ -90,13 +124,17 @@ api::limited describe_scope(const std::string& scope, const risk::rule_book& rul
                                .max_amount = row.amount,
                                .max_value = row.value,
                                .collar_percent = row.collar,
-                               .max_position = row.position});
+                               .max_position = row.position,
+                               .amount_unit = api::unless_empty(risk::unit_text(row.amount_unit)),
+                               .value_unit = api::unless_empty(risk::unit_text(row.value_unit)),
+                               .position_unit = api::unless_empty(risk::unit_text(row.position_unit))});
   api::list<api::usage> usage_rows;
   for (const auto& [where, row] : usage) {
     const auto& [instrument, pool] = where;
     const auto* entry = rules.positions().find(scope, pool, instrument);
-    const auto worst = std::max(row.at_worst(venues::side::buy), row.at_worst(venues::side::sell));
-    const auto limit = limits.of(instrument).position;
+    const auto held = in_account(usage, accounts, instrument, pool);
+    const auto worst = std::max(held.at_worst(venues::side::buy), held.at_worst(venues::side::sell));
+    const auto limit = position_limit_of(views, rules, scope, instrument);
     const auto percent_of = [worst](base::numeric most) {
       return multiply_divide(worst, base::numeric::whole(100), most, base::rounding::toward_zero).whole_part();
     };
@@ -121,7 +159,7 @@ api::limited describe_scope(const std::string& scope, const risk::rule_book& rul
               limits.option_slippage.is_zero() ? std::nullopt : std::optional{limits.option_slippage}};
 }
 
-api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_book& rules, const pool_usage& usage,
+api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_book& rules, const api::limited& limited,
                                std::size_t open_orders) {
   api::list<api::strategy_session> sessions;
   for (const auto& [number, lease] : rules.leases())
@@ -131,7 +169,7 @@ api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_b
                                          .timeout_ms = lease.timeout_ms,
                                          .node_lost = lease.is_orphan,
                                          .nodes = lease.holders});
-  return {.base = describe_scope(risk::key_scope(key.name), rules, usage),
+  return {.base = limited,
           .may_trade = key.may_trade,
           .revoked = key.is_revoked,
           .pools = key.pools,
@@ -147,6 +185,18 @@ api::strategy_key describe_key(const risk::strategy_key& key, const risk::rule_b
 }
 
 } // namespace
+
+std::optional<base::numeric> position_limit_of(const node_views& views, const risk::rule_book& rules,
+                                               const std::string& scope, const std::string& instrument) {
+  const auto* limits = risk::entry_of(rules.limits(), scope);
+  const auto* unit = limits != nullptr ? limits->units_of(instrument)[risk::position_measure.place] : nullptr;
+  risk::reserve limit{.scope = scope, .instrument = instrument};
+  if (unit != nullptr && unit->is_stated() && views.instruments)
+    for (const auto& [exchange, book] : views.instruments())
+      if (const auto table = book->table(); table && table->find(instrument) != nullptr)
+        limit.unit_size = table->find(instrument)->unit_size;
+  return risk::limit_of(rules, limit);
+}
 
 halt_lists describe_halts(const node_views& views) {
   const auto rules = views.risk ? views.risk->rules() : std::make_shared<const risk::rule_book>();
@@ -172,12 +222,16 @@ std::string strategies_json(const node_views& views) {
       ++open_orders[each.key];
 
   api::list<api::strategy_key> keys;
-  for (const auto& [name, key] : rules->keys())
-    keys.add(describe_key(key, *rules, usage[risk::key_scope(name)], open_orders[name]));
+  const auto accounts = accounts_of_pools(views);
+  for (const auto& [name, key] : rules->keys()) {
+    const auto scope = risk::key_scope(name);
+    keys.add(
+        describe_key(key, *rules, describe_scope(views, scope, *rules, usage[scope], accounts), open_orders[name]));
+  }
   api::list<api::limited> pools;
   for (const auto& [scope, rows] : usage)
     if (scope.starts_with(risk::pool_prefix))
-      pools.add(describe_scope(scope, *rules, rows));
+      pools.add(describe_scope(views, scope, *rules, rows, accounts));
   const auto [halts, restrictions] = describe_halts(views);
   return api::to_json(api::strategies{.keys = keys, .pools = pools, .halts = halts, .restrictions = restrictions});
 }

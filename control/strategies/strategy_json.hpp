@@ -2,8 +2,13 @@
 
 #include "control/api_value.hpp"
 #include "control/node_views.hpp"
+#include "runtime/base/numeric.hpp"
 
 #include <string>
+
+namespace cafnode::risk {
+class rule_book;
+} // namespace cafnode::risk
 
 namespace cafnode::control {
 
@@ -22,6 +27,10 @@ struct halt_lists {
 };
 
 [[nodiscard]] halt_lists describe_halts(const node_views& views);
+
+/// As an amount of that instrument. None: the scope has no such limit.
+[[nodiscard]] std::optional<base::numeric> position_limit_of(const node_views& views, const risk::rule_book& rules,
+                                                             const std::string& scope, const std::string& instrument);
 
 /// Where money is at risk until a person acts, in sentences.
 [[nodiscard]] std::vector<std::string> risk_troubles(const node_views& views);

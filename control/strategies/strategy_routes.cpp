@@ -97,11 +97,42 @@ std::optional<api_fault> why_no_currency(const node_views& views, const std::str
   return fault;
 }
 
+/// A limit in a mistyped unit would refuse every order.
+std::optional<api_fault> why_no_unit(const node_views& views, const risk::command::set_limits& wanted,
+                                     const risk::measure& measure, const std::vector<std::string>& pools) {
+  const auto& stated = wanted.limits.*measure.unit;
+  if (!stated.is_stated() || !views.instruments)
+    return std::nullopt;
+  std::optional<api_fault> fault;
+  for (const auto& [exchange, book] : views.instruments()) {
+    const auto table = book->table();
+    if (!trades_at(views, pools, exchange))
+      continue;
+    if (!table || !table->complete())
+      return std::nullopt;
+    for (const auto& listed : table->all()) {
+      if (!wanted.instrument.empty() && listed.name != wanted.instrument)
+        continue;
+      const auto unit = risk::unit_of(listed, measure);
+      if (risk::can_measure(stated, unit))
+        return std::nullopt;
+      if (!fault)
+        fault = bad_request(fmt::format("{} is not the unit of the {} of {}", stated.currency, measure.name,
+                                        wanted.instrument.empty() ? "any instrument" : listed.name),
+                            fmt::format("that of {} is in {}", listed.name, unit.currency));
+    }
+  }
+  return fault;
+}
+
 /// A limit on a mistyped instrument, or on another exchange's name for it, would protect nothing.
 std::optional<api_fault> why_not_listed(const node_views& views, const risk::command::set_limits& limits,
                                         const std::vector<std::string>& pools) {
   if (auto fault = limits.loss ? why_no_currency(views, limits.loss->currency, pools) : std::nullopt)
     return fault;
+  for (const auto& measure : risk::measures)
+    if (auto fault = why_no_unit(views, limits, measure, pools))
+      return fault;
   if (limits.instrument.empty() || limits.clears || !views.instruments)
     return std::nullopt;
   std::optional<api_fault> fault;
@@ -227,10 +258,9 @@ std::int64_t booking_ms(const node_views& views) {
 std::vector<std::string> position_warnings(const node_views& views, const risk::command::set_position& what) {
   auto all = risk::contradictions(views.risk->accounts().view(), what);
   const auto size = what.size.to_string();
-  const auto rules = views.risk->rules();
-  if (const auto limits = rules->limits().find(what.scope); limits != rules->limits().end())
-    if (const auto most = limits->second.of(what.instrument).position; most && what.size.magnitude() > *most)
-      all.push_back(fmt::format("{} is beyond the position limit of {}", size, most->to_string()));
+  if (const auto most = position_limit_of(views, *views.risk->rules(), what.scope, what.instrument);
+      most && what.size.magnitude() > *most)
+    all.push_back(fmt::format("{} is beyond the position limit of {}", size, most->to_string()));
   if (!views.instruments)
     return all;
   for (const auto& [exchange, book] : views.instruments()) {
@@ -305,6 +335,9 @@ void post_key(api_call& call) {
   for (const auto& each : key.pools)
     if (const auto fault = why_no_pool(call.views, each, true))
       return call.fail(*fault);
+  key.has_implied_pools = risk::lacks_pools(key);
+  if (key.has_implied_pools && call.views.strategy_pools)
+    key.pools = call.views.strategy_pools();
   if (const auto fault = why_not_listed(call.views, read.value().limits, key.pools))
     return call.fail(*fault);
   key.secret = base::secret{net::random_hex(secret_bytes)};

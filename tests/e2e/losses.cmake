@@ -6,6 +6,7 @@ cafnode_script_test(losses ${CAFNODE_CLIENT_PYTHON}
     the_history_of_a_stop_has_its_triggers an_automatic_flatten_follows_the_market
     a_liquidated_key_takes_nothing_from_the_next a_flatten_asks_the_exchange_before_it_cancels_a_stop
     a_loss_limit_outlives_its_prices_and_its_nodes)
+cafnode_script_test(limit_meanings ${CAFNODE_CLIENT_PYTHON})
 cafnode_script_test(protection ${CAFNODE_CLIENT_PYTHON}
   EXTENDED a_stop_shrinks_on_the_other_exchanges a_cluster_closes_an_earlier_holding
     a_node_without_a_majority_closes_the_account a_stop_follows_on_the_other_exchanges

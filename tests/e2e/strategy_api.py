@@ -94,7 +94,7 @@ async def keys_keep_strategies_apart(binaries):
         expect([len(nodes.ctl(f"order ls --key {each}")["orders"]) for each in "ab"] == [1, 0], "listed by key")
         await audit.notice("order", lambda each: each["order"]["key"] == "a")
         await audit.refused("not_permitted", "order.place", **BUY)
-        await a.refused("not_found", "order.place", **BUY, pool="other")
+        await a.refused("not_permitted", "order.place", **BUY, pool="other")
         shown = "".join(nodes.ask(TOKYO, *line.split())[1] for line in ("key ls -o json", "event ls", "config show"))
         expect(not any(each in shown + nodes.log(TOKYO) for each in (*secrets.values(), "sim-secret")), "no secret")
         nodes.ctl("key revoke a")

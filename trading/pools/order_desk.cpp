@@ -1,5 +1,6 @@
 #include "trading/pools/order_desk.hpp"
 
+#include "actors/orders/instrument_book.hpp"
 #include "actors/orders/order_view.hpp"
 #include "actors/orders/rollback_mark.hpp"
 #include "actors/risk/closing_rules.hpp"
@@ -18,10 +19,17 @@ constexpr std::chrono::seconds desk_patience{20}; // longer than a gate waits fo
 constexpr std::uint64_t listed_order_bytes = 640; // in a list of the exchange's, with room to spare
 
 /// The log has the last word, but its refusal would use up the order's ID.
-std::optional<order_outcome> over_position(const pool_state& state, const berth& here, const std::string& connection,
-                                           risk::checked_request request) {
+std::optional<order_outcome> over_position(const pool_picture& picture, const berth& here,
+                                           const std::string& connection, risk::checked_request request) {
+  const auto& state = picture.state;
   const auto& tables = state.tables();
   const auto& rules = tables.rules;
+  if (rules.limits().empty())
+    return std::nullopt;
+  const auto* list = row_of(picture.instruments, here.pool().exchange);
+  const auto table = list != nullptr ? (*list)->table() : nullptr;
+  const auto* listed = table ? table->find(request.terms.instrument) : nullptr;
+  risk::add_currencies(request.evidence.emplace(risk::evidence_of(listed)), listed);
   const auto exposure = [&](std::string_view key, std::string_view instrument) {
     auto held = state.exposure_of(request.pool, key, instrument);
     if (!here.is_home())
@@ -36,7 +44,11 @@ std::optional<order_outcome> over_position(const pool_state& state, const berth&
   };
   const auto why = risk::check_position(rules, request, exposure);
   // The gate gives the reasons that come before this one.
-  return why && !risk::check_rules(rules, request)
+  const auto is_too_large = [&] {
+    const auto refused = risk::check_prices(rules, request);
+    return refused && refused->reason == session::refusal_reason::limit_amount;
+  };
+  return why && !risk::check_rules(rules, request) && !is_too_large()
              ? std::optional{answer_of(request_end::answered, why->reason, why->text + ": nothing was sent")}
              : std::nullopt;
 }
@@ -242,9 +254,8 @@ void order_desk::begin(open_wish& one, berth& here, session::place_order order) 
                                  why + ": nothing was sent; cancel some first"));
   const auto request = risk::placing(pool.name, {{}, session::terms_of(order), 0, 0, order.origin});
   // Whether it is held to reducing, its gate knows.
-  if (const auto why = is_new && !order.reduce_only
-                           ? over_position(at_.picture.state, here, one.wanted.connection, request)
-                           : std::nullopt)
+  if (const auto why = is_new && !order.reduce_only ? over_position(at_.picture, here, one.wanted.connection, request)
+                                                    : std::nullopt)
     return answer(one, *why);
   order.may_go_ahead = claim == nullptr && may_go_ahead(here, one.wanted, order);
   if (order.may_go_ahead && !CAFNODE_MUTANT(ahead_under_later_block))

@@ -54,6 +54,7 @@ pool_state::pool_state() : shelf_{std::make_shared<shelf>()} {
 pool_news pool_state::apply(const batch& what, const verdicts& rules) {
   ++is_.applied;
   verdicts_ = &rules;
+  is_.has_limits_by_pool = rules.has_limits_by_pool();
   sender_ = what.node;
   news_.has_only_orders = what.number > 1 && std::ranges::all_of(what.commands, is_about_orders);
   if (const auto before = std::exchange(is_.revision, what.revision);
@@ -67,6 +68,7 @@ pool_news pool_state::apply(const batch& what, const verdicts& rules) {
       std::visit([this](const auto& one) { take(one); }, each);
   hedge_book{is_, *this, news_.events}.finish(what);
   rules.finish_entry(*this, is_);
+  is_.has_limits_by_pool = false;
   widen_stream();
   return std::exchange(news_, {});
 }
@@ -374,12 +376,11 @@ std::shared_ptr<orders::order_stream> pool_state::stream() const {
 
 orders::exposure pool_state::exposure_of(std::string_view pool, std::string_view key,
                                          std::string_view instrument) const {
-  if (key.empty() || !CAFNODE_MUTANT(position_over_pools))
-    return shelf_->records->exposure_of(pool, key, instrument);
-  orders::exposure sum;
+  auto held = shelf_->records->exposure_of(pool, key, instrument);
   for (const auto& [name, row] : is_.pools)
-    sum += shelf_->records->exposure_of(name, key, instrument);
-  return sum;
+    if (!key.empty() && name != pool && is_.shares_limit(pool, row))
+      risk::add_other_pool(held, is_.rules, *shelf_->records, name, key, instrument);
+  return held;
 }
 
 std::optional<orders::intent> pool_state::order(const std::string& pool, const std::string& id) const {

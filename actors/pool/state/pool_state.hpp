@@ -49,7 +49,7 @@ public:
   /// The changes of the orders of strategies.
   [[nodiscard]] std::shared_ptr<orders::order_stream> stream() const;
 
-  /// Of a key in that pool; of all the pool, if `key` is empty.
+  /// What a position limit meets: that of a key in all pools of that account, or of the pool if `key` is empty.
   [[nodiscard]] orders::exposure exposure_of(std::string_view pool, std::string_view key,
                                              std::string_view instrument) const;
 

@@ -148,6 +148,13 @@ bool pool_tables::has_ids_at_home(std::string_view pool, std::string_view key) c
 }
 
 /// A key has a position in each pool, and one rate in all.
+bool pool_tables::shares_limit(std::string_view pool, const pool_row& other) const {
+  if (other.spec.name == pool || CAFNODE_MUTANT(position_over_accounts))
+    return true;
+  const auto* own = has_limits_by_pool || CAFNODE_MUTANT(position_by_pool) ? nullptr : row_of(pools, pool);
+  return own != nullptr && own->spec.account == other.spec.account;
+}
+
 base::numeric pool_tables::reserved(std::string_view pool, const risk::reserve& limit,
                                     const connection_row* besides) const {
   const auto standing = CAFNODE_MUTANT(standing_reserve_not_counted) ? std::nullopt : risk::standing_for(rules, limit);
@@ -156,7 +163,8 @@ base::numeric pool_tables::reserved(std::string_view pool, const risk::reserve& 
   };
   base::numeric sum;
   for (const auto& [name, row] : pools)
-    if (const auto* home = name == pool || limit.kind == risk::reserve_kind::requests ? home_of(name) : nullptr)
+    if (const auto* home =
+            limit.kind == risk::reserve_kind::requests || shares_limit(pool, row) ? home_of(name) : nullptr)
       sum += counted_in(home->lost_reserves) + (home != besides ? counted_in(home->reserves) : base::numeric{});
   return sum;
 }

@@ -164,6 +164,7 @@ struct pool_tables {
   std::map<std::uint64_t, std::string> accounts; // at the exchange, by the identity of a key
   hedge_tables hedges;
   std::uint32_t level = base::level; // of the build that has written the checkpoint
+  bool has_limits_by_pool = false;   // only while an entry is applied whose verdicts say so; not stored
 
   [[nodiscard]] const pool_spec& spec_of(const connection_row& row) const { return pools.at(row.pool).spec; }
 
@@ -198,6 +199,8 @@ struct pool_tables {
   /// Whether a home of the pool may have sent an order of this key that the log lacks. Only the home can tell then
   /// whether an id is new.
   [[nodiscard]] bool has_ids_at_home(std::string_view pool, std::string_view key) const;
+  /// Whether what a key has in `other` counts against its position limit in `pool`.
+  [[nodiscard]] bool shares_limit(std::string_view pool, const pool_row& other) const;
   /// How much of a limit is kept for homes, as orders of that pool meet it. `besides` may be null.
   [[nodiscard]] base::numeric reserved(std::string_view pool, const risk::reserve& limit,
                                        const connection_row* besides = nullptr) const;

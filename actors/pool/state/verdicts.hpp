@@ -40,6 +40,9 @@ public:
 
   virtual void finish_entry(const pool_state& /*state*/, pool_tables& /*tables*/) const {}
 
+  /// Whether a key's position limit, and so its reserves, hold for each pool and not for the account.
+  [[nodiscard]] virtual bool has_limits_by_pool() const { return false; }
+
   /// Whether a log that was recovered, or found to be a copy, halts all trading.
   [[nodiscard]] virtual bool halts_old_log() const = 0;
 };

@@ -27,7 +27,7 @@ bool is_position_in_question(const session_context& context, const risk::checked
 /// `has_passed`: they have not.
 bool may_skip_log(const session_context& context, const risk::rule_book& rules, const risk::checked_request& request,
                   bool is_at_home, bool has_passed) {
-  if (!is_at_home || is_position_in_question(context, request))
+  if (!is_at_home || is_position_in_question(context, request) || risk::units_to_bind(rules, request))
     return false;
   return has_passed || (!risk::check_rules(rules, request) && !risk::check_prices(rules, request));
 }
@@ -45,6 +45,19 @@ risk::verdict check_unguarded(const gate_core& core, const risk::rule_book& rule
     gap.sizes[{request.pool, instrument}] = records.positions().find(request.pool, key, instrument).size();
   }
   return risk::check_gaps(rules, gaps, request, std::bind_front(&orders::ledger::exposure_of, &core.book()));
+}
+
+/// Of a node's own connection. A key's position limit holds for all connections of the account.
+orders::exposure own_exposure(const session_context& context, const risk::rule_book& rules, std::string_view key,
+                              std::string_view instrument) {
+  const auto& records = context.orders->records();
+  const auto own = context.orders->connection();
+  auto held = records.exposure_of(own, key, instrument);
+  if (!key.empty() && context.positions != nullptr)
+    for (const auto& connection : context.positions->known_connections())
+      if (connection != own)
+        risk::add_other_pool(held, rules, records, connection, key, instrument);
+  return held;
 }
 
 } // namespace
@@ -91,6 +104,12 @@ bool risk_check::add_evidence(const risk::rule_book& rules, risk::checked_reques
   const auto table = context.outside.instruments ? context.outside.instruments->table() : nullptr;
   const auto* listed = table ? table->find(request.terms.instrument) : nullptr;
   auto& evidence = request.evidence.emplace(risk::evidence_of(listed));
+  const auto* resolved = request.resolved && request.resolved->rules.get() == &rules ? request.resolved.get() : nullptr;
+  if (resolved == nullptr || !resolved->has_settled_units) {
+    risk::add_currencies(evidence, listed);
+    if (resolved != nullptr)
+      resolved->has_settled_units = risk::are_units_settled(resolved->scopes, evidence);
+  }
   evidence.at_ms = context.exchange.ms(now);
   evidence.is_reducing = reduces(request.terms.reduce_only, request.terms.instrument);
   if (!risk::needs_mark(rules, request))
@@ -204,14 +223,18 @@ risk_check::clearance risk_check::clear(preview& seen, bool may_go_ahead) const 
     return clear_in_pool(seen, may_go_ahead);
   if (!board)
     return {};
-  const auto rules = board->rules();
+  auto rules = board->rules();
   if (seen.request.terms.purpose == orders::purpose::flatten && seen.request.kind == risk::request_kind::place)
     if (auto why = risk::why_not_closing(*rules, seen.request, context.orders->records()); !why.empty())
       return {risk::risk_refusal{refusal_reason::not_reducing, std::move(why)}};
   if (rules != seen.passed)
     add_evidence(*rules, seen.request);
-  const auto exposure = [&context](std::string_view key, std::string_view instrument) {
-    return context.orders->records().exposure_of(context.orders->connection(), key, instrument);
+  if (const auto units = risk::units_to_bind(*rules, seen.request)) {
+    board->bind_units()(*units);
+    rules = board->rules();
+  }
+  const auto exposure = [&](std::string_view key, std::string_view instrument) {
+    return own_exposure(context, *rules, key, instrument);
   };
   const auto check = rules == seen.passed ? risk::check_totals : risk::check_all;
   return {check(*rules, seen.request, exposure, board->own_rates())};

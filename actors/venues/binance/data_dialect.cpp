@@ -1,6 +1,9 @@
 #include "actors/venues/binance/venue.hpp"
 #include "actors/venues/data_query.hpp"
 
+#include <algorithm>
+#include <ranges>
+
 namespace cafnode::binance {
 
 namespace {
@@ -38,28 +41,50 @@ bool read_candles(const tree& result, const venues::venue_settings& /*own*/, std
   return read_candle_rows(result, 5, to);
 }
 
-// The second is the clearance fee of a liquidation, which is no part of its trades' commission.
-constexpr std::array<std::string_view, 2> income_types{"FUNDING_FEE", "INSURANCE_CLEAR"};
+/// A share's dividend is booked like funding.
+constexpr auto funding_types = std::to_array<std::string_view>({"FUNDING_FEE", "SPECIAL_FUNDING_FEE"});
 
+/// What a position costs beside the commission of its trades.
+constexpr auto fee_types = std::to_array<std::string_view>({"INSURANCE_CLEAR", "POSITION_LIMIT_INCREASE_FEE"});
+
+/// The trades have the first three. The others are rebates and transfers, which are no profit of a position.
+constexpr auto uncounted_types = std::to_array<std::string_view>(
+    {"REALIZED_PNL", "COMMISSION", "DELIVERED_SETTELMENT", "COMMISSION_REBATE", "API_REBATE", "FEE_RETURN",
+     "REFERRAL_KICKBACK", "WELCOME_BONUS", "CONTEST_REWARD", "BFUSD_REWARD", "TRANSFER", "INTERNAL_TRANSFER",
+     "CROSS_COLLATERAL_TRANSFER", "STRATEGY_UMFUTURES_TRANSFER", "AUTO_EXCHANGE", "COIN_SWAP_DEPOSIT",
+     "COIN_SWAP_WITHDRAW", "OPTIONS_PREMIUM_FEE", "OPTIONS_SETTLE_PROFIT"});
+
+/// It names no type, since a type that Binance adds would otherwise go unseen.
 std::optional<data_call> funding_call(const venues::funding_cursor& at, const venues::venue_settings& /*own*/) {
-  if (at.part >= income_types.size())
+  if (at.part != 0)
     return std::nullopt;
   return data_call{"/fapi/v1/income"}
-      .with("incomeType", income_types.at(at.part))
       .with("startTime", at.page.empty() ? std::to_string(at.from_ms) : at.page)
       .with("endTime", at.until_ms)
       .with("limit", payments_per_page);
 }
 
 bool read_funding(const tree& result, venues::funding_cursor& at, std::vector<venues::funding_payment>& to) {
-  at.page = std::ssize(result.items) < payments_per_page ? "" : result.items.back()["time"].text;
-  const auto known = to.size();
-  const bool is_read = read_payment_rows(result, {"tranId", "symbol", "asset", "income", "time"}, to);
-  for (auto added = known; added < to.size() && at.part != 0; ++added) {
-    to[added].is_fee = true;
-    to[added].id += "/fee"; // an ID is unique only within its type
+  const bool is_last = std::ssize(result.items) < payments_per_page;
+  at.page = is_last ? "" : result.items.back()["time"].text;
+  at.listed_until_ms = is_last ? at.until_ms : venues::whole_in(result.items.back()["time"]) - 1;
+  for (const auto& row : result.items) {
+    const auto& type = row["incomeType"].text;
+    if (type.empty())
+      return false;
+    if (row["symbol"].text.empty() || std::ranges::contains(uncounted_types, type))
+      continue;
+    const auto known = to.size();
+    if (!read_payment_row(row, {"tranId", "symbol", "asset", "income", "time"}, to))
+      return false;
+    for (auto& payment : to | std::views::drop(known)) {
+      payment.id += '/' + type; // an ID is unique only within its type
+      payment.is_fee = !std::ranges::contains(funding_types, type);
+      if (payment.is_fee && !std::ranges::contains(fee_types, type))
+        payment.unknown_word = type.substr(0, 64);
+    }
   }
-  return is_read;
+  return result.is_array();
 }
 
 std::string_view why_no_leverage(base::numeric leverage, const venues::venue_settings& /*own*/) {

@@ -192,14 +192,39 @@ bool may_be_stop(const venues::order_report& order, const order_words& words) no
   return true;
 }
 
+/// The account's owner has made it, like any trade by others.
+bool is_by_owner(std::string_view type) noexcept {
+  return type == "BlockTrade" || type == "MovePosition" || type == "FutureSpread";
+}
+
+/// A split changes the size and the price together, and a dividend moves money. The nodes book neither.
+bool is_corporate_action(std::string_view type) noexcept {
+  return type == "ForwardSplitSettle" || type == "ForwardSplitOpen" || type == "ReverseSplitSettle" ||
+         type == "ReverseSplitOpen" || type == "Dividend" || type == "CorporateAction";
+}
+
+[[gnu::cold, gnu::noinline]] void note_cause(execution_row& row) {
+  using enum venues::forced_by;
+  const auto type = row.type;
+  row.fill.forced = type == "BustTrade"                      ? liquidation
+                    : type == "AdlTrade"                     ? deleveraging
+                    : type == "Delivery" || type == "Settle" ? settlement
+                    : is_by_owner(type) || type.empty()      ? none
+                                                             : unknown_word;
+  if (row.fill.forced == unknown_word)
+    row.fill.unknown_word = type.substr(0, 64);
+  if (row.kind == execution_kind::position_change)
+    row.fill.label.clear();
+}
+
 bool read_execution_kind(reader& in, execution_kind& to) {
   const auto word = quoted(in);
   if (word == "Trade")
     to = execution_kind::trade;
   else if (word == "Funding")
     to = execution_kind::funding;
-  else if (word == "BustTrade" || word == "AdlTrade" || word == "Delivery" || word == "Settle" ||
-           word == "BlockTrade" || word == "MovePosition" || word == "FutureSpread" || word == "CorporateAction")
+  else if (word == "BustTrade" || word == "AdlTrade" || word == "Delivery" || word == "Settle" || is_by_owner(word) ||
+           is_corporate_action(word))
     to = execution_kind::position_change;
   else
     return in.fail(fault_kind::unknown_word, "is no known kind of execution", "execType", in.token());
@@ -279,13 +304,8 @@ bool read_row(reader& in, execution_row& to) {
         if (key >= 5 && key <= 7)
           to.fill.lacks |= fields[key - 5];
       });
-  if (read && to.kind == execution_kind::position_change) {
-    to.fill.label.clear();
-    to.fill.forced = to.type == "BustTrade"                         ? venues::forced_by::liquidation
-                     : to.type == "AdlTrade"                        ? venues::forced_by::deleveraging
-                     : to.type == "Delivery" || to.type == "Settle" ? venues::forced_by::settlement
-                                                                    : venues::forced_by::none;
-  }
+  if (read && to.kind != execution_kind::trade && to.kind != execution_kind::funding)
+    note_cause(to);
   return read && ((is_usable && !to.fill.trade_id.empty()) ||
                   in.fail(fault_kind::wrong_shape, "cannot be identified", "execution"));
 }

@@ -65,7 +65,8 @@ void collect(connection& link, const list_request& request, order_row& row, list
 void collect(connection& link, const list_request&, execution_row& row, list_outcome<venues::fill_report>& to) {
   if (!link.serves(row.category) || row.kind == execution_kind::funding)
     return;
-  if (row.kind == execution_kind::unknown) { // with a label it may be what an order of ours did
+  // With a label it may be what an order of ours did.
+  if (row.kind == execution_kind::unknown && (row.type.empty() || !row.fill.label.empty())) {
     to.unreadable += row.fill.label.empty() ? 0U : 1U;
     return;
   }

@@ -196,6 +196,12 @@ venues::forced_by forced_by_sub_type(std::uint64_t number) noexcept {
   return number == 112 || number == 113 ? venues::forced_by::settlement : venues::forced_by::none;
 }
 
+/// Whether the account's owner has asked for an order of this category, like for any trade by others.
+bool is_by_owner(std::string_view category) noexcept {
+  return category.empty() || category == "normal" || category == "twap" || category == "ddh" ||
+         category == "auto_conversion";
+}
+
 /// Only a spot pair has a name of two parts, as BTC-USDT.
 bool is_fee_in_base(const venues::fill_report& fill) noexcept {
   const std::string_view name = fill.instrument;
@@ -296,6 +302,10 @@ venues::fill_report order_row::fill() const {
                 : category == "adl"               ? venues::forced_by::deleveraging
                 : category == "delivery"          ? venues::forced_by::settlement
                                                   : venues::forced_by::none;
+  if (made.forced == venues::forced_by::none && made.label.empty() && !is_by_owner(category)) {
+    made.forced = venues::forced_by::unknown_word;
+    made.unknown_word = category.substr(0, 64);
+  }
   return made;
 }
 

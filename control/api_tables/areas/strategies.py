@@ -33,17 +33,20 @@ HALTS_AND_RESTRICTIONS = (
     Field("restrictions", ListOf(RESTRICTION), "all restrictions of instruments to reduce-only"))
 
 LIMIT_MEANINGS = {
-    "max_amount": "the largest amount of an order, in the instrument's unit",
+    "max_amount": "the largest amount of an order",
     "max_value": "the largest value of an order, in the quote currency",
     "collar_percent": "the largest distance of a price from the mark price",
-    "max_position": "the largest position, if all orders of one side filled"}
+    "max_position": "the largest position in an account, if all orders of one side filled"}
+MEASURES = ("amount", "value", "position")
 
 LIMITS = Object(
     "limits",
     "The [limits](../guides/risk.md#limits) of a key or pool for an instrument. A limit is null if this row does not "
     "set it. In an instrument's row, 0 lifts the limit that holds for the other instruments.",
     Field("instrument", OrNull(TEXT), "null in the row that holds for each instrument"),
-    *(Field(name, OrNull(DECIMAL), meaning) for name, meaning in LIMIT_MEANINGS.items()))
+    *(Field(name, OrNull(DECIMAL), meaning) for name, meaning in LIMIT_MEANINGS.items()),
+    *(optional(f"{name}_unit", TEXT, f"the [unit](../guides/risk.md#units) of `max_{name}`, if it has one")
+      for name in MEASURES))
 
 USAGE = Object(
     "usage", "The [position](../guides/risk.md#positions) and open orders of a key or pool in one pool and instrument.",
@@ -52,8 +55,10 @@ USAGE = Object(
     Field("position", DECIMAL, "short is negative"),
     Field("buying", DECIMAL, "the open amount of the buy orders"),
     Field("selling", DECIMAL, "the open amount of the sell orders"),
-    Field("at_worst", DECIMAL, "the largest size that the position reaches if all orders of one side fill"),
-    Field("max_position", OrNull(DECIMAL), "the limit that holds here; null if there is none"),
+    Field("at_worst", DECIMAL,
+          "the largest size that the position reaches if all orders of one side fill; a key's is that in the whole "
+          "account"),
+    Field("max_position", OrNull(DECIMAL), "the limit that holds here, as an amount; null if there is none"),
     Field("used_percent", OrNull(INTEGER), "`at_worst` as a share of `max_position`; null without a limit"),
     Field("certain", BOOLEAN, "false while the position is [uncertain](../guides/risk.md#after-a-liquidation)"))
 
@@ -93,7 +98,7 @@ STRATEGY_KEY = Object(
     "strategy_key", "The [key](../guides/risk.md#keys) with which a strategy logs in.",
     Field("may_trade", BOOLEAN, "false for a read-only key"),
     Field("revoked", BOOLEAN),
-    Field("pools", ListOf(TEXT), "where it may trade; empty for all pools"),
+    Field("pools", ListOf(TEXT), "where it may trade; a read-only key without any sees all pools"),
     Field("lease_ms", INTEGER, f"{LEASE}; 0 if its orders need none"),
     Field("restore_within_ms", INTEGER, RESTORE_WITHIN),
     Field("label_is_id", BOOLEAN, LABEL_IS_ID),
@@ -186,6 +191,8 @@ OFF = Words("off")
 NEW_LIMITS = (
     optional("instrument", TEXT, "the instrument that the limits are for; without it, they hold for each instrument"),
     *(optional(name, Either(DECIMAL, OFF), meaning) for name, meaning in LIMIT_MEANINGS.items()),
+    *(optional(f"{name}_unit", TEXT, f"the currency that `max_{name}` counts, such as USD or BTC")
+      for name in MEASURES),
     optional("max_rate", Either(INTEGER, OFF),
              "the most orders and edits per second, always over all instruments: 1 to 1,000,000"),
     optional("max_loss", Either(DECIMAL, OFF), "the largest loss of a day, always over all instruments"),
@@ -201,8 +208,8 @@ KEY_REQUEST = Object(
     "create_key_request", "A new key.",
     Field("name", TEXT, "up to 24 letters, digits and `-`, beginning with a letter"),
     optional("pools", ListOf(TEXT),
-             "up to 32 pools where it may trade, by default all; the first is its default. On a single node these are "
-             "connections"),
+             "up to 32 pools where it may trade, by default all that there are now; the first is its default. On a "
+             "single node these are connections"),
     optional("read_only", BOOLEAN, "the key cannot trade, and sees all orders and fills of its pools"),
     optional("lease_ms", INTEGER, f"{LEASE}: 500 to 86,400,000, by default 30,000; with 0 its orders need none"),
     optional("restore_within_ms", INTEGER, f"{RESTORE_WITHIN}: at most 86,400,000, by default 30,000"),

@@ -11,12 +11,12 @@ namespace {
 
 using risk::position_cause;
 
-/// The key "maker" may hold 150 in the pool "q", and as much in the pool "h" of another account.
+/// The key "maker" may hold 150 in the account of the pool "q", and as much in another account with the pool "h".
 struct two_pool_rig : strategy_rig {
-  two_pool_rig() {
+  explicit two_pool_rig(std::string account = "deribit/other") {
     auto other = spec;
     other.name = "h";
-    other.account = "deribit/other";
+    other.account = std::move(account);
     other.count = 1;
     other.identity = 2;
     for (const auto& [node, report] : up)
@@ -69,9 +69,41 @@ struct two_pool_rig : strategy_rig {
   }
 };
 
+struct one_account_rig : two_pool_rig {
+  one_account_rig() : two_pool_rig{"deribit/main"} {}
+};
+
 } // namespace
 
-TEST_CASE_FIXTURE(two_pool_rig, "a key has a position and a limit in each pool") {
+TEST_CASE_FIXTURE(one_account_rig, "the pools of one account share a key's position limit") {
+  trade("q-1", "long", 100);
+  CHECK(place("h-1", "beyond", 51) == "limit_position");
+  CHECK(place("h-1", "within", 50) == "passes");
+  restart_from_checkpoint();
+  CHECK(place("q-2", "more", 1) == "limit_position");
+  CHECK(place("h-1", "turn", -250) == "passes");
+}
+
+TEST_CASE_FIXTURE(one_account_rig, "an uncertain position makes the key reduce-only in the account's other pools") {
+  trade("q-1", "long", 100);
+  rule(moved("t1"));
+  CHECK(place("h-1", "early", 1) == "halted");
+  CHECK(set(0, 100).empty());
+  CHECK(place("h-1", "later", 150) == "passes");
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "of two first orders in different units, the log takes the one that it has first") {
+  const auto place_in = [this](const std::string& connection, std::string_view id, std::string currency) {
+    auto wanted = keyed(id, 1);
+    wanted.evidence = {.at_ms = 1'000, .amount_currency = std::move(currency), .value_currency = "USD"};
+    return !write(connection, wanted).kept.at(0).over_limit;
+  };
+  CHECK(place_in("q-1", "dollars", "USD"));
+  restart_from_checkpoint();
+  CHECK_FALSE(place_in("q-2", "coins", "BTC"));
+}
+
+TEST_CASE_FIXTURE(two_pool_rig, "a key has a position and a limit in each account") {
   trade("q-1", "long", 100);
   trade("h-1", "short", -100);
   CHECK(last_event().order.connection == "h-1");

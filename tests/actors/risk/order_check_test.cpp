@@ -64,13 +64,68 @@ TEST_CASE_FIXTURE(check_fixture, "an order needs a key that may trade in its poo
   CHECK(check(buy("1")) == "not_permitted");
 }
 
+TEST_CASE_FIXTURE(check_fixture, "a limit measures only the orders that are in its unit") {
+  const auto in = [](std::string currency, std::string_view unit_size, std::string_view amount) {
+    auto request = buy(amount);
+    request.evidence = {.unit_size = dec(unit_size), .amount_currency = std::move(currency), .value_currency = "USD"};
+    return request;
+  };
+  SUBCASE("a stated unit counts the size of a contract") {
+    limit({.position = dec("0.5"), .position_unit = {"BTC"}});
+    CHECK(check(in("BTC", "0", "0.5")) == "passes");
+    CHECK(check(in("BTC", "0.01", "50")) == "passes");
+    CHECK(check(in("BTC", "0.01", "51")) == "limit_position");
+    CHECK(check(in("ETH", "0", "0.1")) == "limit_position");
+    CHECK(is_refused(rules, command::set_limits{"key:maker", {}, {.position = dec("50")}}));
+  }
+  SUBCASE("a bare number gets the unit of its first order, and keeps it") {
+    limit({.amount = dec("100")});
+    accept(rules, units_to_bind(rules, in("USD", "100", "1")).value_or(command::bind_units{}));
+    limit({.amount = dec("200")});
+    CHECK_FALSE(units_to_bind(rules, in("BTC", "0", "1")));
+    CHECK(check(in("USDT", "100", "200")) == "passes");
+    CHECK(check(in("USD", "10", "1")) == "limit_amount");
+    auto other = in("BTC", "0", "1");
+    CHECK(check_prices(rules, other)
+              .value_or(risk_refusal{})
+              .text.contains("`cafctl limit set --key maker --instrument BTC --max-amount NUMBER`"));
+    accept(rules, command::set_limits{"key:maker", "BTC", {.amount = dec("1")}});
+    CHECK(check(other) == "passes");
+  }
+  SUBCASE("an order that reduces passes a limit that cannot measure it") {
+    limit({.amount = dec("1"), .value = dec("1"), .amount_unit = {"USD"}, .value_unit = {"BTC"}});
+    auto exit = in("BTC", "0", "5");
+    CHECK(check(exit) == "limit_amount");
+    exit.evidence = {.is_reducing = true, .amount_currency = "BTC", .value_currency = "USD"};
+    CHECK(check(exit) == "passes");
+  }
+  SUBCASE("without the instrument list no unit is known") {
+    limit({.position = dec("100")});
+    auto request = buy("1");
+    request.evidence = evidence_of(nullptr);
+    CHECK(check(request) == "no_instrument_data");
+  }
+}
+
+TEST_CASE_FIXTURE(check_fixture, "a key without pools gets those of the moment, and follows a rename") {
+  accept(rules, command::create_key{{.name = "named", .pools = {"q"}}});
+  accept(rules, command::create_key{{.name = "viewer", .may_trade = false}});
+  accept(rules, command::bind_pools{{"q", "r"}});
+  accept(rules, command::bind_pools{{"added", "q", "r"}});
+  CHECK(rules.keys().at("maker").pools == std::vector<std::string>{"q", "r"});
+  CHECK(rules.keys().at("viewer").pools.empty());
+  accept(rules, command::pool_replaced{"x/main", "q", "r"});
+  CHECK(rules.keys().at("maker").pools == std::vector<std::string>{"r"});
+  CHECK(rules.keys().at("named").pools == std::vector<std::string>{"q"});
+}
+
 TEST_CASE_FIXTURE(check_fixture, "limits that were looked up hold only for their rules, key and instrument") {
   accept(rules, command::set_limits{"key:maker", "BTC", {.amount = dec("5")}});
   const auto before = std::make_shared<const rule_book>(rules);
   limit_cache cache;
   auto request = buy("6");
   const auto first = request.resolved = cache.of(before, request);
-  CHECK(check_rules(*before, request));
+  CHECK(check_prices(*before, request));
   CHECK(cache.of(before, request) == first);
   accept(rules, command::set_limits{"key:maker", "BTC", {.amount = dec("7")}});
   CHECK(check(request) == "passes");

@@ -27,6 +27,8 @@ std::vector<command::any> every_command() {
       command::outside_changed{
           "a", {"r"}, true, {{"BTC", "t", dec("1"), dec("2"), 3}}, {{"BTC", dec("4"), 5, 6, true, true}}},
       command::pool_replaced{"a", "p", "r", 7},
+      command::bind_pools{{"q", "r"}},
+      command::bind_units{"maker", "q", "BTC", {"USD", dec("10")}, {"BTC", dec("1")}},
       command::close_for_stop{{"s@maker", "q", "maker", "BTC", venues::side::buy, dec("3"), dec("2"), 4}, dec("1")}};
 }
 

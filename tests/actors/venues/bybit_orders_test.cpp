@@ -194,11 +194,14 @@ TEST_CASE("bybit: a coin that is left out takes no orders, but its positions are
 TEST_CASE("bybit: only a trade is a fill") {
   rig one;
   one.go_live();
-  for (const auto* type : {"Funding", "CorporateAction"})
+  for (const auto* type : {"Funding", "BlockTrade"})
     one.push("execution.linear", fill_row({{"execType", type}}));
   CHECK(one.events.empty());
+  one.push("execution.linear", fill_row({{"execType", "ForwardSplitSettle"}}));
+  CHECK(one.take<upkeep_failed>().forced_trade.value_or(fill_report{}).unknown_word == "ForwardSplitSettle");
   one.push("execution.linear", fill_row({{"execType", "Tomorrow"}}) + "," + fill_row({{"execId", "e2"}}));
   CHECK(one.all<protocol_fault>().at(0).kind == fault_kind::unknown_word);
+  CHECK(one.all<upkeep_failed>().back().forced_trade.value_or(fill_report{}).unknown_word == "Tomorrow");
   const auto fill = one.take<filled>().fill;
   CHECK((fill.trade_id == "e2" && fill.fee_currency == "USDT"));
   one.feed(0, R"({"data":[{"symbol":"BTCUSDT","side":"Sell","size":"2","entryPrice":"9"}],"topic":"position"})");

@@ -76,7 +76,7 @@ TEST_CASE("funding payments have their currency at every venue, and a long time 
   const std::string none = R"({"settlements":[]})";
   const std::map<std::string, std::vector<std::string>> answers{
       {"okx", {R"([{"billId":"1","instId":"X","ccy":"ETH","pnl":"-2","ts":"20"}])", "[]"}},
-      {"binance", {R"([{"tranId":1,"symbol":"X","asset":"ETH","income":"-2","time":20}])", "[]"}},
+      {"binance", {R"([{"tranId":1,"incomeType":"FUNDING_FEE","symbol":"X","asset":"ETH","income":"-2","time":20}])"}},
       {"deribit", {none, R"({"settlements":[{"instrument_name":"X","funding":-2,"timestamp":20}]})", none, none}}};
   for (const auto& each : answers) {
     const auto page = result_of(funding_reading{dialect_of(each.first), {}, 0, 200'000'000}, each.second);
@@ -85,13 +85,42 @@ TEST_CASE("funding payments have their currency at every venue, and a long time 
   }
 }
 
-TEST_CASE("the clearance fee of a liquidation at Binance comes with the funding") {
-  const std::string row = R"([{"tranId":1,"symbol":"X","asset":"USDT","income":"-2","time":20}])";
-  funding_reading reading{dialect_of("binance"), {}, 0, 100};
-  CHECK(reading.take(row) == "");
-  CHECK(has(reading.next().value_or(data_call{}).params, "INSURANCE_CLEAR"));
-  const auto all = result_of(reading, {row}).payments;
-  CHECK((all.size() == 2 && !all.at(0).is_fee && all.at(1).is_fee));
+namespace {
+
+std::string income_row(const std::string& type, const std::string& symbol, std::int64_t time) {
+  return object({{"tranId", "1"},
+                 {"incomeType", type},
+                 {"symbol", symbol},
+                 {"asset", "USDT"},
+                 {"income", "-2"},
+                 {"time", std::to_string(time)}});
+}
+
+} // namespace
+
+TEST_CASE("all of Binance's income is read, and a type that is not known is no zero") {
+  const funding_reading reading{dialect_of("binance"), {}, 0, 100};
+  CHECK_FALSE(has(reading.next().value_or(data_call{}).params, "incomeType"));
+  std::string rows = "[" + income_row("TOMORROW", "", 9);
+  std::int64_t time = 10;
+  for (const auto* type : {"FUNDING_FEE", "SPECIAL_FUNDING_FEE", "INSURANCE_CLEAR", "COMMISSION", "TOMORROW"})
+    rows += "," + income_row(type, "X", ++time);
+  const auto all = result_of(reading, {rows + "]"}).payments;
+  REQUIRE(all.size() == 4);
+  CHECK((!all[0].is_fee && !all[1].is_fee && all[2].is_fee && all[3].is_fee));
+  CHECK((all[2].unknown_word.empty() && all[3].unknown_word == "TOMORROW"));
+}
+
+TEST_CASE("a long list of Binance's income ends early, and the next reading goes on from there") {
+  std::vector<std::string> pages;
+  for (std::int64_t time = 10; pages.size() < funding_reading::dated_pages_max; time += 10) {
+    auto& page = pages.emplace_back("[" + income_row("FUNDING_FEE", "X", time));
+    for (int row = 1; row < 1000; ++row)
+      page += "," + income_row("COMMISSION", "X", time + 5);
+    page += "]";
+  }
+  const auto read = result_of(funding_reading{dialect_of("binance"), {}, 0, 1000}, pages);
+  CHECK((read.has_more && read.until_ms == 84 && !read.payments.empty()));
 }
 
 TEST_CASE("deliveries are read back to the time that is asked for") {

@@ -975,6 +975,9 @@ export interface Limits {
   max_value: string | null;
   collar_percent: string | null;
   max_position: string | null;
+  amount_unit?: string;
+  value_unit?: string;
+  position_unit?: string;
 }
 
 export interface LinkProxies extends ProxyCounts {

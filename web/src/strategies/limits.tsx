@@ -21,15 +21,18 @@ export function UseBar({used, limit}: {used: number | null; limit: string | null
   );
 }
 
+type LimitField = "max_amount" | "max_value" | "collar_percent" | "max_position";
+
 function LimitTable({scope, limits}: {scope: string; limits: Limits[]}): VNode {
   const general = limits.find(({instrument}) => instrument === null);
   // An instrument has the general limit unless it has its own, and a zero lifts that.
-  const column = (name: string, field: Exclude<keyof Limits, "instrument">, unit = ""): Column<Limits> => ({
+  const column = (name: string, field: LimitField, unitOf: (row: Limits) => string | undefined): Column<Limits> => ({
     name,
     kind: "number",
     cell: (row) => {
-      const limit = row[field] ?? general?.[field];
-      return !limit ? UNKNOWN : limit === "0" ? "off" : limit + unit;
+      const source = row[field] === null && general ? general : row;
+      const limit = source[field];
+      return !limit ? UNKNOWN : limit === "0" ? "off" : `${limit} ${unitOf(source) ?? ""}`.trim();
     },
   });
   return (
@@ -40,10 +43,10 @@ function LimitTable({scope, limits}: {scope: string; limits: Limits[]}): VNode {
       empty=""
       columns={[
         {name: "Limits for", cell: ({instrument}) => instrument ?? "any instrument"},
-        column("Amount", "max_amount"),
-        column("Value", "max_value"),
-        column("Collar", "collar_percent", " %"),
-        column("Position", "max_position"),
+        column("Amount", "max_amount", (row) => row.amount_unit),
+        column("Value", "max_value", (row) => row.value_unit),
+        column("Collar", "collar_percent", () => "%"),
+        column("Position", "max_position", (row) => row.position_unit),
       ]}
     />
   );
